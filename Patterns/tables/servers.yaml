@@ -2,10 +2,17 @@
 # `Product.swift` in the module StackModel describes the keys. Where several rows fit, the first one wins.
 - kind: postgres
   title: PostgreSQL
+  database: true
+  logins:
+    accounts:
+      - {user: [POSTGRES_USER, POSTGRESQL_USERNAME], name: postgres, password: [POSTGRES_PASSWORD, POSTGRESQL_PASSWORD]}
+    database: [POSTGRES_DB, POSTGRESQL_DATABASE, POSTGRES_USER]
+    own-databases: [postgres, template1]
+    open-when: [POSTGRES_HOST_AUTH_METHOD=trust]
   images: [postgres, postgresql, postgis, pgvector, timescaledb]
   ports: [5432]
-  schemes: [postgres, postgresql, postgis, 'jdbc:postgresql']
-  hints: [PG, PGHOST, POSTGRES, POSTGRESQL, PSQL]
+  schemes: [postgres, postgresql, postgis, pgsql, psql]
+  hints: [PG, PGSQL, POSTGRES, POSTGRESQL, POSTGRESDB, PSQL]
   data-path: /var/lib/postgresql/data
   data-variable: PGDATA
   capabilities: [CHOWN, SETGID, SETUID, DAC_OVERRIDE, FOWNER]
@@ -16,6 +23,13 @@
   log-marks: ['] LOG:', '] FATAL:', '] ERROR:', '] PANIC:', '] HINT:', '] WARNING:']
 - kind: mysql
   title: MySQL
+  database: true
+  logins:
+    accounts:
+      - {user: [MARIADB_USER, MYSQL_USER], password: [MARIADB_PASSWORD, MYSQL_PASSWORD]}
+      - {name: root, password: [MARIADB_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD]}
+    database: [MARIADB_DATABASE, MYSQL_DATABASE]
+    own-databases: [mysql, information_schema]
   images: [mysql, mysql-server, percona]
   ports: [3306]
   schemes: [mysql, mysql2]
@@ -27,6 +41,13 @@
   name-parts: [mysql, percona]
 - kind: mysql
   title: MariaDB
+  database: true
+  logins:
+    accounts:
+      - {user: [MARIADB_USER, MYSQL_USER], password: [MARIADB_PASSWORD, MYSQL_PASSWORD]}
+      - {name: root, password: [MARIADB_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD]}
+    database: [MARIADB_DATABASE, MYSQL_DATABASE]
+    own-databases: [mysql, information_schema]
   images: [mariadb]
   ports: [3306]
   schemes: [mariadb]
@@ -40,6 +61,10 @@
   log-marks: ['[Note]', '[ERROR]', '[Warning]', '[System]', '[Entrypoint]']
 - kind: mongodb
   title: MongoDB
+  database: true
+  logins:
+    accounts:
+      - {user: [MONGO_INITDB_ROOT_USERNAME], password: [MONGO_INITDB_ROOT_PASSWORD]}
   images: [mongo, mongodb]
   ports: [27017]
   schemes: [mongodb]
@@ -52,6 +77,7 @@
   name-parts: [mongo]
 - kind: mssql
   title: SQL Server
+  database: true
   images: [azure-sql-edge]
   ports: [1433]
   schemes: [sqlserver, mssql]
@@ -90,6 +116,9 @@
   data-path: /opt/couchdb/data
 - kind: redis
   title: Redis
+  logins:
+    accounts:
+      - {name: default, password: [--requirepass, requirepass], packaged-password: [REDIS_PASSWORD, VALKEY_PASSWORD]}
   images: [redis, valkey, redis-stack-server]
   ports: [6379]
   schemes: [redis, rediss, valkey]
@@ -140,9 +169,13 @@
   name-parts: [etcd]
 - kind: minio
   title: MinIO
+  logins:
+    accounts:
+      - {user: [MINIO_ROOT_USER, MINIO_ACCESS_KEY], password: [MINIO_ROOT_PASSWORD, MINIO_SECRET_KEY]}
+    other-users: true
   images: [minio]
   ports: [9000, 9001]
-  hints: [MINIO]
+  hints: [MINIO, S3, AWS]
 - kind: qdrant
   title: Qdrant
   images: [qdrant]
@@ -162,6 +195,9 @@
   name-parts: [weaviate]
 - kind: rabbitmq
   title: RabbitMQ
+  logins:
+    accounts:
+      - {user: [RABBITMQ_DEFAULT_USER, default_user], password: [RABBITMQ_DEFAULT_PASS, default_pass]}
   images: [rabbitmq]
   ports: [5672, 5671, 15672, 15671, 15692, 25672, 4369, 1883, 61613]
   schemes: [amqp, amqps, pyamqp]
@@ -199,6 +235,7 @@
   lacks: [curl, wget]
 - kind: mosquitto
   title: Mosquitto
+  reads: [/mosquitto/config/mosquitto.conf]
   images: [eclipse-mosquitto]
   ports: [1883]
   schemes: [mqtt]
@@ -209,6 +246,7 @@
   name-parts: [mosquitto]
 - kind: nginx
   title: nginx
+  reads: [/etc/nginx/nginx.conf, /etc/nginx/conf.d/default.conf]
   images: [nginx]
   ports: [80]
   capabilities: [CHOWN, SETGID, SETUID]
@@ -217,12 +255,14 @@
   name-parts: [nginx, openresty]
 - kind: httpd
   title: Apache httpd
+  reads: [/usr/local/apache2/conf/httpd.conf]
   images: [httpd]
   ports: [80]
   capabilities: [SETGID, SETUID]
   lacks: [curl, wget]
 - kind: haproxy
   title: HAProxy
+  reads: [/usr/local/etc/haproxy/haproxy.cfg]
   images: [haproxy]
   lacks: [curl, wget]
   user: haproxy
@@ -234,6 +274,7 @@
   lacks: [curl]
 - kind: prometheus
   title: Prometheus
+  reads: [/etc/prometheus/prometheus.yml]
   images: [prometheus]
   ports: [9090]
   hints: [PROMETHEUS]

@@ -23,6 +23,8 @@ package struct StackEvidence {
   package var readFile: ComposeProject.FileReader = { _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
+  /// The services to which the stack model has a connection of each client.
+  var servers: [String: [String]] = [:]
   /// The engine's current time, for a running stack.
   package var now: Timestamp?
   /// The line selection; nil if all lines are analysed.

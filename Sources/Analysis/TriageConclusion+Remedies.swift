@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Findings
 import Remedies
+import StackModel
 
 extension TriageConclusion {
   private static let logTailLines = 50_000
@@ -13,7 +14,7 @@ extension TriageConclusion {
     _ library: CauseLibrary
   ) -> [String] {
     guard let project = evidence.project, !assessment.remedies.isEmpty else { return [] }
-    let known = RemedyEvidence(
+    var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }.map { inspection in
         RemedyEvidence.Container(inspection, written: project[service: inspection.service])
@@ -23,6 +24,7 @@ extension TriageConclusion {
       return (source.flatMap(evidence.readFile) ?? []).split(separator: 0x0a)
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
+    known.mismatches = base.mismatches
     var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known) { library.cause($0)?.remedy }.complete(&assessment)

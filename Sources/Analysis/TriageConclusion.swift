@@ -35,8 +35,11 @@ package struct TriageConclusion {
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
     let engine = evidence.engine
     var product = evidence.product
+    let logged = pass.matcher.findings
+    let model = evidence.model(logged: logged)
+    evidence.servers = model?.servers ?? [:]
     var findings = product.examine(
-      evidence, logs: pass.logs, logged: pass.matcher.findings, stated: stateFindings(evidence))
+      evidence, logs: pass.logs, logged: logged, stated: stateFindings(evidence, model))
     var stack = StackFacts(
       project: evidence.project, inspections: engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
@@ -55,11 +58,13 @@ package struct TriageConclusion {
     let unchecked = engine.checks.isEmpty ? [] : engine.checkCoverage(for: assessed.current)
     base.coverage += unchecked
     base.hasWholeLogs = evidence.selection == nil
+    (base.mismatches, base.decisive) = (model?.mismatches ?? [], assessed.decisive)
     base.novel = novelty?.new ?? []
     base.stack = stack.known(findings)
     product.complete(&base, findings, evidence)
 
     var assessment = Diagnostician(causes, writer: RemedyWriter()).assess(base)
+    findings.merge(base.unlistedFindings(of: assessment.causes))
     var notices = evidence.notices
     notices += unchecked.prefix(4).map { "\($0.what) was not observable; --exec may decide" }
     notices += product.complete(&assessment)
@@ -130,11 +135,11 @@ package struct TriageConclusion {
   }
 
   /// The findings from engine data and the compose file.
-  private func stateFindings(_ evidence: StackEvidence) -> FindingSet {
+  private func stateFindings(_ evidence: StackEvidence, _ model: Stack?) -> FindingSet {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
-    guard let project = evidence.project else { return findings }
-    let checked = evidence.product.composeChecks.findings(in: project, readFile: evidence.readFile)
+    guard let project = evidence.project, let model else { return findings }
+    let checked = evidence.product.composeChecks.findings(in: model)
     findings.merge(FindingSet(checked.all.filter { !Self.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(

@@ -1,6 +1,6 @@
 package import ComposeFile
 package import Findings
-import StackModel
+package import StackModel
 
 /// Checks of compose files that run together.
 package struct CheckList: Sendable {
@@ -15,8 +15,8 @@ package struct CheckList: Sendable {
   package static func general(skippingHostsIn variables: Set<String>) -> CheckList {
     CheckList([
       ParserWarnings(), UndeclaredNames(), SettingConflicts(),
-      PeerHosts(skippedVariables: variables),
-      PeerPorts(), Credentials(), PostgresSettings(), ClusterMembers(), ProductSettings(),
+      MismatchCheck(skippedVariables: variables),
+      PostgresSettings(), ClusterMembers(), ProductSettings(),
       SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(), StartOrder(),
       ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(), Privileges(),
       AllowedHosts(), Hygiene(),
@@ -40,7 +40,11 @@ package struct CheckList: Sendable {
     in project: ComposeProject, readFile: ComposeProject.FileReader? = nil,
     hasAllFiles: Bool = false
   ) -> FindingSet {
-    let stack = Stack(project, readFile: readFile, hasAllFiles: hasAllFiles)
-    return FindingSet(checks.flatMap { $0.findings(in: stack) })
+    findings(in: Stack(project, files: InputFiles(isComplete: hasAllFiles, readFile: readFile)))
+  }
+
+  /// Runs every check on a stack whose model is filled already.
+  package func findings(in stack: Stack) -> FindingSet {
+    FindingSet(checks.flatMap { $0.findings(in: stack) })
   }
 }

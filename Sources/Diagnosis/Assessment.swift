@@ -88,6 +88,8 @@ package struct CauseScore: Equatable, Sendable {
   package var incident: String?
   /// Sentences about this stack that belong to the title.
   package var facts: [String] = []
+  /// The position of the mismatch that it rests on, among those of the stack.
+  package var mismatch: Int?
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }

@@ -1,5 +1,6 @@
 package import Findings
 package import Health
+package import StackModel
 
 /// The input of a diagnosis.
 package struct EvidenceBase: Sendable {
@@ -31,6 +32,10 @@ package struct EvidenceBase: Sendable {
   package var isStopExpected = false
   /// The services that are the nodes of the stack's cluster.
   package var clusterNodes: Set<String> = []
+  /// The mismatches of the stack model.
+  package var mismatches: [Mismatch] = []
+  /// The decisive line of each service that has one.
+  package var decisive: [String: DecisiveLine] = [:]
   /// The names and settings that remedies can use.
   package var stack = KnownStack()
 

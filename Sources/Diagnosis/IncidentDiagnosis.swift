@@ -38,9 +38,12 @@ struct IncidentDiagnosis {
     }
     let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
     guesses = all.filter(isGuess)
-    causes =
+    let worded =
       withOwnEvidence(all.filter(\.isAccepted)).withStopsLast
       + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
+    causes =
+      MismatchRule(scope: scope, library: library, observations: observations, causes: worded)
+      .result
     past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
       .filter(\.isAccepted)
   }
@@ -76,6 +79,7 @@ struct IncidentDiagnosis {
   private func inIncident(_ cause: CauseScore) -> CauseScore {
     var cause = cause
     cause.incident = scope.incident?.root
+    if library.cause(cause.id)?.isAtServer == true { cause.service = server(of: cause) }
     let state = cause.incident.flatMap { scope.base.health.services[$0] }?.status.state
     let isStillMisconfigured = evidence(of: cause).contains {
       $0.kind == .compose && $0.severity == .error
@@ -87,8 +91,20 @@ struct IncidentDiagnosis {
     return cause
   }
 
+  /// The one peer of the service that reports a cause, or the one that its lines name.
+  private func server(of cause: CauseScore) -> String? {
+    let peers = cause.incident.flatMap { scope.base.health.services[$0]?.status.dependsOn } ?? []
+    let words = evidence(of: cause).flatMap(\.samples).flatMap { sample in
+      sample.text.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }
+    }
+    let named = peers.filter { words.contains($0[...]) }
+    let candidates = named.isEmpty ? peers : named
+    return candidates.count == 1 ? candidates[0] : nil
+  }
+
   /// The service where the change is to be made.
   func service(of cause: CauseScore, changes: [SettingChange]) -> String? {
+    if let known = cause.service { return known }
     let changed = changes.map(\.service)
     if let root = cause.incident, changed.contains(root) { return root }
     if let service = changed.first(where: { !$0.isEmpty }) { return service }

@@ -29,8 +29,10 @@ struct IncidentScope {
     var members = incident.map(whole.health.members) ?? []
     if !members.isDisjoint(with: whole.clusterNodes) { members.formUnion(whole.clusterNodes) }
     var base = whole
+    let refuted = whole.refutedFindings
     base.findings = FindingSet(
       whole.findings.all.filter { finding in
+        guard !refuted.contains(finding) else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
         }

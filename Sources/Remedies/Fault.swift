@@ -14,6 +14,9 @@ struct Fault {
 
   var project: ComposeProject { text.project }
 
+  /// The mismatch of the stack that the cause rests on.
+  var mismatch: Mismatch? { cause.mismatch.map { evidence.mismatches[$0] } }
+
   /// The findings that support the cause.
   var findings: [Finding] { cause.supporting.flatMap { evidence.findings.all($0) } }
 
@@ -56,11 +59,6 @@ struct Fault {
         let last = $0.split(separator: ":").last ?? ""
         return last.contains(".") ? nil : Int(last.prefix(while: \.isNumber))
       })
-  }
-
-  /// The observed ports of a service, and those that its image and settings suggest.
-  func possiblePorts(of service: ComposeService) -> Set<Int> {
-    observedPorts(of: service).union(service.likelyPorts)
   }
 
   /// The lines of a service's settings that its program reads.

@@ -1,5 +1,6 @@
 import Basics
 package import ComposeFile
+import StackModel
 
 /// The files of a compose project as text, with the lines that configure each service.
 package struct ProjectText {
@@ -11,7 +12,6 @@ package struct ProjectText {
 
   /// The maximum size of a configuration file; larger files are data.
   private static let maxBytes = 256 << 10
-  private static let maxFilesPerService = 64
 
   /// Paths are those of the input; `paths` lists the files that mounted folders may hold.
   package init(
@@ -32,7 +32,7 @@ package struct ProjectText {
     let relative = String(path.trimmingPrefix(folder))
     if let moved = movedFiles[relative] { return moved }
     let isMounted = project.services.flatMap(\.volumes).contains { mount in
-      source(of: mount).map { path.isWithin($0) } ?? false
+      mount.projectSource.map { path.isWithin($0) } ?? false
     }
     let isCopy = relative.hasPrefix("files/") && !isMounted && !project.files.contains(path)
     return isCopy ? String(relative.dropFirst("files/".count)) : relative
@@ -98,29 +98,15 @@ package struct ProjectText {
 
   /// The files of the input that a service mounts, alone or with their folder.
   func mountedFiles(of service: ComposeService) -> [(path: String, target: String)] {
-    let files = service.volumes.flatMap { mount -> [(path: String, target: String)] in
-      guard let source = source(of: mount) else { return [] }
-      // A saved stack may keep its mounted files below `files/`.
-      let copy = folder + "files/" + source.dropFirst(source.hasPrefix(folder) ? folder.count : 0)
-      for candidate in [source, copy] {
-        let prefix = candidate.isEmpty || candidate.hasSuffix("/") ? candidate : candidate + "/"
-        let below = paths.filter { $0.hasPrefix(prefix) && !project.files.contains($0) }
-        guard below.isEmpty else {
-          return below.map { ($0, mount.target + "/" + $0.dropFirst(prefix.count)) }
-        }
-        if readFile(candidate) != nil { return [(candidate, mount.target)] }
-      }
-      return []
-    }
-    return Array(files.prefix(Self.maxFilesPerService))
+    InputFiles(paths: paths, readFile: readFile).mounted(by: service, in: project)
   }
 
   /// The likely intended source of a bind mount whose source is missing or empty.
   func intendedSource(of mount: VolumeMount) -> (wrong: String, right: String)? {
-    guard let source = source(of: mount), !source.isEmpty, source.hasPrefix(folder),
+    guard let source = mount.projectSource, !source.isEmpty, source.hasPrefix(folder),
       !paths.contains(where: { $0.isWithin(source) })
     else { return nil }
-    let used = project.services.flatMap(\.volumes).compactMap(self.source(of:)) + project.files
+    let used = project.services.flatMap(\.volumes).compactMap(\.projectSource) + project.files
     var unused: Set<String> = []
     for path in paths where path.hasPrefix(folder) {
       let parts = path.dropFirst(folder.count).split(separator: "/").prefix(8)
@@ -129,12 +115,6 @@ package struct ProjectText {
     unused.subtract(used.map { String($0.dropFirst(folder.count)) })
     let wrong = String(source.dropFirst(folder.count))
     return MountSource.intended(by: wrong, among: unused).map { (wrong, $0) }
-  }
-
-  /// The source of a bind mount within the input; nil outside of it.
-  private func source(of mount: VolumeMount) -> String? {
-    guard mount.kind == .bind, let source = mount.source else { return nil }
-    return source == "." || source == "./" ? "" : ProjectPath.joined("", source)
   }
 
   // MARK: Editing
@@ -157,6 +137,13 @@ package struct ProjectText {
     ComposeProject(
       files: project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
     ) { edited[$0] ?? readFile($0) }
+  }
+
+  /// The model of the stack with some files edited.
+  func stack(with edited: [String: [UInt8]]) -> Stack {
+    Stack(
+      project(with: edited),
+      files: InputFiles(paths: paths) { [readFile] in edited[$0] ?? readFile($0) })
   }
 
   /// The services whose compose settings differ once some files are edited.

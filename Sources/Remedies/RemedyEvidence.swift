@@ -1,6 +1,7 @@
 package import ComposeFile
 package import Diagnosis
 package import Findings
+package import StackModel
 
 /// The evidence about a stack other than its files.
 package struct RemedyEvidence {
@@ -38,6 +39,8 @@ package struct RemedyEvidence {
   package var stack: KnownStack
   package var findings: FindingSet
   package var containers: [Container]
+  /// The mismatches of the stack model, to which causes refer by position.
+  package var mismatches: [Mismatch] = []
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

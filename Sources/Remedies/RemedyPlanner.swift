@@ -15,15 +15,15 @@ package struct RemedyPlanner {
   /// The editors that take precedence over the setting changes of a cause file or finding.
   private static var preferred: [any Editor.Type] {
     [
-      DollarEditor.self, LoginEditor.self, MemoryLimitEditor.self, StartOrderEditor.self,
-      NetworkEditor.self, MemoryVolumeEditor.self,
+      MismatchEditor.self, NetworkEditor.self, DollarEditor.self, MemoryLimitEditor.self,
+      StartOrderEditor.self, MemoryVolumeEditor.self,
     ]
   }
   /// The editors that run only if the remedy has no setting changes.
   private static var others: [any Editor.Type] {
     [
-      LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self, BindAddressEditor.self,
-      AddressEditor.self, PublishedPortEditor.self, HiddenModulesEditor.self,
+      LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
+      PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
       AllowedHostEditor.self, SpellingEditor.self,
     ]
@@ -108,9 +108,6 @@ package struct RemedyPlanner {
       }
       attach(files, note: proposal.note, to: &remedy)
       return files
-    }
-    if !keepsSteps, fault.isOf(.databaseNotPrepared, .connectionRefused, .nameNotResolved) {
-      remedy.changes = text.project.includingSharedVariables(remedy.changes)
     }
     let files = try files([:], remedy.changes)
     guard !files.isEmpty else { return [:] }
@@ -211,29 +208,5 @@ extension Remedy.Step {
   fileprivate var isEditOrStart: Bool {
     kind == .edit
       || kind == .automatic && operations.allSatisfy { $0.starts && $0.action != .restart }
-  }
-}
-
-extension ComposeProject {
-  /// The changes, also for each service that takes a changed variable from the same place.
-  ///
-  /// The value is then corrected in the shared anchor or env file, and not overridden.
-  fileprivate func includingSharedVariables(_ changes: [SettingChange]) -> [SettingChange] {
-    let shared = changes.flatMap { change -> [SettingChange] in
-      let name = String(change.path.trimmingPrefix("environment."))
-      guard let origin = self[service: change.service]?[environment: name]?.origin else {
-        return []
-      }
-      return services.filter { service in
-        let other = service[environment: name]?.origin
-        return service.productKind == nil && other?.file == origin.file
-          && other?.range == origin.range
-      }.map { service in
-        var copy = change
-        copy.service = service.name
-        return copy
-      }
-    }
-    return (changes + shared).distinct { [$0.service, $0.path] }
   }
 }

@@ -1,37 +1,37 @@
+import Basics
 package import ComposeFile
-import Findings
 
-/// The input of the checks: the active services of a project and its files.
+/// What a stack is set up to do: its services, their settings, connections and accounts.
+///
+/// It is filled once, and checks, diagnosis and remedies all ask it.
 package struct Stack {
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
-  /// Reads a project file; nil if the files are not available.
-  package let readFile: ComposeProject.FileReader?
-  /// Whether a file that cannot be read is not there; a saved bundle may lack some.
-  package let hasAllFiles: Bool
-  /// The services by their DNS names.
-  private let byHost: [String: ComposeService]
+  package let files: InputFiles
   /// The services that others wait to complete.
   package let awaitedToEnd: Set<String>
-  /// All services, the inactive too, by name.
+  /// All pairs of values that must agree and do not.
+  package private(set) var mismatches: [Mismatch] = []
+  private let observations: [String: ServiceObservation]
+  /// The active services by their DNS names.
+  private let byHost: [String: ComposeService]
+  /// All services, the inactive too.
   private let byName: [String: ComposeService]
-  /// The configured connections of each service, by its name.
-  private var peers: [String: [ClientConnection]] = [:]
+  private var mounted: [String: [MountedFile]] = [:]
+  private var settings: [String: [Setting]] = [:]
+  private var connections: [String: [Connection]] = [:]
+  private var accounts: [String: ServerAccounts] = [:]
+  /// The env files that several services read.
+  private let sharedFiles: Set<String>
 
-  /// Keeps the active services and finds their connections.
-  ///
-  /// - Parameters:
-  ///   - project: The resolved project.
-  ///   - readFile: For checks of mounted files; without it they report nothing.
-  ///   - hasAllFiles: Whether `readFile` sees the folder itself and not a part of it.
+  /// Fills the model; `observations` are by service.
   package init(
-    _ project: ComposeProject, readFile: ComposeProject.FileReader? = nil, hasAllFiles: Bool = false
+    _ project: ComposeProject, files: InputFiles = InputFiles(),
+    observations: [String: ServiceObservation] = [:]
   ) {
-    self.project = project
-    self.hasAllFiles = hasAllFiles
+    (self.project, self.files, self.observations) = (project, files, observations)
     services = project.services.filter(\.isActive)
-    self.readFile = readFile
     awaitedToEnd = Set(
       services.flatMap(\.dependencies).filter { $0.condition == .completed }.map(\.service))
     byName = Dictionary(project.services.map { ($0.name, $0) }) { first, _ in first }
@@ -39,37 +39,55 @@ package struct Stack {
       services.map { ($0.name, $0) }
         + services.flatMap { service in service.hostNames.map { ($0, service) } }
     ) { first, _ in first }
-    let shared = Self.sharedFiles(services)
-    peers = Dictionary(
-      services.map { service in
-        let own = service.clientConnections.filter { connection in
-          // A shared env_file also gives a server addresses that only its clients use.
-          service.product == nil || !shared.contains(connection.host.evidence.source)
-        }
-        return (service.name, own + proxyConnections(of: service))
-      }
-    ) { first, _ in first }
+    let readers = Dictionary(grouping: services.flatMap { Set($0.environmentFiles.map(\.path)) }) {
+      $0
+    }
+    sharedFiles = Set(readers.filter { $0.value.count > 1 }.keys)
+    let hosts = Set(byHost.keys)
+    for service in services { fill(service, hosts: hosts) }
+    mismatches = Mismatch.all(in: self)
   }
 
-  /// The env_files that several services read.
-  private static func sharedFiles(_ services: [ComposeService]) -> Set<String> {
-    var seen: Set<String> = []
-    var shared: Set<String> = []
-    for service in services {
-      for path in Set(service.environmentFiles.map(\.path)) where !seen.insert(path).inserted {
-        shared.insert(path)
-      }
+  private mutating func fill(_ service: ComposeService, hosts: Set<String>) {
+    let own = files.contents(mountedBy: service, in: project)
+    let all = service.programSettings(
+      files: own, running: observations[service.name]?.environment ?? [:], readFile: files.readFile)
+    (mounted[service.name], settings[service.name]) = (own, all)
+    accounts[service.name] = ServerAccounts(service, all)
+    let finder = ConnectionFinder(settings: all, peers: hosts.subtracting(service.hostNames))
+    // A shared env file also gives a server addresses that only its clients use.
+    connections[service.name] = finder.connections.filter {
+      service.product == nil || !isShared($0.host.setting)
     }
-    return shared
   }
+
+  package var readFile: ComposeProject.FileReader? { files.readFile }
+  package var hasAllFiles: Bool { files.isComplete }
 
   /// The service of a name, active or not.
   package func service(named name: String) -> ComposeService? { byName[name] }
 
-  /// The peers that a service's environment and mounted proxy configuration name.
-  package func connections(of service: ComposeService) -> [ClientConnection] {
-    peers[service.name] ?? []
+  package func mountedFiles(of service: ComposeService) -> [MountedFile] {
+    mounted[service.name] ?? []
   }
+
+  /// All that a service's program is told: variables, options, mounts and keys of mounted files.
+  package func settings(of service: String) -> [Setting] { settings[service] ?? [] }
+
+  package func connections(of service: ComposeService) -> [Connection] {
+    connections[service.name] ?? []
+  }
+
+  package func accounts(of service: ComposeService) -> ServerAccounts? { accounts[service.name] }
+
+  package func observation(of service: String) -> ServiceObservation {
+    observations[service] ?? ServiceObservation()
+  }
+
+  /// Whether a setting is in an env file of several services, not all of which need it.
+  func isShared(_ setting: Setting) -> Bool { sharedFiles.contains(setting.origin.file) }
+
+  // MARK: Who reaches whom
 
   /// The services that are configured to connect to a service.
   package func clients(of service: ComposeService) -> [ComposeService] {
@@ -79,10 +97,23 @@ package struct Stack {
     }
   }
 
+  /// The services that each client is configured to connect to.
+  package var servers: [String: [String]] {
+    connections.mapValues { $0.compactMap { server(of: $0)?.name }.distinct() }
+  }
+
+  /// The other service that a connection leads to.
+  package func server(of connection: Connection) -> ComposeService? {
+    let server = byName[connection.client].flatMap {
+      service(called: connection.endpoint.host, by: $0)
+    }
+    return server?.name == connection.client ? nil : server
+  }
+
   /// The service that a host name leads to: by service, container or host name, alias or link.
   package func service(called host: String, by client: ComposeService) -> ComposeService? {
     if let link = client.linkTarget(of: host) { return byName[link] }
-    return byHost[host]
+    return byHost[host] ?? byHost[host.lowercased()]
   }
 
   /// Whether a host name may resolve outside the project: by `extra_hosts` or an external network.
@@ -100,5 +131,12 @@ package struct Stack {
   package func canReach(_ one: ComposeService, _ other: ComposeService) -> Bool {
     guard one.networkMode == nil, other.networkMode == nil else { return true }
     return !Set(one.networks.map(\.name)).isDisjoint(with: other.networks.map(\.name))
+  }
+
+  /// The ports on which a service is seen to listen, or else those that its files suggest.
+  package func ports(of service: ComposeService) -> Set<Int> {
+    let seen = observation(of: service.name)
+    return seen.listeners.map { Set($0.map(\.port)) }
+      ?? service.likelyPorts.union(seen.loggedListeners.map(\.port))
   }
 }

@@ -4,14 +4,14 @@ import Remedies
 import Testing
 
 @Suite struct AddressEditTests {
-  private static func proxied(_ configuration: String, listening: String = "8000") -> PlannedStack {
+  private static func proxied(_ configuration: String, listening: Int = 8000) -> PlannedStack {
     var stack = PlannedStack(
       """
       proxy: {image: proxy, volumes: ['./conf:/etc/proxy']}
       web: {image: web}
       """, files: ["conf/site.conf": configuration])
     stack.found("app/refused", "proxy", ["peer": ["10.0.0.3:81"]])
-    stack.found("app/listening", "web", ["listening": [listening]])
+    stack.listening["web"] = listening
     return stack
   }
 
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test func aPortThatIsListenedOnStays() {
-    let remedy = Self.proxied("to web:81\n", listening: "81").remedy(
+    let remedy = Self.proxied("to web:81\n", listening: 81).remedy(
       .connectionRefused, of: "proxy")
     #expect(remedy.edits.isEmpty && !remedy.isAutomatic)
   }
@@ -61,7 +61,7 @@ import Testing
       """
       proxy: {image: proxy, volumes: ['./a.yml:/a.yml'], networks: [front]}
       web: {image: web, networks: [\(network)]}
-      """, files: ["a.yml": "url: http://web:80\n"])
+      """, files: ["a.yml": "servers: [{url: 'http://web:80'}]\n"])
     stack.files["compose.yaml"]? += "networks: {front: , back: }\n"
     #expect(stack.remedy(.nameNotResolved, of: "proxy").after.contains("[back, front]") == isEdited)
   }
@@ -78,7 +78,7 @@ import Testing
     ("serve --db 127.0.0.1:5432", false),
   ])
   func onlyABindAddressIsOpened(command: String, isEdited: Bool) {
-    let stack = PlannedStack("api: {image: api, command: '\(command)'}")
+    let stack = PlannedStack("api: {image: api, command: '\(command)', expose: [80]}")
     let remedy = stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
     #expect(remedy.after.contains("0.0.0.0") == isEdited)
   }

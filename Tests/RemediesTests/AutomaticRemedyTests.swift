@@ -64,7 +64,8 @@ import Testing
   @Test(arguments: [("network_mode: 'service:api'", "api side"), ("depends_on: [api]", "api")])
   func aServiceInTheSameNamespaceIsRecreatedToo(setting: String, recreated: String) {
     var stack = PlannedStack(
-      "api: {image: api, command: serve --host 127.0.0.1}\nside: {image: side, \(setting)}")
+      "api: {image: api, command: serve --host 127.0.0.1, expose: [80]}\nside: {image: side, \(setting)}"
+    )
     stack.containers = ["api", "side"].map(RemedyEvidence.Container.init)
     let remedy = stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
     #expect(remedy.commands == ["docker compose -p shop up -d --no-deps --pull never \(recreated)"])

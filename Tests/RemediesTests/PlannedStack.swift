@@ -1,6 +1,7 @@
 import ComposeFile
 import Findings
 import Remedies
+import StackModel
 
 @testable import Diagnosis
 
@@ -10,6 +11,8 @@ struct PlannedStack {
   var findings: [Finding] = []
   var logs: [String: [String]] = [:]
   var containers: [RemedyEvidence.Container] = []
+  /// The one port on which a service is seen to listen.
+  var listening: [String: Int] = [:]
   var limit: Cause.Limit?
 
   init(_ services: String, files: [String: String] = [:]) {
@@ -24,6 +27,19 @@ struct PlannedStack {
     )
   }
 
+  private var read: ComposeProject.FileReader { { [files] in files[$0].map { Array($0.utf8) } } }
+
+  var model: Stack {
+    let observations = listening.mapValues { port in
+      var seen = ServiceObservation()
+      seen.listeners = [ServiceObservation.Socket(port: port, isLoopback: false)]
+      return seen
+    }
+    return Stack(
+      ComposeProject(readFile: read), files: InputFiles(paths: Array(files.keys), readFile: read),
+      observations: observations)
+  }
+
   func remedy(_ failureClass: FailureClass, of service: String) -> Remedy {
     remedy("test/cause", failureClass, of: service)
   }
@@ -31,7 +47,6 @@ struct PlannedStack {
   func remedy(_ id: String, _ failureClass: FailureClass, of service: String)
     -> Remedy
   {
-    let read: ComposeProject.FileReader = { [files] in files[$0].map { Array($0.utf8) } }
     let project = ComposeProject(readFile: read)
     var stack = KnownStack(
       services: project.services.map { written in
@@ -43,15 +58,18 @@ struct PlannedStack {
       })
     stack.composeFile = "compose.yaml"
     stack.project = "shop"
-    let cause = CauseScore(
+    var cause = CauseScore(
       id: id, confidence: .likely, probability: 0.9, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
+    let model = model
+    cause.mismatch = model.mismatches.firstIndex { $0.kind.failureClasses.contains(failureClass) }
     var assessment = Assessment(
       verdict: .faulty, summary: "", causes: [cause],
       remedies: [Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])])
-    let evidence = RemedyEvidence(
+    var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
+    evidence.mismatches = model.mismatches
     let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
     _ = RemedyPlanner(text, evidence: evidence) { _ in plan }.complete(&assessment)

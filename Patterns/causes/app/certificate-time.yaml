@@ -4,6 +4,7 @@ explanation: >-
   renewal, or a clock is wrong.
 prior: normal
 class: tls
+at-server: true
 evidence:
   - finding: tls/time
     strength: always
@@ -20,7 +21,7 @@ next-check:
 remedy:
   title: 'Renew the certificate, or set the clock'
   steps:
-    - do: 'Renew the certificate with its issuer, or set the host''s clock if that is wrong'
+    - do: 'Renew the certificate of the server with its issuer, or set the host''s clock if that is wrong'
     - do: 'Restart {service}'
       operation: restart
 source: 'see the sources of its signatures and checks'

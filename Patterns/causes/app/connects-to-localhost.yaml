@@ -28,12 +28,8 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Use the service name instead of localhost'
-  apply-fixes-of: [compose/localhost-peer]
   steps:
-    - do: 'Replace localhost with the service name'
-      set: {}
-      otherwise:
-        - do: 'In the settings of {service}, replace localhost with the other service''s name and container port'
+    - do: 'In the settings of {service}, replace localhost with the other service''s name and container port'
     - do: 'Recreate {service}'
       operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -52,12 +52,8 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Listen on 0.0.0.0'
-  apply-fixes-of: [compose/listens-on-loopback]
   steps:
-    - do: 'Make the service listen on all addresses of its container'
-      set: {}
-      otherwise:
-        - do: 'Set the bind address of the service to 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
+    - do: 'Set the bind address of the service to 0.0.0.0 (HOST, --host, BIND, listen_addresses)'
     - do: 'Recreate {peer.service}'
       operation: recreate
       of: peer

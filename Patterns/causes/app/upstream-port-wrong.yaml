@@ -46,12 +46,8 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Use the port that the service listens on'
-  apply-fixes-of: [compose/peer-port-differs]
   steps:
-    - do: 'Correct the port in the client''s setting'
-      set: {}
-      otherwise:
-        - do: 'In the client''s settings, use the port that the other service listens on inside its container, not the published one'
+    - do: 'In the client''s settings, use the port that the other service listens on inside its container, not the published one'
     - do: 'Recreate {service}'
       operation: force-recreate
 source: 'see the sources of its signatures and checks'

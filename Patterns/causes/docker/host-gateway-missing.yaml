@@ -28,13 +28,9 @@ next-check:
   why: 'no output means that the name is not mapped'
 remedy:
   title: 'Map the name to the host'
-  apply-fixes-of: [compose/host-docker-internal]
   steps:
-    - do: 'Use the service name instead'
-      set: {}
-      otherwise:
-        do: 'Map host.docker.internal to the host'
-        set: {extra_hosts.host.docker.internal: host-gateway}
+    - do: 'Map host.docker.internal to the host'
+      set: {extra_hosts.host.docker.internal: host-gateway}
     - do: 'Recreate the client'
       operation: recreate
       check: '{logs}'

@@ -31,7 +31,6 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Put both services on one network'
-  apply-fixes-of: [compose/networks-disjoint]
   steps:
     - do: 'Put {service} on the network of {peer.service}'
       set: {'networks.{network-key}': '', 'networks.{peer.network-key}': ''}

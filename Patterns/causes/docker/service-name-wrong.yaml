@@ -50,12 +50,8 @@ next-check:
   why: 'lists the existing containers'
 remedy:
   title: 'Use the name of the service'
-  apply-fixes-of: [compose/host-unknown]
   steps:
-    - do: 'Replace the host name with the service name'
-      set: {}
-      otherwise:
-        - do: 'In the settings of {service}, replace the unknown host name with the name of a service'
+    - do: 'In the settings of {service}, replace the unknown host name with the name of a service'
     - do: 'Recreate {service}'
       operation: recreate
 source: 'see the sources of its signatures and checks'

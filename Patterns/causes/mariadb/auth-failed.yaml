@@ -41,12 +41,8 @@ remedy:
   title: 'Give the client the password of the server'
   danger: >-
     Do not delete the volume to apply a changed variable: you would lose the data.
-  apply-fixes-of: [compose/credentials-differ]
   steps:
-    - do: 'Give the client the login of the server'
-      set: {}
-      otherwise:
-        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Give the client the user and password that the server has stored'
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

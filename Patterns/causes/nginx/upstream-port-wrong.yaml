@@ -34,7 +34,6 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Use the port that the upstream listens on'
-  apply-fixes-of: [compose/peer-port-differs]
   steps:
     - do: 'In the nginx configuration, change the port of {peer.service} to {found.listening}'
       otherwise:

@@ -53,12 +53,8 @@ remedy:
   danger: >-
     POSTGRES_PASSWORD is used only when the data directory is first created. Changing it later has
     no effect. Never delete the volume to apply it.
-  apply-fixes-of: [compose/credentials-differ]
   steps:
-    - do: 'Give the client the login of the server'
-      set: {}
-      otherwise:
-        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Give the client the user and password that the server has stored'
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

@@ -36,24 +36,14 @@ remedy:
   danger: >-
     If POSTGRES_DB was changed after the first start, your data is in the database of the old name,
     and a new database is empty. Do not delete the volume to apply POSTGRES_DB.
-  apply-fixes-of: [compose/database-name-differs]
   steps:
-    - do: 'Give the client the name of the database that the server has'
-      set: {}
+    - do: 'Create {found.database}, which the client asks for'
+      command: '{postgres.admin-sql} -c ''create database "{found.database}"'''
       otherwise:
-        - do: 'Create {found.database}, which the client asks for'
-          command: '{postgres.admin-sql} -c ''create database "{found.database}"'''
         - do: 'Create the database that the client asks for, or correct its name'
-    - do: 'Recreate {client.service}'
-      operation: recreate
-      of: client
-      when: [compose/database-name-differs]
-      otherwise:
-        - do: 'Recreate the client'
     - do: 'Restart {client.service}'
       operation: restart
       of: client
-      unless: [compose/database-name-differs]
       otherwise:
         - do: 'Restart the client'
 source: 'see the sources of its signatures and checks'

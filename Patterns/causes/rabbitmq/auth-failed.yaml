@@ -38,12 +38,8 @@ remedy:
   danger: >-
     RABBITMQ_DEFAULT_USER is used only when the data folder is empty. Do not delete the volume to
     apply it.
-  apply-fixes-of: [compose/credentials-differ, compose/rabbitmq-guest-remote]
   steps:
-    - do: 'Give the client the login of the server'
-      set: {}
-      otherwise:
-        - do: 'Give the client the user and password that the server has stored'
+    - do: 'Give the client the user and password that the server has stored'
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

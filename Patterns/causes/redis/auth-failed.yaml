@@ -34,7 +34,6 @@ next-check:
   why: 'PONG means that the server accepts the password it was started with'
 remedy:
   title: 'Give the client the password of the server'
-  apply-fixes-of: [compose/credentials-differ]
   steps:
     - do: 'Give the client the password of the server; in a URL, special characters must be percent-encoded'
     - do: 'Recreate {client.service}'

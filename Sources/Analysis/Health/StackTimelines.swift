@@ -171,7 +171,7 @@ struct StackTimelines {
     let named =
       variables.flatMap { addresses.services(inVariable: $0.name, value: $0.value) }
       + command.flatMap { addresses.services(in: $0, acceptsBareNames: false) }
-    return Set(declared + named).subtracting([name])
+    return Set(declared + named + evidence.servers[name, default: []]).subtracting([name])
   }
 
   /// Services whose container was removed while others kept running.

@@ -27,8 +27,7 @@ package struct StackOutline {
     for container in evidence.engine.inspections.values where services[container.service] == nil {
       add(container)
     }
-    guard let project = evidence.project else { return }
-    let stack = Stack(project, readFile: evidence.readFile)
+    guard let stack = evidence.model(logged: FindingSet()) else { return }
     for service in stack.services {
       if services[service.name] == nil { add(service) }
       services[service.name]? += Self.list("depends on", service.dependencies.map(\.service))
@@ -74,19 +73,19 @@ package struct StackOutline {
   }
 
   /// A connection without its password.
-  private static func line(_ connection: ClientConnection, in stack: Stack) -> Line {
-    let (endpoint, place) = (connection.endpoint, connection.host.evidence)
+  private static func line(_ connection: Connection, in stack: Stack) -> Line {
+    let (endpoint, place) = (connection.endpoint, connection.host.setting.evidence)
     let address =
       (endpoint.scheme.map { $0 + "://" } ?? "") + endpoint.host
       + (endpoint.port.map { ":\($0)" } ?? "")
     let login = [
-      (endpoint.user ?? connection.user?.text).map { ", user \($0)" },
-      (endpoint.database ?? connection.database?.text).map { ", database \($0)" },
+      endpoint.user.map { ", user \($0)" },
+      endpoint.database.map { ", database \($0)" },
     ]
-    let server = stack.service(called: endpoint.host, by: connection.client)?.name
+    let server = stack.server(of: connection)?.name
     return Line(
-      services: [connection.client.name, server].compactMap { $0 },
-      text: "\(connection.client.name) -> \(address)\(login.compactMap { $0 }.joined())"
+      services: [connection.client, server].compactMap { $0 },
+      text: "\(connection.client) -> \(address)\(login.compactMap { $0 }.joined())"
         + "  # \(place.source)\(place.line.map { ":\($0)" } ?? "")")
   }
 }

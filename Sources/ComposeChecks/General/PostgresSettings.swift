@@ -61,7 +61,7 @@ struct PostgresSettings: ComposeCheck {
   private static let requiringModes: Set<String> = ["require", "verify-ca", "verify-full"]
 
   private func tls(
-    _ connection: ClientConnection, _ client: ComposeService, _ stack: Stack
+    _ connection: Connection, _ client: ComposeService, _ stack: Stack
   ) -> Finding? {
     guard let server = stack.service(called: connection.endpoint.host, by: client) else {
       return nil
@@ -69,14 +69,14 @@ struct PostgresSettings: ComposeCheck {
     if server.product?.kind == "redis", connection.endpoint.scheme == "rediss",
       server.option("--tls-port") == nil, !server.mountsConfiguration
     {
-      return differ(client, server, connection.host.evidence, "rediss://", [])
+      return differ(client, server, connection.host.setting.evidence, "rediss://", [])
     }
     guard server.officialProduct?.kind == "postgres", !server.mountsConfiguration,
       !["on", "true", "1", "yes"].contains(server.serverSetting("ssl") ?? "off")
     else { return nil }
     let option = connection.endpoint.options["sslmode"]
     if let option, Self.requiringModes.contains(option) {
-      return differ(client, server, connection.host.evidence, "sslmode=\(option)", [])
+      return differ(client, server, connection.host.setting.evidence, "sslmode=\(option)", [])
     }
     let variable = client.environment.first {
       ($0.name.hasSuffix("SSLMODE") || $0.name.hasSuffix("SSL_MODE"))

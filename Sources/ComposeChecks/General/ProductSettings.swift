@@ -19,16 +19,13 @@ struct ProductSettings: ComposeCheck {
     "compose/redis-noeviction", "Redis has a maxmemory and refuses writes when it is reached.")
   static let packet = CheckRule(
     "compose/max-allowed-packet-small", "max_allowed_packet of MySQL or MariaDB is below 16 MiB.")
-  static let loopback = CheckRule(
-    "compose/listens-on-loopback",
-    "A service is told to listen on its own loopback, where no other container reaches it.")
-  static let rules = [discovery, kafka, kafkaCluster, mosquitto, eviction, packet, loopback]
+  static let rules = [discovery, kafka, kafkaCluster, mosquitto, eviction, packet]
 
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [
         discovery(service), kafka(service, stack), mosquitto(service), eviction(service),
-        packet(service), loopback(service, stack),
+        packet(service),
       ].compactMap { $0 }
     } + clusterIds(stack)
   }
@@ -122,34 +119,5 @@ struct ProductSettings: ComposeCheck {
       proves: "A row or statement that is larger breaks the connection off; the default is 16 MiB "
         + "or more.",
       at: [service.evidence(of: "command")], values: ["size": [text]])
-  }
-
-  /// Detects a service with clients or ports that listens on its loopback: `BIND: '127.0.0.1:80'`.
-  private func loopback(_ service: ComposeService, _ stack: Stack) -> Finding? {
-    guard service.networkMode == nil else { return nil }
-    let names = [
-      "BIND", "BIND_ADDR", "BIND_ADDRESS", "LISTEN_HOST", "LISTEN_ADDR", "HOST", "BIND_HOST",
-    ]
-    let variable = names.lazy.compactMap { service[environment: $0] }
-      .first { ["127.0.0.1", "localhost"].contains($0.value.prefix { $0 != ":" }) }
-    let option = service.option("--host", "--bind", "-b").flatMap { text in
-      ["127.0.0.1", "localhost"].contains(text.prefix { $0 != ":" }) ? text : nil
-    }
-    guard variable != nil || option != nil,
-      !service.declaredPorts.isEmpty || !stack.clients(of: service).isEmpty
-        || stack.services.contains(where: {
-          $0.dependencies.contains { $0.service == service.name }
-        })
-    else { return nil }
-    // HOST can also be the name by which browsers know the service.
-    return Self.loopback.finding(
-      variable?.name == "HOST" ? .warning : .error, service,
-      "\(service.name) is told to listen on \(variable?.value ?? option ?? "")",
-      proves: "Neither other containers nor a published port reach the loopback of a container.",
-      at: [variable?.evidence ?? service.evidence(of: "command")],
-      fixes: variable.map { variable in
-        let port = variable.value.firstIndex(of: ":").map { String(variable.value[$0...]) } ?? ""
-        return [.environment(service.name, variable.name, "0.0.0.0" + port)]
-      } ?? [])
   }
 }

@@ -3,7 +3,7 @@ import ComposeFile
 import Findings
 import StackModel
 
-/// Checks for unset variables, stray quotes and unescaped dollar signs.
+/// Checks for unset variables and unescaped dollar signs.
 struct ProjectVariables: ComposeCheck {
   static let unset = CheckRule(
     "compose/variable-unset",
@@ -14,17 +14,14 @@ struct ProjectVariables: ComposeCheck {
   static let passThrough = CheckRule(
     "compose/variable-not-passed",
     "A variable is to be passed on from the shell, which does not set it.")
-  static let quotes = CheckRule(
-    "compose/quotes-in-value",
-    "A value of the list form has quotes around it, which become part of the value.")
   static let dollar = CheckRule(
     "compose/dollar-in-secret",
     "A secret has a `$` that compose takes for the start of a variable's name.")
-  static let rules = [unset, required, passThrough, quotes, dollar]
+  static let rules = [unset, required, passThrough, dollar]
 
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
-      unset(service) + passThrough(service) + quotes(service) + dollar(service)
+      unset(service) + passThrough(service) + dollar(service)
     } + required(stack) + elsewhere(stack.project)
   }
 
@@ -92,24 +89,6 @@ struct ProjectVariables: ComposeCheck {
           + "stack; where that has none, the container has none.",
         at: [first.origin.evidence(text: first.value)], values: ["variable": names])
     ]
-  }
-
-  /// Detects quotes that become part of a value in the list form: `TZ="Europe/Berlin"`.
-  private func quotes(_ service: ComposeService) -> [Finding] {
-    service.environment.compactMap { variable in
-      let value = variable.value
-      guard variable.isAssignment, value.count >= 2, let first = value.first, "\"'".contains(first),
-        value.last == first,
-        variable.origin.kind == .compose, variable.variables.isEmpty
-      else { return nil }
-      let inner = String(value.dropFirst().dropLast())
-      guard !inner.contains(first), !inner.contains("{") else { return nil }
-      return Self.quotes.finding(
-        .warning, service, "\(variable.name) has quotes as part of its value",
-        proves: "In the list form everything behind the equals sign is the value, quotes too.",
-        at: [variable.evidence], values: ["variable": [variable.name]],
-        fixes: [.environment(service.name, variable.name, inner)])
-    }
   }
 
   private func required(_ stack: Stack) -> [Finding] {

@@ -50,7 +50,7 @@ struct AllowedHosts: ComposeCheck {
 
   /// Whether a proxy forwards its clients' Host header; nginx needs `proxy_set_header Host $host;`.
   private func forwardsHost(_ client: ComposeService, _ stack: Stack) -> Bool {
-    guard !stack.proxyConnections(of: client).isEmpty else { return false }
+    guard stack.connections(of: client).contains(where: \.isUpstream) else { return false }
     guard client.product?.kind == "nginx" else { return true }
     return stack.mountedFiles(of: client).flatMap(\.lines).contains { _, text in
       let words = text.lowercased().split(whereSeparator: \.isWhitespace)

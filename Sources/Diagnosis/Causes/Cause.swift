@@ -111,6 +111,8 @@ package struct Cause: Sendable {
   package var failureClass: FailureClass?
   /// Whether it is a fallback, reported only if no other cause is accepted.
   var isLastResort = false
+  /// Whether a client reports it, and its server is the place of the repair.
+  var isAtServer = false
   /// The product that the stack must run; nil for any.
   var appliesTo: String?
   package var evidence: [Link]

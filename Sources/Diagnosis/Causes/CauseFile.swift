@@ -59,14 +59,15 @@ package struct CauseFile {
   private static let keys = [
     "title", "explanation", "prior", "applies-to", "evidence", "requires", "refuted-by",
     "over-when", "risk-when", "leads-to", "explains", "confused-with", "missing", "next-check",
-    "remedy", "source", "last-resort", "class", "afterwards",
+    "remedy", "source", "last-resort", "at-server", "class", "afterwards",
   ]
 
   private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
     Cause(
       id: id, prior: try keyword(root["prior"], default: .normal),
       failureClass: try failureClass(root["class"]),
-      isLastResort: root["last-resort"]?.text == "true", appliesTo: product,
+      isLastResort: root["last-resort"]?.text == "true",
+      isAtServer: root["at-server"]?.text == "true", appliesTo: product,
       evidence: try list(root["evidence"]).map(link),
       requires: groups(root["requires"]),
       refutedBy: try list(root["refuted-by"]).map(refutation),

@@ -7,6 +7,8 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   /// How long it had been running at the time of the check.
   package var uptimeSeconds: Int?
   package var listeners: [ListeningSocket]?
+  /// The listeners, its own and those of others, to which it has a connection established.
+  package var peers: [ListeningSocket]?
   /// The user of its main process.
   package var user: ProcessUser?
   /// The users of its processes that have no children, which do the work of a forking server.

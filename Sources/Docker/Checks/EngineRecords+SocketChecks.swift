@@ -3,12 +3,22 @@ import Findings
 
 extension EngineRecords {
   /// The sockets of each service that has finished starting and listens at all.
-  var settledListeners: [String: [ListeningSocket]] {
+  package var settledListeners: [String: [ListeningSocket]] {
     var result: [String: [ListeningSocket]] = [:]
     for (container, check) in checked {
       guard let sockets = check.listeners, !sockets.isEmpty, !Self.isStarting(container, check)
       else { continue }
       result[container.service, default: []] += sockets
+    }
+    return result
+  }
+
+  /// The far ends of the connections of each service that has finished starting.
+  package var settledPeers: [String: [ListeningSocket]] {
+    var result: [String: [ListeningSocket]] = [:]
+    for (container, check) in checked
+    where check.listeners != nil && !Self.isStarting(container, check) {
+      result[container.service, default: []] += check.peers ?? []
     }
     return result
   }

@@ -67,6 +67,7 @@ struct EngineCheck {
     }
     var check = known
     check.listeners = check.listeners ?? ListeningSocket.list(procNetTCP: text(.sockets))
+    check.peers = check.peers ?? ListeningSocket.peers(procNetTCP: text(.sockets))
     check.user = check.user ?? ProcessUser(procStatus: text(.user))
     if needsAccounts, let passwd = file("/etc/passwd"), let group = file("/etc/group") {
       check.user = ProcessUser(setting: container.user, passwd: passwd, group: group)

@@ -64,6 +64,7 @@ struct HostCheck {
       let tcp6 =
         HostFiles.status(folder + "/net/tcp6") == nil ? "" : HostFiles.text(folder + "/net/tcp6")
       check.listeners = tcp6.flatMap { ListeningSocket.list(procNetTCP: tcp + $0) }
+      check.peers = tcp6.flatMap { ListeningSocket.peers(procNetTCP: tcp + $0) }
     }
     if hasHostIDs {
       check.user = HostFiles.text(folder + "/status").flatMap { ProcessUser(procStatus: $0) }

@@ -1,7 +1,8 @@
 import Basics
-import ComposeFile
+package import ComposeFile
 import Platform
 import Remedies
+import StackModel
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -10,7 +11,7 @@ import Foundation
 #endif
 
 /// The project files, other than compose files, that a remedy may edit.
-struct EditableFiles {
+package struct EditableFiles {
   let project: ComposeProject
   /// The folder of the compose file on this machine.
   let folder: String
@@ -19,10 +20,14 @@ struct EditableFiles {
   private static let maxEntries = 256
   private static let maxDepth = 2
 
+  package init(project: ComposeProject, folder: String) {
+    (self.project, self.folder) = (project, folder)
+  }
+
   /// The configuration files and start scripts in mounted folders, each with its mounted path.
   ///
   /// For a source that is missing or empty, they are those of the path that was probably meant.
-  var all: [(path: String, target: String)] {
+  package var all: [(path: String, target: String)] {
     let sources = Set(project.services.flatMap(\.volumes).compactMap(Self.source))
     var unused: Set<String>?
     return project.services.flatMap { service in

@@ -3,6 +3,7 @@ import Basics
 import ComposeFile
 import Failures
 import Remedies
+import StackModel
 
 /// The project files that one service is made from: its settings, its mounts and its build.
 struct ServiceFiles {

@@ -7,6 +7,7 @@ import Docker
 import Findings
 import Live
 import Remedies
+import StackModel
 
 /// Looks at a project's folder, and asks the engine and compose what a start would meet.
 ///

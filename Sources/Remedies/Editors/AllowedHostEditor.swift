@@ -1,6 +1,8 @@
+import Basics
 import ComposeFile
 import Diagnosis
 import Findings
+import StackModel
 
 /// Adds the names by which the stack reaches a service to a list such as `DJANGO_ALLOWED_HOSTS`.
 ///
@@ -13,10 +15,14 @@ enum AllowedHostEditor: Editor {
     let logged = fault.findings.flatMap(\.samples).map(\.text)
     for service in fault.services {
       let finding = fault.evidence.findings.all(rule).first { $0.subject?.name == service.name }
-      guard let finding, let names = finding.values["missing-host"],
-        let list = finding.values["variable"]?.first.flatMap({ service[environment: $0] }),
+      let missing = finding?.values["missing-host"] ?? []
+      let isShown =
         fault.cause.supporting.contains(rule)
-          || names.contains(where: { name in logged.contains { $0.contains("'\(name)'") } })
+        || missing.contains { name in logged.contains { $0.contains("'\(name)'") } }
+      let names =
+        isShown && !missing.isEmpty ? missing : refusedAddresses(of: service, logged, fault)
+      guard let list = service.environment.first(where: { $0.name.hasSuffix("ALLOWED_HOSTS") }),
+        names.contains(where: { !list.value.split { ", \"'[]".contains($0) }.contains($0[...]) })
       else { continue }
       var proposal = Proposal(
         action: "Add \(names.joined(separator: ", ")) to \(list.name)",
@@ -36,6 +42,20 @@ enum AllowedHostEditor: Editor {
       return proposal
     }
     return nil
+  }
+
+  /// The addresses of the stack's clients that a server refuses with their port: `api:5000`.
+  private static func refusedAddresses(of server: ComposeService, _ lines: [String], _ fault: Fault)
+    -> [String]
+  {
+    let stack = fault.text.stack(with: [:])
+    let refused = lines.filter { $0.lowercased().contains("host header") }
+    return stack.services.flatMap(stack.connections).compactMap { connection in
+      guard stack.server(of: connection)?.name == server.name, let port = connection.endpoint.port
+      else { return nil }
+      let address = "\(connection.endpoint.host):\(port)"
+      return refused.contains { $0.contains(address) } ? address : nil
+    }.distinct()
   }
 
   /// The line of a JSON list with more names; nil where the list is not written out there.

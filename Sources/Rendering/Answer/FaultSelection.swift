@@ -147,7 +147,10 @@ struct FaultSelection {
     guard let name else {
       return isConfirmed ? cause.title : "Probably \(Prose.continuing(cause.title))"
     }
-    if isConfirmed, cause.title.lowercased().hasPrefix(name + " ") { return cause.title }
+    if cause.title.lowercased().hasPrefix(name.lowercased() + " ") {
+      if isConfirmed { return cause.title }
+      if cause.mismatch != nil { return name + " probably" + cause.title.dropFirst(name.count) }
+    }
     return "\(name): \(isConfirmed ? "" : "probably ")\(Prose.continuing(cause.title))"
   }
 

@@ -32,6 +32,12 @@ package struct Product: Sendable {
   package let nameParts: [String]
   /// What the server's own lines have, and its messages lack when a client repeats them: `] FATAL:`.
   package let logMarks: [String]
+  /// Whether settings such as `DB_HOST` can mean it.
+  package let isDatabase: Bool
+  /// The configuration files that the official image reads unless it is told otherwise.
+  let reads: [String]
+  /// How its image sets up logins; nil where that is not known.
+  let logins: LoginSettings?
 
   package static let all: [Product] = BuiltInPatterns.table("servers").map(Product.init)
 
@@ -45,6 +51,8 @@ package struct Product: Sendable {
     (capabilities, lacks) = (Set(list("capabilities")), Set(list("lacks")))
     (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
     (nameParts, logMarks) = (list("name-parts"), list("log-marks"))
+    (isDatabase, reads) = (row["database"]?.text == "true", list("reads"))
+    logins = row["logins"].map(LoginSettings.init)
   }
 }
 
@@ -84,16 +92,20 @@ extension Product {
     "semitechnologies", "cr.weaviate.io/semitechnologies", "valkey", "opensearchproject",
   ]
 
-  /// The product whose clients use a URL scheme or a variable such as `REDIS_URL`; nil if none.
-  package static func implied(scheme: String? = nil, hint: String) -> Product? {
-    if let scheme {
-      let base = scheme.split(separator: "+").first.map(String.init) ?? scheme
-      let product = all.first { $0.schemes.contains(scheme) || $0.schemes.contains(base) }
-      if let product { return product }
-    }
-    let words = Set(hint.uppercased().split(separator: "_").map(String.init))
-    return all.first { !$0.hints.isDisjoint(with: words) }
+  /// The product whose clients use a URL scheme, also with a driver: `postgresql+asyncpg`.
+  static func implied(scheme: String) -> Product? {
+    let base = String(scheme.prefix { $0 != "+" })
+    return all.first { $0.schemes.contains(base) }
   }
+
+  /// The product that the last fitting word of a key names, as `REDIS` in `APP_REDIS_URL`.
+  static func implied(words: ArraySlice<String>) -> Product? {
+    words.reversed().lazy.compactMap { byHint[$0] }.first
+  }
+
+  private static let byHint: [String: Product] = Dictionary(
+    all.flatMap { product in product.hints.map { ($0, product) } }
+  ) { first, _ in first }
 
   package static let byImage: [String: Product] = Dictionary(
     all.flatMap { product in product.images.map { ($0, product) } }

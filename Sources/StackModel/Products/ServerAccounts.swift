@@ -1,116 +1,109 @@
-package import ComposeFile
-package import Findings
+import Basics
+import ComposeFile
+import YAML
 
-/// The accounts and databases that a server image creates from its environment.
-package struct ServerAccounts {
-  /// A password with the setting that gives it.
-  package struct Secret {
-    package var name: String
-    package var value: String
-    /// Before interpolation, so that a fix can refer to the same variable.
-    package var written: String?
-    package var evidence: Evidence
-    package var isFromOption = false
+/// How a product's image sets up logins: the key `logins` of its row.
+struct LoginSettings: Sendable {
+  struct Account: Sendable {
+    /// The settings that name the user, the strongest first.
+    let user: [String]
+    /// The user where none of them is set.
+    let name: String?
+    let password: [String]
+    /// Settings of the password that only images of other makers read.
+    let packagedPassword: [String]
   }
 
-  package struct Account {
-    package var name: String
-    /// Nil when the password is not in the file.
-    package var password: Secret?
-    package var evidence: Evidence
-  }
+  let accounts: [Account]
+  /// The settings that name the database of the first start.
+  let database: [String]
+  /// The databases that every server has.
+  let ownDatabases: [String]
+  /// Whether users are usually added to the running server.
+  let hasOtherUsers: Bool
+  /// Settings as `NAME=value` with which any password is accepted.
+  let openWhen: [String]
 
-  package let kind: String
-  package var users: [Account] = []
-  package var databases: [String] = []
-  package var databaseEvidence: Evidence
-  /// Whether init scripts can create more accounts and databases:
-  /// `./i.sql:/docker-entrypoint-initdb.d/i.sql`.
-  package let isOpenEnded: Bool
-
-  /// Nil when the service is no server whose accounts are known from the file.
-  package init?(_ service: ComposeService) {
-    guard let product = service.product else { return nil }
-    kind = product.kind
-    databaseEvidence = service.evidence
-    isOpenEnded =
-      service.volumes.contains { $0.target.contains("initdb") }
-      || service.configs.contains { $0.target?.contains("initdb") ?? false }
-      || service.environment.contains { $0.name.contains("MULTIPLE_DATABASES") }
-    switch kind {
-    case "postgres": readPostgres(service)
-    case "mysql": readMySQL(service)
-    case "mongodb":
-      readAccount(
-        service, user: "MONGO_INITDB_ROOT_USERNAME", password: "MONGO_INITDB_ROOT_PASSWORD")
-    case "redis": readRedis(service)
-    case "rabbitmq":
-      readAccount(service, user: "RABBITMQ_DEFAULT_USER", password: "RABBITMQ_DEFAULT_PASS")
-    default: return nil
-    }
-  }
-
-  private mutating func readPostgres(_ service: ComposeService) {
-    let user = service.first(of: ["POSTGRES_USER", "POSTGRESQL_USERNAME"])
-    let password = service.secret("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")
-    let name = user?.value ?? "postgres"
-    users = [
+  init(_ node: YAMLNode) {
+    accounts = (node["accounts"]?.items ?? []).map {
       Account(
-        name: name, password: password,
-        evidence: user?.evidence ?? service.evidence(of: "image"))
-    ]
-    let database = service.first(of: ["POSTGRES_DB", "POSTGRESQL_DATABASE"])
-    databases = [database?.value ?? name, "postgres", "template1"]
-    databaseEvidence = database?.evidence ?? user?.evidence ?? service.evidence
-  }
-
-  private mutating func readMySQL(_ service: ComposeService) {
-    if let user = service.first(of: ["MARIADB_USER", "MYSQL_USER"]) {
-      users.append(
-        Account(
-          name: user.value, password: service.secret("MARIADB_PASSWORD", "MYSQL_PASSWORD"),
-          evidence: user.evidence))
+        user: $0["user"]?.texts ?? [], name: $0["name"]?.text,
+        password: $0["password"]?.texts ?? [],
+        packagedPassword: $0["packaged-password"]?.texts ?? [])
     }
-    let root = service.secret("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD")
-    users.append(
-      Account(name: "root", password: root, evidence: root?.evidence ?? service.evidence))
-    if let database = service.first(of: ["MARIADB_DATABASE", "MYSQL_DATABASE"]) {
-      databases = [database.value, "mysql", "information_schema"]
-      databaseEvidence = database.evidence
-    }
-  }
-
-  private mutating func readAccount(_ service: ComposeService, user: String, password: String) {
-    guard let user = service.first(of: [user]) else { return }
-    users = [Account(name: user.value, password: service.secret(password), evidence: user.evidence)]
-  }
-
-  private mutating func readRedis(_ service: ComposeService) {
-    var secret = service.secret("REDIS_PASSWORD")
-    if let option = service.option("--requirepass") {
-      let origin = service.command?.origin ?? service.origin
-      secret = Secret(
-        name: "--requirepass", value: option.trimmingQuotes,
-        evidence: origin.evidence(text: "command: --requirepass (hidden)"), isFromOption: true)
-    } else if service.imageReference?.isOfficial ?? true {
-      secret = nil
-    }
-    guard let secret, !secret.value.isEmpty, !secret.value.contains("$") else { return }
-    users = [Account(name: "default", password: secret, evidence: secret.evidence)]
+    (database, ownDatabases) = (node["database"]?.texts ?? [], node["own-databases"]?.texts ?? [])
+    (hasOtherUsers, openWhen) = (
+      node["other-users"]?.text == "true", node["open-when"]?.texts ?? []
+    )
   }
 }
 
-extension ComposeService {
-  /// The first of some variables that is set, not empty, and not made of unset ones.
-  fileprivate func first(of names: [String]) -> EnvironmentVariable? {
-    names.lazy.compactMap { self[environment: $0] }
-      .first { !$0.value.isEmpty && $0.unsetVariables.isEmpty }
+/// The accounts and databases that a server is set up with.
+package struct ServerAccounts: Sendable {
+  package struct Account: Sendable {
+    package var name: String
+    /// Nil for the product's default user.
+    package var user: SettingValue?
+    /// Nil where the password is not in the files, or is not checked.
+    package var password: SettingValue?
   }
 
-  fileprivate func secret(_ names: String...) -> ServerAccounts.Secret? {
-    first(of: names).map {
-      ServerAccounts.Secret(
-        name: $0.name, value: $0.value, written: $0.written, evidence: $0.evidence)
+  package private(set) var users: [Account] = []
+  /// The database of the first start; nil where it is not known.
+  package private(set) var database: SettingValue?
+  let logins: LoginSettings
+  /// Whether scripts, secrets or a configuration can create further users and databases.
+  let isOpenEnded: Bool
+
+  /// Nil unless the service is a server whose row says how it sets up logins.
+  init?(_ service: ComposeService, _ settings: [Setting]) {
+    guard let logins = service.product?.logins else { return nil }
+    self.logins = logins
+    func named(_ name: String) -> Setting? {
+      settings.last { $0.name == name && $0.source != .unwritten && !$0.text.isEmpty }
     }
+    func first(_ names: [String]) -> SettingValue? {
+      guard let setting = names.lazy.compactMap(named).first else { return nil }
+      // In `--requirepass $$PASSWORD`, the container's shell takes the variable.
+      let variable =
+        setting.source == .command && setting.text.hasPrefix("$")
+        ? named(String(setting.text.trimming { "${}".contains($0) })) : nil
+      let value = (variable ?? setting).value
+      return value.isLiteral ? value : nil
+    }
+    func isHidden(_ names: [String]) -> Bool {
+      names.contains { named($0 + "_FILE") != nil || named($0) != nil && first([$0]) == nil }
+    }
+    let isOpen = logins.openWhen.contains { pair in
+      settings.contains { $0.source == .variable && "\($0.name)=\($0.text)" == pair }
+    }
+    let isPackaged = service.imageReference?.isOfficial == false && service.officialProduct == nil
+    users = logins.accounts.compactMap { account in
+      let user = first(account.user)
+      guard let name = user?.text ?? account.name, !isHidden(account.user) else { return nil }
+      let password = first(account.password + (isPackaged ? account.packagedPassword : []))
+      return Account(name: name, user: user, password: isOpen ? nil : password)
+    }
+    database = isHidden(logins.database) ? nil : first(logins.database)
+    let targets = service.volumes.map(\.target) + service.configs.compactMap(\.target)
+    isOpenEnded =
+      targets.contains { $0.contains("initdb") || $0.contains("definitions") }
+      || service.environment.contains { $0.name.contains("MULTIPLE_DATABASES") }
+      || service.build != nil || service.entrypoint != nil
+      || logins.accounts.contains { isHidden($0.user) }
+  }
+
+  /// The users, passwords and the database, for a comparison; they must reach no output.
+  package var texts: [String?] {
+    users.flatMap { [$0.name, $0.password?.text] } + [database?.text]
+  }
+
+  /// The number of a connection's user, password and database that this server has.
+  func agreement(with endpoint: Endpoint) -> Int {
+    [
+      users.contains { $0.name == endpoint.user },
+      endpoint.password != nil && users.contains { $0.password?.text == endpoint.password },
+      database != nil && database?.text == endpoint.database,
+    ].count { $0 }
   }
 }

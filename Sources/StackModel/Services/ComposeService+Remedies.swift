@@ -2,9 +2,6 @@ import ComposeFile
 
 /// The facts about a service that the remedy editors need.
 extension ComposeService {
-  /// The host names that lead to it.
-  package var reachableNames: [String] { [name] + hostNames.filter { $0 != name } }
-
   /// The ports that it listens on, where the file rules out all others.
   package var certainPorts: Set<Int> {
     ListeningPorts(self).flatMap { $0.isComplete ? $0.ports : nil } ?? []

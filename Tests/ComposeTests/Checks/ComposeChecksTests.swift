@@ -10,6 +10,7 @@ import Testing
   static let cases =
     CheckCase.cluster + CheckCase.node + CheckCase.stack + CheckCase.limits
     + CheckCase.project + CheckCase.refused + CheckCase.releases + CheckCase.application
+    + CheckCase.mismatch
 
   @Test(arguments: cases)
   func eachRuleFiresWhereItShould(_ check: CheckCase) {

@@ -2,6 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
+import Monitoring
 import StackModel
 import WeaviateTriage
 
@@ -46,7 +47,9 @@ struct ComposeCheckCommand: Command {
     }
     let (project, readFile) = ComposeFiles(files).project(
       environmentFiles: words.all("--env-file"), commandContext)
-    let findings = CheckList.all.findings(in: project, readFile: readFile, hasAllFiles: true).all
+    let mounted = EditableFiles(project: project, folder: ComposeFiles(files).folder + ".").all
+    let input = InputFiles(paths: mounted.map(\.path), isComplete: true, readFile: readFile)
+    let findings = CheckList.all.findings(in: Stack(project, files: input)).all
     let output =
       words["--format"] == "json"
       ? ComposeCheckJSON.text(findings) : text(findings, in: project, showsAll: words.has("--all"))

@@ -17,7 +17,7 @@ struct WeaviateErrorSettings {
   init(
     _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
   ) {
-    stack = Stack(project, readFile: readFile)
+    stack = Stack(project, files: InputFiles(readFile: readFile))
     clusters = WeaviateCluster.all(in: stack.services)
     self.logged = logged
   }

@@ -1,0 +1,183 @@
+import Basics
+import Findings
+import Health
+import StackModel
+
+/// Decides whether a mismatch of the stack is the cause of an incident, whatever the log's wording.
+///
+/// It is the cause where the service that it concerns fails and the lines of that run do not point
+/// elsewhere: likely if they say nothing, confirmed if they show one of its classes.
+struct MismatchRule {
+  let scope: IncidentScope
+  let library: CauseLibrary
+  let observations: Observations
+  /// The causes that the wordings give.
+  let causes: [CauseScore]
+
+  /// What the lines of an incident say about one mismatch, the weakest first.
+  private enum Support: Comparable {
+    case silent, sameClass, named, sameClassAndNamed
+  }
+
+  private var base: EvidenceBase { scope.base }
+  private var accepted: [CauseScore] { causes.filter(\.isAccepted) }
+
+  /// The causes, with the mismatch that explains the incident in place of those that it explains.
+  var result: [CauseScore] {
+    let supported = base.mismatches.enumerated().compactMap { index, mismatch in
+      support(of: mismatch).flatMap { support in
+        confidence(of: mismatch, support).map { (index: index, support: support, confidence: $0) }
+      }
+    }
+    let best = supported.max {
+      ($0.confidence, $0.support, base.mismatches[$0.index].certainty, $1.index)
+        < ($1.confidence, $1.support, base.mismatches[$1.index].certainty, $0.index)
+    }
+    guard let best else { return causes + proven }
+    let mismatch = base.mismatches[best.index]
+    let explained = causes.filter { shows($0, mismatch) || follows($0, from: mismatch) }
+    var cause = cause(best.index, best.confidence, shownBy: accepted.filter { shows($0, mismatch) })
+    cause.incident = scope.incident?.root
+    return [cause] + accepted.filter { !explained.contains($0) }
+  }
+
+  /// The first mismatch that the kernel proves in a service of which no log complains.
+  private var proven: [CauseScore] {
+    let index = base.mismatches.firstIndex { mismatch in
+      mismatch.certainty == .proven && !base.clusterNodes.contains(mismatch.client)
+        && base.findings.contains(mismatch.finding)
+        && [mismatch.client, mismatch.server].allSatisfy {
+          $0.flatMap { base.health.services[$0]?.incident } == nil
+        }
+    }
+    guard scope.isMain, let index, !accepted.contains(where: { shows($0, base.mismatches[index]) })
+    else { return [] }
+    return [cause(index, .confirmed, shownBy: [])]
+  }
+
+  // MARK: Weighing
+
+  /// Nil where the mismatch is not of this incident, or its lines point elsewhere.
+  private func support(of mismatch: Mismatch) -> Support? {
+    guard isConcerned(mismatch) else { return nil }
+    let line = base.decisive[mismatch.client]
+    let showing = accepted.filter { shows($0, mismatch) }
+    let isOfItsClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
+    if showing.isEmpty {
+      let hasOtherClass = line.map { !isOfItsClass && statesFault($0) } ?? false
+      guard !hasOtherClass, accepted.allSatisfy({ follows($0, from: mismatch) }) else { return nil }
+    }
+    // A cause that has a wrong setting of its own needs no other.
+    guard !showing.contains(where: { restsOnOtherSetting($0, than: mismatch) }) else { return nil }
+    let texts =
+      [line?.evidence.text].compactMap { $0 }
+      + lines(of: showing).filter { $0.severity >= .warning }.flatMap(\.samples).map(\.text)
+    let mentions = texts.map(mismatch.mention)
+    let isNamed = mentions.contains(.this)
+    guard isNamed || !mentions.contains(.another) else { return nil }
+    if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
+    return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
+  }
+
+  private func confidence(of mismatch: Mismatch, _ support: Support) -> Confidence? {
+    switch (mismatch.certainty, support) {
+    case (.proven, _), (.likely, .sameClass), (.likely, .sameClassAndNamed),
+      (.possible, .sameClassAndNamed):
+      .confirmed
+    case (.likely, _), (.possible, .sameClass), (.possible, .named),
+      (.doubtful, .sameClassAndNamed):
+      .likely
+    // No log line names a secret.
+    case (.doubtful, .sameClass): mismatch.kind == .sharedSecret ? .likely : nil
+    case (.possible, .silent), (.doubtful, _): nil
+    }
+  }
+
+  /// Whether the client fails in this incident, or its server complains, and no third is to blame.
+  ///
+  /// The nodes of a cluster have causes of their own, whose repairs keep an order.
+  private func isConcerned(_ mismatch: Mismatch) -> Bool {
+    guard let incident = scope.incident, !base.clusterNodes.contains(mismatch.client),
+      base.findings.contains(mismatch.finding) || mismatch.certainty == .doubtful
+    else { return false }
+    let client = base.health.services[mismatch.client]
+    let server = mismatch.server.flatMap { base.health.services[$0] }
+    if incident.root == mismatch.client { return client?.status.state != .stopped }
+    guard base.health.services[incident.root]?.isDown == false else { return false }
+    if client?.incident == incident.root { return true }
+    // Only the server's log shows a refused login, where the client keeps quiet about it.
+    return server?.incident == incident.root && client?.incident == nil
+      && accepted.contains {
+        shows($0, mismatch) && $0.subjects.contains(.service(server?.status.name ?? ""))
+      }
+  }
+
+  /// Whether a cause says what the mismatch leads to: its class, and no other product's words.
+  private func shows(_ cause: CauseScore, _ mismatch: Mismatch) -> Bool {
+    guard cause.failureClass.map(mismatch.kind.failureClasses.contains) == true else {
+      return false
+    }
+    let product = library.cause(cause.id)?.appliesTo
+    return mismatch.kind.isOfAddress || product == nil || product == mismatch.product
+      || mismatch.connection?.isUpstream != false
+  }
+
+  /// Whether a cause is only a consequence of the mismatch, such as the client's crash.
+  private func follows(_ cause: CauseScore, from mismatch: Mismatch) -> Bool {
+    library.downstream(of: mismatch.causeID).contains { $0.cause.id == cause.id }
+  }
+
+  private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: Mismatch) -> Bool {
+    let ids = Set(Mismatch.Kind.allCases.map(\.id))
+    return !cause.supporting.contains(mismatch.kind.id) && !follows(cause, from: mismatch)
+      && cause.id != mismatch.causeID
+      && observations.findings(cause.supporting).contains {
+        $0.kind == .compose && $0.severity >= .warning && !ids.contains($0.id)
+      }
+  }
+
+  /// Whether a line has a class that is more than a similarity to known messages.
+  ///
+  /// The name of an exception, such as `SyntaxError:`, is more than that.
+  private func statesFault(_ line: DecisiveLine) -> Bool {
+    let isGuess = base.findings.all.contains {
+      $0.service == line.service && $0.values["guess"] != nil
+    }
+    let namesException = line.evidence.text.split(separator: " ").prefix(8).contains { word in
+      ["Error:", "Exception:"].contains { word.hasSuffix($0) && word != $0 }
+    }
+    return line.failureClass != nil && (!isGuess || namesException)
+  }
+
+  private func lines(of causes: [CauseScore]) -> [Finding] {
+    observations.findings(causes.flatMap(\.supporting).distinct()).filter { $0.kind == .log }
+  }
+
+  // MARK: Describing
+
+  /// The mismatch as a cause; one that already rests on its finding keeps its id.
+  private func cause(_ index: Int, _ confidence: Confidence, shownBy showing: [CauseScore])
+    -> CauseScore
+  {
+    let mismatch = base.mismatches[index]
+    let known = showing.first { $0.supporting.contains(mismatch.kind.id) }
+    let id = known?.id ?? mismatch.causeID
+    let probability = confidence == .confirmed ? Likelihood.confirmed : Likelihood.likely
+    var cause = CauseScore(
+      id: id, confidence: confidence, probability: max(probability, known?.probability ?? 0),
+      title: mismatch.headline, explanation: mismatch.kind.reason)
+    if let known { cause.confidence = max(confidence, known.confidence) }
+    cause.supporting = ((known?.supporting ?? [mismatch.kind.id]) + showing.flatMap(\.supporting))
+      .distinct()
+    cause.subjects =
+      ([.service(mismatch.service), .service(mismatch.client)] + showing.flatMap(\.subjects))
+      .distinct()
+    cause.first = showing.compactMap(\.first).min() ?? base.decisive[mismatch.client]?.evidence.time
+    cause.last = showing.compactMap(\.last).max() ?? cause.first
+    cause.leadsTo = known?.leadsTo ?? []
+    cause.failureClass = showing.first?.failureClass ?? library.cause(id)?.failureClass
+    cause.objects = showing.flatMap(\.objects).distinct()
+    (cause.service, cause.mismatch) = (mismatch.service, index)
+    return cause
+  }
+}

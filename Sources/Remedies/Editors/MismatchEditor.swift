@@ -1,0 +1,49 @@
+import Basics
+import ComposeFile
+import Findings
+import StackModel
+
+/// Writes the right value of a mismatch at the place of the wrong one, in whichever file that is.
+enum MismatchEditor: Editor {
+  static func proposal(for fault: Fault) -> Proposal? {
+    guard let mismatch = fault.mismatch, !mismatch.corrections.isEmpty else { return nil }
+    // A client that has not tried yet is as wrong as the one that failed with the same value.
+    let all = fault.evidence.mismatches.filter { $0.isSame(as: mismatch) }
+    var proposal = Proposal(
+      action: action(mismatch, services: all.map(\.service).distinct()), note: mismatch.note,
+      danger: mismatch.caution)
+    if let files = ValueEdit(all.flatMap(\.corrections), in: fault.text).files {
+      proposal.files = files
+    } else {
+      proposal.changes = all.flatMap(\.changes).distinct { [$0.service, $0.path] }
+    }
+    return proposal
+  }
+
+  /// What the edit does, without a secret.
+  private static func action(_ mismatch: Mismatch, services: [String]) -> String {
+    let (wrong, right) = (mismatch.wrong, mismatch.corrections[0].text)
+    let (clients, server) = (services.listed(max: 4), mismatch.server ?? "its server")
+    return switch mismatch.kind {
+    case .unknownHost, .hostGateway, .localhost, .noSharedNetwork:
+      "Change the host \(wrong.text) to \(right)"
+    case .port: "Change the port to \(right.split(separator: ":").last ?? "")"
+    case .loopbackOnly: "Make \(mismatch.service) listen on \(right)"
+    case .user, .guestUser, .password: "Give \(clients) the login of \(server)"
+    case .sharedSecret: "Give \(clients) the secret of \(server)"
+    case .database: "Change the database \(wrong.text) to \(right)"
+    case .quotes: "Remove the quotes in \(wrong.setting.name)"
+    case .handedPath: "Hand \(server) the path \(right)"
+    case .misplacedFile: "Mount the file at \(right)"
+    }
+  }
+}
+
+extension Mismatch {
+  /// Whether two mismatches have the same wrong value, and the same right one.
+  fileprivate func isSame(as other: Mismatch) -> Bool {
+    kind == other.kind && server == other.server && wrong.text == other.wrong.text
+      && corrections.first?.text == other.corrections.first?.text
+      && (certainty > .doubtful || wrong.setting.name == other.wrong.setting.name)
+  }
+}

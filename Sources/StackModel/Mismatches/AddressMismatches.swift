@@ -1,0 +1,160 @@
+import Basics
+import ComposeFile
+import Findings
+
+/// Compares the host and the port of a connection with the services and their listeners.
+struct AddressMismatches {
+  let stack: Stack
+  let client: ComposeService
+  let connection: Connection
+
+  private var endpoint: Endpoint { connection.endpoint }
+
+  var mismatch: Mismatch? {
+    if let server = stack.server(of: connection) {
+      return stack.canReach(client, server) ? port(of: server) : noSharedNetwork(with: server)
+    }
+    if endpoint.isLoopback { return localhost }
+    guard !client.hasHostName(endpoint.host), !stack.mayResolve(endpoint.host, client) else {
+      return nil
+    }
+    if endpoint.host == "host.docker.internal" {
+      let intended = IntendedServer(for: connection, of: client, in: stack)
+      return wrongHost(
+        .hostGateway, intended?.isOfItsKind == true ? intended : nil, .possible,
+        "an engine on Linux lacks this name")
+    }
+    return endpoint.isPlainName ? unknownHost : nil
+  }
+
+  // MARK: Hosts
+
+  private var unknownHost: Mismatch {
+    if let inactive = stack.service(named: endpoint.host) {
+      let profiles = inactive.profiles.map(\.value).joined(separator: " or ")
+      var mismatch = wrongHost(
+        .unknownHost, nil, .possible, "it starts only with the profile \(profiles)")
+      (mismatch.server, mismatch.source) = (inactive.name, inactive.evidence(of: "profiles"))
+      return mismatch
+    }
+    let intended = IntendedServer(for: connection, of: client, in: stack)
+    return wrongHost(
+      .unknownHost, intended, intended?.isSure == true ? .likely : .possible,
+      "no service has this name")
+  }
+
+  private var localhost: Mismatch? {
+    let sharesNamespace = stack.services.contains { $0.networkMode?.value == .service(client.name) }
+    let seen = stack.observation(of: client.name)
+    guard client.networkMode == nil, !sharesNamespace,
+      connection.requestedPort.map(stack.ports(of: client).contains) != true,
+      let intended = IntendedServer(for: connection, of: client, in: stack),
+      client.product == nil || client.product?.kind != intended.service.product?.kind
+    else { return nil }
+    // A service with a port of its own may hand the address to browsers, for which it is right.
+    let isOwnUse =
+      intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
+      || intended.isSure && client.ports.isEmpty
+    let certainty: Mismatch.Certainty =
+      !isOwnUse
+      ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
+    return wrongHost(.localhost, intended, certainty, "that is \(client.name) itself")
+  }
+
+  private func wrongHost(
+    _ kind: Mismatch.Kind, _ intended: IntendedServer?, _ certainty: Mismatch.Certainty,
+    _ note: String
+  ) -> Mismatch {
+    var mismatch = Mismatch(
+      kind: kind, service: client.name, wrong: connection.host,
+      statement: connection.host.statement(as: "host"), note: note, certainty: certainty,
+      connection: connection)
+    guard let server = intended?.service else { return mismatch }
+    mismatch.server = server.name
+    // A config file of IPv6 has brackets around its host, which a name must not have.
+    guard !endpoint.host.contains(":") else { return mismatch }
+    mismatch.corrections = [Mismatch.Correction(connection.host, server.name)]
+    if let port = connection.port, let right = publishedTarget(in: server) {
+      mismatch.corrections.append(Mismatch.Correction(port, "\(right)"))
+    }
+    mismatch.note += "; the service is \(server.name)"
+    return mismatch
+  }
+
+  private func noSharedNetwork(with server: ComposeService) -> Mismatch {
+    func networks(_ service: ComposeService) -> String {
+      service.networks.map(\.name).listed(max: 4)
+    }
+    return Mismatch(
+      kind: .noSharedNetwork, service: client.name, wrong: connection.host,
+      statement: "\(client.name) and \(server.name) share no network",
+      note: "\(client.name) is on \(networks(client)), \(server.name) on \(networks(server))",
+      certainty: .likely, connection: connection, server: server.name,
+      source: server.evidence(of: "networks"))
+  }
+
+  // MARK: Ports
+
+  /// The container's port behind the requested one, where that is a port of the host.
+  private func publishedTarget(in server: ComposeService) -> Int? {
+    guard let requested = connection.requestedPort else { return nil }
+    let target = server.ports.first { $0.published == requested...requested }?.target.lowerBound
+    let listening = stack.ports(of: server)
+    return listening.contains(requested) || target.map(listening.contains) != true ? nil : target
+  }
+
+  private func port(of server: ComposeService) -> Mismatch? {
+    // The members of a cluster talk on ports that only their product's checks know.
+    guard client.product == nil || client.product?.kind != server.product?.kind else { return nil }
+    let seen = stack.observation(of: server.name)
+    let logged = Set(seen.loggedListeners.map(\.port))
+    // A published port may lead nowhere, so the program's own word counts more.
+    let listening = seen.listeners == nil && !logged.isEmpty ? logged : stack.ports(of: server)
+    guard let requested = connection.requestedPort, server.networkMode == nil, !listening.isEmpty,
+      !listening.contains(requested), connection.port != nil || endpoint.scheme != nil,
+      seen.listeners != nil || !server.certainPorts.contains(requested)
+    else { return nil }
+    let wrong = connection.port ?? connection.host
+    let right = publishedTarget(in: server) ?? rightPort(of: server, among: listening)
+    let ports = right.map { [$0] } ?? listening.sorted()
+    return Mismatch(
+      kind: .port, service: client.name, wrong: wrong,
+      statement: connection.port?.statement(as: "port")
+        ?? "\(wrong.settingName) has no port, which means \(requested)",
+      note: "\(server.name) listens on \(ports.map(String.init).listed(max: 6))",
+      certainty: certainty(ofClosed: requested, in: server), connection: connection,
+      server: server.name, source: ListeningPorts(server)?.evidence,
+      corrections: right.map {
+        [Mismatch.Correction(wrong, connection.port == nil ? "\(wrong.raw):\($0)" : "\($0)")]
+      } ?? [])
+  }
+
+  private func rightPort(of server: ComposeService, among listening: Set<Int>) -> Int? {
+    let isGRPC =
+      endpoint.port == 50_051 || connection.values.contains { $0.setting.words.contains("GRPC") }
+    if isGRPC, let node = WeaviateNode(server) { return node.port("GRPC_PORT", default: 50_051) }
+    let reachable = stack.observation(of: server.name).listeners?.filter { !$0.isLoopback }.map(
+      \.port)
+    let ports = reachable.map(Set.init) ?? listening
+    if ports.count == 1 { return ports.first }
+    return ListeningPorts(server)?.main.flatMap { ports.contains($0) ? $0 : nil }
+  }
+
+  /// How sure it is that nothing listens on a port.
+  private func certainty(ofClosed port: Int, in server: ComposeService) -> Mismatch.Certainty {
+    if stack.observation(of: server.name).listeners != nil {
+      return stack.observation(of: client.name).isSettled ? .proven : .likely
+    }
+    guard let known = ListeningPorts(server), !known.ports.contains(port) else { return .doubtful }
+    if known.isComplete && known.isSure { return .likely }
+    // A known server takes another port only from a setting that names it.
+    let isNamed = stack.settings(of: server.name).contains { setting in
+      setting.text.contains("\(port)")
+        && connection.port.map { setting.hasSamePlace(as: $0.setting) } != true
+    }
+    let isAllRead = !server.mountsConfiguration || !stack.mountedFiles(of: server).isEmpty
+    if server.officialProduct?.logins != nil, isAllRead, !isNamed { return .likely }
+    let isPublished = server.ports.contains { $0.published?.contains(port) == true }
+    return isPublished || known.isComplete && connection.port != nil ? .likely : .doubtful
+  }
+}

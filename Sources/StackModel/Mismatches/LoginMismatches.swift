@@ -1,0 +1,175 @@
+import Basics
+import ComposeFile
+
+/// Compares the user, password and database of a connection with the accounts of its server.
+struct LoginMismatches {
+  private let stack: Stack
+  private let client: ComposeService
+  private let connection: Connection
+
+  init(stack: Stack, client: ComposeService, connection: Connection) {
+    (self.stack, self.client, self.connection) = (stack, client, connection)
+  }
+
+  var mismatches: [Mismatch] {
+    guard let server = stack.server(of: connection), let accounts = stack.accounts(of: server),
+      connection.product.map({ $0.kind == server.product?.kind }) ?? true,
+      connection.product != nil || connection.endpoint.scheme?.hasPrefix("http") != true
+    else { return [] }
+    // Quotes around the right value are a mismatch of their own.
+    return [login(server, accounts), database(server, accounts)].compactMap { $0 }.filter {
+      $0.wrong.isLiteral
+        && $0.wrong.setting.unquoted.map(String.init) ?? "\0" != $0.corrections.first?.text
+    }
+  }
+
+  private func mismatch(
+    _ kind: Mismatch.Kind, _ wrong: SettingValue, _ server: ComposeService, statement: String,
+    note: String
+  ) -> Mismatch {
+    Mismatch(
+      kind: kind, service: client.name, wrong: wrong, statement: statement, note: note,
+      certainty: .likely, connection: connection, server: server.name)
+  }
+
+  private func login(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+    let hasOneAccount = accounts.logins.accounts.allSatisfy(\.user.isEmpty)
+    guard let name = connection.endpoint.user ?? (hasOneAccount ? accounts.users.first?.name : nil)
+    else { return missingLogin(server, accounts) }
+    guard let account = accounts.users.first(where: { $0.name == name }) else {
+      return hasOneAccount ? nil : user(server, accounts)
+    }
+    guard let right = account.password, right.text != connection.endpoint.password else {
+      return nil
+    }
+    let place = right.place(seenFrom: connection.password ?? connection.host)
+    var result: Mismatch
+    if let wrong = connection.password {
+      let name = wrong.isWhole ? wrong.settingName : "the password in \(wrong.settingName)"
+      result = mismatch(
+        .password, wrong, server, statement: "\(name) differs from \(place)",
+        note: "\(server.name) has another password")
+      result.corrections = [Mismatch.Correction(wrong, like: right, isInURL: wrong.isInURL)]
+    } else {
+      guard !mayHold(right.text) else { return nil }
+      result = mismatch(
+        .password, connection.host, server,
+        statement: "\(connection.host.settingName) has no password",
+        note: "\(server.name) demands that of \(place)")
+      if connection.hasLoginInURL { result.corrections = addition(of: right).map { [$0] } ?? [] }
+      // A program may have its password under any name, or built in.
+      if !hasOneAccount, result.corrections.isEmpty { result.certainty = .doubtful }
+    }
+    result.source = right.setting.evidence
+    return result
+  }
+
+  /// A URL without a login, of a server that demands one.
+  private func missingLogin(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+    guard connection.hasLoginInURL, connection.password == nil, connection.product != nil,
+      connection.endpoint.scheme?.hasPrefix("http") == false, let account = accounts.users.first,
+      let password = account.password, !mayHold(password.text)
+    else { return nil }
+    let host = connection.host
+    var result = mismatch(
+      .password, host, server, statement: "\(host.settingName) has no login",
+      note: "\(server.name) demands that of \(password.place(seenFrom: host))")
+    (result.certainty, result.source) = (.possible, password.setting.evidence)
+    result.corrections = [
+      Mismatch.Correction(
+        host, like: password, isInURL: true, prefix: account.name.percentEncoded + ":",
+        suffix: "@" + host.raw)
+    ]
+    return result
+  }
+
+  /// Writes a password into a URL that has none.
+  private func addition(of password: SettingValue) -> Mismatch.Correction? {
+    let host = connection.host
+    guard let user = connection.user, user.setting.index == host.setting.index else {
+      return Mismatch.Correction(
+        host, like: password, isInURL: true, prefix: ":", suffix: "@" + host.raw)
+    }
+    return user.text.isEmpty
+      ? nil : Mismatch.Correction(user, like: password, isInURL: true, prefix: user.raw + ":")
+  }
+
+  private func user(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+    let same = accounts.users.first {
+      $0.password != nil && $0.password?.text == connection.endpoint.password
+    }
+    // The administrator's login is given only to a client that has its password already.
+    let own = accounts.users.first.flatMap {
+      $0.user != nil || accounts.logins.accounts.count == 1 ? $0 : nil
+    }
+    guard let wrong = connection.user, let account = same ?? own else { return nil }
+    let isGuest = server.product?.kind == "rabbitmq" && wrong.text == "guest"
+    var result = mismatch(
+      isGuest ? .guestUser : .user, wrong, server, statement: wrong.statement(as: "user"),
+      note: "\(server.name) is set up with \(account.name)")
+    result.source = account.user?.setting.evidence ?? server.evidence(of: "image")
+    result.corrections = [
+      account.user.map { Mismatch.Correction(wrong, like: $0, isInURL: wrong.isInURL) }
+        ?? Mismatch.Correction(wrong, account.name)
+    ]
+    if same == nil, let password = connection.password, let right = account.password {
+      result.corrections.append(
+        Mismatch.Correction(password, like: right, isInURL: password.isInURL))
+    }
+    let mayBeCreated = accounts.isOpenEnded || accounts.logins.hasOtherUsers
+    if same == nil, !isGuest { result.certainty = .possible }
+    if mayBeCreated, same == nil || accounts.isOpenEnded && mayBeCreatedElsewhere(wrong, in: server)
+    {
+      result.certainty = .doubtful
+    }
+    // A user of its own with a password of its own is meant to have fewer rights.
+    if mayBeCreated, same == nil { result.corrections = [] }
+    return result
+  }
+
+  private func database(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+    guard let wrong = connection.database, let right = accounts.database, wrong.text != right.text,
+      !wrong.text.isEmpty, !accounts.logins.ownDatabases.contains(wrong.text)
+    else { return nil }
+    var result = mismatch(
+      .database, wrong, server, statement: wrong.statement(as: "database"),
+      note: "\(server.name) creates \(right.text)")
+    result.source = right.setting.evidence
+    result.corrections = [Mismatch.Correction(wrong, like: right, isInURL: false)]
+    result.caution =
+      "If \(client.name) is meant to start with an empty database, create \(wrong.text) in "
+      + "\(server.name) instead. Do not delete the volume for that: it holds your data."
+    // Where the database has its user, this one is a second, and must not be pointed to the first.
+    let isUsed = stack.services.flatMap(stack.connections).contains {
+      $0.endpoint.database == right.text && stack.server(of: $0)?.name == server.name
+        && !isSameProgram($0)
+    }
+    if isUsed { result.corrections = [] }
+    if isUsed || accounts.isOpenEnded && mayBeCreatedElsewhere(wrong, in: server) {
+      result.certainty = .doubtful
+    }
+    return result
+  }
+
+  /// Whether another connection is that of a second service of the same application.
+  private func isSameProgram(_ other: Connection) -> Bool {
+    other.client != client.name && other.database?.setting.name == connection.database?.setting.name
+      && stack.service(named: other.client)?.image?.value == client.image?.value
+  }
+
+  /// Whether a script that cannot be read, or that has the name, may create a user or a database.
+  private func mayBeCreatedElsewhere(_ value: SettingValue, in server: ComposeService) -> Bool {
+    let scripts = stack.mountedFiles(of: server).filter { $0.target.contains("initdb") }
+    return scripts.isEmpty || scripts.contains { $0.bytes.contains(Array(value.text.utf8)) }
+      || stack.settings(of: server.name).contains { $0.text.contains(value.text) }
+  }
+
+  /// Whether a password can reach the client under an unknown name, or in a file that is not here.
+  private func mayHold(_ password: String) -> Bool {
+    stack.settings(of: client.name).contains {
+      $0.text.contains(password) || $0.name.hasSuffix("_FILE")
+    }
+      || client.environmentFiles.contains { !$0.exists } || !client.secrets.isEmpty
+      || client.mountsConfiguration && stack.mountedFiles(of: client).isEmpty
+  }
+}

@@ -1,0 +1,100 @@
+import Basics
+package import ComposeFile
+package import Findings
+
+/// A file of the project that a service gets through a bind mount or as a config.
+package struct MountedFile: Sendable {
+  /// The path within the input.
+  package let path: String
+  /// The path in the container.
+  package let target: String
+  package let bytes: [UInt8]
+  /// Whether it is mounted alone or in a folder of settings, and not among source code.
+  let isSurelyRead: Bool
+
+  /// A larger file is data.
+  private static let maxSettingsBytes = 256 << 10
+
+  /// The lines without their ends, with 1-based numbers.
+  package var lines: [(number: Int, text: String)] {
+    let text = String(decoding: bytes.prefix(1 << 20), as: UTF8.self)
+    return text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }.enumerated()
+      .map { ($0.offset + 1, String($0.element)) }
+  }
+
+  package func evidence(_ line: Int, _ text: String) -> Evidence {
+    Evidence(source: path, line: line, text: String(text.drop { $0.isWhitespace }))
+  }
+
+  /// Whether it is a text of settings, also in a programming language: `jupyterhub_config.py`.
+  var holdsSettings: Bool {
+    let name = (target.lastPathPart ?? "").lowercased()
+    let isNamed =
+      ConfigurationFile.matches(path) || ConfigurationFile.matches(target)
+      || isSurelyRead && ["config", "settings"].contains { name.contains($0) }
+    return isNamed && bytes.count <= Self.maxSettingsBytes && !bytes.contains(0)
+  }
+}
+
+/// The files of the input beside a compose project.
+package struct InputFiles {
+  /// Reads a file of the input; nil if none is at hand.
+  package let readFile: ComposeProject.FileReader?
+  /// The files that mounted folders may hold, sorted.
+  package let paths: [String]
+  /// Whether a file that cannot be read is not there; a saved bundle may lack some.
+  package let isComplete: Bool
+
+  private static let maxPerService = 64
+
+  package init(
+    paths: [String] = [], isComplete: Bool = false, readFile: ComposeProject.FileReader? = nil
+  ) {
+    (self.paths, self.isComplete, self.readFile) = (paths.sorted(), isComplete, readFile)
+  }
+
+  /// The path and the target of each file that a service mounts, alone or with its folder.
+  package func mounted(by service: ComposeService, in project: ComposeProject)
+    -> [(path: String, target: String)]
+  {
+    let folder = project.mainFiles.first?.folderPrefix ?? ""
+    let files = service.volumes.prefix(256).flatMap { mount -> [(path: String, target: String)] in
+      guard let source = mount.projectSource else { return [] }
+      // A saved stack may keep its mounted files below `files/`.
+      let copy = folder + "files/" + source.dropFirst(source.hasPrefix(folder) ? folder.count : 0)
+      for candidate in [source, copy] {
+        let prefix = candidate.isEmpty || candidate.hasSuffix("/") ? candidate : candidate + "/"
+        let below = paths.filter { $0.hasPrefix(prefix) && !project.files.contains($0) }
+        guard below.isEmpty else {
+          return below.map { ($0, mount.target + "/" + $0.dropFirst(prefix.count)) }
+        }
+        if readFile?(candidate) != nil { return [(candidate, mount.target)] }
+      }
+      return []
+    }
+    return Array(files.prefix(Self.maxPerService))
+  }
+
+  /// The files that are mounted alone, and the configuration files in mounted folders.
+  func contents(mountedBy service: ComposeService, in project: ComposeProject) -> [MountedFile] {
+    mounted(by: service, in: project).compactMap { path, target in
+      let mount = service.mount(holding: target)?.target ?? ""
+      guard mount == target || ConfigurationFile.matches(path), let bytes = readFile?(path) else {
+        return nil
+      }
+      let isOfSettings = mount.hasPrefix("/etc") || mount.contains("conf")
+      let isAtTop = mount.hasPrefix("/data") && target.folderPrefix == mount + "/"
+      return MountedFile(
+        path: path, target: target, bytes: bytes,
+        isSurelyRead: mount == target || isOfSettings || isAtTop)
+    }
+  }
+}
+
+extension VolumeMount {
+  /// The source of a bind mount within the input; nil outside of it.
+  package var projectSource: String? {
+    guard kind == .bind, let source else { return nil }
+    return source == "." || source == "./" ? "" : ProjectPath.joined("", source)
+  }
+}
