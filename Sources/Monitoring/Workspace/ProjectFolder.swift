@@ -3,12 +3,6 @@ import Findings
 import LogStream
 import Platform
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
 /// Reads the regular files below a project folder, and none that a link leads out of it.
 final class ProjectFolder {
   /// The absolute path without links.
@@ -43,8 +37,7 @@ final class ProjectFolder {
 
   func timeOfSaving(_ name: String) -> Timestamp? {
     guard !name.hasPrefix("/"), FileSystem.kind(of: "\(path)/\(name)") == .file,
-      let attributes = try? FileManager.default.attributesOfItem(atPath: "\(path)/\(name)"),
-      let seconds = (attributes[.modificationDate] as? Date)?.timeIntervalSince1970,
+      let seconds = (try? FileMetadata(path: "\(path)/\(name)"))?.modified,
       abs(seconds) < 9e9
     else { return nil }
     return Timestamp(nanoseconds: Int64(seconds * 1e9))

@@ -16,6 +16,8 @@ package struct FileMetadata: Sendable {
   package let group: UInt32
   /// The bits for kind and permissions.
   package let mode: UInt32
+  /// When its content last changed, in seconds since 1970.
+  package let modified: Double
   /// The device and the inode; equal for all names of one file.
   package let identity: [UInt64]
 
@@ -38,6 +40,12 @@ package struct FileMetadata: Sendable {
       }
     size = Int(status.st_size)
     (owner, group, mode) = (status.st_uid, status.st_gid, UInt32(status.st_mode))
+    #if canImport(Darwin)
+    let time = status.st_mtimespec
+    #else
+    let time = status.st_mtim
+    #endif
+    modified = Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
     // The device is signed on macOS.
     identity = [UInt64(truncatingIfNeeded: status.st_dev), UInt64(status.st_ino)]
   }
