@@ -38,7 +38,7 @@ remedy:
       of: kafka
       otherwise:
         do: 'Check which id the data has, and set CLUSTER_ID to it on all brokers'
-        command: "{kafka.run:sh} -c 'cat $(find / -name meta.properties -not -path \"/proc/*\" 2>/dev/null)'"
+        command: "{kafka.run:sh} -c 'cat /dev/null $(find / -name meta.properties -not -path \"/proc/*\" 2>/dev/null)'"
     - do: 'Recreate the container; the volume is kept'
       operation: recreate
       of: kafka

@@ -38,7 +38,7 @@ remedy:
       of: postgres
       otherwise:
         do: 'Check which version created the data, and set the image to that major version'
-        command: "{postgres.run:sh} -c 'cat $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
+        command: "{postgres.run:sh} -c 'cat /dev/null $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
     - do: 'Recreate the container; the volume is kept'
       operation: recreate
       of: postgres
