@@ -13,8 +13,6 @@
   ports: [5432]
   schemes: [postgres, postgresql, postgis, pgsql, psql]
   hints: [PG, PGSQL, POSTGRES, POSTGRESQL, POSTGRESDB, PSQL]
-  data-path: /var/lib/postgresql/data
-  data-variable: PGDATA
   capabilities: [CHOWN, SETGID, SETUID, DAC_OVERRIDE, FOWNER]
   lacks: [curl, wget]
   programs: [postgres]
@@ -34,7 +32,6 @@
   ports: [3306]
   schemes: [mysql, mysql2]
   hints: [MYSQL]
-  data-path: /var/lib/mysql
   capabilities: [CHOWN, SETGID, SETUID]
   programs: [mysqld, mariadbd]
   family: mariadb
@@ -52,7 +49,6 @@
   ports: [3306]
   schemes: [mariadb]
   hints: [MARIADB]
-  data-path: /var/lib/mysql
   capabilities: [CHOWN, SETGID, SETUID]
   lacks: [curl, wget]
   programs: [mysqld, mariadbd]
@@ -69,7 +65,6 @@
   ports: [27017]
   schemes: [mongodb]
   hints: [MONGO, MONGODB]
-  data-path: /data/db
   capabilities: [CHOWN, SETGID, SETUID]
   lacks: [curl, wget]
   programs: [mongod]
@@ -88,13 +83,11 @@
   ports: [8123, 9000, 9009]
   schemes: [clickhouse]
   hints: [CLICKHOUSE]
-  data-path: /var/lib/clickhouse
 - kind: cassandra
   title: Cassandra
   images: [cassandra]
   ports: [9042, 7000, 7001, 7199]
   hints: [CASSANDRA]
-  data-path: /var/lib/cassandra
   capabilities: [CHOWN, SETGID, SETUID]
 - kind: neo4j
   title: Neo4j
@@ -102,7 +95,6 @@
   ports: [7687, 7474, 7473]
   schemes: [neo4j, bolt]
   hints: [NEO4J]
-  data-path: /data
 - kind: influxdb
   title: InfluxDB
   images: [influxdb]
@@ -113,7 +105,6 @@
   images: [couchdb]
   ports: [5984, 4369, 9100]
   hints: [COUCHDB]
-  data-path: /opt/couchdb/data
 - kind: redis
   title: Redis
   logins:
@@ -123,7 +114,6 @@
   ports: [6379]
   schemes: [redis, rediss, valkey]
   hints: [REDIS, VALKEY]
-  data-path: /data
   capabilities: [SETGID, SETUID]
   lacks: [curl, wget]
   programs: [redis-server, redis-stack-server, valkey-server]
@@ -143,8 +133,6 @@
   images: [elasticsearch]
   ports: [9200, 9300]
   hints: [ELASTICSEARCH, ELASTIC, ES]
-  data-path: /usr/share/elasticsearch/data
-  declares-volume: false
   user: elasticsearch
   family: elasticsearch
   name-parts: [elasticsearch]
@@ -153,8 +141,6 @@
   images: [opensearch]
   ports: [9200, 9300, 9600]
   hints: [OPENSEARCH]
-  data-path: /usr/share/opensearch/data
-  declares-volume: false
   user: opensearch
   family: elasticsearch
   name-parts: [opensearch]
@@ -163,7 +149,6 @@
   images: [etcd]
   ports: [2379, 2380]
   hints: [ETCD]
-  data-variable: ETCD_DATA_DIR
   programs: [etcd]
   family: etcd
   name-parts: [etcd]
@@ -181,15 +166,12 @@
   images: [qdrant]
   ports: [6333, 6334]
   hints: [QDRANT]
-  data-path: /qdrant/storage
-  declares-volume: false
   lacks: [curl, wget]
 - kind: weaviate
   title: Weaviate
   images: [weaviate]
   ports: [8080, 50051]
   hints: [WEAVIATE]
-  declares-volume: false
   lacks: [curl, bash]
   family: weaviate
   name-parts: [weaviate]
@@ -202,7 +184,6 @@
   ports: [5672, 5671, 15672, 15671, 15692, 25672, 4369, 1883, 61613]
   schemes: [amqp, amqps, pyamqp]
   hints: [RABBITMQ, RABBIT, AMQP]
-  data-path: /var/lib/rabbitmq
   capabilities: [CHOWN, SETGID, SETUID]
   lacks: [curl, wget]
   programs: [rabbitmq-server]
@@ -215,9 +196,6 @@
   ports: [9092]
   schemes: [kafka]
   hints: [KAFKA]
-  data-path: /tmp/kafka-logs
-  data-variable: KAFKA_LOG_DIRS
-  declares-volume: false
   user: appuser
   family: kafka
   name-parts: [kafka]
@@ -240,7 +218,6 @@
   ports: [1883]
   schemes: [mqtt]
   hints: [MQTT, MOSQUITTO]
-  data-path: /mosquitto/data
   lacks: [curl]
   family: mosquitto
   name-parts: [mosquitto]
@@ -278,7 +255,6 @@
   images: [prometheus]
   ports: [9090]
   hints: [PROMETHEUS]
-  data-path: /prometheus
   lacks: [curl]
   user: nobody
   family: prometheus
@@ -287,15 +263,11 @@
   title: Grafana
   images: [grafana, grafana-oss]
   ports: [3000]
-  data-path: /var/lib/grafana
-  declares-volume: false
   user: '472'
 - kind: loki
   title: Loki
   images: [loki]
   ports: [3100, 9096]
-  data-path: /loki
-  declares-volume: false
   lacks: [curl]
   user: '10001'
 - kind: keycloak
