@@ -3,9 +3,10 @@ package struct ServiceObservation: Sendable {
   /// One end of a TCP socket.
   package struct Socket: Hashable, Sendable {
     package var port: Int
-    package var isLoopback: Bool
+    /// Nil where a log line names only the port.
+    package var isLoopback: Bool?
 
-    package init(port: Int, isLoopback: Bool) {
+    package init(port: Int, isLoopback: Bool?) {
       (self.port, self.isLoopback) = (port, isLoopback)
     }
   }

@@ -77,6 +77,16 @@ import Testing
     #expect(added.count == 1 && added[0].hasPrefix("      DB_PASSWORD: "))
   }
 
+  @Test(arguments: [("--api-port 8001", 0), ("--workers 2", 1)])
+  func aPortThatTheServerIsToldIsNoMismatch(option: String, count: Int) {
+    let stack = PlannedStack(
+      """
+      store: {image: relay, command: uvicorn main:app --port 8000 \(option)}
+      app: {image: shop, environment: {API_URL: 'http://store:8001'}}
+      """)
+    #expect(stack.model.mismatches.count == count)
+  }
+
   @Test func aValueInAnAnchorIsMendedThere() throws {
     let compose = """
       x-settings: &settings

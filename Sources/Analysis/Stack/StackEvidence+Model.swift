@@ -52,6 +52,8 @@ extension ServiceObservation.Socket {
   fileprivate init?(logged text: String) {
     let last = text.split(separator: ":").last ?? ""
     guard !last.contains("."), let port = Int(last.prefix(while: \.isNumber)) else { return nil }
-    self.init(port: port, isLoopback: text.contains("127.0.0.1") || text.contains("[::1]"))
+    let isLoopback = text.contains("127.0.0.1") || text.contains("[::1]")
+    let isOpen = text.contains("0.0.0.0") || text.contains("[::]")
+    self.init(port: port, isLoopback: isLoopback || isOpen ? isLoopback : nil)
   }
 }

@@ -63,10 +63,10 @@ struct MismatchRule {
     let line = base.decisive[mismatch.client]
     let showing = accepted.filter { shows($0, mismatch) }
     let isOfItsClass = line?.failureClass.map(mismatch.kind.failureClasses.contains) ?? false
-    if showing.isEmpty {
-      let hasOtherClass = line.map { !isOfItsClass && statesFault($0) } ?? false
-      guard !hasOtherClass, accepted.allSatisfy({ follows($0, from: mismatch) }) else { return nil }
-    }
+    let hasOtherClass = line.map { !isOfItsClass && statesFault($0) } ?? false
+    // A server's own line on a refused login counts, whatever its client makes of the refusal.
+    if hasOtherClass, showing.isEmpty || mismatch.kind.isOfAddress { return nil }
+    if showing.isEmpty, !accepted.allSatisfy({ follows($0, from: mismatch) }) { return nil }
     // A cause that has a wrong setting of its own needs no other.
     guard !showing.contains(where: { restsOnOtherSetting($0, than: mismatch) }) else { return nil }
     let texts =
@@ -95,9 +95,11 @@ struct MismatchRule {
 
   /// Whether the client fails in this incident, or its server complains, and no third is to blame.
   ///
-  /// The nodes of a cluster have causes of their own, whose repairs keep an order.
+  /// The nodes of a cluster have causes of their own, whose repairs keep an order. So has a service
+  /// that was not started.
   private func isConcerned(_ mismatch: Mismatch) -> Bool {
-    guard let incident = scope.incident, !base.clusterNodes.contains(mismatch.client),
+    guard let incident = scope.incident, !mismatch.isServerInactive,
+      !base.clusterNodes.contains(mismatch.client),
       base.findings.contains(mismatch.finding) || mismatch.certainty == .doubtful
     else { return false }
     let client = base.health.services[mismatch.client]

@@ -34,6 +34,7 @@ struct AddressMismatches {
       let profiles = inactive.profiles.map(\.value).joined(separator: " or ")
       var mismatch = wrongHost(
         .unknownHost, nil, .possible, "it starts only with the profile \(profiles)")
+      mismatch.isServerInactive = true
       (mismatch.server, mismatch.source) = (inactive.name, inactive.evidence(of: "profiles"))
       return mismatch
     }
@@ -112,7 +113,8 @@ struct AddressMismatches {
     let listening = seen.listeners == nil && !logged.isEmpty ? logged : stack.ports(of: server)
     guard let requested = connection.requestedPort, server.networkMode == nil, !listening.isEmpty,
       !listening.contains(requested), connection.port != nil || endpoint.scheme != nil,
-      seen.listeners != nil || !server.certainPorts.contains(requested)
+      seen.listeners != nil
+        || !server.certainPorts.contains(requested) && !isSet(requested, in: server)
     else { return nil }
     let wrong = connection.port ?? connection.host
     let right = publishedTarget(in: server) ?? rightPort(of: server, among: listening)
@@ -133,11 +135,22 @@ struct AddressMismatches {
     let isGRPC =
       endpoint.port == 50_051 || connection.values.contains { $0.setting.words.contains("GRPC") }
     if isGRPC, let node = WeaviateNode(server) { return node.port("GRPC_PORT", default: 50_051) }
-    let reachable = stack.observation(of: server.name).listeners?.filter { !$0.isLoopback }.map(
-      \.port)
+    let reachable = stack.observation(of: server.name).listeners?.filter { $0.isLoopback == false }
+      .map(
+        \.port)
     let ports = reachable.map(Set.init) ?? listening
     if ports.count == 1 { return ports.first }
     return ListeningPorts(server)?.main.flatMap { ports.contains($0) ? $0 : nil }
+  }
+
+  /// Whether a setting of the server itself has a port, as `--api-port 8001` has.
+  ///
+  /// A variable that it shares with the client, or that only compose needs, says nothing.
+  private func isSet(_ port: Int, in server: ComposeService) -> Bool {
+    stack.settings(of: server.name).contains { setting in
+      setting.text.split { !$0.isNumber }.contains("\(port)") && !stack.isShared(setting)
+        && connection.port.map { setting.hasSamePlace(as: $0.setting) } != true
+    }
   }
 
   /// How sure it is that nothing listens on a port.
@@ -148,12 +161,8 @@ struct AddressMismatches {
     guard let known = ListeningPorts(server), !known.ports.contains(port) else { return .doubtful }
     if known.isComplete && known.isSure { return .likely }
     // A known server takes another port only from a setting that names it.
-    let isNamed = stack.settings(of: server.name).contains { setting in
-      setting.text.contains("\(port)")
-        && connection.port.map { setting.hasSamePlace(as: $0.setting) } != true
-    }
     let isAllRead = !server.mountsConfiguration || !stack.mountedFiles(of: server).isEmpty
-    if server.officialProduct?.logins != nil, isAllRead, !isNamed { return .likely }
+    if server.officialProduct?.logins != nil, isAllRead { return .likely }
     let isPublished = server.ports.contains { $0.published?.contains(port) == true }
     return isPublished || known.isComplete && connection.port != nil ? .likely : .doubtful
   }

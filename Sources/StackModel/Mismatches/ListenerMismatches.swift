@@ -65,9 +65,9 @@ struct ListenerMismatches {
     let seen = stack.observation(of: server.name)
     let wanted = connection?.requestedPort.map { [$0] } ?? server.declaredPorts
     let sockets = (seen.listeners ?? seen.loggedListeners).filter {
-      wanted.isEmpty || wanted.contains($0.port)
+      $0.isLoopback != nil && (wanted.isEmpty || wanted.contains($0.port))
     }
-    guard sockets.allSatisfy(\.isLoopback) else { return nil }
+    guard sockets.allSatisfy({ $0.isLoopback == true }) else { return nil }
     if !sockets.isEmpty {
       let isClientUp = connection.map { stack.observation(of: $0.client).isSettled }
       return seen.listeners != nil && isClientUp == true ? .proven : .likely

@@ -48,6 +48,8 @@ package struct Mismatch: Sendable {
   package var connection: Connection?
   /// The service that the connection leads to, or is meant to.
   package var server: String?
+  /// Whether compose leaves that service out, so that no value is to be corrected.
+  package var isServerInactive: Bool = false
   /// Where the right value is written.
   package var source: Evidence?
   /// Empty where the right value is not known.
@@ -99,7 +101,7 @@ package struct Mismatch: Sendable {
     else { return result }
     let established = stack.observation(of: client.name).established
     let ports = stack.ports(of: server)
-    if established.contains(where: { !$0.isLoopback && ports.contains($0.port) }) {
+    if established.contains(where: { $0.isLoopback == false && ports.contains($0.port) }) {
       limit(to: kind.isOfAddress ? .doubtful : .possible)
     }
     // Files hold defaults and other environments beside the value that counts.

@@ -82,6 +82,19 @@ import Testing
     #expect(cause["service"] as? String == "store")
   }
 
+  @Test(arguments: [("port 3000", true), ("http://0.0.0.0:3000", false)])
+  func onlyALoggedAddressRefutesALoopback(address: String, isEdited: Bool) throws {
+    let compose = """
+      services:
+        store: {image: relay, environment: {HOST: 127.0.0.1}}
+        app: {image: shop, environment: {API_URL: 'http://store:3000'}}
+
+      """
+    var stack = MadeStack(compose, appEndsWith: "Error: connect ECONNREFUSED 172.18.0.2:3000")
+    stack.log("store", at: 2, "Server listening on \(address)")
+    #expect(try stack.addedLines().contains { $0.contains("HOST: 0.0.0.0") } == isEdited)
+  }
+
   /// A running client of port 5433, and a server that the kernel shows on 5432.
   private static func checked(serverUptime: Int = 60, peers: String = "") -> MadeStack {
     var stack = MadeStack()
