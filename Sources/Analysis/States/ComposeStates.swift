@@ -84,9 +84,11 @@ struct ComposeStates {
       FailedBuild($0.bytes, source: $0.path)
     }
     let stated = stack.evidence.engine.messages
-    let failure = stated.values.lazy.compactMap { message in
-      Self.cause(of: Evidence(source: stated.source, line: message.line, text: message.text))
-    }
+    // One message alone is read as a log.
+    let lines =
+      stated.values.map { Evidence(source: stated.source, line: $0.line, text: $0.text) }
+      + report.decisive.filter { $0.failureClass == .engine }.map(\.evidence)
+    let failure = lines.lazy.compactMap(Self.cause)
     guard var cause = build.first?.cause(decisive: report.decisive.first) ?? failure.first else {
       return
     }

@@ -44,7 +44,7 @@ struct FailedJobs {
     (cause.incident, cause.supporting) = (service, old?.supporting ?? [])
     cause.facts = [
       "The image runs its scripts only on an empty volume, so neither this one nor those after it "
-        + "will run again. The statements before the error have run."
+        + "will run again."
     ]
     var steps = [
       Remedy.Step("Correct \(code.location)")
@@ -52,12 +52,18 @@ struct FailedJobs {
     if stack.container(of: service)?.state.isRunning == false {
       steps.append(Remedy.Step("Start \(service)", command: stack.compose("start", service)))
     }
+    // A container keeps a mounted file that an editor has replaced, so the host's is read.
     let scope = StepScope(stack: stack.known, services: [service], found: ["script": [code.path]])
-    steps.append(
-      Remedy.Step(
-        "Run the script yourself, without the statements that have run, and then any later one",
-        command: scope.command("{sql} -1 -v ON_ERROR_STOP=1 -f {found.script}")))
-    let remedy = Remedy(cause: cause.id, title: steps[0].action, steps: steps)
+    let run = "{sql} -1 -v ON_ERROR_STOP=1 -f "
+    let command =
+      code.file.flatMap(ShellWord.quoted).map { file in
+        scope.command(run + "-").map { "\($0) < \(file)" }
+      } ?? scope.command(run + "{found.script}")
+    steps.append(Remedy.Step("Run it yourself, and any later script", command: command))
+    let danger =
+      "The statements before line \(code.line) have run. Leave them out, or rows may be added twice."
+    let remedy = Remedy(
+      cause: cause.id, title: steps[0].action, danger: code.line > 1 ? danger : nil, steps: steps)
     report.assessment.lead(with: cause, remedy) { _ in true }
   }
 

@@ -1,5 +1,5 @@
 import Basics
-import ComposeFile
+package import ComposeFile
 import Diagnosis
 import Findings
 import ReportModel
@@ -49,7 +49,8 @@ struct RefusedFiles {
   private func parserMistake(_ project: ComposeProject) -> Mistake? {
     let tolerated: [ComposeWarning.Kind] = [.notRead, .variable, .fileMissing]
     let refused = project.warnings.first { warning in
-      !tolerated.contains(warning.kind) && (stack.workspace != nil || warning.kind != .reference)
+      !tolerated.contains(warning.kind) && !warning.isOfRemoteFile
+        && (stack.workspace != nil || warning.kind != .reference)
     }
     guard let warning = refused else { return nil }
     let parts = warning.message.split(separator: "; ", maxSplits: 1).map(String.init)
@@ -94,5 +95,12 @@ struct RefusedFiles {
     return Mistake(
       origin: (sample.source, line), marked: "", message: finding.title,
       correction: advice ?? "Correct line \(line) of \(sample.source)")
+  }
+}
+
+extension ComposeWarning {
+  /// Whether it is about an included file of a registry or a repository, which only compose reads.
+  package var isOfRemoteFile: Bool {
+    kind == .reference && [":/", "git@"].contains { message.contains($0) }
   }
 }

@@ -40,8 +40,13 @@ struct TakenPort {
       var named = cause
       (named.title, named.confidence) = (observed.cause.title, .confirmed)
       named.probability = max(cause.probability, observed.cause.probability)
-      named.facts = ["To keep the port, stop \(holder.name) instead."]
-      report.assessment.lead(with: named, report.assessment.remedy(of: cause)) { $0 == cause }
+      let remedy = report.assessment.remedy(of: cause)
+      let isLeftOpen = remedy?.edits.contains(where: \.new.isEmpty) == true
+      named.facts = [
+        (isLeftOpen ? "Without a host port, Docker chooses a free one. " : "")
+          + "To keep \(port), stop \(holder.name) instead."
+      ]
+      report.assessment.lead(with: named, remedy) { $0 == cause }
     }
   }
 

@@ -193,9 +193,7 @@ struct WorkspaceSurvey {
       }.map(\.path)).compactMap(folder.timeOfSaving).max()
     let isEdited = containers.contains { ($0.created ?? .systemTime) < saved ?? .systemTime }
     // Compose would fetch a file that is included from a registry or a repository.
-    let isRemote = project.warnings.contains { warning in
-      ["://", "git@"].contains { "\(warning)".contains($0) }
-    }
+    let isRemote = project.warnings.contains(where: \.isOfRemoteFile)
     guard containers.isEmpty || isEdited, !isRemote,
       var invocation = ProjectLabels(containers, planned: workspace.planned).invocation,
       invocation.program == .compose

@@ -47,7 +47,7 @@ extension Fault {
       switch status.rule {
       case "crash-loop": "keeps crashing"
       case "crashed": "has crashed"
-      default: status.state == .suspect ? "has logged" : "fails"
+      default: status.state == .suspect && cause == nil ? "has logged" : "fails"
       }
     let isEnded = status.rule.hasPrefix("crash")
     if cause == nil, isEnded { facts.insert(status.sentence, at: 0) }

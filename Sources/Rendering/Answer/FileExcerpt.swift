@@ -33,7 +33,9 @@ struct FileExcerpt: Equatable {
         edits.enumerated().map { index, edit in
           let change = change(of: edit)
           // A note such as `api listens on 5000` already has the new value.
-          let isInNote = !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
+          // The pseudonym of a secret, `<password-2>`, tells a reader nothing.
+          let isHidden = edit.new.hasPrefix("<") && edit.new.hasSuffix(">")
+          let isInNote = isHidden || !edit.new.isEmpty && edit.note.hasSuffix(" " + edit.new)
           let note =
             index > 0 || edit.note.isEmpty
             ? change : isInNote ? edit.note : "\(edit.note); \(change)"

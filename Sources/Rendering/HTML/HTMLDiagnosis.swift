@@ -79,7 +79,10 @@ extension HTMLPage {
       html += "<p class=\"card bad\" role=\"note\"><strong class=\"word bad\">Danger:</strong> "
       html += "\(HTMLText.prose(danger))</p>\n"
     }
-    html += "<h3>\(HTMLText.prose(remedy.title))</h3>\n"
+    // The first step may be the title, word for word.
+    if FixOutline(remedy).steps.isEmpty || remedy.steps.first?.action != remedy.title {
+      html += "<h3>\(HTMLText.prose(remedy.title))</h3>\n"
+    }
     if !remedy.steps.isEmpty {
       let steps = "<ol class=\"steps\">\n" + remedy.steps.map(step).joined() + "</ol>\n"
       let count = Phrase.count(remedy.steps.count, "step")

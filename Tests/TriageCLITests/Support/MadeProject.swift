@@ -64,7 +64,8 @@ final class MadeProject {
 
   /// Adds a container that runs, or has ended at 210 with a status; its log is from 205.
   func add(
-    _ service: String, project: String = "shop", exit: Int? = nil, error: String = "",
+    _ service: String, project: String = "shop", image: String = "shop:1", exit: Int? = nil,
+    error: String = "",
     variables: [String] = [], port: Int? = nil, log: String = "listening on :8000"
   ) throws {
     let id = project + service
@@ -88,7 +89,7 @@ final class MadeProject {
       """
       {"Id":"\(id)","Name":"/shop-\(service)-1","Created":"\(time(200))","Image":"sha256:aa",
       "RestartCount":0,"HostConfig":{"RestartPolicy":{"Name":"no"},"PortBindings":{\(bound)}},
-      "Config":{"Image":"shop:1","WorkingDir":"/app","Env":\(["PATH=/bin"] + variables),
+      "Config":{"Image":"\(image)","WorkingDir":"/app","Env":\(["PATH=/bin"] + variables),
       "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[],
       "NetworkSettings":{"Networks":{},"Ports":{\(status == "running" ? bound : "")}},
       "State":{"Status":"\(status)","Running":\(status == "running"),"ExitCode":\(exit ?? 0),

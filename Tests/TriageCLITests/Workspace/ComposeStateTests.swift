@@ -188,6 +188,30 @@ import Testing
     #expect(!report.contains("[91m"))
   }
 
+  @Test func onePipedMessageNamesTheMissingNetwork() throws {
+    let output = "network edge declared as external, but could not be found"
+    #expect(try Self.report(ofOutput: output).contains("docker network create edge"))
+  }
+
+  @Test func composeIsNotAskedAboutARemoteFile() throws {
+    let project = try Self.project(more: "include: ['oci://registry.example.test/a:1']")
+    try project.answer("refusal", "asked")
+    #expect(try Self.ids(project) == ["compose/not-started"])
+  }
+
+  @Test(arguments: [(1, false), (7, true)])
+  func aFailedInitScriptIsToBeRunByHand(line: Int, hasRunPartly: Bool) throws {
+    let script = "/docker-entrypoint-initdb.d/init.sql"
+    let project = try MadeProject(
+      "services: {db: {image: 'postgres:16', volumes: ['./init.sql:\(script)']}}")
+    try project.save("init.sql", "create tabel a ();\n")
+    let log = "psql:\(script):\(line): ERROR:  syntax error at or near \"tabel\""
+    try project.add("db", image: "postgres:16", exit: 3, log: log)
+    let report = project.report()
+    #expect(report.contains("db is half initialised: init.sql failed"), "\(report)")
+    #expect(report.contains("init.sql:\(line)") && report.contains("twice") == hasRunPartly)
+  }
+
   @Test func aBuildThatSucceedsIsNoFault() throws {
     let output = "Step 1/2 : FROM debian\nStep 2/2 : RUN make shop\nSuccessfully built 1f2e3d"
     #expect(try !Self.report(ofOutput: output).contains("FAULTY"))
