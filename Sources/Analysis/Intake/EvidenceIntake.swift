@@ -53,6 +53,9 @@ package struct EvidenceIntake {
       var file = file
       file.entry.path = name
       file.role = file.role ?? layout?.role(of: name)
+      if !file.isNamed, name.split(separator: "/").contains(where: Self.codeFolders.contains) {
+        file.role = .foreign("a part of a repository or of installed packages")
+      }
       add(file)
     }
     files.sort { $0.path < $1.path }
@@ -62,6 +65,9 @@ package struct EvidenceIntake {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
     }
   }
+
+  /// Folders whose files may have no ending, like a log, and never are one.
+  private static let codeFolders: Set<Substring> = [".git", "node_modules", "site-packages"]
 
   /// Classifies the files that services name under `env_file`, whose names prove nothing.
   private mutating func markEnvironmentFiles() {

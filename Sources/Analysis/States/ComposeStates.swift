@@ -57,7 +57,9 @@ struct ComposeStates {
     if let service = workspace.namedService.flatMap({ obstacles.project[service: $0] }),
       stack.container(of: service.name) == nil, !service.isActive || obstacles.all.isEmpty
     {
-      return report.lead(with: obstacles.notStarted(service), stack.ignored)
+      var cause = obstacles.notStarted(service)
+      cause.remedy?.obstacles += [obstacles.namesake].compactMap { $0 }
+      return report.lead(with: cause, stack.ignored)
     }
     guard workspace.isWhole else { return }
     guard workspace.plan != nil || workspace.namedService != nil else {
@@ -70,7 +72,8 @@ struct ComposeStates {
       return
     }
     let causes = obstacles.all
-    for cause in (causes.isEmpty ? [obstacles.notStarted] : causes).reversed() {
+    for var cause in (causes.isEmpty ? [obstacles.notStarted] : causes).reversed() {
+      cause.remedy?.obstacles += [obstacles.namesake].compactMap { $0 }
       report.lead(with: cause, stack.ignored) {
         ComposeState(rawValue: $0.id) == nil && $0.supporting != [$0.id]
       }

@@ -29,7 +29,8 @@ struct StartObstacles {
 
   /// The cause for a project without any container and without an obstacle.
   var notStarted: ObservedCause {
-    var cause = ObservedCause(.notStarted, "Nothing was started: the project has no container")
+    let name = workspace.plan?.project ?? "the project"
+    var cause = ObservedCause(.notStarted, "Nothing was started: \(name) has no container")
     let lacking = missing.filter { workspace.services[$0.name]?.lacksImage == true }
     cause.cause.facts = lacking.prefix(3).map { service in
       guard service.build == nil, let image = service.image else {
@@ -40,12 +41,18 @@ struct StartObstacles {
       return "\(image.value) (\(image.origin)) is not on this machine and has to be pulled"
         + (similar.map { "; \($0) is here." } ?? ".")
     }
-    let danger = workspace.plan?.otherFolder.map { folder in
-      "A project of the same name was started in \(folder). Starting this one replaces its "
-        + "containers and uses its volumes; -p gives this one another name."
-    }
-    cause.advise([start("Start the project")], danger: danger)
+    cause.advise([start("Start the project")])
     return cause
+  }
+
+  /// What a start would do to a project of the same name; only the user can accept that.
+  var namesake: Remedy.Obstacle? {
+    workspace.plan?.otherFolder.map { folder in
+      Remedy.Obstacle(
+        .otherChanges, service: "",
+        "A project of the same name was started in \(folder). Starting this one replaces its "
+          + "containers and uses its volumes; -p gives this one another name.")
+    }
   }
 
   /// The cause for a service that the user asks about, and that has no container.

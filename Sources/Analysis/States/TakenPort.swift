@@ -100,10 +100,11 @@ struct TakenPort {
     }
     cause.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
     let command = stack.compose("up", "-d", "--remove-orphans", service)
-    cause.advise(
-      [Remedy.Step("Remove the orphan and start \(service)", command: command)],
-      danger: "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with "
-        + "the files that they hold outside of volumes.")
+    cause.advise([Remedy.Step("Remove the orphan and start \(service)", command: command)])
+    let warning =
+      "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with the files "
+      + "that they hold outside of volumes."
+    cause.remedy?.obstacles = [Remedy.Obstacle(.unsavedData, service: serviceName(holder), warning)]
     return cause
   }
 }

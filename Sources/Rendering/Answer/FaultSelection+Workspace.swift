@@ -52,6 +52,10 @@ extension Fault {
     let isEnded = status.rule.hasPrefix("crash")
     if cause == nil, isEnded { facts.insert(status.sentence, at: 0) }
     headline = "\(status.name) \(verb): \(error)"
+    // That the program crashes, or has a bug, says less than its error.
+    facts.removeAll {
+      $0.hasSuffix("[app/unhandled-error]") || $0.hasSuffix("[failure/program-bug]")
+    }
     if !isEnded { facts.removeAll { $0.contains(error) } }
     quotes.removeAll { quote in
       let isError = quote.evidence.location == line?.evidence.location

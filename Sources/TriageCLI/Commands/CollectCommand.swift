@@ -20,7 +20,8 @@ enum CollectCommand: Command {
       OptionSyntax(
         "--output", short: "o", .file,
         summary: "the archive to write (default logtriage-TIME.tar.gz)"),
-      OptionSyntax("--project", .text("NAME"), summary: "only containers of this compose project"),
+      OptionSyntax(
+        "--project", short: "p", .text("NAME"), summary: "only containers of this compose project"),
       OptionSyntax("--all", summary: "include the containers of all projects"),
       OptionSyntax(
         "--label", .text("KEY=VALUE"), isRepeatable: true,

@@ -56,7 +56,7 @@ struct FixCommand: Command {
       do {
         let project = ProjectChoice(from: ".", options: .init(words), terminal.environment)
         let lines = try FixJournal(terminal.environment)
-          .undo(words.operands.first ?? project?.folder ?? ".")
+          .undo(words.operands.first ?? words["--project-name"] ?? project?.folder ?? ".")
         return (lines.map { $0 + "\n" }.joined(), "", 0)
       } catch {
         return ExitStatus.found.error(error.reason)

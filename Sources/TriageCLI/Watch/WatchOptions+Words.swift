@@ -72,7 +72,8 @@ extension WatchOptions {
   }
 
   static let syntax: [OptionSyntax] = [
-    OptionSyntax("--project", .text("NAME"), summary: "only containers of this compose project"),
+    OptionSyntax(
+      "--project", short: "p", .text("NAME"), summary: "only containers of this compose project"),
     OptionSyntax(
       "--label", .text("KEY=VALUE"), isRepeatable: true, summary: "only containers with this label"),
     OptionSyntax(

@@ -83,6 +83,9 @@ import Testing
     let report = project.report()
     #expect(report.contains("the orphan shop-old-1 holds port 18431"), "\(report)")
     #expect(report.contains("--remove-orphans") && report.contains("danger:"))
+    let script = FixCommand.run(
+      arguments: ["-f", project.path + "/compose.yaml"], terminal: project.terminal)
+    #expect(script.output.contains("#    docker compose"), "\(script)")
   }
 
   @Test func aHarmlessOrphanIsOnlyARisk() throws {
@@ -203,13 +206,27 @@ import Testing
   func aFailedInitScriptIsToBeRunByHand(line: Int, hasRunPartly: Bool) throws {
     let script = "/docker-entrypoint-initdb.d/init.sql"
     let project = try MadeProject(
-      "services: {db: {image: 'postgres:16', volumes: ['./init.sql:\(script)']}}")
+      """
+      services:
+        db:
+          image: postgres:16
+          environment: [POSTGRES_PASSWORD=Kx93hiddenPw]
+          volumes: ['./init.sql:\(script)']
+      """)
     try project.save("init.sql", "create tabel a ();\n")
     let log = "psql:\(script):\(line): ERROR:  syntax error at or near \"tabel\""
-    try project.add("db", image: "postgres:16", exit: 3, log: log)
+    try project.add(
+      "db", image: "postgres:16", exit: 3, variables: ["POSTGRES_PASSWORD=Kx93hiddenPw"], log: log)
     let report = project.report()
     #expect(report.contains("db is half initialised: init.sql failed"), "\(report)")
     #expect(report.contains("init.sql:\(line)") && report.contains("twice") == hasRunPartly)
+  }
+
+  @Test(arguments: [(["TOKEN=a"], false), ([], true)])
+  func aVariableThatTheShellGaveIsNotCalledUnset(variables: [String], isUnset: Bool) throws {
+    let project = try Self.project("environment: [TOKEN]")
+    try project.add("api", exit: 1, variables: variables, log: "FATAL: giving up")
+    #expect(try Self.ids(project, "findings").contains { $0.contains("/variable-") } == isUnset)
   }
 
   @Test func aBuildThatSucceedsIsNoFault() throws {

@@ -1,6 +1,7 @@
 @testable import Monitoring
 @testable import TriageCLI
 import Foundation
+import Redaction
 import Testing
 
 /// A project is found as `docker compose` finds it.
@@ -42,6 +43,38 @@ import Testing
     let project = try Self.project()
     let outcome = AnalyzeCommand.run(arguments: [project.path + "/api"], terminal: project.terminal)
     #expect(!outcome.output.contains("no cart"))
+  }
+
+  @Test(arguments: [(".git/COMMIT_EDITMSG", false), ("logs/api", true)])
+  func theFilesOfARepositoryAreNoLogs(file: String, isRead: Bool) throws {
+    let project = try Self.project()
+    try project.save(file, "FATAL: the till is closed\n")
+    let outcome = AnalyzeCommand.run(arguments: [project.path], terminal: project.terminal)
+    #expect(outcome.output.contains("the till is closed") == isRead)
+  }
+
+  @Test(arguments: [("api", 1), ("..", 2)])
+  func composeCheckFindsTheFileFromASubfolder(folder: String, status: Int32) throws {
+    let project = try Self.project()
+    try project.save("compose.yaml", "services: {api: {image: 'shop:1', enviroment: {}}}\n")
+    let program = try #require(BuiltProgram.url).path
+    #expect(try project.shell("cd \(folder) && '\(program)' compose check") == status)
+  }
+
+  @Test(arguments: [true, false])
+  func aHomeFolderIsReadableOnlyOnTheTerminal(isTerminal: Bool) throws {
+    let project = try Self.project()
+    try project.save("a.log", "FATAL: open /home/marta/a.db: permission denied\n")
+    var terminal = project.terminal
+    terminal.outputIsTerminal = isTerminal
+    let outcome = AnalyzeCommand.run(arguments: [project.path + "/a.log"], terminal: terminal)
+    #expect(outcome.output.contains("marta") == isTerminal)
+  }
+
+  @Test(arguments: [("revision", true), ("user shop", false)])
+  func aRevisionIsNoPassword(subject: String, isShown: Bool) {
+    var redactor = Redactor(isNumbered: false)
+    #expect(redactor.redact("\(subject) identified by '3f9a1c2b'").contains("3f9a") == isShown)
   }
 
   @Test func aMissingEnvFileIsAUsageError() throws {
