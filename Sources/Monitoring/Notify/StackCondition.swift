@@ -1,6 +1,7 @@
 import Diagnosis
 import Docker
 import Findings
+import Live
 import ReportModel
 
 /// What one diagnosis means for notifications: the incidents, and the state of each service.
@@ -60,7 +61,9 @@ extension StackCondition {
       }
       if status.state == .stopped, !isNeeded {
         service.trouble = text.trouble(ofStopped: status, in: service.project)
-      } else if roots.contains(status.name), status.state != .recovering {
+      } else if roots.contains(status.name), status.state != .recovering,
+        !Self.runsAfterOneCrash(status, byService[status.name] ?? [])
+      {
         service.trouble = text.trouble(of: status, in: service.project, report)
       }
       services[status.name] = service
@@ -69,6 +72,16 @@ extension StackCondition {
     if assessment.verdict == .faulty, roots.isEmpty { stack.trouble = text.trouble(of: report) }
     services[Self.wholeStack] = stack
     services[Self.engine] = Service(isWell: true)
+  }
+
+  /// Whether only time can tell if a crash was the first of a loop.
+  ///
+  /// After a reboot, many clients crash once, since the engine starts them before their server.
+  static func runsAfterOneCrash(_ status: ServiceStatus, _ containers: [ContainerInspection])
+    -> Bool
+  {
+    status.rule == "crash-loop" && !containers.isEmpty
+      && containers.allSatisfy { $0.state.isUp && $0.restartCount <= 1 }
   }
 
   /// The condition while the engine does not answer, when nothing is known of any service.

@@ -1,6 +1,7 @@
 @testable import Analysis
 @testable import Monitoring
 @testable import TriageCLI
+import Docker
 import Findings
 import Foundation
 import Redaction
@@ -27,6 +28,14 @@ import Testing
     for part in ["[postgres/auth-failed]", "authentication failed", "\nfix: (danger: "] {
       #expect(messages[0].contains(part), "\(messages[0])")
     }
+  }
+
+  @Test(arguments: [(1, true, true), (2, true, false), (1, false, false)])
+  func oneCrashOfAServiceThatRunsAgainIsNoFaultYet(restarts: Int, runs: Bool, isOpen: Bool) {
+    var container = ContainerInspection()
+    (container.restartCount, container.state.isRunning) = (restarts, runs)
+    let status = ServiceStatus(name: "api", state: .failing, reason: "", rule: "crash-loop")
+    #expect(StackCondition.runsAfterOneCrash(status, [container]) == isOpen)
   }
 
   @Test func aHealthyStackHasNoMessage() throws {
