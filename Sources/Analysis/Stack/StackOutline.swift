@@ -79,8 +79,8 @@ package struct StackOutline {
       (endpoint.scheme.map { $0 + "://" } ?? "") + endpoint.host
       + (endpoint.port.map { ":\($0)" } ?? "")
     let login = [
-      endpoint.user.map { ", user \($0)" },
-      endpoint.database.map { ", database \($0)" },
+      connection.user.map { ", user \($0.text)" },
+      connection.database.map { ", database \($0.text)" },
     ]
     let server = stack.server(of: connection)?.name
     return Line(

@@ -70,7 +70,9 @@ import Testing
 
   @Test func theStackHasServicesConnectionsMountsAndMismatches() {
     let text = call("stack", ["target": .string("postgres-wrong-password")]).text
-    for part in ["api: failing", "api -> db", "Mounts:\n", "Mismatches and risks:\napi: "] {
+    for part in [
+      "api: failing", "api -> db, user orders", "Mounts:\n", "Mismatches and risks:\napi: ",
+    ] {
       #expect(text.contains(part), "\(text)")
     }
     #expect(!text.contains("Settings of"))
