@@ -111,7 +111,7 @@ let package = Package(
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles",
         "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
-        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
+        "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
     module(
       "WeaviateTriage",

@@ -8,8 +8,28 @@ import StackModel
 extension TriageConclusion {
   private static let logTailLines = 50_000
 
+  /// A diagnosis with its whole remedies, and the notices on those that are missing.
+  struct Advice {
+    let assessment: Assessment
+    let notices: [String]
+  }
+
+  /// Decides what repairs the causes of a diagnosis.
+  func remedies(for diagnosis: Assessment, of stack: ExaminedStack, _ base: EvidenceBase) -> Advice
+  {
+    var assessment = diagnosis
+    var notices = stack.product.complete(&assessment)
+    notices += completeRemedies(of: &assessment, stack.evidence, base, stack.causes)
+    assessment.remedies.removeAll(where: \.isEmpty)
+    let untrusted = knowledge.untrustedCauses(in: assessment)
+    for (index, remedy) in assessment.remedies.enumerated() where untrusted.contains(remedy.cause) {
+      assessment.remedies[index].isAutomatic = false
+    }
+    return Advice(assessment: assessment, notices: notices)
+  }
+
   /// Adds edits and diffs to the remedies, and returns a notice for each diff that cannot be made.
-  func completeRemedies(
+  private func completeRemedies(
     of assessment: inout Assessment, _ evidence: StackEvidence, _ base: EvidenceBase,
     _ library: CauseLibrary
   ) -> [String] {

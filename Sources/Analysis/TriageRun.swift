@@ -5,7 +5,6 @@ import EvidenceFiles
 import Failures
 package import Findings
 import LogStream
-package import Rendering
 package import ReportModel
 import Rules
 import Templates

@@ -49,7 +49,7 @@ package struct RemedyPlanner {
       var files: [String: [UInt8]] = [:]
       do {
         files = try edit(
-          &remedy, Fault(cause: cause, plan: plan(cause.id), text: text, evidence: evidence))
+          &remedy, RepairCase(cause: cause, plan: plan(cause.id), text: text, evidence: evidence))
       } catch {
         notices.append("no diff for \(remedy.cause): \(error)")
       }
@@ -78,7 +78,7 @@ package struct RemedyPlanner {
   // MARK: Edits
 
   /// Attaches the edits of a remedy and returns the edited files.
-  private func edit(_ remedy: inout Remedy, _ fault: Fault) throws(ComposePatchError)
+  private func edit(_ remedy: inout Remedy, _ fault: RepairCase) throws(ComposePatchError)
     -> [String: [UInt8]]
   {
     // The order of steps on a Weaviate cluster was proven on live servers, and stays. So does a

@@ -1,5 +1,4 @@
 import Redaction
-package import Rendering
 package import ReportModel
 
 /// Redacts all output of one run, with consistent pseudonyms.

@@ -1,6 +1,6 @@
 import ComposeFile
 import Docker
-import Rendering
+import ReportModel
 
 /// The settings of a stack, in the form used to compare two bundles.
 enum StackSettings {

@@ -10,7 +10,7 @@ import StackModel
 enum AllowedHostEditor: Editor {
   private static let rule = "compose/host-not-allowed"
 
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.refusedByPolicy) else { return nil }
     let logged = fault.findings.flatMap(\.samples).map(\.text)
     for service in fault.services {
@@ -45,7 +45,9 @@ enum AllowedHostEditor: Editor {
   }
 
   /// The addresses of the stack's clients that a server refuses with their port: `api:5000`.
-  private static func refusedAddresses(of server: ComposeService, _ lines: [String], _ fault: Fault)
+  private static func refusedAddresses(
+    of server: ComposeService, _ lines: [String], _ fault: RepairCase
+  )
     -> [String]
   {
     let stack = fault.text.stack(with: [:])

@@ -8,7 +8,7 @@ import StackModel
 ///
 /// In `postgres://shop:ab$cd9@db/shop`, compose replaces `$cd9` by nothing.
 enum DollarEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.wrongCredentials, .settingMissing) else { return nil }
     let variables = fault.project.services.flatMap(\.environment)
     let secrets = variables.filter { SecretName.isSecret($0.name) && $0.value.contains("$") }

@@ -8,7 +8,7 @@ import StackModel
 ///
 /// With CR LF, the container logs `exec /app/entrypoint.sh: no such file or directory`.
 enum LineEndEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.startCommandBroken, .fileMissing) else { return nil }
     let named = fault.values("file", "path", "entrypoint")
     for service in fault.services {
@@ -36,7 +36,7 @@ enum LineEndEditor: Editor {
 
 /// Keeps the image's `node_modules` visible below a mount such as `./src:/app`.
 enum HiddenModulesEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.cause.id == "docker/mount-hides-files", fault.isAbout("node/module-missing") else {
       return nil
     }
@@ -59,7 +59,7 @@ enum HiddenModulesEditor: Editor {
 enum MountTargetEditor: Editor {
   private static let initFolder = "/docker-entrypoint-initdb.d"
 
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.fileMissing, .databaseNotPrepared) else { return nil }
     let isDatabase = fault.isOf(.databaseNotPrepared)
     let wanted = isDatabase ? [initFolder] : fault.values("path", "file").flatMap(prefixes)

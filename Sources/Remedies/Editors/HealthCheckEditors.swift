@@ -7,7 +7,7 @@ import StackModel
 
 /// Corrects the program, the port or the path of a service's health check.
 enum HealthCheckEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.cause.id.contains("healthcheck") else { return nil }
     for service in fault.services {
       let words: [String]
@@ -38,7 +38,7 @@ enum HealthCheckEditor: Editor {
   }
 
   /// Requests the same URL with the interpreter of the image, such as that of `python:3-slim`.
-  private static func program(_ words: [String], _ service: ComposeService, _ fault: Fault)
+  private static func program(_ words: [String], _ service: ComposeService, _ fault: RepairCase)
     -> Proposal?
   {
     let isPlainRequest = !words.contains { ["|", "&&", "-H", "-u", "-d", "-X"].contains($0) }
@@ -74,7 +74,7 @@ enum HealthCheckEditor: Editor {
       changes: [SettingChange(service: service.name, path: "healthcheck.test", value: "[\(list)]")])
   }
 
-  private static func port(_ lines: [SettingLine], _ service: ComposeService, _ fault: Fault)
+  private static func port(_ lines: [SettingLine], _ service: ComposeService, _ fault: RepairCase)
     -> Proposal?
   {
     let listening = fault.ports(of: service)
@@ -92,7 +92,7 @@ enum HealthCheckEditor: Editor {
   }
 
   private static func path(
-    _ words: [String], _ lines: [SettingLine], _ service: ComposeService, _ fault: Fault
+    _ words: [String], _ lines: [SettingLine], _ service: ComposeService, _ fault: RepairCase
   ) -> Proposal? {
     guard let address = url(in: words)?.dropFirst("http://".count),
       let slash = address.firstIndex(of: "/"),
@@ -111,7 +111,7 @@ enum HealthCheckEditor: Editor {
 
 /// Corrects the path by which a load balancer checks its servers: `option httpchk GET /health`.
 enum BalancerCheckEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.cause.id.contains("check-path") else { return nil }
     for service in fault.services {
       let lines = fault.text.lines(of: service)
@@ -168,7 +168,7 @@ enum StartOrderEditor: Editor {
   /// Health checks over TCP, since a first start runs a temporary server on a socket only.
   private static let checks = ["postgres": "pg_isready -h 127.0.0.1", "redis": "redis-cli ping"]
 
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.notReadyYet) else { return nil }
     let named = fault.values("service", "peer").map { String($0.prefix { $0 != ":" }) }
     let failed = Set(fault.evidence.containers.filter(\.isDown).map(\.service))

@@ -5,7 +5,7 @@ import StackModel
 
 /// Writes the right value of a mismatch at the place of the wrong one, in whichever file that is.
 enum MismatchEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard let mismatch = fault.mismatch, !mismatch.corrections.isEmpty else { return nil }
     // A client that has not tried yet is as wrong as the one that failed with the same value.
     let all = fault.evidence.mismatches.filter { $0.isSame(as: mismatch) }

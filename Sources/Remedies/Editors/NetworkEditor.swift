@@ -5,7 +5,7 @@ import StackModel
 
 /// Gives a client and the service that it names a common network.
 enum NetworkEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard let mismatch = fault.mismatch, mismatch.kind == .noSharedNetwork,
       let client = fault.project[service: mismatch.client],
       let server = mismatch.server.flatMap({ fault.project[service: $0] })

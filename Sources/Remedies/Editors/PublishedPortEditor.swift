@@ -3,7 +3,7 @@ import Findings
 
 /// Maps a published port to the port on which the service listens.
 enum PublishedPortEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.listensElsewhere, .connectionRefused) else { return nil }
     for service in fault.services {
       let listening = fault.observedPorts(of: service)

@@ -9,7 +9,7 @@ import StackModel
 ///
 /// `memcached -m 256` with `mem_limit: 64m` gets 384m.
 enum MemoryLimitEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.outOfMemory), fault.isAbout("oom-killed") else { return nil }
     for service in fault.services {
       guard let limit = service.memoryLimit?.value, let program = service.programMemory,
@@ -33,7 +33,7 @@ enum MemoryLimitEditor: Editor {
 
 /// Raises the size, time or count that a cause file names under `limit`.
 enum LimitEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard let limit = fault.plan?.limit else { return nil }
     let isTime = limit.value.hasSuffix("s")
     guard let wanted = quantity(limit.value[...], isTime: isTime) else { return nil }
@@ -98,7 +98,7 @@ enum LimitEditor: Editor {
 
 /// Doubles the setting that a product's `fix` names, if the project sets it once.
 enum NamedLimitEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.limitReached), let service = fault.services.first,
       let name = fault.values("fix").first.flatMap(setting)
     else { return nil }
@@ -132,7 +132,7 @@ enum NamedLimitEditor: Editor {
 enum SpellingEditor: Editor {
   private static let markers = ["one of", "did you mean", "does not match", "valid values"]
 
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.settingInvalid, .clusterMembership) else { return nil }
     // Every member logs a mismatch, so the odd one may be any service that runs the same image.
     let images = Set(fault.services.compactMap(\.image?.value))

@@ -6,7 +6,7 @@ import StackModel
 
 /// Corrects the source of a bind mount that is missing or empty: `./site.yml` for `./site.yaml`.
 enum MountSourceEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.fileMissing, .startCommandBroken, .settingInvalid) else { return nil }
     let reported = fault.findings.filter { $0.kind != .compose }
       .flatMap { $0.samples.map(\.text) + $0.values.values.joined() }
@@ -42,7 +42,7 @@ enum MountSourceEditor: Editor {
 ///
 /// A new size in the compose file would make compose create the volume again, empty.
 enum MemoryVolumeEditor: Editor {
-  static func proposal(for fault: Fault) -> Proposal? {
+  static func proposal(for fault: RepairCase) -> Proposal? {
     // The steps for a Weaviate node also repair its replicas.
     guard fault.isOf(.diskFull), !fault.isAbout("weaviate/") else { return nil }
     let full = fault.values("mount")

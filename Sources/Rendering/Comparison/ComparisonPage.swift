@@ -1,3 +1,5 @@
+import ReportModel
+
 /// Writes a comparison for a terminal, the outcome first.
 package struct ComparisonPage: Sendable {
   private let columns: Int

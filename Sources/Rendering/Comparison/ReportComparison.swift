@@ -1,6 +1,6 @@
 import Diagnosis
 import Findings
-import ReportModel
+package import ReportModel
 
 /// The differences between two analysed bundles, which show whether a fix helped.
 ///

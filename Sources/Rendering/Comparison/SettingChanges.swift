@@ -1,3 +1,5 @@
+import ReportModel
+
 /// The settings that differ between two bundles.
 enum SettingChanges {
   /// Settings of the compose files where both have one, and of running containers where both have

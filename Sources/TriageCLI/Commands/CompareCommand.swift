@@ -1,5 +1,6 @@
 import Analysis
 import Rendering
+import ReportModel
 import Rules
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.

@@ -6,7 +6,7 @@ import Findings
 import StackModel
 
 /// One accepted cause with everything that an editor may consult.
-struct Fault {
+struct RepairCase {
   let cause: CauseScore
   let plan: Cause.RemedyPlan?
   let text: ProjectText
@@ -76,7 +76,7 @@ struct Fault {
 /// A way to repair one kind of fault by editing files.
 protocol Editor {
   /// The edit for a fault; nil where the fault is of another kind or the right value is not known.
-  static func proposal(for fault: Fault) -> Proposal?
+  static func proposal(for fault: RepairCase) -> Proposal?
 }
 
 /// An edit that an editor has found.

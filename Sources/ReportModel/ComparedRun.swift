@@ -1,5 +1,4 @@
 package import Findings
-package import ReportModel
 
 /// One side of a comparison: a report with its logs and settings.
 package struct ComparedRun: Sendable {
@@ -44,14 +43,14 @@ package struct ComparedRun: Sendable {
   }
 
   /// The seconds from the first to the last record of all logs; 0 without times.
-  var seconds: Double {
+  package var seconds: Double {
     guard let first = logs.compactMap(\.first).min(), let last = logs.compactMap(\.last).max()
     else { return 0 }
     return max(0, last.seconds(since: first))
   }
 
   /// Seconds from the start of a subject's log to a time; nil where either is not known.
-  func seconds(to time: Timestamp?, of subjects: [Subject]) -> Double? {
+  package func seconds(to time: Timestamp?, of subjects: [Subject]) -> Double? {
     let names = Set(subjects.map(\.name))
     let own = logs.filter { names.isEmpty || names.contains($0.service) }
     guard let time, let start = own.compactMap(\.first).min() else { return nil }

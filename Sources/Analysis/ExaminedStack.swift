@@ -1,0 +1,67 @@
+import ComposeChecks
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Rules
+import StackModel
+
+/// All facts about a stack, before anything is judged: its model, services and findings.
+struct ExaminedStack {
+  let evidence: StackEvidence
+  let pass: LogPass
+  /// Nil without a compose file.
+  let model: Stack?
+  /// The product analyzer, once it has chosen its cluster.
+  let product: any ProductAnalyzer
+  let findings: FindingSet
+  let facts: StackFacts
+  let ignored: IgnoreList
+  /// The causes that the user does not ignore.
+  let causes: CauseLibrary
+
+  init(_ given: StackEvidence, _ pass: LogPass, _ knowledge: TriageKnowledge) {
+    var (evidence, product) = (given, given.product)
+    let logged = pass.matcher.findings
+    evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
+    let model = evidence.model(logged: logged)
+    evidence.servers = model?.servers ?? [:]
+    findings = product.examine(
+      evidence, logs: pass.logs, logged: logged,
+      stated: Self.stateFindings(evidence, model, knowledge.library))
+    var facts = StackFacts(
+      project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
+      nodes: product.nodes, responding: product.respondingServices)
+    facts.checks = evidence.engine.checks.values
+    ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
+    causes = ignored.remaining(of: knowledge.causes)
+    (self.evidence, self.pass, self.model) = (evidence, pass, model)
+    (self.product, self.facts) = (product, facts)
+  }
+
+  /// The services that are the nodes of the stack's cluster.
+  var clusterNodes: Set<String> { Set(product.nodes.map(\.service)) }
+
+  /// The checks that could decide about a current finding, and were not observable.
+  func uncheckedCoverage(_ assessed: AssessedFindings) -> [Coverage] {
+    evidence.engine.checks.isEmpty ? [] : evidence.engine.checkCoverage(for: assessed.current)
+  }
+
+  /// The findings from engine data and the compose file.
+  private static func stateFindings(
+    _ evidence: StackEvidence, _ model: Stack?, _ library: RuleLibrary
+  ) -> FindingSet {
+    let engine = evidence.engine
+    var findings = FindingSet(engine.findings())
+    guard let project = evidence.project, let model else { return findings }
+    let checked = evidence.product.composeChecks.findings(in: model)
+    findings.merge(FindingSet(checked.all.filter { !TriageConclusion.isSetByShell($0, evidence) }))
+    let inspections = engine.inspections.values
+    let misplaced = DataBesideVolume.findings(
+      in: project, library, inspections: inspections, readFile: evidence.readFile)
+    let outdated = ContainerDifferences.findings(project: project, inspections: inspections)
+    findings.merge(FindingSet(misplaced))
+    findings.merge(FindingSet(outdated))
+    return findings
+  }
+}
