@@ -14,6 +14,10 @@ import Testing
       "ERROR failed: no bean 'till'\nCaused by: a.Wrap: no till\nCaused by: a.Odd: the lid is off"
         + "\nCaused by: a.Empty: null", "Caused by: a.Odd: the lid is off"
     ),
+    (
+      "Traceback (most recent call last):\n      File \"a.py\", line 1, in f\n        g = h\n"
+        + "    shop.Closed: the lid is off", "    shop.Closed: the lid is off"
+    ),
     ("thread 'main' panicked at src/main.rs:7:5:\nthe lid is off", "the lid is off"),
     (
       "ERROR open /till: permission denied\nCaused by: a.Odd: the lid is off",

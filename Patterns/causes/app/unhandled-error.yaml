@@ -57,10 +57,4 @@ explains: [a-stopped-service]
 next-check:
   command: '{logs}'
   why: 'shows the last log lines before the exit'
-remedy:
-  title: 'Read its last error and correct the program or its settings'
-  steps:
-    - do: 'Correct what the last error of {service} names, in the program or its settings'
-    - do: 'Build and start {service}'
-      operation: rebuild
 source: 'see the sources of its signatures and checks'

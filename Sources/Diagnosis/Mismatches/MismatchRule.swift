@@ -126,7 +126,8 @@ struct MismatchRule {
 
   /// Whether a cause is only a consequence of the mismatch, such as the client's crash.
   private func follows(_ cause: CauseScore, from mismatch: Mismatch) -> Bool {
-    library.downstream(of: mismatch.causeID).contains { $0.cause.id == cause.id }
+    cause.failureClass == .programBug && library.cause(cause.id)?.isLastResort == true
+      || library.downstream(of: mismatch.causeID).contains { $0.cause.id == cause.id }
   }
 
   private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: Mismatch) -> Bool {

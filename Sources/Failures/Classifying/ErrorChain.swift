@@ -26,8 +26,10 @@ enum ErrorChain {
 
   private static func reason(in record: [ClassifiedLine]) -> Int? {
     if let header = record.lastIndex(where: isTracebackHeader) {
-      let depth = indent(of: record[header])
-      return record[(header + 1)...].firstIndex { indent(of: $0) <= depth && !$0.isFrame }
+      // A logger may indent the whole traceback, so the first frame gives the depth.
+      let rest = record[(header + 1)...]
+      let depth = max(1, rest.first.map(indent) ?? 0)
+      return rest.firstIndex { indent(of: $0) < depth && !$0.isFrame }
     }
     let causes = record.indices.filter { namesCause(record[$0]) }
     let known = causes.last { record[$0].quality >= .knownMessage }
