@@ -64,7 +64,7 @@ package struct OtherChanges {
     }
     return Remedy.Obstacle(
       .otherChanges, service: service,
-      "A new container of \(service) would also get another \(list.listed(max: Self.maxListed)).")
+      "A new container of \(service) would also differ in \(list.listed(max: Self.maxListed)).")
   }
 
   private static func variables(_ written: ComposeService, _ container: RemedyEvidence.Container)

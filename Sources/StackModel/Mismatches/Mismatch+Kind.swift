@@ -79,7 +79,7 @@ extension Mismatch {
         "cannot reach \(server ?? wrong.text)"
       case .user, .guestUser, .password, .sharedSecret: "cannot log in to \(server ?? "its server")"
       case .database: "asks \(server ?? "its server") for a database that it does not have"
-      case .quotes: "gets quotes as a part of a value"
+      case .quotes: "gets a wrong value"
       case .handedPath: "hands \(server ?? "its server") a path that it does not have"
       case .misplacedFile: "does not read a mounted file"
       }

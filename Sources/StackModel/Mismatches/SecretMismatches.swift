@@ -25,7 +25,8 @@ struct SecretMismatches {
     correction.reference = setting.written.map { String($0.dropFirst().dropLast()) }
     return Mismatch(
       kind: .quotes, service: service.name, wrong: setting.value,
-      statement: "\(setting.name) is written with them", note: "the quotes are a part of the value",
+      statement: "\(setting.name) is written with quotes",
+      note: "the quotes are a part of the value",
       certainty: server != nil && !isAgreed ? .likely : .possible,
       connection: isAgreed ? nil : connection,
       server: server?.name, corrections: isAgreed ? [] : [correction])
@@ -55,7 +56,7 @@ struct SecretMismatches {
     else { return nil }
     // Two programs may each have a SECRET_KEY of their own, but a token of one name is for each other.
     let isShared = wrong.name == right.name && wrong.words.last == "TOKEN"
-    let place = right.value.place(seenFrom: connection.host)
+    let place = right.value.place(seenFrom: wrong.value)
     return Mismatch(
       kind: .sharedSecret, service: service.name, wrong: wrong.value,
       statement: wrong.text.isEmpty

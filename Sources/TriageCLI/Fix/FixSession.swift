@@ -95,7 +95,9 @@ struct FixSession {
       }
       if let result, result.outcome == .notShownYet {
         printLine(
-          "NOT SHOWN YET  \(result.summary)\nTry what failed once more, then run logtriage.")
+          "NOT SHOWN YET  \(result.summary)\n"
+            + "The change is made, but nothing shows yet whether it works.\n"
+            + "Try what failed once more, then run logtriage.")
         printUndoHint()
         return .incomplete
       }

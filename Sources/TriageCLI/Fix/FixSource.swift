@@ -69,8 +69,14 @@ struct FixSource {
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
       let result: Result<FixDiagnosis, FixFailure>
       do {
-        result = try stack.withBundle {
-          diagnose([$0.path], isRunning: true, isReviewed: isReviewed)
+        result = try stack.withBundle { bundle in
+          diagnose([bundle.path], isRunning: true, isReviewed: isReviewed).flatMap { diagnosis in
+            // Without the engine's description of the containers, no repair can be planned.
+            diagnosis.containers.isEmpty && !bundle.problems.isEmpty
+              ? .failure(
+                FixFailure(reason: bundle.problems.joined(separator: "; "), kind: .unavailable))
+              : .success(diagnosis)
+          }
         }
       } catch {
         guard let fallback else { throw FixFailure(reason: error.reason) }
