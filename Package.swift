@@ -83,7 +83,8 @@ let package = Package(
     module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
-    module("StackModel", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "YAML"]),
+    module(
+      "StackModel", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "Redaction", "YAML"]),
     module(
       "ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),

@@ -90,6 +90,8 @@ extension Mismatch {
   package var finding: Finding {
     let mayBeMadeByHand = [.user, .database, .quotes, .hostGateway].contains(kind)
     let right = corrections.first?.text
+    // A setting that is missing has no line, so the address stands for it.
+    let shown = wrong.text.isEmpty ? connection?.host ?? wrong : wrong
     var values: [String: [String]] = [:]
     values["peer"] = kind == .loopbackOnly ? nil : server.map { [$0] }
     values["setting"] = [wrong.setting.name]
@@ -106,7 +108,7 @@ extension Mismatch {
       id: kind.id, kind: .compose,
       severity: certainty >= .likely && !mayBeMadeByHand ? .error : .warning,
       title: "\(statement); \(note)", proves: kind.reason, subject: .service(service),
-      samples: [wrong.setting.evidence] + [source].compactMap { $0 }, values: values, fixes: changes
+      samples: [shown.setting.evidence] + [source].compactMap { $0 }, values: values, fixes: changes
     )
   }
 

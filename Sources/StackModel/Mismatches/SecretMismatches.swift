@@ -1,4 +1,5 @@
 import ComposeFile
+import Redaction
 
 /// Finds quotes that became a part of a value, and secrets that a client must share with a server.
 struct SecretMismatches {
@@ -88,6 +89,13 @@ struct SecretMismatches {
     return (setting, named[0])
   }
 
+  /// Whether a setting is a secret that redaction hides; `AUTH` is also the key of plain modes.
+  private static func isSecret(_ setting: Setting) -> Bool {
+    SecretName.isSecret(setting.name)
+      || setting.words.contains("AUTH")
+        && Redactor().holdsSecret("\(setting.name): \(setting.text)")
+  }
+
   /// The secrets of a service that are no part of a login to a third one.
   private func secrets(of service: ComposeService) -> [Setting] {
     let logins = stack.connections(of: service).filter { connection in
@@ -96,7 +104,7 @@ struct SecretMismatches {
     let used = Set(logins.flatMap(\.values).map(\.setting.index))
     return Array(
       stack.settings(of: service.name).filter { setting in
-        (SecretName.isSecret(setting.name) || setting.words.contains("AUTH"))
+        Self.isSecret(setting)
           && setting.text.count >= 6
           && setting.source != .unwritten && !setting.text.contains("/") && setting.value.isLiteral
           && !used.contains(setting.index)

@@ -16,7 +16,7 @@ struct CommandSettings {
   /// What the short options of the usual database clients stand for.
   private static let shortOptions: [String: [String]] = [
     "-h": ["HOST"], "-p": ["PORT"], "-P": ["PORT"], "-U": ["USER"], "-u": ["USER"],
-    "-d": ["DATABASE"], "-a": ["PASSWORD"],
+    "-d": ["DATABASE"],
   ]
 
   /// `--name value`, `--name=value` and `NAME=value` by their names; other words as `command`.

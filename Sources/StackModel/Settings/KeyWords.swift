@@ -42,7 +42,8 @@ enum SettingRole {
     .url: "CONNECTION_STRING CONNECTION_URL ENDPOINT_URL JDBC_URL URL URI DSN",
     .port: "PORT PORT_NUMBER",
     .user: "USER USERNAME USER_NAME LOGIN",
-    .password: "PASSWORD PASSWD PASS PWD PW AUTH",
+    // Only keys whose values redaction hides, since a repair shows them with the right password.
+    .password: "PASSWORD PASSWD PASS PWD PW",
     .database: "DATABASE DATABASE_NAME DB DB_NAME NAME",
     .accessKey: "ACCESS_KEY_ID ACCESS_KEY KEY_ID ROOT_USER",
     .secretKey: "SECRET_ACCESS_KEY SECRET_KEY SECRET ROOT_PASSWORD",

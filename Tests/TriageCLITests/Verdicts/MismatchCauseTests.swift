@@ -60,6 +60,19 @@ import Testing
     #expect(!report.contains("-one-"))
   }
 
+  @Test(arguments: ["DB_PW", "DB_AUTH"])
+  func aPlainPasswordOfTheServerIsNeverShown(key: String) throws {
+    let compose = """
+      services:
+        store: {image: postgres, environment: {POSTGRES_PASSWORD: Zebra}}
+        app:
+          image: shop
+          environment: {DB_HOST: store, DB_USER: postgres, \(key): Giraffe}
+
+      """
+    #expect(try !MadeStack(compose, appEndsWith: Self.mute).report("--json").contains("Zebra"))
+  }
+
   @Test func aRefusalOfOneServerChangesNoLoginOfAnother() throws {
     let compose = """
       services:
