@@ -27,9 +27,16 @@ struct ConnectionNames: Sendable {
     if [.misplacedFile, .quotes].contains(mismatch.kind) {
       own.insert(String(setting.unquoted ?? setting.text.split(separator: "/").last ?? ""))
     }
+    // A user that no setting names is an assumption, which only that name confirms.
+    if mismatch.kind == .password, mismatch.connection?.user == nil,
+      let user = mismatch.connection?.endpoint.user
+    {
+      own = [user]
+    }
     port = mismatch.kind.isOfAddress ? mismatch.connection?.requestedPort : nil
     let all = stack.service(named: mismatch.client).map(stack.connections) ?? []
-    others = Set(all.flatMap(names)).subtracting(own)
+    others = Set(all.flatMap(names)).subtracting(own).subtracting(
+      mismatch.connection.map(names) ?? [])
   }
 }
 

@@ -35,7 +35,7 @@ struct LoginMismatches {
   private func login(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
     let hasOneAccount = accounts.logins.accounts.allSatisfy(\.user.isEmpty)
     guard let name = connection.endpoint.user ?? (hasOneAccount ? accounts.users.first?.name : nil)
-    else { return missingLogin(server, accounts) }
+    else { return missingLogin(server, accounts) ?? passwordWithoutUser(server, accounts) }
     guard let account = accounts.users.first(where: { $0.name == name }) else {
       return hasOneAccount ? nil : user(server, accounts)
     }
@@ -61,6 +61,23 @@ struct LoginMismatches {
       if !hasOneAccount, result.corrections.isEmpty { result.certainty = .doubtful }
     }
     result.source = right.setting.evidence
+    return result
+  }
+
+  /// A password that no account has, of a client whose user is in its code.
+  ///
+  /// Only a log line that names the server's user shows that this account is meant.
+  private func passwordWithoutUser(_ server: ComposeService, _ accounts: ServerAccounts)
+    -> Mismatch?
+  {
+    guard let password = connection.password, let account = accounts.users.first,
+      !accounts.users.contains(where: { $0.password?.text == password.text })
+    else { return nil }
+    var assumed = connection
+    assumed.endpoint.user = account.name
+    var result = LoginMismatches(stack: stack, client: client, connection: assumed).login(
+      server, accounts)
+    result?.certainty = .doubtful
     return result
   }
 

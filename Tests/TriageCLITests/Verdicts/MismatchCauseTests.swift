@@ -73,6 +73,18 @@ import Testing
     #expect(try !MadeStack(compose, appEndsWith: Self.mute).report("--json").contains("Zebra"))
   }
 
+  @Test(arguments: [("keeper", true), ("reader", false)])
+  func theLogNamesAUserThatNoSettingHas(user: String, isEdited: Bool) throws {
+    let compose = """
+      services:
+        store: {image: postgres, environment: {POSTGRES_USER: keeper, POSTGRES_PASSWORD: Right-7}}
+        app: {image: shop, environment: {DB_HOST: store, DB_PASSWORD: Old-6}}
+
+      """
+    let line = "error: password authentication failed for user \"\(user)\""
+    #expect(try MadeStack(compose, appEndsWith: line).addedLines().isEmpty != isEdited)
+  }
+
   @Test func aRefusalOfOneServerChangesNoLoginOfAnother() throws {
     let compose = """
       services:
