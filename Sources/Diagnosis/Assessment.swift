@@ -71,8 +71,8 @@ package struct CauseScore: Equatable, Sendable {
   package var last: Timestamp?
   /// Ids of the supporting findings, strongest first.
   package var supporting: [String] = []
-  /// Ids of the opposing findings.
-  package var opposing: [String] = []
+  /// Ids of the findings that the cause should have left, and that the evidence lacks.
+  package var absent: [String] = []
   /// Descriptions of missing evidence that would decide.
   package var missing: [String] = []
   /// Causes and findings that follow from it here.
@@ -90,6 +90,10 @@ package struct CauseScore: Equatable, Sendable {
   package var facts: [String] = []
   /// The position of the mismatch that it rests on, among those of the stack.
   package var mismatch: Int?
+  /// Whether it holds only where no other cause is accepted, since it says little.
+  package var isLastResort: Bool = false
+  /// Whether it is a state between the project's files and its containers, which facts show.
+  package var isComposeState: Bool = false
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }
@@ -102,6 +106,8 @@ package struct RuledOutCause: Equatable, Sendable {
   package var because: String
   /// Ids of the findings that rule it out.
   package var evidence: [String] = []
+  /// The words of a log message that readers take for a sign of this cause.
+  package var misleadingMessage: String?
 }
 
 /// A wrong or fragile setting that causes no failure now.

@@ -168,7 +168,8 @@ struct AssessmentWriter {
         let evidence = $0.condition.when.flatMap(observations.ids)
         return RuledOutCause(
           id: $0.cause, title: $0.title, because: text.filled($0.because),
-          evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence)
+          evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence,
+          misleadingMessage: $0.message)
       }
     }
     let refuted = diagnosis.sorting.refuted.filter { !$0.because.isEmpty }.map {

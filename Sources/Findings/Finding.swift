@@ -30,6 +30,8 @@ package struct Finding: Equatable, Sendable {
   package var fixes: [SettingChange]
   /// The objects that its lines name; nil if its signature has no `about`.
   package var mentions: Mentions?
+  /// Whether it is the result of a check in a running container.
+  package var isLiveCheck: Bool = false
 
   /// The samples to keep: the earliest, except that a compose finding keeps its order.
   private static func kept(_ samples: [Evidence], _ kind: Kind) -> [Evidence] {

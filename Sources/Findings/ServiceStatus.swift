@@ -21,6 +21,19 @@ package struct ServiceStatus: Equatable, Sendable {
     case unknown
   }
 
+  /// The rules of health on which other modules act; the raw value is the rule's name.
+  package enum Basis: String, Sendable {
+    case startFailed = "start-failed"
+    case crashLoop = "crash-loop"
+    case crashed
+    case notRunning = "not-running"
+    case noSign = "no-sign"
+    /// A cause proves a fault of which the service shows no symptom.
+    case causeProven = "cause-proven"
+    /// The service is in an incident although no dependency or address links it.
+    case guessedLink = "fails-beside-service"
+  }
+
   /// The prefix of a reason that is the title of a finding or a cause.
   package static let faultPrefix: String = "has a fault: "
 
@@ -36,6 +49,14 @@ package struct ServiceStatus: Equatable, Sendable {
   package var dependsOn: [String]
   /// Background errors that do not stop the service, each a phrase that follows the name.
   package var notes: [String]
+
+  /// The rule that decided, if it is one on which other modules act.
+  package var basis: Basis? { Basis(rawValue: rule) }
+
+  /// The title of the finding or cause for which the service fails, where that is its reason.
+  package var faultTitle: String? {
+    reason.hasPrefix(Self.faultPrefix) ? String(reason.dropFirst(Self.faultPrefix.count)) : nil
+  }
 
   package init(
     name: String, state: State, reason: String, since: Timestamp? = nil, rule: String = "",

@@ -41,7 +41,7 @@ package struct StackHealth: Equatable, Sendable {
   package private(set) var incidents: [Incident] = []
 
   /// The rule of a service that is in an incident although no dependency or address links it.
-  package static let guessedLinkRule: String = "fails-beside-service"
+  package static let guessedLinkRule: String = ServiceStatus.Basis.guessedLink.rawValue
 
   /// The health of a stack of which nothing is known.
   package init() {}
@@ -99,7 +99,8 @@ package struct StackHealth: Equatable, Sendable {
       if service.status.state != .suspect {
         (service.status.reason, service.status.since) = (ServiceStatus.faultPrefix + title, since)
       }
-      (service.status.state, service.status.rule) = (.failing, "cause-proven")
+      service.status.state = .failing
+      service.status.rule = ServiceStatus.Basis.causeProven.rawValue
     }
     services[name] = service
     return root

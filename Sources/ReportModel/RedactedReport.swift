@@ -3,9 +3,6 @@ import Findings
 package import Redaction
 
 extension TriageReport {
-  /// The start of the note about a diff that redaction has left out.
-  package static let diffNotePrefix: String = "The diff of "
-
   /// Returns the report without secrets; every form of it is to be made from what this returns.
   ///
   /// All texts are read once to learn the secrets and once to hide them, so that a password that a
@@ -86,7 +83,7 @@ private final class ReportRedaction {
       coverage.state = .notObservable(why: redactor.redact(why))
     }
     for index in report.assessment.remedies.indices {
-      redactPatch(of: &report.assessment.remedies[index], notes: &report.notes)
+      redactPatch(of: &report.assessment.remedies[index], notes: &report.diffNotes)
     }
     return report
   }
@@ -260,8 +257,8 @@ private final class ReportRedaction {
     remedy.patch = nil
     remedy.replaceDiff()
     notes.append(
-      TriageReport.diffNotePrefix + (remedy.file ?? "the compose file")
-        + " is left out: it changes a line with a secret. --no-redact prints it.")
+      "The diff of \(remedy.file ?? "the compose file") is left out: "
+        + "it changes a line with a secret. --no-redact prints it.")
   }
 }
 

@@ -154,8 +154,10 @@ package struct TriageReport: Sendable {
   /// How many secrets of each kind were hidden; empty when redaction was off.
   package var redacted: [String: Int]
   package var isRedacted: Bool
-  /// Caveats about the report itself, such as a diff that redaction left out.
+  /// Caveats about the report itself, such as an input that could not be read.
   package var notes: [String] = []
+  /// One sentence for each diff that redaction has left out.
+  package var diffNotes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.
   package var cluster: ClusterMap?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.

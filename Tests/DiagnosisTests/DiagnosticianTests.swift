@@ -127,7 +127,7 @@ import Testing
     let (without, with) = (logsOnly.causes.first?.probability, inspected.causes.first?.probability)
     #expect((without ?? 0) > 0.85)
     #expect((with ?? 0) < 0.7)
-    #expect(inspected.causes.first?.opposing == ["absent: container/oom"])
+    #expect(inspected.causes.first?.absent == ["container/oom"])
   }
 
   @Test func repeatedLinesCountOnce() throws {

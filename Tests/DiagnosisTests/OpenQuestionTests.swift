@@ -36,18 +36,18 @@ import Testing
   @Test(
     arguments: [
       (["info": 9, "error": 1], "debug", []),
-      (["debug": 3, "info": 9], "debug", ["absent: db/trace-of-lock"]),
+      (["debug": 3, "info": 9], "debug", ["db/trace-of-lock"]),
       (["error": 1], "info", []),
-      (["error": 1], "error", ["absent: db/trace-of-lock"]),
-      ([:], "debug", ["absent: db/trace-of-lock"]),
-      (["error": 1], nil, ["absent: db/trace-of-lock"]),
+      (["error": 1], "error", ["db/trace-of-lock"]),
+      ([:], "debug", ["db/trace-of-lock"]),
+      (["error": 1], nil, ["db/trace-of-lock"]),
     ] as [([String: Int], String?, [String])])
   func anAbsentLineCountsOnlyWhereTheLogGoesDownToItsLevel(
-    levels: [String: Int], line: String?, opposing: [String]
+    levels: [String: Int], line: String?, absent: [String]
   ) throws {
     let base = Self.base(levels: levels, line: line)
     let result = Diagnostician(CauseLibrary([try Self.stalled()])).assess(base)
-    #expect(result.causes.first?.opposing == opposing)
+    #expect(result.causes.first?.absent == absent)
   }
 
   @Test func theLevelThatHidesALineIsNamed() throws {

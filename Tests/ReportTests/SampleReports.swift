@@ -15,7 +15,8 @@ extension TriageReport {
           id: "weaviate/async-replication-off", title: "async replication",
           because: "\"async replication disabled on shard\" only says that the collection has not "
             + "switched it on. Neutral here.",
-          evidence: ["weaviate/async-replication-disabled"]),
+          evidence: ["weaviate/async-replication-disabled"],
+          misleadingMessage: "async replication disabled on shard"),
         RuledOutCause(
           id: "weaviate/network", title: "network",
           because: "gossip works: every node lists all three as HEALTHY."),

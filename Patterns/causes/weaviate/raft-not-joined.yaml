@@ -91,6 +91,7 @@ confused-with:
   - cause: weaviate/async-replication-off
     title: async replication disabled
     when: [weaviate/replication/async-disabled]
+    message: async replication disabled on shard
     because: >-
       "async replication disabled on shard" only says that the collection has not switched it on
       (the default before 1.38). It is neutral. It proves that this node holds the collection with

@@ -61,6 +61,7 @@ struct ObservedCause {
     self.init(
       state.rawValue, title, service: service, confidence: confidence, failureClass: failureClass)
     cause.explanation = state.summary + "."
+    cause.isComposeState = true
   }
 
   /// Marks a part of a line of a project file, with a note on it.

@@ -63,6 +63,8 @@ package struct Cause: Sendable {
     package var because: String
     /// When the confusion is reported; always if empty.
     package var condition: Condition
+    /// The words of the log message that misleads, if one does.
+    package var message: String?
   }
 
   /// A text that is shown only if its condition holds.

@@ -110,13 +110,14 @@ package struct CauseFile {
   }
 
   private func confusion(_ node: YAMLNode) throws(CauseFileError) -> Cause.Confusion {
-    try allow(node, ["cause", "title", "because", "when", "unless", "versions", "ruled-out-by"])
+    try allow(
+      node, ["cause", "title", "because", "message", "when", "unless", "versions", "ruled-out-by"])
     let cause = try required(node, "cause")
     var condition = try self.condition(node)
     condition.when += strings(node["ruled-out-by"])
     return Cause.Confusion(
       cause: cause, title: node["title"]?.text ?? cause, because: try required(node, "because"),
-      condition: condition)
+      condition: condition, message: node["message"]?.text)
   }
 
   private func gap(_ node: YAMLNode) throws(CauseFileError) -> Cause.Gap {

@@ -66,7 +66,7 @@ struct CauseScorer {
       subjects: Array(Set(findings.compactMap(\.subject)).sorted().prefix(Self.maxSubjects)),
       first: findings.compactMap(\.first).min(),
       last: findings.compactMap(\.last).max(), supporting: candidate.supporting,
-      opposing: isGeneral ? [] : candidate.expected.map { "absent: \($0.id)" },
+      absent: isGeneral ? [] : candidate.expected.map(\.id),
       missing: UnseenEvidence(text: text).sentences(for: cause),
       leadsTo: cause.leadsTo.filter { consequence in
         guard let downstream = library.cause(consequence) else {
@@ -79,7 +79,7 @@ struct CauseScorer {
           id: other.cause.id, separatedBy: other.cause.nextCheck.map { text.filled($0.why) } ?? "",
           probability: posterior)
       }, failureClass: cause.failureClass,
-      objects: findings.flatMap { $0.values["object"] ?? [] })
+      objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort)
   }
 
   /// Keeps the root causes: drops those that an accepted cause leads to.

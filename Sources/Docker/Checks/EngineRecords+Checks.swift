@@ -59,9 +59,11 @@ extension EngineRecords {
     _ name: String, _ observed: String, service: String,
     values: [String: [String]], severity: Severity = .warning, confirming logFinding: Finding? = nil
   ) -> Finding {
-    Finding(
+    var finding = Finding(
       id: "check/" + name, kind: .container, severity: severity, title: observed,
       subject: .service(service), first: logFinding?.first, last: logFinding?.last,
       samples: [Evidence(source: checks.source, text: observed)], values: values)
+    finding.isLiveCheck = true
+    return finding
   }
 }

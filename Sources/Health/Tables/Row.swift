@@ -1,3 +1,5 @@
+import Findings
+
 /// One row of a health table.
 ///
 /// The first row whose condition holds decides.
@@ -11,5 +13,15 @@ struct Row<Subject, Result: Sendable>: Sendable {
     self.name = name
     self.result = result
     self.holds = holds
+  }
+}
+
+extension Row {
+  /// A row on which other modules act.
+  init(
+    _ basis: ServiceStatus.Basis, _ result: Result,
+    when holds: @escaping @Sendable (Subject) -> Bool
+  ) {
+    self.init(basis.rawValue, result, when: holds)
   }
 }

@@ -13,17 +13,17 @@ enum ServiceTable {
     // `x-logtriage: {ignore: [container/crashes]}` on a crashed job.
     Row("accepted", (.unknown, Reason.accepted)) { $0.timeline.isAccepted },
     // `Bind for 0.0.0.0:15048 failed: port is already allocated`.
-    Row("start-failed", (.failing, Reason.startFailed)) { $0.startError != nil },
+    Row(.startFailed, (.failing, Reason.startFailed)) { $0.startError != nil },
     // PostgreSQL on data of another major version: 8 restarts, exit status 1.
-    Row("crash-loop", (.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
+    Row(.crashLoop, (.failing, Reason.crashLoop)) { $0.hasCrashed && $0.isLooping },
     // Node runs out of heap, exits with 139 and is not restarted.
-    Row("crashed", (.failing, Reason.crashed)) { $0.hasCrashed },
+    Row(.crashed, (.failing, Reason.crashed)) { $0.hasCrashed },
     // The one-shot service that creates a bucket has exited with 0.
     Row("job-done", (.completed, Reason.completed)) { $0.timeline.isFinishedJob },
     // A stopped container of a profile that is not in use.
     Row("left-over", (.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
     // `docker stop` on a node of an etcd cluster.
-    Row("not-running", (.stopped, Reason.stopped)) { $0.isDown },
+    Row(.notRunning, (.stopped, Reason.stopped)) { $0.isDown },
     // The health check runs `curl`, which the image lacks.
     Row("health-check-fails", (.failing, Reason.probe)) { $0.container?.probe == .failing },
     // Weaviate's API reports read-only shards.
@@ -45,7 +45,7 @@ enum ServiceTable {
   ]
 
   /// A log without an error, a ready line or a request, and no engine data.
-  static let otherwise: ServiceRow = Row("no-sign", (.unknown, Reason.unknown)) { _ in true }
+  static let otherwise: ServiceRow = Row(.noSign, (.unknown, Reason.unknown)) { _ in true }
 
   static func row(for facts: ServiceFacts) -> ServiceRow {
     rows.first { $0.holds(facts) } ?? otherwise

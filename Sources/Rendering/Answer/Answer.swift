@@ -39,9 +39,6 @@ struct Answer {
     remarks = faults.isEmpty ? Self.withoutFault(report) : Self.beside(faults, report)
   }
 
-  /// The caveats for a terminal, where `logtriage fix` says why a diff is left out.
-  var shortCaveats: [String] { caveats.filter { !$0.hasPrefix(TriageReport.diffNotePrefix) } }
-
   /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
   var verdictWord: String { verdict.rawValue.uppercased() }
 
@@ -77,7 +74,7 @@ struct Answer {
     let episodes = assessment.recovered.prefix(1).compactMap { episode in
       Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
     }
-    let unjudged = assessment.services.filter { $0.rule == "no-sign" }.map(\.name)
+    let unjudged = assessment.services.filter { $0.basis == .noSign }.map(\.name)
     let gaps =
       unjudged.isEmpty || assessment.services.count == 1
       ? [] : ["nothing shows a fault or work in \(Phrase.list(unjudged, max: 5))"]
@@ -128,10 +125,5 @@ extension ServiceStatus {
   var sentence: String {
     faultTitle.map { Prose.naming([name], in: $0) }
       ?? "\(name) \(reason.isEmpty ? "is " + state.rawValue : reason)"
-  }
-
-  /// The title of the finding or cause for which the service fails, where that is its reason.
-  var faultTitle: String? {
-    reason.hasPrefix(Self.faultPrefix) ? String(reason.dropFirst(Self.faultPrefix.count)) : nil
   }
 }

@@ -33,6 +33,8 @@ struct Fault {
   var excerpts: [FileExcerpt] = []
   /// The state of the service and what follows from it, a sentence each.
   var facts: [String] = []
+  /// The one of those facts that only guesses at a bug, so that the error itself can replace it.
+  var guessOfBug: String?
   var effects: [Effect] = []
   /// What changed before the service began to fail.
   var changes: [RecentChange] = []

@@ -15,7 +15,7 @@ extension Fault {
     for index in quotes.indices { quotes[index].location = report.citation(quotes[index].evidence) }
     guard let status else { return }
     // A line that is marked as wrong, or a state of compose, says more than a hint.
-    if excerpts.isEmpty, cause?.id.hasPrefix("compose/") != true {
+    if excerpts.isEmpty, cause?.isComposeState != true {
       changes = report.changes.filter { $0.service == status.name }
     }
     guard let code = report.code.first(where: { $0.service == status.name }), excerpts.isEmpty
@@ -44,18 +44,16 @@ extension Fault {
     let isWhole = code.error.count <= Self.maxHeadlineError
     let error = isWhole ? code.error : String(code.error.prefix { $0 != ":" }.prefix(60))
     let verb =
-      switch status.rule {
-      case "crash-loop": "keeps crashing"
-      case "crashed": "has crashed"
+      switch status.basis {
+      case .crashLoop: "keeps crashing"
+      case .crashed: "has crashed"
       default: status.state == .suspect && cause == nil ? "has logged" : "fails"
       }
-    let isEnded = status.rule.hasPrefix("crash")
+    let isEnded = status.basis == .crashLoop || status.basis == .crashed
     if cause == nil, isEnded { facts.insert(status.sentence, at: 0) }
     headline = "\(status.name) \(verb): \(error)"
     // That the program crashes, or has a bug, says less than its error.
-    facts.removeAll {
-      $0.hasSuffix("[app/unhandled-error]") || $0.hasSuffix("[failure/program-bug]")
-    }
+    facts.removeAll { [guessOfBug] in $0 == guessOfBug }
     if !isEnded { facts.removeAll { $0.contains(error) } }
     quotes.removeAll { quote in
       let isError = quote.evidence.location == line?.evidence.location

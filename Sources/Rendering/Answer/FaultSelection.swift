@@ -108,7 +108,7 @@ struct FaultSelection {
     fault.excerpts = FileExcerpt.of(remedy, supporting)
     // A marked line or the engine's own message needs no explanation.
     let isPlain =
-      cause.supporting == [cause.id] && cause.id.hasPrefix("compose/") || !fault.excerpts.isEmpty
+      cause.supporting == [cause.id] && cause.isComposeState || !fault.excerpts.isEmpty
       || fault.quotes.contains { $0.evidence.line == nil }
     let apiTitle = supporting.first { $0.kind == .api }?.title
     let reason = apiTitle ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
@@ -134,7 +134,7 @@ struct FaultSelection {
     _ supporting: [FindingGroup]
   ) -> String? {
     // What compose itself states about no service needs no name.
-    if cause.service == nil, cause.id.hasPrefix("compose/") { return nil }
+    if cause.service == nil, cause.isComposeState { return nil }
     if let known = cause.service ?? incident?.root { return known }
     let configured = supporting.first { $0.kind == .compose }?.subjects.map(\.name) ?? []
     if configured.count == 1 { return configured[0] }
@@ -163,7 +163,7 @@ struct FaultSelection {
     let proofs = Set(logs.flatMap(\.samples).map(\.location))
     let own = report.decisive.filter { services.contains($0.service) }
     // The result of a live check is stronger evidence than any log line.
-    let check = supporting.first { $0.id.hasPrefix("check/") }
+    let check = supporting.first { $0.findings.contains(where: \.isLiveCheck) }
     let engine = (check ?? supporting.first { $0.kind != .compose }).flatMap { group in
       // `nobody` or `exit code 127` says no more than the state of the service.
       group.kind == .container
@@ -202,11 +202,9 @@ struct FaultSelection {
   }
 
   /// A ruled-out log message that is often mistaken for the cause, with its explanation.
-  ///
-  /// The explanation begins with the message in quotes: `"async replication disabled on shard" …`.
   private var misleadingMessage: (message: String, remark: String)? {
-    for entry in assessment.ruledOut where entry.because.hasPrefix("\"") {
-      let message = String(entry.because.dropFirst().prefix { $0 != "\"" })
+    for entry in assessment.ruledOut {
+      guard let message = entry.misleadingMessage else { continue }
       let lines = entry.evidence.compactMap { groups[$0]?.quotable }
       guard lines.contains(where: { $0.text.contains(message) }) else { continue }
       return (message, "Not the cause: " + Prose.sentences(entry.because, fitting: 70))
@@ -226,7 +224,7 @@ struct FaultSelection {
     fault.facts =
       lines.flatMap(\.context)
       + [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
-    fault.facts += guess(among: assessment.causes.filter { Self.explains($0, incident) })
+    addGuess(among: assessment.causes.filter { Self.explains($0, incident) }, to: &fault)
     return fault
   }
 
@@ -237,7 +235,8 @@ struct FaultSelection {
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
     fault.quotes = lines.isEmpty ? firstError(of: nil) : quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
-    fault.facts = lines.prefix(1).flatMap(\.context) + guess(among: assessment.causes)
+    fault.facts = lines.prefix(1).flatMap(\.context)
+    addGuess(among: assessment.causes, to: &fault)
     return fault
   }
 
@@ -264,13 +263,14 @@ struct FaultSelection {
       .map { Fault.Quote(evidence: $0, keywords: []) }
   }
 
-  /// A sentence on the likeliest possible cause; similarity guesses are not among the causes.
-  private func guess(among causes: [CauseScore]) -> [String] {
-    causes.filter { $0.confidence == .possible }.prefix(1).map { cause in
-      assessment.incidents.isEmpty && assessment.summary.contains(cause.title)
-        ? "More about it: logtriage explain \(cause.id)"
-        : "Not confirmed: \(Prose.continuing(cause.title)) [\(cause.id)]"
+  /// Adds a sentence on the likeliest possible cause; similarity guesses are not among the causes.
+  private func addGuess(among causes: [CauseScore], to fault: inout Fault) {
+    guard let cause = causes.first(where: { $0.confidence == .possible }) else { return }
+    if assessment.incidents.isEmpty, assessment.summary.contains(cause.title) {
+      return fault.facts.append("More about it: logtriage explain \(cause.id)")
     }
+    fault.facts.append("Not confirmed: \(Prose.continuing(cause.title)) [\(cause.id)]")
+    if cause.isLastResort, cause.failureClass == .programBug { fault.guessOfBug = fault.facts.last }
   }
 }
 

@@ -12,7 +12,7 @@ struct FixOutline {
   /// The danger text; complete whenever steps are listed.
   let danger: String?
 
-  private static let diffHint = ": apply the diff below"
+  private static let diffHint = ": " + Remedy.Step.diffSuffix
   private static let maxSteps = 4
   private static let maxActionCharacters = 360
   /// A repair with more commands is a script, which stops at its first failure.

@@ -9,7 +9,7 @@ struct IncidentFacts {
   private let name: String
 
   /// The rows of the health table whose time is that of one event, not the start of a period.
-  private static let eventRules: Set<String> = ["crashed", "start-failed", "not-running"]
+  private static let eventRules: Set<ServiceStatus.Basis?> = [.crashed, .startFailed, .notRunning]
 
   init(_ incident: Incident, name: String?, statuses: [String: ServiceStatus]) {
     (self.incident, self.statuses, self.name) = (incident, statuses, name ?? incident.root)
@@ -27,16 +27,16 @@ struct IncidentFacts {
   ///   - hasAPIFinding: Whether an API finding is shown above.
   /// - Returns: One sentence.
   func state(isQuoted: Bool, hasAPIFinding: Bool) -> String? {
-    guard let status = statuses[subject], status.rule != "cause-proven",
+    guard let status = statuses[subject], status.basis != .causeProven,
       status.faultTitle == nil || !hasAPIFinding && !isQuoted
     else { return nil }
     // The reason of a failed start is the engine's message, which the quote has.
-    let isQuote = status.rule == "start-failed" && isQuoted
+    let isQuote = status.basis == .startFailed && isQuoted
     let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
     guard let time = status.since ?? incident.since, !sentence.contains("since ") else {
       return sentence
     }
-    let word = Self.eventRules.contains(status.rule) ? "at" : "since"
+    let word = Self.eventRules.contains(status.basis) ? "at" : "since"
     return "\(sentence) (\(word) \(Phrase.clock(time).dropFirst(11)) UTC)"
   }
 
@@ -49,7 +49,7 @@ struct IncidentFacts {
     let isShared = others.contains { statuses[$0].map { $0.state != .blocked } ?? false }
     if isShared || incident.affected.contains(name) { return "Also affected: \(list)" }
     // Without a dependency or an address, only the time links them.
-    if others.contains(where: { statuses[$0]?.rule == "fails-beside-service" }) {
+    if others.contains(where: { statuses[$0]?.basis == .guessedLink }) {
       return "Also failing: \(list)"
     }
     return "\(list) \(others.count == 1 ? "fails" : "fail") because of \(incident.root)"

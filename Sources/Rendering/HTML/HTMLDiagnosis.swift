@@ -29,8 +29,7 @@ extension HTMLPage {
   }
 
   private func reservations(_ cause: CauseScore) -> [String] {
-    var items = groups(cause.opposing).map { "<strong>Against it:</strong> " + observation($0) }
-    items += cause.absentSigns.map {
+    var items = cause.absent.map {
       "<strong>Expected but not found:</strong> \(HTMLText.code($0))"
     }
     items += cause.rivals.map {

@@ -9,7 +9,7 @@ extension HTMLPage {
       answer.verdict == .faulty ? "bad" : answer.verdict == .healthy ? "good" : "caution"
     let links = sections.filter { !$0.body.isEmpty }
       .map { "<li><a href=\"#\($0.anchor)\">\(HTMLText.escaped($0.title))</a></li>" }
-    let caveats = answer.shortCaveats.map {
+    let caveats = answer.caveats.map {
       "<p class=\"card caution\"><strong class=\"word caution\">Note:</strong> "
         + "\(HTMLText.prose($0))</p>\n"
     }

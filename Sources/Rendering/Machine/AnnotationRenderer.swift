@@ -12,7 +12,7 @@ package struct AnnotationRenderer: Sendable {
   package func render(_ report: TriageReport) -> String {
     let results = ProblemLocations(report)
     return results.all.prefix(Self.maxAnnotations).map { problem in
-      let command = problem.level == "note" ? "notice" : problem.level
+      let command = problem.level == .note ? "notice" : problem.level.rawValue
       var properties: [String] = []
       if let location = results.locations(of: problem).first(where: \.isCompose)?.evidence {
         properties.append("file=\(Self.property(location.source))")

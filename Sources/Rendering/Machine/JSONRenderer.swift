@@ -51,7 +51,7 @@ package struct JSONRenderer: Sendable {
         "enabled": .bool(report.isRedacted),
         "kinds": .object(
           report.redacted.sorted { $0.key < $1.key }.map { ($0.key, .integer($0.value)) }),
-        "notes": .strings(report.notes),
+        "notes": .strings(report.notes + report.diffNotes),
       ]),
     ])
     return object.indented
@@ -99,7 +99,7 @@ extension JSONRenderer {
       "first": .time(cause.first),
       "last": .time(cause.last),
       "for": .strings(cause.supporting),
-      "against": .strings(cause.opposing),
+      "against": .strings(cause.absent.map { "absent: " + $0 }),
       "missing": .strings(cause.missing),
       "leadsTo": .strings(cause.leadsTo),
       "rivals": .array(

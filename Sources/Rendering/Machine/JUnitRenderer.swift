@@ -19,13 +19,14 @@ package struct JUnitRenderer: Sendable {
       let text = HTMLText.block(([problem.text] + locations).joined(separator: "\n"))
         .joined(separator: "\n")
       let message = "message=\"\(HTMLText.escaped(problem.title))\""
-      if problem.level == "note" {
+      if problem.level == .note {
         skipped += 1
         cases.append(testCase(problem.id, "<skipped \(message)/>"))
       } else {
         failures += 1
         cases.append(
-          testCase(problem.id, "<failure \(message) type=\"\(problem.level)\">\(text)</failure>"))
+          testCase(
+            problem.id, "<failure \(message) type=\"\(problem.level.rawValue)\">\(text)</failure>"))
       }
     }
     cases += report.assessment.ruledOut.map { testCase($0.id, "") }

@@ -5,11 +5,15 @@ import ReportModel
 
 /// A cause or a risk, as the CI formats list it.
 struct Problem {
+  /// The raw values are those of SARIF.
+  enum Level: String {
+    case error, warning, note
+  }
+
   var id: String
   var title: String
   var text: String
-  /// SARIF's `error`, `warning` or `note`.
-  var level: String
+  var level: Level
   var subjects: [Subject]
   var evidence: [String]
   var properties: KeyValuePairs<String, JSONOutput>
@@ -23,7 +27,7 @@ extension TriageReport {
         id: cause.id, title: cause.title,
         text: cause.explanation.isEmpty ? cause.title : "\(cause.title)\n\n\(cause.explanation)",
         level: cause.confidence == .confirmed
-          ? "error" : cause.confidence == .likely ? "warning" : "note",
+          ? .error : cause.confidence == .likely ? .warning : .note,
         subjects: cause.subjects, evidence: cause.supporting,
         properties: [
           "confidence": .string(cause.confidence.rawValue),
@@ -33,7 +37,7 @@ extension TriageReport {
     return causes
       + assessment.risks.map { risk in
         Problem(
-          id: risk.id, title: risk.explanation, text: risk.explanation, level: "note", subjects: [],
+          id: risk.id, title: risk.explanation, text: risk.explanation, level: .note, subjects: [],
           evidence: risk.evidence, properties: ["kind": "risk"])
       }
   }

@@ -49,7 +49,7 @@ package struct SARIFRenderer: Sendable {
     .members([
       "id": .string(problem.id),
       "shortDescription": message(problem.title),
-      "defaultConfiguration": .members(["level": .string(problem.level)]),
+      "defaultConfiguration": .members(["level": .string(problem.level.rawValue)]),
     ])
   }
 
@@ -65,7 +65,7 @@ package struct SARIFRenderer: Sendable {
     return .members([
       "ruleId": .string(problem.id),
       "ruleIndex": .integer(index),
-      "level": .string(problem.level),
+      "level": .string(problem.level.rawValue),
       "message": message(problem.text),
       "locations": .array(primary.map { [location($0, problem.subjects)] } ?? []),
       "relatedLocations": .array(related.map { location($0, []) }),

@@ -10,7 +10,7 @@ extension MarkdownDocument {
   /// The verdict, and for each fault its evidence: what the terminal report shows above the fix.
   var opening: [MarkdownSection] {
     let id = answer.faults.first?.cause?.id
-    let caveats = answer.caveats.prefix(6).map {
+    let caveats = (answer.caveats + report.diffNotes).prefix(6).map {
       "\n> **Note:** \(MarkdownText.prose(Wrapping.cut($0, width: 600)))\n"
     }
     var sections = [

@@ -59,8 +59,7 @@ extension MarkdownDocument {
       }
     }
     if supporting.count > maxCount { text += "- _… \(supporting.count - maxCount) more_\n" }
-    for group in groups(cause.opposing) { text += observation(group, mark: "**Against:** ") }
-    let absent = cause.absentSigns.map { MarkdownText.code($0) }
+    let absent = cause.absent.map { MarkdownText.code($0) }
     if !absent.isEmpty {
       text += "- **Expected but not found:** \(absent.joined(separator: ", "))\n"
     }

@@ -17,7 +17,7 @@ struct TerminalAnswer {
 
   func write(on page: inout TerminalPage) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
-    for caveat in answer.shortCaveats { page.remark("note", .caution, caveat) }
+    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
       if index > 0 {
         page.blank()

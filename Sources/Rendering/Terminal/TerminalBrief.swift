@@ -21,7 +21,7 @@ struct TerminalBrief {
     if answer.faults.count > Self.maxFaults {
       page.remark("note", .note, "and \(answer.faults.count - Self.maxFaults) more")
     }
-    for caveat in answer.shortCaveats { page.remark("note", .caution, caveat) }
+    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
   }
 
   private func headline(_ text: String, on page: inout TerminalPage) {

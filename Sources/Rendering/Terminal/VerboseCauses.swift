@@ -44,12 +44,7 @@ extension VerboseReport {
 
   /// Writes a cause's opposing and missing evidence, its rivals and its consequences.
   private func reservations(_ cause: CauseScore, on page: inout TerminalPage) {
-    for group in groups(cause.opposing) {
-      page.entry(
-        "Against it: " + group.title + Phrase.bracket(group),
-        at: EvidenceLocations.abbreviated(group.samples), bullet: "- ")
-    }
-    let absent = cause.absentSigns.map { "[\($0)]" }
+    let absent = cause.absent.map { "[\($0)]" }
     if !absent.isEmpty {
       page.prose("- Expected but not found: \(absent.joined(separator: ", "))", hang: 4)
     }

@@ -39,7 +39,7 @@ struct VerboseReport: ReportLayout {
     for headline in [answer.headline] + answer.faults.dropFirst().map(\.headline) {
       page.labelled(word, answer.verdict.style, headline, hang: word.count + 2, textStyle: .strong)
     }
-    for caveat in answer.caveats { page.remark("note", .caution, caveat) }
+    for caveat in answer.caveats + report.diffNotes { page.remark("note", .caution, caveat) }
     page.blank()
   }
 

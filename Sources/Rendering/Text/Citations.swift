@@ -7,7 +7,7 @@ extension TriageReport {
   var citedFindings: Set<String> {
     var ids: Set<String> = []
     for cause in assessment.causes {
-      ids.formUnion(cause.supporting + cause.opposing + cause.leadsTo)
+      ids.formUnion(cause.supporting + cause.leadsTo)
     }
     for cause in assessment.ruledOut { ids.formUnion(cause.evidence) }
     for risk in assessment.risks { ids.formUnion(risk.evidence) }

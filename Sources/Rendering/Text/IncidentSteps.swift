@@ -50,12 +50,3 @@ struct IncidentSteps {
     return Array((accounted.isEmpty ? steps : accounted).prefix(maxCount))
   }
 }
-
-extension CauseScore {
-  /// The ids of the findings that were expected but absent.
-  var absentSigns: [String] {
-    opposing.compactMap { id in
-      id.hasPrefix("absent: ") ? String(id.dropFirst("absent: ".count)) : nil
-    }
-  }
-}

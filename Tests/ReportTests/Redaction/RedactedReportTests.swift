@@ -28,7 +28,7 @@ import Testing
         causes: [
           CauseScore(
             id: "app/x", confidence: .likely, probability: 0.5, title: text, explanation: text,
-            subjects: [.service("api")], supporting: ["app/f"], opposing: ["app/f"],
+            subjects: [.service("api")], supporting: ["app/f"], absent: ["app/f"],
             missing: [text],
             rivals: [CauseScore.Rival(id: "app/y", separatedBy: text)])
         ],
