@@ -12,8 +12,6 @@ package struct AnalysisOptions {
   package var selection: LineSelection?
   /// The number of context lines around each quoted line.
   package var linesAround: Int = 0
-  /// Logs of the input that were read while they arrived; they are not read again.
-  package var streamedLogs: [LogPart] = []
   package var temporaryFolder: String?
   /// Is called from the reading threads after each block of a log.
   package var progress: (@Sendable (ReadingProgress.Step) -> Void)?

@@ -9,6 +9,14 @@ extension TriageKnowledge {
   package func analyze(_ paths: [String], _ options: AnalysisOptions, product: any ProductAnalyzer)
     throws(AnalysisError) -> BundleReading
   {
+    try analyze(paths.map(EvidenceSource.path), options, product: product)
+  }
+
+  /// Analyses saved or collected evidence.
+  package func analyze(
+    _ sources: [EvidenceSource], _ options: AnalysisOptions, product: any ProductAnalyzer
+  ) throws(AnalysisError) -> BundleReading {
+    let paths = sources.map(\.name)
     var input: ReplayedText?
     // Both ends of the log, and lines of it once more, are read beside the analysis.
     if paths.contains("-"), options.selection?.hasTimes == true || options.linesAround > 0 {
@@ -18,8 +26,7 @@ extension TriageKnowledge {
         throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
     }
-    let intake = EvidenceIntake(
-      paths: paths, input: input, temporaryFolder: options.temporaryFolder)
+    let intake = EvidenceIntake(sources, input: input, temporaryFolder: options.temporaryFolder)
     guard intake.hasEvidence else {
       let list = paths.joined(separator: ", ")
       throw .noEvidence(

@@ -28,11 +28,18 @@ package struct TriageKnowledge: Sendable {
   package init(_ environment: [String: String], adding added: [String], inputs: [String]? = nil)
     throws(PatternSources.Missing)
   {
+    self.init(try Self.sources(environment, adding: added, inputs: inputs))
+  }
+
+  /// Finds the folders of the patterns, without reading them.
+  package static func sources(
+    _ environment: [String: String], adding added: [String], inputs: [String]?
+  ) throws(PatternSources.Missing) -> PatternSources {
     var sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
     if let inputs {
       sources.addProjectFolders(of: inputs, where: ReadableFolders(environment).contains)
     }
-    self.init(sources)
+    return sources
   }
 
   package init(_ sources: PatternSources) {

@@ -1,6 +1,6 @@
 import ComposeFile
 import Diagnosis
-import Docker
+package import Docker
 import EvidenceFiles
 import Failures
 package import Findings
@@ -51,6 +51,10 @@ package struct TriageRun {
     package var composeSettings: [ComparedRun.Setting]?
     /// What the containers run with; nil without `docker inspect`.
     package var runningSettings: [ComparedRun.Setting]?
+    /// The containers that `docker inspect` describes.
+    package var containers: [ContainerInspection] = []
+    /// The results of their checks.
+    package var checks: [ContainerCheck] = []
   }
 
   /// Reads the logs and diagnoses; if `parts` are given, they replace the logs of the intake.
@@ -63,6 +67,7 @@ package struct TriageRun {
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(knowledge, explained: options.explained)
       .outcome(of: evidence, pass, novelty)
+    (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
     outcome.report.markIncomplete(by: outcome.problems)
@@ -97,7 +102,7 @@ package struct TriageRun {
     var reading = LogReading(
       index: index, progress: progress, isMining: options.baseline != nil, threads: options.threads)
     if let selected { reading.choice = { selected.records(of: $0) } }
-    if selected == nil, options.baseline == nil { reading.streamed = options.streamedLogs }
+    if selected == nil, options.baseline == nil { reading.streamed = intake.streamedLogs }
     let read = reading.parts(of: sets.filter { wanted.contains($0.name) })
     let unread = sets.filter { !wanted.contains($0.name) }.map { LogPart.unread($0, index) }
     let pass = LogPass(

@@ -4,6 +4,8 @@ import JSON
 package struct EngineInfo: Equatable, Sendable {
   /// The name of the engine's machine.
   package var hostName: String?
+  /// The version of the engine, as `docker version` gives it for the server.
+  package var version: String?
   /// The folder with images, containers and volumes.
   package var dataFolder: String?
   /// Whether the engine runs in the virtual machine of Docker Desktop.
@@ -14,6 +16,7 @@ package struct EngineInfo: Equatable, Sendable {
   package init(json bytes: [UInt8]) {
     let json = JSONValue(bytes) ?? .null
     hostName = json["Name"].text ?? json["host"]["hostname"].text
+    version = json["ServerVersion"].text.flatMap { $0.isEmpty ? nil : $0 }
     dataFolder = json["DockerRootDir"].text ?? json["store"]["graphRoot"].text
     isDesktop = json["OperatingSystem"].text?.contains("Docker Desktop") == true
     isRootless =

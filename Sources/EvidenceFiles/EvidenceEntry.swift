@@ -73,7 +73,7 @@ package struct EvidenceEntry: Sendable, Equatable {
     case file(String)
     /// Standard input, or a pipe that the user named.
     case pipe(FileDescriptor)
-    /// A small member of a packed archive.
+    /// A small member of a packed archive, or a file that was never written.
     case memory([UInt8])
     /// A large member of a compressed archive: its cached first bytes, and the location of the
     /// rest.

@@ -55,6 +55,20 @@ package struct EvidenceTree: Sendable {
     skipped.sort { ($0.path, $0.reason) < ($1.path, $1.reason) }
   }
 
+  /// Files in memory, listed as the members of an archive would be.
+  package init(members: [(path: String, bytes: [UInt8])], limits: Limits = Limits()) {
+    self.limits = limits
+    for (name, bytes) in Self.lastOfEach(members, by: \.path) {
+      let (path, reason) = EvidencePath.normalise(name)
+      if let path {
+        addFile(.memory(bytes), size: bytes.count, path, isNamed: false, within: Nesting(level: 1))
+      } else {
+        skip(name, reason ?? "")
+      }
+    }
+    entries.sort { $0.path < $1.path }
+  }
+
   /// Standard input that was read already, and can be read again.
   package init(standardInput bytes: [UInt8]) {
     limits = Limits()

@@ -100,7 +100,7 @@ import TestSupport
     let knowledge = try TriageKnowledge(
       [:], adding: isAutomatic ? ["\(other.path)/own"] : [], inputs: [folder.path])
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
-    let report = try knowledge.analyze([folder.path], terminal: terminal).outcome.report
+    let report = try knowledge.analyze([.path(folder.path)], terminal: terminal).outcome.report
     #expect(report.assessment.remedies.first { $0.cause == "behind" }?.isAutomatic == isAutomatic)
   }
 

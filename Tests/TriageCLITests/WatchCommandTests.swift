@@ -74,7 +74,7 @@ import Testing
     _ = Self.run(["watch", "--for", "1s"], engine)
     _ = Self.run(["collect", "-o", engine.folder.appending(path: "x.tar").path()], engine)
     let verbs = Set(engine.commands.compactMap { $0.split(separator: " ").first.map(String.init) })
-    #expect(verbs == ["ps", "inspect", "logs", "events", "info", "version"])
+    #expect(verbs == ["ps", "inspect", "logs", "events", "info"])
   }
 
   @Test func aCollectionReadsBack() throws {

@@ -1,3 +1,4 @@
+import Docker
 import EvidenceFiles
 package import LogStream
 
@@ -10,6 +11,10 @@ package struct EvidenceFile {
   var container: String?
   /// The position of a log among the pieces of a paste, which share one path.
   var piece: Int?
+  /// The parsed output of `docker inspect`; nil for other files, and if it cannot be read whole.
+  var inspected: Result<InspectOutput, EngineInputError>?
+  /// The checks of a running stack, which need not be parsed.
+  var checks: [ContainerCheck]?
   /// The path relative to the user's argument, as shown in evidence and diffs.
   package var path: String { entry.path }
 

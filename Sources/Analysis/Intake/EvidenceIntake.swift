@@ -13,30 +13,39 @@ package struct EvidenceIntake {
   package private(set) var problems: [String] = []
   /// The bytes of each paste that are in none of its pieces, by path.
   private(set) var skippedBytes: [String: Int] = [:]
+  /// The logs that were analysed while they arrived; they are not read again.
+  private(set) var streamedLogs: [LogPart] = []
   private let input: ReplayedText?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
 
   /// Lists and classifies the files at each path; `-` is standard input.
+  package init(paths: [String], root: String? = nil) {
+    self.init(paths.map(EvidenceSource.path), root: root)
+  }
+
+  /// Lists and classifies the files of each source.
   ///
   /// Names are relative to `root`; without one each path is its own. `input` is standard input where it
   /// is read more than once.
   package init(
-    paths: [String], root: String? = nil, input: ReplayedText? = nil,
+    _ sources: [EvidenceSource], root: String? = nil, input: ReplayedText? = nil,
     temporaryFolder: String? = nil, takesPastesApart: Bool = true
   ) {
     self.input = input
     self.takesPastesApart = takesPastesApart
     if let temporaryFolder { limits.temporaryFolder = temporaryFolder }
     var found: [Found] = []
-    for path in paths {
-      guard let tree = list(path) else { continue }
+    for source in sources {
+      guard let tree = list(source) else { continue }
+      let contents = source.contents
       let isNamed = tree.entries.count == 1 && tree.entries.first?.path.contains("/") == false
       let layout = BundleLayout(paths: tree.entries.map(\.path))
       let containers = EngineContainers(tree)
       found += tree.entries.map { entry in
         Found(
-          root: path, tree: tree, entry: entry, isNamed: isNamed,
+          root: source.name, tree: tree, entry: entry, isNamed: isNamed,
+          content: contents[entry.path] ?? .unknown,
           role: layout.role(of: entry.path).map { role in
             guard case .log(let id) = role else { return role }
             return .log(container: containers.names[id] ?? id)
@@ -58,6 +67,7 @@ package struct EvidenceIntake {
       }
       add(file)
     }
+    parseInspectOutput()
     files.sort { $0.path < $1.path }
     markEnvironmentFiles()
     let empty = files(.empty)
@@ -68,6 +78,15 @@ package struct EvidenceIntake {
 
   /// Folders whose files may have no ending, like a log, and never are one.
   private static let codeFolders: Set<Substring> = [".git", "node_modules", "site-packages"]
+
+  /// Parses the saved output of `docker inspect`, once for all who need its containers.
+  private mutating func parseInspectOutput() {
+    for (index, file) in files.enumerated() where file.kind == .inspect && file.inspected == nil {
+      guard let (bytes, isCut) = try? file.contents(limit: EvidenceReader.maxFileBytes), !isCut
+      else { continue }
+      files[index].inspected = InspectOutput.parse(bytes)
+    }
+  }
 
   /// Classifies the files that services name under `env_file`, whose names prove nothing.
   private mutating func markEnvironmentFiles() {
@@ -81,13 +100,14 @@ package struct EvidenceIntake {
     }
   }
 
-  private mutating func list(_ path: String) -> EvidenceTree? {
+  private mutating func list(_ source: EvidenceSource) -> EvidenceTree? {
+    let path = source.name
     let tree: EvidenceTree
     do {
       if path == "-", let kept = input?.tree {
         tree = kept
       } else {
-        tree = try EvidenceTree(path: path, limits: limits)
+        tree = try source.tree(limits: limits)
       }
     } catch {
       problems.append("\(path): \(error.reason); name a folder, a log, a bundle or -")
@@ -110,6 +130,7 @@ package struct EvidenceIntake {
     var tree: EvidenceTree
     var entry: EvidenceEntry
     var isNamed: Bool
+    var content: CollectedStack.Content
     var role: BundleLayout.Role?
   }
 
@@ -118,6 +139,7 @@ package struct EvidenceIntake {
       if case .foreign(let why) = found.role {
         return add(found.entry, .other(why: why), found, isNamed: false)
       }
+      if let kind = found.content.kind { return add(found.entry, kind, found, isNamed: false) }
       guard let known = try recognise(found) else { return }
       add(known.entry, known.kind, found, isNamed: found.isNamed)
     } catch {
@@ -168,6 +190,12 @@ package struct EvidenceIntake {
       refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
       if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
     default: if case .log(let container) = found.role { file.container = container }
+    }
+    switch found.content {
+    case .containers(let list): file.inspected = .success(InspectOutput(containers: list))
+    case .checks(let checks): file.checks = checks
+    case .log(let streamed?): streamedLogs.append(streamed)
+    default: break
     }
     files.append(file)
   }

@@ -4,7 +4,7 @@ import Docker
 import LogStream
 
 /// The type of an input, detected from its name and first bytes.
-package enum EvidenceKind: Equatable {
+package enum EvidenceKind: Equatable, Sendable {
   case log
   /// The log of several services, each line with its service in front.
   case composeLog

@@ -12,7 +12,7 @@ package struct EvidenceReader {
   private let intake: EvidenceIntake
 
   /// The size limit of one compose, engine or API file.
-  private static let maxFileBytes = 32 << 20
+  static let maxFileBytes = 32 << 20
   /// The bytes of compose's own output that are searched for unrecognised failures.
   private static let maxOutputBytes = 256 << 10
 
@@ -134,20 +134,20 @@ package struct EvidenceReader {
   private func take(
     _ bytes: [UInt8], _ file: EvidenceFile, into records: inout EngineRecords
   ) throws -> [Int] {
+    if file.kind == .inspect {
+      guard let output = try file.inspected?.get() else { throw EngineInputError.notJSON }
+      records.inspections.values += output.containers
+      records.inspections.source = file.path
+      return output.ignoredLines
+    }
     let response = file.kind.isEngineResponse ? EngineResponse(bytes) : nil
     let bytes = response?.bytes ?? bytes
     switch file.kind {
-    case .inspect:
-      let values = response?.values ?? []
-      guard !values.isEmpty else { throw EngineInputError.notJSON }
-      let list = try values.flatMap { try ContainerInspection.list(json: Array(bytes[$0])) }
-      records.inspections.values += list
-      records.inspections.source = file.path
     case .events:
       records.events.values += ContainerEvent.list(lines: bytes).events
       records.events.source = file.path
     case .checks:
-      let checks = try ChecksFile(json: bytes).containers
+      let checks = try file.checks ?? ChecksFile(json: bytes).containers
       records.checks = .init(records.checks.values + checks, source: file.path)
     case .containerList:
       records.listed = .init(ListedContainer.list(bytes), source: file.path)
@@ -166,9 +166,7 @@ package struct EvidenceReader {
   /// The paths that services name under `env_file`, and those that `--env-file` named.
   var environmentFilesOfServices: Set<String> {
     guard !intake.files(.composeFile).isEmpty else { return [] }
-    let containers = intake.files(.inspect).flatMap { file in
-      (try? ContainerInspection.list(json: file.contents(limit: Self.maxFileBytes).bytes)) ?? []
-    }
+    let containers = intake.files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
     var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
     let labels = ProjectLabels(containers, planned: workspace?.planned)
     guard let project = composeProject(labels, &inputs, &problems) else {

@@ -9,9 +9,9 @@ package struct MinedLogs {
   /// A redactor that knows the secrets in the settings beside the logs.
   private var redactor = Redactor()
 
-  /// Reads all logs at some paths; read errors go to `problems`.
-  package init(_ paths: [String]) {
-    let intake = EvidenceIntake(paths: paths)
+  /// Reads all logs of some sources; read errors go to `problems`.
+  package init(_ sources: [EvidenceSource]) {
+    let (intake, paths) = (EvidenceIntake(sources), sources.map(\.name))
     let index = RuleLibrary.empty.index
     let (sets, _) = LogSet.all(of: intake.files)
     let choice = LogChoice(sets.map(\.name)) { _ in nil }

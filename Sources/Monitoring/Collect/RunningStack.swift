@@ -1,21 +1,14 @@
 package import Analysis
 import Docker
-import EvidenceFiles
 package import Live
-import Platform
-package import Rules
 
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
-
-/// The running containers that `analyze` reads, through a temporary bundle, when no file is named.
+/// The running containers that `analyze` reads when no file is named.
 package struct RunningStack {
   private var source: LiveEvidence
   private let project: ProjectChoice?
   private let names: [String]
+  /// What messages call the stack.
+  private let title: String
   /// The folders from which the named containers were started, each with a closing slash.
   package private(set) var composeFolders: [String] = []
   /// Whether checks may run read-only programs inside containers.
@@ -37,6 +30,7 @@ package struct RunningStack {
   package init(_ project: ProjectChoice, _ environment: [String: String]) {
     source = Self.source(environment)
     (self.project, composeFolders) = (project, [project.folder + "/"])
+    title = project.service ?? project.folder
     let listing = project.service == nil ? nil : try? source.program.query(.list(ContainerChoice()))
     let listed = ListedContainer.list(listing ?? [])
     let name = listed.isEmpty ? nil : project.name(among: listed, environment)
@@ -49,7 +43,7 @@ package struct RunningStack {
   /// - Throws: Why the engine cannot list them.
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
     source = Self.source(environment)
-    project = nil
+    (project, title) = (nil, word)
     let listed = ListedContainer.list(try source.program.query(.list(ContainerChoice())))
     let matching = listed.filter { container in
       [container.name, container.service, container.project].contains(word)
@@ -83,47 +77,24 @@ package struct RunningStack {
     return source
   }
 
-  /// A collected bundle, which exists only during `withBundle`.
-  package struct TemporaryBundle {
-    package let path: String
-    /// One message for each member that could not be read.
-    package let problems: [String]
-    /// The logs that were analysed while they arrived; empty without an index.
-    package let streamedLogs: [LogPart]
-  }
-
-  /// Collects a temporary bundle, and returns what `body` makes of it.
-  package func withBundle<Value>(
-    analysingBy index: RuleIndex? = nil, progress: @escaping (String) -> Void = { _ in },
-    body: (TemporaryBundle) -> Value
-  ) throws(DockerProgram.Failure) -> Value {
-    // The report hides secrets; the bundle is for this process alone.
+  /// Collects the evidence in memory; with `knowledge`, logs are analysed while they arrive.
+  package func collect(
+    analysingBy knowledge: Background<TriageKnowledge>? = nil,
+    progress: @escaping @Sendable (String) -> Void = { _ in }
+  ) throws(DockerProgram.Failure) -> CollectedStack {
+    // The report hides secrets; the members are for this process alone.
     var collection = SupportBundle(
       source, choice: ContainerChoice(), project: project, names: names, since: nil,
       logLimit: Self.logLimit, isRedacted: false)
     (collection.allowsExec, collection.checkSeconds) = (allowsExec, checkSeconds)
-    collection.index = index
+    collection.knowledge = knowledge
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     try collection.read(progress: progress)
-    let temporaryFolder = source.environment["TMPDIR"] ?? "/tmp"
-    let path = "\(temporaryFolder)/logtriage-\(UUID().uuidString).tar"
-    TemporaryFiles.add(path)
-    defer {
-      try? FileManager.default.removeItem(atPath: path)
-      TemporaryFiles.forget(path)
+    let ids = names.isEmpty ? [] : collection.inspections.map { Array($0.id.utf8.prefix(12)) }
+    let members = collection.members.map {
+      CollectedStack.Member(
+        path: $0.name, bytes: Self.lines(of: $0, about: ids), content: $0.content)
     }
-    do {
-      let archive = try TarWriter(path: path, time: Int(Date().timeIntervalSince1970))
-      let ids = names.isEmpty ? [] : collection.inspections.map { Array($0.id.utf8.prefix(12)) }
-      for member in collection.members {
-        try archive.add(member.name, Self.lines(of: member, about: ids))
-      }
-      try archive.finish()
-    } catch {
-      throw DockerProgram.Failure(reason: "\(error.reason); TMPDIR names another folder")
-    }
-    return body(
-      TemporaryBundle(
-        path: path, problems: collection.problems, streamedLogs: collection.streamedLogs))
+    return CollectedStack(name: title, members: members, problems: collection.problems)
   }
 }

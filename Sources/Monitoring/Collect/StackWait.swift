@@ -49,9 +49,9 @@ package struct StackWait {
     options.temporaryFolder = environment["TMPDIR"]
     let start = ContinuousClock.now
     while true {
-      let assessment = try? stack.withBundle { bundle in
-        try? knowledge.analyze([bundle.path], options, product: WeaviateAnalyzer())
-      }?.outcome.report.assessment
+      let reading = try? knowledge.analyze(
+        [.collected(stack.collect())], options, product: WeaviateAnalyzer())
+      let assessment = reading?.outcome.report.assessment
       if let result = take(assessment, elapsed: (ContinuousClock.now - start) / .seconds(1)) {
         return result
       }

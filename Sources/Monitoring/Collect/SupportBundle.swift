@@ -5,7 +5,6 @@ import Findings
 package import Live
 import LogStream
 import Redaction
-import Rules
 import Weaviate
 
 #if canImport(FoundationEssentials)
@@ -19,9 +18,11 @@ import Foundation
 /// Each member is read independently; a failure is recorded in the manifest.
 package struct SupportBundle {
   /// One file of the archive.
-  package struct Member {
+  package struct Member: Sendable {
     package var name: String
     package var bytes: [UInt8]
+    /// What the bytes were read as, before any redaction.
+    var content = CollectedStack.Content.unknown
     /// Why the member is incomplete or missing.
     var problem: String?
     /// Bytes of the source before older ones were left out; nil where it is whole.
@@ -52,18 +53,11 @@ package struct SupportBundle {
   package var checkSeconds: Double = StackChecker.usualSeconds
 
   /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
-  var index: RuleIndex?
-  /// The analysed logs, of those that were kept exactly as they were delivered.
-  private(set) var streamedLogs: [LogPart] = []
+  var knowledge: Background<TriageKnowledge>?
 
   package private(set) var members: [Member] = []
   private(set) var inspections: [ContainerInspection] = []
   private var redactor = Redactor()
-
-  /// The timeout for one log.
-  private static let logSeconds = 60.0
-  /// Bytes of all logs together, at most.
-  private static let allLogsLimit = 512 << 20
 
   package init(
     _ source: LiveEvidence, choice: ContainerChoice, project: ProjectChoice? = nil, names: [String],
@@ -86,8 +80,10 @@ package struct SupportBundle {
   /// Reads all parts.
   ///
   /// - Throws: Why the engine does not respond: without containers there is nothing to collect.
-  package mutating func read(progress: @escaping (String) -> Void) throws(DockerProgram.Failure) {
-    var list = try source.program.query(.list(choice))
+  package mutating func read(progress: @escaping @Sendable (String) -> Void) throws(DockerProgram
+    .Failure)
+  {
+    var list = ListedContainer.lines(try source.program.query(.list(choice)))
     let all = choice == ContainerChoice() ? ListedContainer.list(list) : nil
     var workspace = Workspace(folder: project?.folder ?? "")
     (workspace.isLive, workspace.isWhole) = (isTemporary, names.isEmpty)
@@ -104,7 +100,7 @@ package struct SupportBundle {
       }
       if choice.project == nil { workspace.plan = project.plan(beside: all, source.environment) }
       source.planned = workspace.planned
-      list = choice.project == nil ? [] : try source.program.query(.list(choice))
+      list = choice.project.map { Self.lines(of: $0, in: list) } ?? []
     }
     let chosen = ListedContainer.list(list).filter { container in
       names.isEmpty
@@ -115,33 +111,49 @@ package struct SupportBundle {
     }
     var parts: [Member] = []
     if !chosen.isEmpty {
-      parts.append(Member(name: "ps.jsonl", bytes: ListedContainer.lines(list)))
+      parts.append(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)))
       parts += readInspections(chosen.map(\.id))
     }
-    progress("checking containers")
-    parts += readChecks()
-    let evidence = source.evidence(of: .init(inspections: inspections))
-    parts += ProjectMembers.all(of: evidence, folder: source.projectFiles(inspections)?.folder)
-    parts += readEngine().filter { !chosen.isEmpty || $0.name != "events.jsonl" }
-    progress("asking nodes")
-    parts += readResponses() + unreachedNodes()
-    // All logs together are held in memory.
-    let limit = min(logLimit, Self.allLogsLimit / max(1, chosen.count))
-    for container in chosen {
-      progress("reading the log of \(container.name)")
-      parts.append(
-        readLog(container, limit) {
-          progress("reading the log of \(container.name): \($0 >> 20) MB")
-        })
-    }
-    let logs = Dictionary(zip(chosen.map(\.id), parts.suffix(chosen.count).map(\.bytes))) { $1 }
-    let host = HostFacts.read(
-      of: EngineInfo(json: parts.first { $0.name == "engine-info.json" }?.bytes ?? []),
-      at: EngineLocation(environment: source.environment))
-    parts.append(Self.member(host))
-    parts += workspaceMembers(workspace, evidence, listed: all, logs: logs, isLocal: host != nil)
+    parts += readStack(chosen, workspace, listed: all, progress: progress)
     members = redacted(parts)
     members.append(Member(name: "manifest.json", bytes: manifest()))
+  }
+
+  /// The lines of a project in the list of all containers.
+  private static func lines(of project: String, in list: [UInt8]) -> [UInt8] {
+    let lines = list.split(separator: UInt8(ascii: "\n")).map { Array($0) + [UInt8(ascii: "\n")] }
+    // The list does not escape commas, so the next label may be a part of the project's name.
+    return lines.filter { line in
+      ListedContainer.list(line).first?.project?.prefix { $0 != "," } == project[...]
+    }.flatMap { $0 }
+  }
+
+  /// Reads all that follows from the inspected containers; independent requests run side by side.
+  private func readStack(
+    _ chosen: [ListedContainer], _ workspace: Workspace, listed: [ListedContainer]?,
+    progress: @escaping @Sendable (String) -> Void
+  ) -> [Member] {
+    let engine = EngineMembers(
+      source.program, eventsOf: chosen.isEmpty ? nil : choice, since: since)
+    let evidence = source.evidence(of: .init(inspections: inspections))
+    let local = localProject(evidence)
+    // The checks have little time, which long logs must not take from them.
+    progress("checking containers")
+    let checks = readChecks()
+    progress("asking nodes")
+    let reader = ContainerLogs(
+      program: source.program, inspections: inspections, since: since, limit: logLimit,
+      knowledge: knowledge, progress: progress)
+    let logs = Background { reader.members(of: chosen) }
+    let files = ProjectMembers.all(of: evidence, folder: source.projectFiles(inspections)?.folder)
+    let responses = readResponses() + unreachedNodes()
+    let (engineMembers, info) = engine.read()
+    let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
+    let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
+    let folder = workspaceMembers(
+      workspace, local, listed: listed, logs: texts, isLocal: host != nil)
+    return Array(
+      [checks, files, engineMembers, responses, logs.value, [Self.member(host)], folder].joined())
   }
 
   // MARK: Parts
@@ -150,10 +162,12 @@ package struct SupportBundle {
     let name = "inspect.json"
     do {
       let bytes = try source.program.query(.inspect(ids))
-      inspections = LiveEvidence.separatingProjects(
-        (try? ContainerInspection.list(json: bytes)) ?? [])
-      let problem = inspections.isEmpty ? "the response cannot be read" : nil
-      return [Member(name: name, bytes: bytes, problem: problem)]
+      let containers = (try? ContainerInspection.list(json: bytes)) ?? []
+      guard !containers.isEmpty else {
+        return [Member(name: name, bytes: bytes, problem: "the response cannot be read")]
+      }
+      inspections = LiveEvidence.separatingProjects(containers)
+      return [Member(name: name, bytes: bytes, content: .containers(containers))]
     } catch {
       return [Member(name: name, bytes: [], problem: error.reason)]
     }
@@ -162,41 +176,8 @@ package struct SupportBundle {
   private func readChecks() -> [Member] {
     let checks = StackChecker(source.program, allowsExec: allowsExec, seconds: checkSeconds)
       .check(inspections, now: .systemTime)
-    return checks.isEmpty ? [] : [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json)]
-  }
-
-  private func readEngine() -> [Member] {
-    let requests: [(String, DockerInvocation)] = [
-      // Podman gives nothing until "0s".
-      ("events.jsonl", .events(choice, since: since ?? "24h", until: "1s")),
-      ("engine-info.json", .info), ("engine-version.json", .version),
-    ]
-    return requests.map { name, request in
-      do throws(DockerProgram.Failure) {
-        return Member(name: name, bytes: try source.program.query(request))
-      } catch {
-        return Member(name: name, bytes: [], problem: error.reason)
-      }
-    }
-  }
-
-  private mutating func readLog(
-    _ container: ListedContainer, _ limit: Int, progress: @escaping (Int) -> Void
-  ) -> Member {
-    let inspection = inspections.first { $0.id == container.id }
-    let (driver, service) = (inspection?.logDriver ?? "", inspection?.service ?? container.service)
-    let isAlone = inspections.count { $0.service == service } <= 1
-    let name = service.isEmpty || !isAlone ? container.name : service
-    let path = "logs/\(Self.fileName(name)).log"
-    var streamed: LogPart?
-    let part = LogTail.read(
-      container.id, source.program, driver: driver, since: since, limit: limit,
-      seconds: Self.logSeconds, progress: progress
-    ) { source in streamed = index.flatMap { try? LogPart(streaming: source, path: path, $0) } }
-    if part.isStreamed, let streamed { streamedLogs.append(streamed) }
-    return Member(
-      name: path, bytes: part.bytes, problem: part.problem,
-      total: part.total > part.bytes.count ? part.total : nil)
+    guard !checks.isEmpty else { return [] }
+    return [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json, content: .checks(checks))]
   }
 
   private func readResponses() -> [Member] {
@@ -286,7 +267,7 @@ package struct SupportBundle {
   }
 
   /// A file name that cannot escape its folder.
-  private static func fileName(_ text: String) -> String {
+  static func fileName(_ text: String) -> String {
     let safe = text.map { $0.isAlphanumeric(or: "_.-") ? $0 : "-" }
     let name = String(safe.prefix(120))
     return name.allSatisfy { $0 == "." } ? "-" : name

@@ -93,10 +93,8 @@ package struct FixDiagnosis {
 extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
-    containers = isRunning ? reading.containers : []
-    let checks = reading.intake.files(.checks).first.flatMap {
-      try? ChecksFile(json: $0.contents(limit: 32 << 20).bytes)
-    }
+    containers = isRunning ? reading.outcome.containers : []
+    checks = reading.outcome.checks
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)
     // The script is run on this machine, so the path of its folder has to stay whole.
@@ -105,22 +103,15 @@ extension FixDiagnosis {
     assessment = report.assessment
     shown = redacts ? report.redacted(by: &redactor).assessment : assessment
     problems = reading.outcome.problems
-    self.checks = checks?.containers ?? []
   }
 }
 
 extension BundleReading {
-  fileprivate var containers: [ContainerInspection] {
-    intake.files(.inspect).first.flatMap {
-      try? ContainerInspection.list(json: $0.contents(limit: 32 << 20).bytes)
-    } ?? []
-  }
-
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.
   package mutating func reviewRemedies(_ environment: [String: String], isStrict: Bool) {
     let remedies = outcome.report.assessment.remedies
     guard remedies.contains(where: { !$0.operations.isEmpty }),
-      let site = try? ProjectSite(containers, environment)
+      let site = try? ProjectSite(outcome.containers, environment)
     else { return }
     outcome.report.assessment.remedies = RepairReview(site, isStrict: isStrict).reviewed(remedies)
   }

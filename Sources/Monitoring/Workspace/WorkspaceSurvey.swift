@@ -17,6 +17,7 @@ struct WorkspaceSurvey {
   let project: ComposeProject
   let folder: ProjectFolder
   let containers: [ContainerInspection]
+  let images: EngineImages
   /// The containers of all projects.
   let ports: PortHolders
   /// The log of each container, by its id.
@@ -109,46 +110,24 @@ struct WorkspaceSurvey {
   // MARK: Engine
 
   private func addImages(to workspace: inout Workspace) {
-    guard
-      let rows = lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
-    else { return }
-    let pairs = rows.map { $0.split(separator: " ") }.filter { $0.count == 2 }
-    let images = Dictionary(pairs.map { (Self.fullName($0[0]), Self.bareID($0[1])) }) { $1 }
-    let times = imageTimes()
+    guard let images = images.ids else { return }
+    let times = self.images.times
     for service in services {
       guard let container = container(of: service.name) else {
         let project = workspace.plan?.project ?? containers.first?.project ?? ""
-        let name = Self.fullName((service.image?.value ?? "\(project)-\(service.name)")[...])
+        let name = EngineImages.fullName(
+          (service.image?.value ?? "\(project)-\(service.name)")[...])
         guard images[name] == nil, !name.contains("@") else { continue }
         let names = images.keys.sorted()
         workspace.services[service.name]?.lacksImage = true
         workspace.services[service.name]?.similarImage = Spelling.nearest(name, in: names)
         continue
       }
-      let id = Self.bareID(container.imageID[...])
+      let id = EngineImages.bareID(container.imageID[...])
       workspace.services[service.name]?.imageTime = times[id]
       workspace.services[service.name]?.hasNewerImage =
-        images[Self.fullName(container.image[...])].map { $0 != id } ?? false
+        images[EngineImages.fullName(container.image[...])].map { $0 != id } ?? false
     }
-  }
-
-  /// When each image of a container was last built or tagged; a cached build only tags it.
-  private func imageTimes() -> [String: Timestamp] {
-    let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
-      .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
-    let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
-    let rows = ids.isEmpty ? nil : lines(["image", "inspect", "--format", format] + ids)
-    return (rows ?? []).reduce(into: [:]) { times, row in
-      times[Self.bareID(row.prefix { $0 != " " })] =
-        row.split(separator: "\"").compactMap { Timestamp(rfc3339: String($0)) }.max()
-    }
-  }
-
-  private static func bareID(_ id: Substring) -> String { String(id.trimmingPrefix("sha256:")) }
-
-  private static func fullName(_ image: Substring) -> String {
-    let name = image.trimmingPrefix("docker.io/").trimmingPrefix("library/")
-    return String(name.lastPathPart?.contains(":") == true ? name : name + ":latest")
   }
 
   private func addObstacles(to workspace: inout Workspace) {

@@ -5,9 +5,9 @@ import Templates
 import WeaviateTriage
 
 extension TriageKnowledge {
-  /// Analyses some paths, with a line of progress where standard error is a terminal.
+  /// Analyses some sources, with a line of progress where standard error is a terminal.
   func analyze(
-    _ paths: [String], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal
+    _ sources: [EvidenceSource], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal
   ) throws(AnalysisError) -> BundleReading {
     var options = options
     options.temporaryFolder = terminal.environment["TMPDIR"]
@@ -16,7 +16,7 @@ extension TriageKnowledge {
     if terminal.errorsAreTerminal, terminal.environment["TERM"] != "dumb" {
       options.progress = line.update
     }
-    return try analyze(paths, options, product: WeaviateAnalyzer())
+    return try analyze(sources, options, product: WeaviateAnalyzer())
   }
 }
 

@@ -51,7 +51,9 @@ extension Command {
       guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
         return outcome(words, commandContext)
       }
-      return StackOperands.resolving(words, commandContext.terminal) { outcome($0, commandContext) }
+      return try StackOperands.resolving(words, commandContext.terminal) {
+        outcome($0, commandContext)
+      }
     } catch {
       return outcome(of: error)
     }

@@ -1,3 +1,4 @@
+import Analysis
 import Findings
 
 /// An invalid command line, with a message that suggests a correction.
@@ -14,7 +15,9 @@ package struct CommandWords: Sendable {
   /// Options in the order in which they were given; an empty value for one that takes none.
   private(set) var options: [(name: String, value: String)] = []
   var operands: [String] = []
-  /// For each temporary bundle among the operands, where the `.logtriage` folder of its stack is.
+  /// The evidence of each operand that names running containers.
+  var stacks: [String: CollectedStack] = [:]
+  /// For each such operand, where the `.logtriage` folder of its stack is.
   var ruleLocations: [String: [String]] = [:]
   /// Whether `--help` was given; the other arguments are then not validated.
   private(set) var wantsHelp = false

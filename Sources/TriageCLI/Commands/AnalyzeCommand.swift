@@ -73,12 +73,12 @@ struct AnalyzeCommand: Command {
   private var options: ReportOptions
   private let output: String?
   private var analysis = AnalysisOptions()
-  private var knowledge: TriageKnowledge
+  /// The patterns are loaded while the engine is asked.
+  private let loading: Background<TriageKnowledge>
+  private var knowledge: TriageKnowledge { loading.value }
   private let input: AnalyzeInput
   /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
-  /// The logs of running containers that could not be read, one message each.
-  private var lostLogs: [String] = []
 
   private init(_ words: CommandWords, _ terminal: Terminal) throws {
     paths = words.operands
@@ -98,12 +98,17 @@ struct AnalyzeCommand: Command {
         "--wait needs a running stack: run it beside a compose file, or name a project")
     }
     let patterns = words.all("--patterns")
-    knowledge = try TriageKnowledge(
+    let sources = try TriageKnowledge.sources(
       terminal.environment, adding: patterns, inputs: input.ruleLocations(operands: paths))
-    knowledge.ignored = words.all("--ignore")
+    let ignored = words.all("--ignore")
+    loading = Background {
+      var knowledge = TriageKnowledge(sources)
+      knowledge.ignored = ignored
+      return knowledge
+    }
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
-    if analysis.selection == nil, knowledge.ignored.isEmpty {
+    if analysis.selection == nil, ignored.isEmpty {
       options.fix = FixInvocation(operands: paths, patterns: patterns, ProjectChoice.Options(words))
     }
   }
@@ -115,7 +120,7 @@ struct AnalyzeCommand: Command {
     let keys = try ClusterKeyOptions(words, commandContext)
     let command = try AnalyzeCommand(words, terminal)
     switch command.input {
-    case .paths(let paths): return command.run(paths, terminal)
+    case .paths(let paths): return command.run(paths: paths, terminal)
     case .running(var stack, let file):
       stack.allowsExec = words.has("--exec")
       stack = stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys)
@@ -144,42 +149,47 @@ struct AnalyzeCommand: Command {
   ) -> CommandLineProgram.Outcome {
     let canStream = analysis.selection == nil && analysis.baseline == nil
     do {
-      return try stack.withBundle(
-        analysingBy: canStream ? knowledge.index : nil, progress: terminal.showProgress
-      ) { bundle in
-        terminal.showProgress("")
-        var command = self
-        command.analysis.streamedLogs = bundle.streamedLogs
-        command.options.fix?.isRunningStack = true
-        // For a running stack, relative times count from now.
-        command.analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
-        command.lostLogs = bundle.problems.filter { $0.hasPrefix("logs/") }
-        var outcome = command.run([bundle.path], terminal, isRunning: true)
-        outcome.errors += bundle.problems.warningLines
-        return outcome
-      }
+      let collected = try stack.collect(
+        analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
+      terminal.showProgress("")
+      var command = self
+      command.options.fix?.isRunningStack = true
+      // For a running stack, relative times count from now.
+      command.analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
+      var outcome = command.run(collected, terminal)
+      outcome.errors += collected.problems.warningLines
+      return outcome
     } catch {
       guard let composeFile else { return Self.outcome(of: error) }
-      var outcome = run([composeFile], terminal)
+      var outcome = run(paths: [composeFile], terminal)
       outcome.errors += "warning: only \(composeFile) was read: \(error.reason)\n"
       outcome.status = ExitStatus.incomplete.rawValue
       return outcome
     }
   }
 
-  private func run(_ paths: [String], _ terminal: Terminal, isRunning: Bool = false)
-    -> CommandLineProgram.Outcome
-  {
+  private func run(_ stack: CollectedStack, _ terminal: Terminal) -> CommandLineProgram.Outcome {
+    do {
+      var reading = try knowledge.analyze([.collected(stack)], analysis, terminal: terminal)
+      reading.outcome.report.markIncomplete(by: stack.lostLogs)
+      reading.reviewRemedies(terminal.environment, isStrict: false)
+      if options.format == .terminal { reading.outcome.report.noteFolder() }
+      let delivery = ReportDelivery(options: options, output: output, explained: analysis.explained)
+      return delivery.outcome(reading, knowledge, terminal)
+    } catch {
+      return error.outcome
+    }
+  }
+
+  private func run(paths: [String], _ terminal: Terminal) -> CommandLineProgram.Outcome {
     var options = options
     if paths.contains("-") { options.fix = nil }
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
     do {
-      var reading = try knowledge.analyze(paths, analysis, terminal: terminal)
-      reading.outcome.report.markIncomplete(by: lostLogs)
-      if isRunning { reading.reviewRemedies(terminal.environment, isStrict: false) }
-      if isRunning, options.format == .terminal { reading.outcome.report.noteFolder() }
+      let sources = paths.map(EvidenceSource.path)
+      let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
       let delivery = ReportDelivery(
         options: options, output: output, explained: analysis.explained, paths: paths)
       var outcome = delivery.outcome(reading, knowledge, terminal)

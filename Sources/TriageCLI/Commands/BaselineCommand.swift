@@ -29,7 +29,7 @@ enum BaselineCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
     // Each path is a run of its own: services of the same names are in each.
-    var runs = words.operands.map { MinedLogs([$0]) }
+    var runs = words.sources.map { MinedLogs([$0]) }
     let errors = runs.compactMap(\.noRecordsOutcome).map(\.errors).joined()
     guard runs.contains(where: { $0.noRecordsOutcome == nil }) else {
       return ("", errors, ExitStatus.incomplete.rawValue)

@@ -39,11 +39,12 @@ struct CompareCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
-    let inputs = try words.operands.map { name -> Input in
+    let inputs = try words.sources.map { source -> Input in
+      let name = source.name
       let knowledge = try TriageKnowledge(
         commandContext.environment, adding: words.all("--patterns"),
         inputs: words.ruleLocations[name] ?? [name])
-      return (name, knowledge, try knowledge.analyze([name], terminal: commandContext.terminal))
+      return (name, knowledge, try knowledge.analyze([source], terminal: commandContext.terminal))
     }
     return outcome(words, inputs, commandContext.terminal)
   }

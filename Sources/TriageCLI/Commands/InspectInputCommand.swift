@@ -32,7 +32,7 @@ struct InspectInputCommand: Command {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     let linesOnly = words.has("--lines")
-    var rows = words.operands.flatMap { read($0, linesOnly: linesOnly) }
+    var rows = words.sources.flatMap { read($0, linesOnly: linesOnly) }
     for (index, skew) in ClockOffset.skews(rows.map(\.offset)).enumerated() {
       rows[index].skew = skew
     }
@@ -43,9 +43,9 @@ struct InspectInputCommand: Command {
     return (text, "", (isComplete ? ExitStatus.nothingFound : .incomplete).rawValue)
   }
 
-  private static func read(_ path: String, linesOnly: Bool) -> [Row] {
+  private static func read(_ source: EvidenceSource, linesOnly: Bool) -> [Row] {
     do {
-      let tree = try EvidenceTree(path: path)
+      let tree = try source.tree()
       let layout = BundleLayout(paths: tree.entries.map(\.path))
       let rows = RotatedSet.groups(of: tree.entries).flatMap { group in
         group.map { entry in
@@ -56,7 +56,7 @@ struct InspectInputCommand: Command {
       }
       return rows + tree.skipped.map { Row(path: $0.path, size: 0, problem: $0.reason) }
     } catch {
-      return [Row(path: path, size: 0, problem: error.reason)]
+      return [Row(path: source.name, size: 0, problem: error.reason)]
     }
   }
 

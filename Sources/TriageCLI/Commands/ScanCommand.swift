@@ -44,7 +44,8 @@ enum ScanCommand: Command {
     }
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
     let (paths, range, index) = (words.operands, words["--range"], knowledge.index)
-    let intake = EvidenceIntake(paths: paths, root: words["--root"], takesPastesApart: range == nil)
+    let intake = EvidenceIntake(
+      words.sources, root: words["--root"], takesPastesApart: range == nil)
     var problems = intake.problems
     let parts =
       try range.map { [try ScanRange($0, intake).part(index)] }

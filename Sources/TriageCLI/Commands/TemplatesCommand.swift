@@ -21,7 +21,7 @@ enum TemplatesCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    var mined = MinedLogs(words.operands)
+    var mined = MinedLogs(words.sources)
     if let outcome = mined.noRecordsOutcome { return outcome }
     let templates = mined.lines.messages.miner.templates()
     let limit = words["--limit"].flatMap(Int.init) ?? .max

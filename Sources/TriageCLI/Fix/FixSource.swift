@@ -63,43 +63,39 @@ struct FixSource {
   /// Analyses the input; the review asks the engine what the remedies would change besides.
   func diagnose(isReviewed: Bool) throws(FixFailure) -> FixDiagnosis {
     switch input {
-    case .paths(let paths): return try diagnose(paths, isRunning: false).get()
+    case .paths(let paths): return try diagnose(paths.map(EvidenceSource.path), isRunning: false)
     case .running(var stack, _):
       stack.allowsExec = allowsExec
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
-      let result: Result<FixDiagnosis, FixFailure>
+      let collected: CollectedStack
       do {
-        result = try stack.withBundle { bundle in
-          diagnose([bundle.path], isRunning: true, isReviewed: isReviewed).flatMap { diagnosis in
-            // Without the engine's description of the containers, no repair can be planned.
-            diagnosis.containers.isEmpty && !bundle.problems.isEmpty
-              ? .failure(
-                FixFailure(reason: bundle.problems.joined(separator: "; "), kind: .unavailable))
-              : .success(diagnosis)
-          }
-        }
+        collected = try stack.collect()
       } catch {
         guard let fallback else { throw FixFailure(reason: error.reason) }
-        result = diagnose(fallback, isRunning: false)
+        return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)
       }
-      return try result.get()
+      let diagnosis = try diagnose([.collected(collected)], isRunning: true, isReviewed: isReviewed)
+      // Without the engine's description of the containers, no repair can be planned.
+      guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {
+        throw FixFailure(reason: collected.problems.joined(separator: "; "), kind: .unavailable)
+      }
+      return diagnosis
     }
   }
 
-  private func diagnose(_ paths: [String], isRunning: Bool, isReviewed: Bool = false) -> Result<
-    FixDiagnosis, FixFailure
-  > {
+  private func diagnose(
+    _ sources: [EvidenceSource], isRunning: Bool, isReviewed: Bool = false
+  ) throws(FixFailure) -> FixDiagnosis {
     do {
-      var reading = try knowledge.analyze(paths, terminal: terminal)
+      var reading = try knowledge.analyze(sources, terminal: terminal)
       if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(in: diagnosis.assessment)
       diagnosis.accepted = accepted
-      return .success(diagnosis)
+      return diagnosis
     } catch {
       let reason = error.messages.joined(separator: "; ")
-      return .failure(
-        FixFailure(reason: reason, kind: error.status == .usage ? .usage : .unavailable))
+      throw FixFailure(reason: reason, kind: error.status == .usage ? .usage : .unavailable)
     }
   }
 }

@@ -11,7 +11,7 @@ import Rules
 struct ToolTarget {
   /// One analysis of the target.
   struct Reading {
-    /// With its secrets; its files can be read only until `read` returns.
+    /// With its secrets.
     let bundle: BundleReading
     /// Without secrets.
     let report: TriageReport
@@ -79,12 +79,11 @@ struct ToolTarget {
     if !isInsideFolders {
       warnings.append("the project's files are outside of the server's folders and were not read")
     }
-    func answer(_ path: String, _ live: RunningStack.TemporaryBundle?) throws -> ToolAnswer {
-      var options = AnalysisOptions()
-      options.streamedLogs = live?.streamedLogs ?? []
-      var bundle = try knowledge.analyze([path], options, terminal: terminal)
+    func answer(_ live: CollectedStack?) throws -> ToolAnswer {
+      let source = live.map(EvidenceSource.collected) ?? .path(operand)
+      var bundle = try knowledge.analyze([source], terminal: terminal)
       if let live {
-        bundle.outcome.report.markIncomplete(by: live.problems.filter { $0.hasPrefix("logs/") })
+        bundle.outcome.report.markIncomplete(by: live.lostLogs)
         if isInsideFolders { bundle.reviewRemedies(terminal.environment, isStrict: false) }
       }
       bundle.outcome.report.noteFolder()
@@ -99,18 +98,16 @@ struct ToolTarget {
     }
     let project =
       FolderProject.isProject(operand) ? RunningStack(folder: operand, terminal.environment) : nil
-    guard var running = stack ?? project else { return try answer(operand, nil) }
+    guard var running = stack ?? project else { return try answer(nil) }
     (running.allowsExec, running.acceptsUnstarted) = (call.options.has("--exec"), isDefault)
-    let result: Result<ToolAnswer, any Error>
+    let collected: CollectedStack
     do {
-      result = try running.withBundle(analysingBy: knowledge.index) { bundle in
-        Result { try answer(bundle.path, bundle) }
-      }
+      collected = try running.collect(analysingBy: Background { knowledge })
     } catch {
       guard stack == nil else { throw error }
       warnings.append("only files were read: the engine shows no container of this folder")
-      return try answer(operand, nil)
+      return try answer(nil)
     }
-    return try result.get()
+    return try answer(collected)
   }
 }

@@ -30,7 +30,8 @@ import Testing
 
   private func outcome(_ folder: TemporaryFolder) throws -> TriageRun.Outcome {
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
-    let reading = try TriageKnowledge([:], adding: []).analyze([folder.path], terminal: terminal)
+    let reading = try TriageKnowledge([:], adding: []).analyze(
+      [.path(folder.path)], terminal: terminal)
     return withExtendedLifetime(folder) { reading.outcome }
   }
 

@@ -15,7 +15,7 @@ import Testing
 
   private func messages(of sample: String) throws -> [String] {
     let path = Repository.root.appending(path: "samples/\(sample)").path()
-    let reading = try TriageKnowledge([:], adding: []).analyze([path], terminal: terminal)
+    let reading = try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
     let condition = StackCondition(
       reading.outcome.report, containers: [], deployed: [], NotificationText(host: "box"))
     return condition.services.values.compactMap(\.trouble?.message)

@@ -1,0 +1,66 @@
+import Analysis
+import Docker
+import Live
+import Platform
+import Rules
+import Synchronization
+
+/// Reads the logs of a stack's containers, several at a time.
+struct ContainerLogs: Sendable {
+  let program: DockerProgram
+  let inspections: [ContainerInspection]
+  let since: String?
+  /// The size limit of each log in bytes; the newest lines are kept.
+  let limit: Int
+  /// The rules by which logs are analysed while the engine delivers them; nil to only save them.
+  let knowledge: Background<TriageKnowledge>?
+  let progress: @Sendable (String) -> Void
+
+  /// The timeout for one log.
+  private static let seconds = 60.0
+  /// Bytes of all logs together, at most; they are held in memory.
+  private static let allLogsLimit = 512 << 20
+  /// The most logs that are read at once; each needs a few times its limit meanwhile.
+  private static let maxReaders = 4
+
+  private final class Queue: Sendable {
+    let next = Atomic(0)
+    let members = Mutex<[Int: SupportBundle.Member]>([:])
+  }
+
+  /// Returns one member for each container, in their order.
+  func members(of containers: [ListedContainer]) -> [SupportBundle.Member] {
+    let limit = min(limit, Self.allLogsLimit / max(1, containers.count))
+    let queue = Queue()
+    // More readers than processors would bring long logs nearer to their timeout.
+    Threads.run(count: min(Self.maxReaders, Machine.processorCount, containers.count)) { _ in
+      while case let index = queue.next.add(1, ordering: .relaxed).oldValue,
+        index < containers.count
+      {
+        let member = member(of: containers[index], limit)
+        queue.members.withLock { $0[index] = member }
+      }
+    }
+    return queue.members.withLock { members in containers.indices.compactMap { members[$0] } }
+  }
+
+  private func member(of container: ListedContainer, _ limit: Int) -> SupportBundle.Member {
+    let inspection = inspections.first { $0.id == container.id }
+    let (driver, service) = (inspection?.logDriver ?? "", inspection?.service ?? container.service)
+    let isAlone = inspections.count { $0.service == service } <= 1
+    let name = service.isEmpty || !isAlone ? container.name : service
+    let path = "logs/\(SupportBundle.fileName(name)).log"
+    let title = "reading the log of \(container.name)"
+    progress(title)
+    var streamed: LogPart?
+    let part = LogTail.read(
+      container.id, program, driver: driver, since: since, limit: limit, seconds: Self.seconds,
+      progress: { progress("\(title): \($0 >> 20) MB") },
+      stream: { source in
+        streamed = knowledge.flatMap { try? LogPart(streaming: source, path: path, $0.value.index) }
+      })
+    return SupportBundle.Member(
+      name: path, bytes: part.bytes, content: .log(part.isStreamed ? streamed : nil),
+      problem: part.problem, total: part.total > part.bytes.count ? part.total : nil)
+  }
+}

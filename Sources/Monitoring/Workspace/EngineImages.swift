@@ -1,0 +1,55 @@
+import Basics
+import Docker
+import Findings
+import Live
+
+/// The images that the engine has; they are listed in the background.
+struct EngineImages {
+  private let listing: Background<[String]?>
+  private let details: Background<[String]?>
+
+  /// Starts the requests.
+  init(_ source: LiveEvidence, of containers: [ContainerInspection]) {
+    let (program, environment) = (source.program, source.environment)
+    @Sendable func lines(_ arguments: [String]) -> [String]? {
+      let result = program.run(arguments, environment: environment, seconds: 10, joinsErrors: false)
+      return result.status == 0
+        ? result.output.split(separator: UInt8(ascii: "\n")).map {
+          String(decoding: $0, as: UTF8.self)
+        } : nil
+    }
+    listing = Background {
+      lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
+    }
+    let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
+      .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
+    let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
+    details = Background {
+      ids.isEmpty ? nil : lines(["image", "inspect", "--format", format] + ids)
+    }
+  }
+
+  /// The id of each image by its full name; nil if the engine does not list them.
+  var ids: [String: String]? {
+    listing.value.map { rows in
+      let pairs = rows.map { $0.split(separator: " ") }.filter { $0.count == 2 }
+      return Dictionary(pairs.map { (Self.fullName($0[0]), Self.bareID($0[1])) }) { $1 }
+    }
+  }
+
+  /// When each image of a container was last built or tagged, by id; a cached build only tags it.
+  var times: [String: Timestamp] {
+    (details.value ?? []).reduce(into: [:]) { times, row in
+      times[Self.bareID(row.prefix { $0 != " " })] =
+        row.split(separator: "\"").compactMap { Timestamp(rfc3339: String($0)) }.max()
+    }
+  }
+
+  static func bareID(_ id: Substring) -> String { String(id.trimmingPrefix("sha256:")) }
+
+  /// The name of an image with its tag, and without Docker Hub's prefixes.
+  static func fullName(_ image: Substring) -> String {
+    let name = image.trimmingPrefix("docker.io/").trimmingPrefix("library/")
+    return String(name.lastPathPart?.contains(":") == true ? name : name + ":latest")
+  }
+}
