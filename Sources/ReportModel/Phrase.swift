@@ -79,11 +79,6 @@ package enum Phrase {
   }
 }
 
-extension Confidence {
-  /// The word as it begins a heading.
-  package var word: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
-}
-
 extension Assessment.Verdict {
   /// One sentence for a verdict that comes without a summary.
   package var meaning: String {

@@ -132,6 +132,7 @@ import TestSupport
     ("use `RAFT_JOIN` now", "use `RAFT_JOIN` now"), ("hi @bob", "hi `@bob`"),
     ("see #12 and GH-3", "see `#12` and `GH-3`"), ("<b>&", "&lt;b&gt;&amp;"),
     ("at https://x.y/z", "at `https://x.y/z`"), ("# no", "\\# no"), ("1. no", "1\\. no"),
+    ("1.32.5", "1.32.5"), ("1.", "1\\."),
     ("un`balanced", "un\\`balanced"), ("commit 7cebee0421", "commit `7cebee0421`"),
   ])
   func proseDoesNothing(text: String, markdown: String) {

@@ -1,7 +1,7 @@
 import ReportModel
 
 /// The cluster as a drawing (who leads whom) and a table (which shard where).
-struct HTMLClusterMap {
+struct HTMLClusterMap: Drawing {
   private let map: ClusterMap
 
   private static let maxNodes = 24
@@ -56,7 +56,7 @@ struct HTMLClusterMap {
     guard !map.nodes.isEmpty else { return "" }
     let text = sentences.joined(separator: " ")
     let more = HTMLText.more(map.nodes.count - Self.maxNodes, "nodes")
-    return drawing(text) + "<p>\(HTMLText.escaped(text))</p>\n" + more + table
+    return picture(text) + "<p>\(HTMLText.escaped(text))</p>\n" + more + table
   }
 
   // MARK: Drawing
@@ -72,7 +72,7 @@ struct HTMLClusterMap {
 
   private func x(_ index: Int) -> Int { 8 + index * (Self.boxWidth + Self.gap) }
 
-  private func drawing(_ text: String) -> String {
+  private func picture(_ text: String) -> String {
     let nodes = nodes
     let width = x(nodes.count) - Self.gap + 8
     let height = top + Self.boxHeight + 24
@@ -132,26 +132,23 @@ struct HTMLClusterMap {
   private var table: String {
     guard !map.shards.isEmpty else { return "" }
     let names = nodes.map(\.name)
-    let head = (["collection", "shard", "factor"] + names)
-      .map { "<th scope=\"col\">\(HTMLText.escaped($0))</th>" }.joined()
     let rows = map.shards.prefix(Self.maxShards).map { shard in
-      let cells = names.map { name in cell(shard, name) }
-      let first = [shard.collection, shard.name, String(shard.factor)].map {
-        "<td>\(HTMLText.escaped(Wrapping.cut($0, width: 60)))</td>"
+      [shard.collection, shard.name, String(shard.factor)].map {
+        Inline(Wrapping.cut($0, width: 60))
       }
-      return "<tr>\((first + cells).joined())</tr>\n"
+        + names.map { cell(shard, $0) }
     }
-    let more = HTMLText.more(map.shards.count - Self.maxShards, "shards")
-    return "<div class=\"scroll\"><table><caption>Which shard is on which node</caption>"
-      + "<thead><tr>\(head)</tr></thead><tbody>\(rows.joined())</tbody></table></div>\(more)\n"
+    return HTMLWriter.html([
+      .paragraph(Inline("Which shard is on which node", .faint)),
+      .table(columns: ["collection", "shard", "factor"] + names, rows: rows),
+    ]) + HTMLText.more(map.shards.count - Self.maxShards, "shards")
   }
 
-  private func cell(_ shard: ClusterMap.Shard, _ name: String) -> String {
-    if shard.nodes.contains(name) { return "<td class=\"there\">yes</td>" }
-    if nodes.contains(where: { $0.name == name && !$0.isReachable }) {
-      return "<td class=\"muted\">not known</td>"
+  private func cell(_ shard: ClusterMap.Shard, _ name: String) -> Inline {
+    if shard.nodes.contains(name) { return Inline("yes", .good) }
+    if map.nodes.contains(where: { $0.name == name && !$0.isReachable }) {
+      return Inline("not known", .faint)
     }
-    return shard.assigned.contains(name)
-      ? "<td class=\"word bad\">missing</td>" : "<td class=\"muted\">no</td>"
+    return shard.assigned.contains(name) ? Inline("missing", .bad) : Inline("no", .faint)
   }
 }

@@ -1,7 +1,7 @@
 import Findings
 
 /// The services as a drawing: each points to those that it depends on, and roots are marked.
-struct HTMLServiceMap {
+struct HTMLServiceMap: Drawing {
   private let services: [ServiceStatus]
   private let roots: Set<String>
   /// The top left corner of each service's box.
@@ -71,14 +71,14 @@ struct HTMLServiceMap {
       + "<defs><marker id=\"needs\" markerWidth=\"6\" markerHeight=\"6\" refX=\"6\" refY=\"3\" "
       + "orient=\"auto\"><path class=\"head\" d=\"M0 0L6 3L0 6z\"/></marker></defs>\n"
       + edges.map(arrow).joined() + services.map(box).joined() + "</svg></div>\n"
-      + "<p class=\"muted\">An arrow points to a service that another one needs.</p>\n"
+      + "<p class=\"faint\">An arrow points to a service that another one needs.</p>\n"
   }
 
   private func box(_ service: ServiceStatus) -> String {
     guard let (x, y) = corners[service.name] else { return "" }
     let isRoot = roots.contains(service.name)
     let state = service.state.rawValue + (isRoot ? ": begins here" : "")
-    return "<g class=\"is-\(service.state.cssClass)\(isRoot ? " root" : "")\">"
+    return "<g class=\"is-\(service.state.style.rawValue)\(isRoot ? " root" : "")\">"
       + "<rect class=\"node\" x=\"\(x)\" y=\"\(y)\" width=\"\(Self.box.width)\" "
       + "height=\"\(Self.box.height)\" rx=\"6\"/><text class=\"name\" x=\"\(x + 10)\" "
       + "y=\"\(y + 20)\">\(HTMLText.escaped(Wrapping.cut(service.name, width: 19)))</text>"
@@ -99,17 +99,5 @@ struct HTMLServiceMap {
       : "C\(x1 + bend) \(y1) \(x1 + bend) \(lane) \(x1 + 2 * bend) \(lane)H\(x2 - 2 * bend)"
         + "C\(x2 - bend) \(lane) \(x2 - bend) \(y2) \(x2) \(y2)"
     return "<path class=\"arrow\" marker-end=\"url(#needs)\" d=\"M\(x1) \(y1)\(path)\"/>\n"
-  }
-}
-
-extension ServiceStatus.State {
-  /// The CSS class of the state's colour.
-  var cssClass: String {
-    switch self {
-    case .failing, .stopped: "bad"
-    case .suspect, .blocked, .starting, .recovering: "caution"
-    case .recovered, .healthy, .completed: "good"
-    case .unknown: "muted"
-    }
   }
 }

@@ -4,7 +4,8 @@ enum HTMLStyle {
     :root{color-scheme:light dark;\(HTMLPalette.light.properties)}
     @media (prefers-color-scheme:dark){:root{\(HTMLPalette.dark.properties)}}
     *{box-sizing:border-box}
-    body{margin:0;background:var(--ground);color:var(--text);font:16px/1.5 system-ui,sans-serif}
+    body{margin:0;background:var(--ground);color:var(--text);font:16px/1.5 system-ui,sans-serif;\
+    overflow-wrap:break-word}
     main,header,footer{max-width:70rem;margin:0 auto;padding:0 1.25rem}
     header{padding-top:1.5rem}
     h1{font-size:1.6rem;line-height:1.3;margin:.25rem 0 .5rem}
@@ -14,7 +15,8 @@ enum HTMLStyle {
     a{color:var(--link)}
     a:focus-visible,summary:focus-visible,input:focus-visible{outline:3px solid var(--link);outline-offset:2px}
     nav ul{list-style:none;display:flex;flex-wrap:wrap;gap:.2rem 1rem;padding:0;margin:.8rem 0}
-    .place{margin:.7rem 0 0;color:var(--muted)}.state{white-space:nowrap}
+    .place>p{margin:.7rem 0 0;color:var(--muted)}
+    h1 code,h2 code{font-weight:400}li>p{margin:.3rem 0}
     .card{background:var(--card);border:1px solid var(--line);border-left:4px solid var(--line);\
     border-radius:6px;padding:.9rem 1.1rem;margin:.9rem 0}
     .bad{border-left-color:var(--bad)}.caution{border-left-color:var(--caution)}
@@ -22,7 +24,7 @@ enum HTMLStyle {
     .word{font-weight:700;letter-spacing:.03em}pre .word{letter-spacing:0}
     .word.bad{color:var(--bad)}.word.caution{color:var(--caution)}
     .word.good{color:var(--good)}.word.note{color:var(--note)}
-    .muted{color:var(--muted)}
+    .faint{color:var(--muted)}
     code,pre{font:.88rem/1.45 ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}
     pre{background:var(--ground);border:1px solid var(--line);border-radius:4px;padding:.6rem .8rem;\
     overflow-x:auto;margin:.4rem 0}
@@ -30,19 +32,17 @@ enum HTMLStyle {
     .diff span{display:block;padding:0 .2rem}
     .added{color:var(--added);background:var(--added-ground)}
     .removed{color:var(--removed);background:var(--removed-ground)}
-    .hunk{color:var(--note)}
+    .diff .note{color:var(--note)}
     .scroll{overflow-x:auto}
     table{border-collapse:collapse;margin:.5rem 0;font-size:.95rem}
     th,td{border:1px solid var(--line);padding:.3rem .6rem;text-align:left;vertical-align:top}
     th{background:var(--card)}
-    td{overflow-wrap:anywhere}
     ol.steps>li{margin:.6rem 0}
     details{margin:.3rem 0}
     summary{cursor:pointer}
     section>details{margin-top:1rem}summary h2{display:inline;border:0;font-size:1.05rem}
     .finding{border-bottom:1px solid var(--line);padding:.35rem 0}
-    .sample:target{outline:2px solid var(--link)}
-    .there{color:var(--good)}caption{text-align:left;color:var(--muted);padding:.2rem 0}
+    .place:target{outline:2px solid var(--link)}
     .finding:target{background:var(--card);outline:2px solid var(--link)}
     #search{font:inherit;width:100%;max-width:30rem;padding:.4rem .6rem;color:var(--text);\
     background:var(--ground);border:1px solid var(--muted);border-radius:4px}
@@ -62,13 +62,22 @@ enum HTMLStyle {
     gap:.1rem 1rem;align-items:end;margin:.5rem 0}
     .lane svg{grid-area:bars;width:100%;height:2.6rem;border-bottom:1px solid var(--muted)}
     .lane rect{stroke:none}.lane i{font-style:normal}
-    .lane span{grid-area:name;overflow-wrap:anywhere}.lane .muted{grid-area:counts}
+    .lane span{grid-area:name;overflow-wrap:anywhere}.lane .faint{grid-area:counts}
     .lane div{grid-area:bars;display:flex;justify-content:space-between;color:var(--muted)}
-    @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/minmax(0,1fr) auto}}
+    @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/minmax(0,1fr) auto}\
+    table{font-size:.75rem}th,td{padding:.2rem .25rem}}
     footer{margin-top:2.5rem;padding-bottom:2rem}
     @media (prefers-reduced-motion:no-preference){html{scroll-behavior:smooth}}
     @media print{nav,.searching{display:none}body{font-size:11pt}\
     pre{white-space:pre-wrap;overflow-wrap:anywhere}.card,tr{break-inside:avoid}}
+    """
+
+  /// The field that filters the findings; the script shows it.
+  static let searchField = """
+    <div class="searching" role="search" hidden="hidden"><label for="search">Search</label> \
+    <input id="search" type="search" autocomplete="off"/> \
+    <span id="found" role="status"></span></div>
+
     """
 
   /// An optional script that expands sections for links and printing, and filters the findings.

@@ -14,7 +14,7 @@ enum HTMLText {
 
   /// A paragraph that counts what a list leaves out; empty unless the count is positive.
   static func more(_ count: Int, _ noun: String? = nil) -> String {
-    count > 0 ? "<p class=\"muted\">and \(count) more\(noun.map { " " + $0 } ?? "")</p>" : ""
+    count > 0 ? "<p class=\"faint\">and \(count) more\(noun.map { " " + $0 } ?? "")</p>" : ""
   }
 
   /// The lines of a block for `<pre>`, escaped.

@@ -2,7 +2,10 @@ import Basics
 import Findings
 import ReportModel
 
-extension HTMLPage {
+/// The dated findings of each service, as a drawing and an equivalent table.
+struct HTMLTimeline: Drawing {
+  let findings: FindingIndex
+
   /// One observation of one subject over time.
   private struct Event {
     var group: FindingGroup
@@ -16,13 +19,11 @@ extension HTMLPage {
   private static let maxLanes = 24
   private static let maxEvents = 60
 
-  /// The findings over time per service, as a drawing and an equivalent table.
-  var timeline: String {
-    let cited = report.citedFindings
-    var events = groups.flatMap { group in
+  var html: String {
+    var events = findings.all.flatMap { group in
       group.findings.compactMap { finding -> Event? in
         guard let first = finding.first,
-          finding.severity >= .warning || cited.contains(finding.id)
+          finding.severity >= .warning || findings.cited.contains(finding.id)
         else { return nil }
         return Event(
           group: group, lane: finding.subject?.name ?? "the stack", first: first,
@@ -30,22 +31,22 @@ extension HTMLPage {
       }
     }
     guard !events.isEmpty else { return "" }
-    let left = max(0, events.count - Self.maxEvents)
+    let left = events.count - Self.maxEvents
     events = Array(events.sorted { $0.severity > $1.severity }.prefix(Self.maxEvents))
       .sorted { ($0.first, $0.lane) < ($1.first, $1.lane) }
-    let rows = events.map { event in
+    let rows = events.map { event -> [Inline] in
       [
-        HTMLText.escaped(Phrase.period(event.first, event.last) ?? ""),
-        HTMLText.escaped(event.lane), event.severity.rawValue, link(event.group),
-        Phrase.number(event.count),
+        Inline(Phrase.period(event.first, event.last) ?? ""), Inline(event.lane),
+        Inline(event.severity.rawValue), findings.title(event.group),
+        Inline(Phrase.number(event.count)),
       ]
     }
-    let more = left > 0 ? "<p class=\"muted\">\(left) quieter ones are left out here.</p>" : ""
-    let headings = ["when", "where", "severity", "what", "times"]
-    return drawing(events) + table(headings, rows) + more
+    let table = Block.table(columns: ["when", "where", "severity", "what", "times"], rows: rows)
+    return picture(events) + HTMLWriter.html([.details(summary: "The drawing as a table", [table])])
+      + HTMLText.more(left, "of lower severity")
   }
 
-  private func drawing(_ events: [Event]) -> String {
+  private func picture(_ events: [Event]) -> String {
     let lanes = events.map(\.lane).distinct().prefix(Self.maxLanes)
     guard let start = events.map(\.first).min(), let end = events.map(\.last).max() else {
       return ""

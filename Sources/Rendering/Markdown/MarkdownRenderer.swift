@@ -2,9 +2,7 @@ package import ReportModel
 
 /// Writes a report for a ticket: GitHub-flavoured Markdown of a bounded size.
 ///
-/// Over the budget, sections shrink in the order of `MarkdownSection.Part`. The verdict with its
-/// cause, the danger and the diff always stay. Input text is escaped, so it cannot link, mention or
-/// format.
+/// Input text is escaped, so it cannot link, mention or format.
 package struct MarkdownRenderer: Sendable {
   /// The maximum size of the text, in bytes of UTF-8.
   private let budget: Int
@@ -18,7 +16,48 @@ package struct MarkdownRenderer: Sendable {
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let document = MarkdownDocument(report: report, budget: budget)
-    return MarkdownBudget(bytes: budget).fit(document.sections)
+    ReportPage(report, listsAllFindings: false).document.markdown(budget: budget)
+  }
+}
+
+extension Document {
+  private static let maxMarkdownAnswers = 8
+
+  /// Returns the document as Markdown, shortened from its end until it fits into `budget` bytes.
+  ///
+  /// The first answer and the first essential section keep their heading, notice and diff.
+  package func markdown(budget: Int) -> String {
+    let answers = answers.prefix(Self.maxMarkdownAnswers)
+    let all: [Section] = Array(answers) + sections + [Section("", Block.paragraphs(footer))]
+    func text(_ index: Int, _ writer: MarkdownWriter?) -> String {
+      writer?.text(all[index], isAnswer: index < answers.count) ?? ""
+    }
+    let later = all.indices.dropFirst(answers.count)
+    let essential = later.filter { all[$0].rank == .essential }
+    var kept = Array(answers.indices)
+    kept.insert(contentsOf: essential, at: min(1, kept.count))
+    let shorter = [MarkdownWriter(maxEntries: 60), MarkdownWriter(maxEntries: 6, isTerse: true)]
+    func outline(width: Int, diff: Int) -> MarkdownWriter {
+      MarkdownWriter(isOutline: true, maxWidth: width, maxDiffBytes: diff)
+    }
+    var cuts: [(index: Int, writer: MarkdownWriter?)] = []
+    for index in later.reversed() where !essential.contains(index) {
+      cuts += shorter.map { (index, $0) } + [(index, nil)]
+    }
+    for index in kept.reversed() {
+      cuts += (shorter + [outline(width: .max, diff: .max)]).map { (index, $0) }
+    }
+    for bytes in [budget / 2, budget / 4, min(600, budget / 4)] {
+      cuts += kept.reversed().map { ($0, outline(width: 400, diff: bytes)) }
+    }
+    cuts += kept.reversed().filter { $0 != 0 && $0 != essential.first }.map { ($0, nil) }
+
+    var texts = all.indices.map { text($0, MarkdownWriter()) }
+    var whole: String { texts.filter { !$0.isEmpty }.joined(separator: "\n") }
+    for cut in cuts {
+      guard whole.utf8.count > budget else { break }
+      texts[cut.index] = text(cut.index, cut.writer)
+    }
+    return whole
   }
 }

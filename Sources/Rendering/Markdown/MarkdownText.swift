@@ -39,12 +39,11 @@ enum MarkdownText {
   }
 
   /// A fenced block that no line of the text can close.
-  static func fence(_ text: String, language: String = "", indent: Int = 0) -> String {
+  static func fence(_ text: String, language: String = "") -> String {
     let lines = SanitizedText.block(text)
     let longest = lines.map(longestTicks).max() ?? 0
     let fence = String(repeating: "`", count: max(3, longest + 1))
-    return ([fence + language] + lines + [fence])
-      .map { $0.isEmpty ? "" : blanks(indent) + $0 }.joined(separator: "\n") + "\n"
+    return ([fence + language] + lines + [fence]).joined(separator: "\n") + "\n"
   }
 
   /// A table's cell: prose or code whose bars do not end it.
@@ -135,7 +134,9 @@ enum MarkdownText {
     if "#-+=!:".unicodeScalars.contains(first) { return "\\" + line }
     let digits = line.unicodeScalars.prefix { ("0"..."9").contains($0) }
     let after = line.unicodeScalars.dropFirst(digits.count)
-    if !digits.isEmpty, let mark = after.first, mark == "." || mark == ")" {
+    if !digits.isEmpty, let mark = after.first, mark == "." || mark == ")",
+      after.dropFirst().first ?? " " == " "
+    {
       return String(digits) + "\\" + String(after)
     }
     return line

@@ -74,7 +74,7 @@ struct TerminalAnswer {
     if let danger = outline.danger { page.remark("danger", .bad, danger) }
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
-      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TerminalStyle.ofDiff)
+      page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     // The title is often the first step.
@@ -115,7 +115,7 @@ struct TerminalAnswer {
 
   private func details(of step: Remedy.Step, _ outline: FixOutline, on page: inout TerminalPage) {
     page.verbatim(
-      outline.diff(below: step).joined(separator: "\n"), indent: 2, style: TerminalStyle.ofDiff)
+      outline.diff(below: step).joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
     if outline.showsCommands, let command = step.command {
       page.verbatim(command, indent: 7) { _ in .note }
     }
@@ -124,21 +124,23 @@ struct TerminalAnswer {
 
 extension TerminalPage {
   /// Writes `label: text`, the following lines aligned with the text.
-  mutating func remark(_ label: String, _ style: TerminalStyle, _ text: String) {
+  mutating func remark(_ label: String, _ style: TextStyle, _ text: String) {
     labelled(label + ":", style, text, hang: label.count + 2, gap: 1)
   }
 
   /// Writes a quoted line behind a bar, with its context lines if requested.
-  mutating func quote(_ text: String, around: LinesAround?) {
+  mutating func quote(_ text: String, around: LinesAround?, indent: Int = 3) {
     func write(_ lines: [LinesAround.Line]?) {
       for neighbour in lines ?? [] {
         let number = String(neighbour.number)
-        line("\(blanks(4 - number.count))\(number) | \(LogExcerpt.of(neighbour.text))", .faint)
+        line(
+          "\(blanks(indent + 1 - number.count))\(number) | \(LogExcerpt.of(neighbour.text))", .faint
+        )
       }
     }
     write(around?.before)
-    for row in Wrapping.lines(text, width: columns - 7) {
-      line([(around == nil ? "  | " : "> | ", .faint), (row, .plain)], indent: 3)
+    for row in Wrapping.lines(text, width: columns - indent - 4) {
+      line([(around == nil ? "  | " : "> | ", .faint), (row, .plain)], indent: indent)
     }
     write(around?.after)
   }

@@ -58,7 +58,7 @@ struct TerminalBrief {
     let text = (isDangerous ? "(danger: read the full report) " : "") + remedy.title
     let id = " [\(SanitizedText.line(cause.id))]"
     let room = page.columns - 5 - DisplayWidth.of(id)
-    let parts: [(text: String, style: TerminalStyle)] =
+    let parts: [(text: String, style: TextStyle)] =
       room > 32
       ? [(Wrapping.cut(text, width: room), .plain), (id, .faint)]
       : [(Wrapping.cut(text, width: page.columns - 5), .plain)]

@@ -21,6 +21,8 @@ struct TerminalPage {
     lines.dropLast(lines.last == "" ? 1 : 0).joined(separator: "\n") + "\n"
   }
 
+  var lineCount: Int { lines.count }
+
   /// Leaves one empty line, never two; a tag on a line of its own separates as well.
   mutating func blank() {
     if lines.last?.isEmpty == false, lines.count != loneTagEnd { lines.append("") }
@@ -28,8 +30,8 @@ struct TerminalPage {
 
   /// Writes a label and prose beside it; the following lines start at `hang`.
   mutating func labelled(
-    _ label: String, _ style: TerminalStyle, _ text: String, indent: Int = 0, hang: Int = 2,
-    textStyle: TerminalStyle = .plain, gap: Int = 2
+    _ label: String, _ style: TextStyle, _ text: String, indent: Int = 0, hang: Int = 2,
+    textStyle: TextStyle = .plain, gap: Int = 2
   ) {
     let label = SanitizedText.line(label)
     let used = indent + DisplayWidth.of(label) + gap
@@ -68,7 +70,7 @@ struct TerminalPage {
 
   /// Writes prose, one paragraph per block of text between empty lines.
   mutating func prose(
-    _ text: String, indent: Int = 2, hang: Int? = nil, style: TerminalStyle = .plain
+    _ text: String, indent: Int = 2, hang: Int? = nil, style: TextStyle = .plain
   ) {
     for paragraph in Self.paragraphs(text) {
       let hang = hang ?? indent
@@ -79,9 +81,9 @@ struct TerminalPage {
     }
   }
 
-  /// Writes prose with right-aligned locations: on its last line, or below if that is full.
-  mutating func entry(_ text: String, at locations: [String], bullet: String = "") {
-    let start = blanks(2) + bullet
+  /// Writes an item of a list with right-aligned locations: on its last line, or below if that is full.
+  mutating func entry(_ text: String, at locations: [String], indent: Int) {
+    let start = blanks(indent) + "- "
     let inner = DisplayWidth.of(start)
     var wrapped = Wrapping.lines(text, width: columns - inner)
     let last = wrapped.removeLast()
@@ -102,7 +104,7 @@ struct TerminalPage {
 
   /// Writes text that must stay as it is (a command, a diff), however wide.
   mutating func verbatim(
-    _ text: String, indent: Int, style: (String) -> TerminalStyle = { _ in .plain }
+    _ text: String, indent: Int, style: (String) -> TextStyle = { _ in .plain }
   ) {
     for line in SanitizedText.block(text) {
       lines.append(line.isEmpty ? "" : blanks(indent) + paint(line, style(line)))
@@ -110,12 +112,12 @@ struct TerminalPage {
   }
 
   /// Writes one line that is already laid out and known to fit.
-  mutating func line(_ text: String, _ style: TerminalStyle = .plain, indent: Int = 0) {
+  mutating func line(_ text: String, _ style: TextStyle = .plain, indent: Int = 0) {
     lines.append(blanks(indent) + paint(Wrapping.cut(text, width: columns - indent), style))
   }
 
   /// Writes one line of separately styled parts, which is known to fit.
-  mutating func line(_ parts: [(text: String, style: TerminalStyle)], indent: Int) {
+  mutating func line(_ parts: [(text: String, style: TextStyle)], indent: Int) {
     lines.append(blanks(indent) + parts.map { paint($0.text, $0.style) }.joined())
   }
 
@@ -142,7 +144,7 @@ struct TerminalPage {
     }
   }
 
-  private func paint(_ text: String, _ style: TerminalStyle) -> String {
+  private func paint(_ text: String, _ style: TextStyle) -> String {
     style.paint(text, usesColor: usesColor)
   }
 

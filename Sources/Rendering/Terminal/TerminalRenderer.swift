@@ -1,5 +1,3 @@
-import Diagnosis
-import Findings
 package import ReportModel
 
 /// Writes a report for a terminal.
@@ -44,30 +42,12 @@ package struct TerminalRenderer: Sendable {
       TerminalAnswer(
         answer: Answer(report), fixCommand: fixCommand, canApply: canApply, links: links
       ).write(on: &page)
-      if let novelty = report.novelty { page.novelty(novelty, maxNew: 8, maxOthers: 3) }
+      if let novelty = report.novelty {
+        page.write(NoveltyText(novelty).section(shortFor: page.columns))
+      }
     case .verbose:
-      VerboseReport(report.withLiveSources).write(on: &page)
+      return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }
     return page.text
-  }
-}
-
-extension TerminalPage {
-  /// Writes the differences from the baseline.
-  mutating func novelty(_ novelty: TriageReport.Novelty, maxNew: Int, maxOthers: Int) {
-    let phrases = NoveltyText(novelty)
-    blank()
-    line("NEW SINCE THE BASELINE", .strong)
-    prose(phrases.summary)
-    for line in novelty.new.prefix(maxNew) {
-      entry(
-        phrases.head(line) + phrases.text(line, width: columns * 2 - 40),
-        at: [line.sample.location],
-        bullet: "- ")
-    }
-    for text in phrases.others(maxCount: maxOthers) {
-      entry(Wrapping.cut(text, width: columns * 2 - 10), at: [], bullet: "- ")
-    }
-    blank()
   }
 }

@@ -43,29 +43,6 @@ extension TriageReport {
   }
 }
 
-/// A layout of the whole report, which looks up the findings that the assessment cites.
-protocol ReportLayout {
-  var report: TriageReport { get }
-  var byID: [String: FindingGroup] { get }
-}
-
-extension ReportLayout {
-  var assessment: Assessment { report.assessment }
-
-  /// The findings with these ids, in that order; ids without a finding are left out.
-  func groups(_ ids: [String]) -> [FindingGroup] { ids.compactMap { byID[$0] } }
-
-  /// The abbreviated locations of the first of these findings.
-  func firstLocations(_ ids: [String]) -> [String] {
-    EvidenceLocations.abbreviated(groups(ids).first?.samples ?? [])
-  }
-
-  /// The title of a cause or a finding.
-  func title(of id: String) -> String? {
-    assessment.causes.first { $0.id == id }?.title ?? byID[id]?.title
-  }
-}
-
 extension [FindingGroup] {
   var byID: [String: FindingGroup] { Dictionary(map { ($0.id, $0) }) { first, _ in first } }
 }

@@ -8,7 +8,6 @@ struct IncidentSteps {
     var first: Timestamp
     var title: String
     var subjects: [Subject]
-    var role: TimelineEntry.Role
     var count: Int
 
     /// `api crashes (3x)`.
@@ -37,16 +36,9 @@ struct IncidentSteps {
         steps.append(
           Step(
             first: entry.first, title: entry.title, subjects: [entry.subject].compactMap { $0 },
-            role: entry.role, count: entry.count))
+            count: entry.count))
       }
     }
     self.steps = steps
-  }
-
-  /// The first steps up to a limit, preferring those that a cause explains.
-  func shown(_ maxCount: Int) -> [Step] {
-    guard steps.count > maxCount else { return steps }
-    let accounted = steps.filter { $0.role != .other }
-    return Array((accounted.isEmpty ? steps : accounted).prefix(maxCount))
   }
 }

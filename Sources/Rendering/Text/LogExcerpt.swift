@@ -1,6 +1,4 @@
-import Findings
 import Redaction
-import ReportModel
 
 /// Formats a JSON log record for display; other lines are unchanged.
 ///
@@ -89,12 +87,5 @@ enum LogExcerpt {
       index += 1
     }
     return String(decoding: bytes[start..<min(index, bytes.count)], as: UTF8.self)
-  }
-}
-
-extension TriageReport.Unexplained {
-  /// One real message of this shape, or the shape where none was kept.
-  var example: String {
-    sample.text.isEmpty ? template : LogExcerpt.of(sample.text)
   }
 }

@@ -1,18 +1,13 @@
+import Basics
 import Findings
 import ReportModel
 
 /// A summary of the inputs that a run read, skipped or lacked.
 struct LookedAt {
-  /// Phrases such as `3 logs (2,406 lines)` and `the API of 3 nodes`.
-  let read: [String]
+  /// `3 logs (2,406 lines), the API of 3 nodes; 1 input not used`.
+  let sentence: String
   /// Whether logs were the only input.
   let isLogsOnly: Bool
-  /// Inputs that were not used, each with its reason.
-  let unused: [TriageReport.Input]
-  /// Inputs with parts that could not be read.
-  let damaged: [TriageReport.Input]
-  /// The expected evidence that was absent or unreadable.
-  let unseen: [Coverage]
 
   init(_ report: TriageReport) {
     let used = report.inputs.filter(\.used)
@@ -35,13 +30,20 @@ struct LookedAt {
     read += byFormat.sorted { $0.key < $1.key }.map { format, count in
       count == 1 ? format : "\(format) (\(count) files)"
     }
-    self.read = read
     isLogsOnly =
       !logs.isEmpty && read.count == 1
       && !report.coverage.contains(Coverage("inspect", .present))
-    unused = report.inputs.filter { !$0.used }
-    damaged = used.filter { !$0.damaged.isEmpty || !$0.skipped.isEmpty }
-    unseen = report.coverage.filter { $0.state != .present }
+    let unused = report.inputs.count - used.count
+    let partial = used.count { !$0.damaged.isEmpty || !$0.skipped.isEmpty }
+    let unseen = report.coverage.filter { $0.state != .present }.map(\.what)
+    let parts: [String?] = [
+      read.isEmpty ? "nothing that could be used" : read.joined(separator: ", "),
+      isLogsOnly ? "no API answers, inspect or compose file" : nil,
+      unused > 0 ? Phrase.count(unused, "input") + " not used" : nil,
+      partial > 0 ? Phrase.count(partial, "input") + " partly read" : nil,
+      unseen.isEmpty ? nil : "not there: " + unseen.listed(max: 6),
+    ]
+    sentence = parts.compactMap { $0 }.joined(separator: "; ")
   }
 }
 

@@ -3,7 +3,7 @@ import Diagnosis
 import Findings
 import ReportModel
 
-/// The text about differences from the baseline, shared by all renderers.
+/// The text about differences from the baseline.
 struct NoveltyText {
   let novelty: TriageReport.Novelty
 
@@ -11,8 +11,25 @@ struct NoveltyText {
     self.novelty = novelty
   }
 
+  /// The section of a report; with `columns`, only the start of it, for the short answer.
+  func section(shortFor columns: Int? = nil) -> Section {
+    let isShort = columns != nil
+    let width = columns.map { $0 * 2 - 40 } ?? 400
+    let new = novelty.new.prefix(isShort ? 8 : .max).map { line in
+      Item(
+        "\(head(line, maxServices: isShort ? 3 : 20))\(code: text(line, width: width))",
+        at: [Inline(code: line.sample.location)])
+    }
+    let others = others(maxCount: isShort ? 3 : .max).map {
+      Item(Inline(code: Wrapping.cut($0, width: width + 30)))
+    }
+    return Section(
+      "New since the baseline", rank: .folded, anchor: "novelty",
+      [.paragraph(Inline(summary)), .list(.bullets, new + others)])
+  }
+
   /// How much was compared and how much is new.
-  var summary: String {
+  private var summary: String {
     let new =
       novelty.newInAll == 0
       ? "no new kind of line" : Phrase.count(novelty.newInAll, "new kind") + " of lines"
@@ -23,14 +40,14 @@ struct NoveltyText {
   }
 
   /// The prefix of a new line: its severity, count, first time and services.
-  func head(_ line: NovelLine) -> String {
+  private func head(_ line: NovelLine, maxServices: Int) -> String {
     let since = line.sample.time.map { " since \(Phrase.clock($0))" } ?? ""
-    let scope = line.services.isEmpty ? "" : " in \(line.services.listed(max: 3))"
+    let scope = line.services.isEmpty ? "" : " in \(line.services.listed(max: maxServices))"
     return "\(line.severity.rawValue), \(Phrase.number(line.count))x\(since)\(scope): "
   }
 
   /// The line, and what is different in a known one: `listening (tls: false, before true)`.
-  func text(_ line: NovelLine, width: Int) -> String {
+  private func text(_ line: NovelLine, width: Int) -> String {
     let contents = line.contents.map { content in
       "\(content.field): \(Self.list(content.now)), before \(Self.list(content.before))"
     }
@@ -44,7 +61,7 @@ struct NoveltyText {
   }
 
   /// The gone and the changed templates, each list up to a limit.
-  func others(maxCount: Int) -> [String] {
+  private func others(maxCount: Int) -> [String] {
     novelty.gone.prefix(maxCount).map {
       "gone (\(Phrase.number($0.before))x before): \($0.template)"
     }

@@ -84,13 +84,3 @@ package struct WatchPage: Sendable {
 extension WatchDiagnosis.Cause {
   var line: String { "\(confidence.rawValue) \(Phrase.percent(probability)): \(title) [\(id)]" }
 }
-
-extension Severity {
-  var style: TerminalStyle {
-    switch self {
-    case .error: .bad
-    case .warning: .caution
-    case .info, .neutral: .note
-    }
-  }
-}

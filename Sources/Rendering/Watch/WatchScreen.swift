@@ -155,7 +155,7 @@ package struct WatchScreen: Sendable {
     let wrapped = Wrapping.lines(now.summary, width: columns - indent, first: first)
     var lines = [paint(label, now.verdict.style) + "  " + paint(wrapped.first ?? "", .strong)]
     lines += wrapped.dropFirst().map { blanks(indent) + paint($0, .strong) }
-    func add(_ text: String, _ style: TerminalStyle = .plain) {
+    func add(_ text: String, _ style: TextStyle = .plain) {
       let more = Wrapping.lines(text, width: columns - indent - 2, first: columns - indent)
       for (index, line) in more.prefix(2).enumerated() {
         lines.append(blanks(index == 0 ? indent : indent + 2) + paint(line, style))
@@ -223,7 +223,7 @@ package struct WatchScreen: Sendable {
     return lines.lastIndex { $0.contains(start) }
   }
 
-  private func paint(_ text: String, _ style: TerminalStyle) -> String {
+  private func paint(_ text: String, _ style: TextStyle) -> String {
     style.paint(text, usesColor: usesColor)
   }
 }

@@ -17,7 +17,7 @@ struct WatchTable {
     let title = widths.row(
       name: "SERVICE", state: "STATE", restarts: "RESTARTS", errors: "ERRORS/MIN", cpu: "CPU",
       memory: "MEMORY")
-    var lines = [TerminalStyle.faint.paint("  " + title, usesColor: usesColor)]
+    var lines = [TextStyle.faint.paint("  " + title, usesColor: usesColor)]
     guard !services.isEmpty else { return lines + ["  no containers yet"] }
     let room = max(1, maxRows - 1)
     let index = services.firstIndex { $0.name == selected } ?? 0
@@ -30,7 +30,7 @@ struct WatchTable {
     }
     if isCut {
       let rest = services.count - min(shown, services.count)
-      lines.append(TerminalStyle.faint.paint("  and \(rest) more", usesColor: usesColor))
+      lines.append(TextStyle.faint.paint("  and \(rest) more", usesColor: usesColor))
     }
     return lines
   }
@@ -109,7 +109,7 @@ struct WatchTable {
 }
 
 extension WatchSnapshot.Service.Status {
-  var style: TerminalStyle {
+  var style: TextStyle {
     switch self {
     case .healthy: .plain
     case .degraded: .caution

@@ -75,9 +75,9 @@ enum ClusterCommand: Command {
     let text: String
     switch arguments.format {
     case .terminal:
-      let page = ClusterPage(survey, width: arguments.width ?? terminal.width)
-      text = source.responses.isEmpty ? "" : page.text
-    case .markdown: text = ClusterMarkdown(survey).text
+      let width = arguments.width ?? terminal.width
+      text = source.responses.isEmpty ? "" : ClusterPage(survey).text(width: width)
+    case .markdown: text = ClusterPage(survey).markdown
     case .json: text = ClusterDocument(survey).text
     }
     let messages =

@@ -90,13 +90,13 @@ struct CompareCommand: Command {
     _ comparison: ReportComparison, _ options: ReportOptions, _ terminal: Terminal, isFile: Bool
   ) -> String {
     switch options.format {
-    case .markdown: ComparisonMarkdown().render(comparison)
+    case .markdown:
+      ComparisonPage(comparison, detail: .verbose).document
+        .markdown(budget: MarkdownRenderer.defaultBudget)
     case .json: ComparisonJSON().render(comparison)
     default:
-      ComparisonPage(
-        columns: options.width ?? terminal.width, usesColor: !isFile && terminal.usesColor,
-        detail: options.detail
-      ).render(comparison)
+      ComparisonPage(comparison, detail: options.detail).document.text(
+        columns: options.width ?? terminal.width, usesColor: !isFile && terminal.usesColor)
     }
   }
 }

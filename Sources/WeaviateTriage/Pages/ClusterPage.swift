@@ -2,38 +2,31 @@ import Diagnosis
 import Rendering
 package import Weaviate
 
-/// A cluster survey as text for a terminal.
+/// A cluster survey as text for a terminal, and as Markdown.
 package struct ClusterPage {
   private let tables: ClusterTables
-  private let width: Int
 
-  package init(_ survey: ClusterSurvey, width: Int) {
+  package init(_ survey: ClusterSurvey) {
     tables = ClusterTables(survey: survey)
-    self.width = width
   }
 
-  package var text: String {
-    var lines = Wrapping.lines(tables.survey.headline, width: width)
-    lines += table("NODES", tables.nodes)
-    if !tables.members.rows.isEmpty { lines += table("MEMBERS", tables.members) }
-    if !tables.collections.rows.isEmpty { lines += table("COLLECTIONS", tables.collections) }
-    lines += list("", tables.collectionIssues)
-    lines += list("ISSUES", tables.issues)
-    lines += list("REPLICAS ON THE MOVE", tables.operations)
-    lines += list("NOTES", tables.notes)
-    lines += list("NOT OBSERVABLE", tables.unobservedInShort)
-    return lines.joined(separator: "\n") + "\n"
-  }
+  package func text(width: Int) -> String { document(titled: "").text(columns: width) }
 
-  private func table(_ title: String, _ table: Effect.Table) -> [String] {
-    let layout = TerminalTable(table: table, width: width).lines()
-    return ["", title] + layout.header + layout.rows
-  }
+  package var markdown: String { document(titled: "Weaviate cluster").markdown(budget: .max) }
 
-  private func list(_ title: String, _ items: [String]) -> [String] {
-    guard !items.isEmpty else { return [] }
-    return (title.isEmpty ? [] : ["", title])
-      + items.flatMap { Wrapping.listItem($0, indent: 2, width: width) }
+  private func document(titled title: String) -> Document {
+    func table(_ table: Effect.Table) -> Block { .grid(table.columns, table.rows) }
+    return Document(
+      answers: [Section(title, subject: Inline(tables.survey.headline), [])],
+      sections: [
+        Section("Nodes", [table(tables.nodes)]),
+        Section("Members", [table(tables.members)]),
+        Section("Collections", [table(tables.collections), .bullets(tables.collectionIssues)]),
+        Section("Issues", [.bullets(tables.issues)]),
+        Section("Replicas on the move", [.bullets(tables.operations)]),
+        Section("Notes", [.bullets(tables.notes)]),
+        Section("Not observable", [.bullets(tables.unobservedInShort)]),
+      ])
   }
 }
 

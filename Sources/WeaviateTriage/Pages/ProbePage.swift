@@ -1,6 +1,5 @@
 import Analysis
 import Rendering
-import ReportModel
 package import WeaviateAdmin
 
 /// A probe's report as text or JSON.
@@ -17,7 +16,8 @@ package struct ProbePage {
     switch format {
     case .terminal:
       lines.flatMap { Wrapping.lines($0, width: width) }.joined(separator: "\n") + "\n"
-    case .markdown: lines.map { "- \(SanitizedText.line($0))\n" }.joined()
+    case .markdown:
+      Document(answers: [], sections: [Section("", [.bullets(lines)])]).markdown(budget: .max)
     case .json: ProbeDocument(report).prettyJSON ?? "{}\n"
     }
   }

@@ -1,19 +1,40 @@
 import Findings
 import ReportModel
 
-extension HTMLPage {
+/// A bar chart of each service's warnings and errors, coloured by the highest severity.
+struct TroubleFigure: Figure {
+  let troubles: [TriageReport.Troubles]
+
   private static let maxLanes = 24
   private static let maxBars = 120
   /// The height of the highest bar in SVG units.
   private static let height = 40
 
-  /// A bar chart of each service's warnings and errors, coloured by the highest severity.
-  var troubles: String {
-    guard let chart = TroubleChart(report.troubles, columns: Self.maxBars) else { return "" }
+  func lines(width: Int) -> [Inline] {
+    let names = min(20, width / 4, troubles.map { DisplayWidth.of($0.service) }.max() ?? 0)
+    let counts = min(24, width / 3)
+    guard let chart = TroubleChart(troubles, columns: min(100, width - names - counts - 3))
+    else { return [] }
+    let lanes = chart.lanes.map { lane -> Inline in
+      // Long names differ at their ends.
+      let backwards = String(SanitizedText.line(lane.service).reversed())
+      let name = String(Wrapping.cut(backwards, width: names).reversed())
+      let bars = lane.bars.map { bar in
+        Inline(
+          String(WatchTable.bar(bar?.count ?? 0, of: chart.highest)), bar?.worst.style ?? .plain)
+      }
+      let start = name + blanks(names - DisplayWidth.of(name))
+      return "\(start) \(Inline(bars, separator: ""))  \(Wrapping.cut(lane.counts, width: counts))"
+    }
+    return Wrapping.lines(chart.scale, width: width).map { Inline($0, .faint) } + lanes
+  }
+
+  var drawing: String? {
+    guard let chart = TroubleChart(troubles, columns: Self.maxBars) else { return "" }
     let lanes = chart.lanes.prefix(Self.maxLanes)
     let rows = lanes.map { lane in
       "<div class=\"lane\"><span>\(HTMLText.escaped(Wrapping.cut(lane.service, width: 60)))</span>"
-        + "<span class=\"muted\">\(HTMLText.escaped(lane.counts))</span>\(drawing(lane, chart))</div>\n"
+        + "<span class=\"faint\">\(HTMLText.escaped(lane.counts))</span>\(picture(lane, chart))</div>\n"
     }
     let ends = [chart.first, chart.last].map { "<i>\(Phrase.clock($0))</i>" }.joined()
     return
@@ -23,7 +44,7 @@ extension HTMLPage {
       + HTMLText.more(chart.lanes.count - lanes.count, "services")
   }
 
-  private func drawing(_ lane: TroubleChart.Lane, _ chart: TroubleChart) -> String {
+  private func picture(_ lane: TroubleChart.Lane, _ chart: TroubleChart) -> String {
     let text =
       "\(lane.service): \(lane.counts), most of them from \(Phrase.clock(lane.peak)) UTC on"
     var svg = ""

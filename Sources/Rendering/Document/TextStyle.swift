@@ -1,7 +1,10 @@
 import Diagnosis
+import Findings
 
-/// The semantic style of terminal text; colour never carries meaning alone.
-enum TerminalStyle {
+/// The semantic style of text; colour never carries meaning alone.
+///
+/// The raw values are the classes of the HTML page.
+package enum TextStyle: String, Sendable {
   case plain, strong, faint, bad, caution, good, note, added, removed
 
   /// The SGR parameters that draw it; nil for plain text.
@@ -22,7 +25,7 @@ enum TerminalStyle {
   }
 
   /// The style of a diff line.
-  static func ofDiff(_ line: String) -> TerminalStyle {
+  static func ofDiff(_ line: String) -> TextStyle {
     switch line.first {
     case "+": .added
     case "-": .removed
@@ -39,11 +42,36 @@ enum TerminalStyle {
 }
 
 extension Assessment.Verdict {
-  var style: TerminalStyle {
+  var style: TextStyle {
     switch self {
     case .faulty: .bad
     case .recovered, .unknown: .caution
     case .healthy: .good
+    }
+  }
+}
+
+extension Confidence {
+  var style: TextStyle { self == .confirmed ? .bad : self == .likely ? .caution : .note }
+}
+
+extension ServiceStatus.State {
+  var style: TextStyle {
+    switch self {
+    case .failing, .stopped: .bad
+    case .suspect, .blocked, .starting, .recovering: .caution
+    case .recovered, .healthy, .completed: .good
+    case .unknown: .faint
+    }
+  }
+}
+
+extension Severity {
+  var style: TextStyle {
+    switch self {
+    case .error: .bad
+    case .warning: .caution
+    case .info, .neutral: .note
     }
   }
 }

@@ -1,0 +1,132 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// The folded sections: why the answer holds, and what was read.
+extension ReportPage {
+  var causes: Section {
+    let items = assessment.causes.map { cause in
+      let supporting = findings.groups(cause.supporting)
+      let facts = [
+        Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
+        Phrase.names(cause.subjects, maxCount: 12), Phrase.period(cause.first, cause.last) ?? "",
+      ]
+      let details = Inline(
+        facts.map { Inline($0, .faint) } + [Inline(id: cause.id)], separator: "; ")
+      let evidence = supporting.map(findings.citation) + reservations(about: cause).map { Item($0) }
+      return Item(
+        label: (cause.confidence.rawValue, cause.confidence.style), Inline(cause.title),
+        Block.paragraphs(cause.explanation) + [.paragraph(details), .list(.bullets, evidence)])
+    }
+    return Section("Causes and evidence", rank: .folded, anchor: "causes", [.list(.cards, items)])
+  }
+
+  /// A cause's absent and missing evidence, its rivals and its consequences.
+  private func reservations(about cause: CauseScore) -> [Inline] {
+    let consequences = cause.leadsTo.map { id in
+      assessment.causes.first { $0.id == id }.map { Inline($0.title) }
+        ?? findings.groups([id]).first.map(findings.title) ?? Inline(id: id)
+    }
+    var lines: [Inline] = cause.absent.map { "Expected but not found: \(id: $0)" }
+    lines += cause.rivals.map { "Or \(id: $0.id); its check: \($0.separatedBy)" as Inline }
+    lines += cause.missing.map { "To be sure, add: \($0)" as Inline }
+    if !consequences.isEmpty {
+      lines.append("It leads to: \(Inline(consequences, separator: "; "))")
+    }
+    return lines
+  }
+
+  var ruledOut: Section {
+    let items = assessment.ruledOut.map { cause in
+      Item(
+        "\(Inline(cause.title + ":", .strong)) \(cause.because)",
+        at: findings.locations(ofFirst: cause.evidence))
+    }
+    return Section("Ruled out", rank: .folded, anchor: "ruled-out", [.list(.bullets, items)])
+  }
+
+  var pastFaults: Section {
+    let items = assessment.recovered.map { episode in
+      let when = Inline(Phrase.period(episode.first, episode.last) ?? "")
+      return Item(
+        Inline([when, Inline(episode.explanation)], separator: ": "), at: [Inline(id: episode.id)],
+        [.list(.bullets, findings.groups(episode.evidence).map(findings.citation))])
+    }
+    return Section("Past faults", rank: .folded, anchor: "recovered", [.list(.bullets, items)])
+  }
+
+  var troubles: Section {
+    let chart = TroubleFigure(troubles: report.troubles)
+    return Section("Errors over time", rank: .folded, anchor: "troubles", [.figure(chart)])
+  }
+
+  /// The steps of the incident; a browser also draws all dated findings.
+  var timeline: Section {
+    let all = IncidentSteps(assessment.timeline).steps
+    let steps = assessment.verdict != .healthy && all.count > 1 ? all : []
+    return Section(
+      "Timeline (UTC)", rank: .folded, anchor: "timeline",
+      [
+        .figure(HTMLTimeline(findings: findings)),
+        .bullets(steps.map { "\(Phrase.clock($0.first)) \($0.sentence)" }),
+      ])
+  }
+
+  /// The warnings and errors that no signature matches.
+  var unexplained: Section {
+    let items = report.stillUnexplained.map { line in
+      Item(
+        label: (line.severity.rawValue, line.severity.style),
+        "\(code: line.template) (\(Phrase.number(line.count))x)",
+        at: [Inline(code: line.sample.location)], line.sample.quote)
+    }
+    return Section("Not explained", rank: .folded, anchor: "unexplained", [.list(.bullets, items)])
+  }
+
+  var findingList: Section {
+    let listed = findings.all.filter {
+      listsAllFindings || !findings.cited.contains($0.id) && $0.severity >= .warning
+    }
+    return Section(
+      listsAllFindings ? "All findings" : "Other findings", rank: .folded, anchor: "findings",
+      [.list(.entries, listed.map(findings.entry))])
+  }
+
+  var inputs: Section {
+    let files = report.inputs.map { [Inline(code: $0.path), Inline($0.summary)] }
+    let services = report.topology.map { service -> [String] in
+      let names = [
+        service.container.map { "container \($0)" }, service.node.map { "node \($0)" },
+        service.endpoint,
+      ].compactMap { $0 }
+      return [
+        service.service, names.joined(separator: ", "), service.knownBy.joined(separator: ", "),
+      ]
+    }
+    let coverage = report.coverage.map { coverage -> [String] in
+      [coverage.what, coverage.state.name + (coverage.state.reason.map { ": " + $0 } ?? "")]
+    }
+    return Section(
+      "Inputs", subject: Inline(LookedAt(report).sentence), rank: .folded, anchor: "looked-at",
+      [
+        .table(columns: ["file", "contents"], rows: files),
+        .grid(["service", "known as", "known from"], services),
+        .grid(["evidence", "state"], coverage),
+      ])
+  }
+}
+
+extension TriageReport.Input {
+  /// `json-file, 94 lines, 9,120 bytes; not used; the log of api is read from logs/api.log`.
+  fileprivate var summary: String {
+    let size = (records > 0 ? [Phrase.count(lines, "line")] : []) + [Phrase.count(bytes, "byte")]
+    let gaps = [("damaged", damaged), ("skipped", skipped)].filter { !$0.1.isEmpty }.map {
+      word, regions -> String in
+      let total = regions.reduce(0) { $0.addingReportingOverflow($1.bytes).partialValue }
+      let reasons = regions.prefix(3).map { "\($0.why) at \(Phrase.number($0.offset))" }
+      return "\(Phrase.count(total, "byte")) \(word): \(reasons.joined(separator: ", "))"
+    }
+    let remarks = [used ? nil : "not used", note].compactMap { $0 }
+    return ([([format] + size).joined(separator: ", ")] + remarks + gaps).joined(separator: "; ")
+  }
+}
