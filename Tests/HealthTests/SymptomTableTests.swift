@@ -30,6 +30,7 @@ import Testing
   private static let crashed = MadeTimeline.container("api", .exited) { $0.exitCode = 1 }
 
   private static let slow = server.logs(.refused(by: "db"), every: 30, 100...400)
+  private static let readyServer = MadeTimeline.running("db", since: 410).logs(.ready, at: [411])
   private static let down = MadeTimeline.Entry.bad("server is DOWN") { $0.persistence = .state }
 
   private static func job(startedAt start: Double) -> MadeTimeline {
@@ -49,6 +50,15 @@ import Testing
     Case(
       "successes after the peer's restart", slow.logs(.success, every: 1, 411...413),
       .running("db", since: 410), at: 413, .past, "served-since-restart"),
+    Case(
+      "ordinary work after its server got ready", slow.needs("db").logs(.work, every: 4, 412...420),
+      readyServer, at: 420, .past, "served-since-restart"),
+    Case(
+      "no more lines than between its errors",
+      slow.needs("db").logs(.work, every: 4, 101...425), readyServer, at: 425, .current, "repeats"),
+    Case(
+      "work after the restart of a service that it does not need",
+      slow.logs(.work, every: 4, 412...420), readyServer, at: 420, .current, "repeats"),
     Case("the restart alone", slow, .running("db", since: 410), at: 413, .current, "repeats"),
     Case(
       "a logged state stays", server.logs(down, at: [9]).logs(.work, every: 1, 10...99), at: 99,

@@ -46,6 +46,22 @@ extension SymptomFacts {
       && service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
   }
 
+  /// Whether a client that logs no requests has worked since a server that it needs got ready.
+  ///
+  /// The client must have written many more ordinary records than lay between two of its errors.
+  var hasWorkedSinceServerReady: Bool {
+    guard let cadence, service.isRunning, symptom.level < .fatal, !isOfStart, log.successes.isEmpty,
+      service.dependencies.contains(where: { server in
+        seconds(from: symptom.last.time, to: stack.readyTimes[server]) ?? 0 > 0
+      })
+    else { return false }
+    let since = service.ordinaryRecords(after: symptom.last.record)
+    let between = service.ordinaryRecords(after: cadence.from.record) - since
+    let usual = Double(between) / Double(max(1, cadence.count - 1))
+    return since >= (hasStopped && symptom.isAboutPeer ? 1 : HealthPolicy.minRepeats)
+      && Double(since) > usual * HealthPolicy.quietGaps
+  }
+
   var isBeforeRestartByHand: Bool {
     guard service.isRunning, isKnown, symptom.persistence == .attempt else { return false }
     return seconds(from: symptom.last.time, to: stack.lastReplacement) ?? 0 > 0

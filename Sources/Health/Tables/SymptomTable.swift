@@ -89,8 +89,9 @@ enum SymptomTable {
     Row("before-ready", .over) { $0.isBeforeReady },
     // `accept4() failed (24: Too many open files)` beside requests that fail.
     Row("with-failing-requests", .current) { $0.requestsBeside == .current },
-    // `connect() failed (111: Connection refused)`, the upstream's restart, then successes.
-    Row("served-since-restart", .past) { $0.isServedSinceRestart },
+    // `connect() failed (111: Connection refused)`, the upstream's restart, then successes
+    // or ordinary work.
+    Row("served-since-restart", .past) { $0.isServedSinceRestart || $0.hasWorkedSinceServerReady },
     // `relation "items" does not exist` 41 times, and none since the repair.
     Row("stopped", .over) { $0.hasStopped && $0.isShownOver },
     // `could not translate host name "postgres"`, then a restart, and nothing since.
