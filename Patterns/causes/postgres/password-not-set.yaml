@@ -21,8 +21,7 @@ evidence:
     strength: sometimes
     leak: common
 requires:
-  - [postgres/password-not-set, compose/database-password-unset]
-  - [postgres/password-not-set, container/crashes]
+  - postgres/password-not-set
 risk-when:
   - finding: compose/database-password-unset
     explanation: 'no database password is set; the server will not start on an empty volume'

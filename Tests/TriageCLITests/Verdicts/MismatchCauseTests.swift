@@ -54,6 +54,11 @@ import Testing
     #expect(try Self.stack(line).addedLines().isEmpty)
   }
 
+  @Test func aServerWithoutAPasswordDoesNotExplainAnotherCrash() throws {
+    let compose = "services:\n  store: {image: postgres}\n  app: {image: shop}\n"
+    #expect(try !MadeStack(compose, appEndsWith: Self.mute).report().contains("password-not-set]"))
+  }
+
   @Test func aSecretIsNamedByItsPlace() throws {
     let report = try Self.stack(Self.mute, host: "store", password: "Old-one-6").report()
     #expect(report.contains("DB_PASSWORD differs from POSTGRES_PASSWORD, line 2"))
