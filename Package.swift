@@ -84,7 +84,8 @@ let package = Package(
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
     module("ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
     module(
-      "StackModel", ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "Redaction", "YAML"]),
+      "StackModel",
+      ["Basics", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Redaction", "YAML"]),
     module(
       "ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
@@ -162,7 +163,7 @@ let package = Package(
       "ComposeTests",
       ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel", "WeaviateTriage"]),
     tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
-    tests("DockerTests", ["Docker", "Findings"]),
+    tests("DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
     tests("HealthTests", ["Findings", "Health"]),
     tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
@@ -170,8 +171,8 @@ let package = Package(
     tests(
       "RemediesTests",
       [
-        "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings", "Remedies",
-        "StackModel",
+        "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
+        "Remedies", "StackModel",
       ]),
     tests(
       "FixTests",

@@ -21,6 +21,7 @@ rules:
         - 'connection pool ready, 5 connections open'
 
   - id: app/file-missing
+    shows: missing-file
     title: 'A file that a program needs is missing'
     severity: warning
     match:
@@ -64,6 +65,7 @@ rules:
         - 'ERROR rpc error: code = Unavailable'
 
   - id: app/is-directory
+    shows: folder-for-file
     title: 'A program finds a folder where it expects a file'
     severity: error
     match:
@@ -174,6 +176,7 @@ rules:
         - 'connection pool ready, 5 connections open'
 
   - id: app/no-space
+    shows: full-disk
     title: 'A program cannot write: no space left'
     severity: error
     match:
@@ -199,6 +202,7 @@ rules:
         - 'connection pool ready, 5 connections open'
 
   - id: app/not-permitted
+    shows: denied-path
     title: 'A program has no permission to open or create a file'
     severity: error
     match:

@@ -89,6 +89,7 @@ rules:
         - '2026-01-05 10:00:00.000  INFO 1 --- [main] o.s.b.w.embedded.tomcat.TomcatWebServer : Initialized with port 8080'
 
   - id: java/main-missing
+    shows: missing-file
     title: 'Java does not find the jar file or its main class'
     severity: error
     match:
@@ -146,6 +147,7 @@ rules:
         - '2026-01-05 10:00:00.000  INFO 1 --- [main] o.s.b.w.embedded.tomcat.TomcatWebServer : Initialized with port 8080'
 
   - id: java/started
+    shows: ready
     title: 'A Spring application has started'
     severity: info
     match:

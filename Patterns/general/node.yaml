@@ -1,5 +1,6 @@
 rules:
   - id: node/entry-file-missing
+    shows: missing-file
     title: 'The file or script that Node.js should run is missing'
     severity: error
     match:

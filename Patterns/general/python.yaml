@@ -25,6 +25,7 @@ rules:
         - 'INFO: This is the production server.'
 
   - id: python/entry-file-missing
+    shows: missing-file
     title: 'Python cannot load the file that it should run'
     severity: error
     match:

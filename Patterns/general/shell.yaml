@@ -1,5 +1,6 @@
 rules:
   - id: shell/cannot-create
+    shows: denied-path
     title: 'A program cannot create a file or folder'
     severity: error
     match:
@@ -72,6 +73,7 @@ rules:
         - 'entrypoint: configuration written'
 
   - id: shell/chown-failed
+    shows: denied-path
     title: 'A script cannot change the owner or mode of a path'
     severity: error
     match:
@@ -250,6 +252,7 @@ rules:
         - 'entrypoint: configuration written'
 
   - id: shell/script-missing
+    shows: missing-file
     title: 'The script that the shell should run is missing'
     severity: error
     match:

@@ -145,6 +145,7 @@ rules:
         - '[2026-01-05T10:00:00,000][INFO ][o.e.n.Node] [es1] initialized'
 
   - id: elasticsearch/data-not-writable
+    shows: denied-path
     title: 'Elasticsearch has no permission to write to its data folder'
     severity: error
     match:

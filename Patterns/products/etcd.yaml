@@ -100,6 +100,7 @@ rules:
         - '{"level":"info","ts":"2026-01-05T10:00:00.000Z","caller":"embed/etcd.go:117","msg":"configuring peer listeners","listen-peer-urls":["http://0.0.0.0:2380"]}'
 
   - id: etcd/data-not-writable
+    shows: denied-path
     title: 'etcd has no permission to write to its data folder'
     severity: error
     match:
@@ -335,6 +336,7 @@ rules:
         - '{"level":"info","ts":"2026-01-05T10:00:00.000Z","caller":"embed/etcd.go:117","msg":"configuring peer listeners","listen-peer-urls":["http://0.0.0.0:2380"]}'
 
   - id: etcd/ready
+    shows: ready
     title: 'etcd serves clients'
     severity: info
     match:

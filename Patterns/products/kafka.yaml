@@ -237,6 +237,7 @@ rules:
         - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
 
   - id: kafka/data-not-writable
+    shows: denied-path
     title: 'Kafka cannot write to its data folder'
     severity: error
     match:
@@ -279,6 +280,7 @@ rules:
         - '[2026-01-05 10:00:00,000] INFO Log directory /var/lib/kafka/data not found, creating it. (kafka.log.LogManager)'
 
   - id: kafka/ready
+    shows: ready
     title: 'Kafka has started'
     severity: info
     match:

@@ -221,6 +221,7 @@ rules:
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
   - id: mariadb/data-not-writable
+    shows: denied-path
     title: 'The database cannot use its data directory'
     severity: error
     match:
@@ -352,6 +353,7 @@ rules:
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
   - id: mariadb/no-space
+    shows: full-disk
     title: 'The database cannot write: its volume is full'
     severity: error
     match:
@@ -418,6 +420,7 @@ rules:
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
   - id: mariadb/ready
+    shows: ready
     title: 'The database accepts connections'
     severity: info
     match:

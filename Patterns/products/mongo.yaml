@@ -213,6 +213,7 @@ rules:
         - '{"t":{"$date":"2026-01-05T10:00:00.000+00:00"},"s":"I","c":"CONTROL","id":23403,"ctx":"initandlisten","msg":"Build Info"}'
 
   - id: mongodb/data-not-writable
+    shows: denied-path
     title: 'MongoDB cannot write its data or socket file'
     severity: error
     match:
@@ -279,6 +280,7 @@ rules:
         - '{"t":{"$date":"2026-01-05T10:00:00.000+00:00"},"s":"I","c":"CONTROL","id":23403,"ctx":"initandlisten","msg":"Build Info"}'
 
   - id: mongodb/ready
+    shows: ready
     title: 'MongoDB accepts connections'
     severity: info
     match:

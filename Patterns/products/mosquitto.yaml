@@ -99,6 +99,7 @@ rules:
         - '1767607200: Client probe disconnected.'
 
   - id: mosquitto/data-not-writable
+    shows: denied-path
     title: 'mosquitto has no permission to write its data or log'
     severity: error
     match:
@@ -177,6 +178,7 @@ rules:
         - '1767607200: Client probe disconnected.'
 
   - id: mosquitto/started
+    shows: ready
     title: 'mosquitto has started'
     severity: info
     match:

@@ -246,6 +246,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/cannot-write
+    shows: denied-path
     title: 'nginx cannot write to a file or folder'
     severity: error
     match:
@@ -292,6 +293,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/certificate-missing
+    shows: missing-file
     title: 'A certificate or key that nginx needs is missing'
     severity: error
     match:
@@ -306,6 +308,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/config-file-missing
+    shows: missing-file
     title: 'A file in the nginx configuration does not exist'
     severity: error
     match:
@@ -358,6 +361,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/config-not-readable
+    shows: denied-path
     title: 'nginx has no permission to open a file at startup'
     severity: error
     match:
@@ -417,6 +421,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/file-missing
+    shows: missing-file
     title: 'A file that a client asked for does not exist'
     severity: neutral
     match:
@@ -430,6 +435,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/file-not-readable
+    shows: denied-path
     title: 'nginx has no permission to read a file that it should serve'
     severity: error
     match:
@@ -493,6 +499,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/no-space
+    shows: full-disk
     title: 'nginx cannot write: no space left'
     severity: error
     match:
@@ -543,6 +550,7 @@ rules:
         - '2026/01/05 10:00:00 [notice] 1#1: start worker process 29'
 
   - id: nginx/started
+    shows: ready
     title: 'nginx has started'
     severity: info
     match:

@@ -358,6 +358,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/data-not-writable
+    shows: denied-path
     title: 'PostgreSQL cannot use its data directory'
     severity: error
     match:
@@ -542,6 +543,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/no-space
+    shows: full-disk
     title: 'PostgreSQL cannot write because its volume is full'
     severity: error
     match:
@@ -623,6 +625,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/ready
+    shows: ready
     title: 'PostgreSQL accepts connections'
     severity: info
     match:

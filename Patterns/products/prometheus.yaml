@@ -81,6 +81,7 @@ rules:
         - 'ts=2026-01-05T10:00:00.000Z caller=head.go:700 level=info component=tsdb msg="Replaying WAL, this may take a while"'
 
   - id: prometheus/config-missing
+    shows: missing-file
     title: 'The Prometheus configuration file is missing or is a folder'
     severity: error
     match:
@@ -95,6 +96,7 @@ rules:
         - 'ts=2026-01-05T10:00:00.000Z caller=head.go:700 level=info component=tsdb msg="Replaying WAL, this may take a while"'
 
   - id: prometheus/data-not-writable
+    shows: denied-path
     title: 'Prometheus cannot write to its data folder'
     severity: error
     match:
@@ -126,6 +128,7 @@ rules:
         - 'ts=2026-01-05T10:00:00.000Z caller=head.go:700 level=info component=tsdb msg="Replaying WAL, this may take a while"'
 
   - id: prometheus/ready
+    shows: ready
     title: 'Prometheus is ready'
     severity: info
     match:

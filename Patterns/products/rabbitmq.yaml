@@ -231,6 +231,7 @@ rules:
         - '2026-01-05 10:00:00.000000+00:00 [info] <0.230.0> Running boot step recovery defined by app rabbit'
 
   - id: rabbitmq/data-not-writable
+    shows: denied-path
     title: 'RabbitMQ has no permission to write to its data folder'
     severity: error
     match:
@@ -405,6 +406,7 @@ rules:
         - '2026-01-05 10:00:00.000000+00:00 [info] <0.230.0> Making sure data directory for vhost ''/'' exists'
 
   - id: rabbitmq/ready
+    shows: ready
     title: 'RabbitMQ has started'
     severity: info
     match:

@@ -493,6 +493,7 @@ rules:
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
   - id: redis/ready
+    shows: ready
     title: 'Redis accepts connections'
     severity: info
     match:
@@ -542,6 +543,7 @@ rules:
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
   - id: redis/save-no-space
+    shows: full-disk
     title: 'Redis cannot save: its volume is full'
     severity: error
     match:
@@ -561,6 +563,7 @@ rules:
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'
 
   - id: redis/save-not-permitted
+    shows: denied-path
     title: 'Redis cannot write to its data folder'
     severity: error
     match:

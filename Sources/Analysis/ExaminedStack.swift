@@ -10,8 +10,6 @@ import StackModel
 struct ExaminedStack {
   let evidence: StackEvidence
   let pass: LogPass
-  /// Nil without a compose file.
-  let model: Stack?
   /// The product analyzer, once it has chosen its cluster.
   let product: any ProductAnalyzer
   let findings: FindingSet
@@ -24,20 +22,21 @@ struct ExaminedStack {
     var (evidence, product) = (given, given.product)
     let logged = pass.matcher.findings
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
-    let model = evidence.model(logged: logged)
-    evidence.servers = model?.servers ?? [:]
+    evidence.model = evidence.model(logged: logged, logs: pass.logs)
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
-      stated: Self.stateFindings(evidence, model, knowledge.library))
+      stated: Self.stateFindings(evidence, knowledge.library))
     var facts = StackFacts(
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
     facts.checks = evidence.engine.checks.values
     ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
     causes = ignored.remaining(of: knowledge.causes)
-    (self.evidence, self.pass, self.model) = (evidence, pass, model)
+    (self.evidence, self.pass) = (evidence, pass)
     (self.product, self.facts) = (product, facts)
   }
+
+  var model: Stack { evidence.model }
 
   /// The services that are the nodes of the stack's cluster.
   var clusterNodes: Set<String> { Set(product.nodes.map(\.service)) }
@@ -48,18 +47,17 @@ struct ExaminedStack {
   }
 
   /// The findings from engine data and the compose file.
-  private static func stateFindings(
-    _ evidence: StackEvidence, _ model: Stack?, _ library: RuleLibrary
-  ) -> FindingSet {
+  private static func stateFindings(_ evidence: StackEvidence, _ library: RuleLibrary) -> FindingSet
+  {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
-    guard let project = evidence.project, let model else { return findings }
-    let checked = evidence.product.composeChecks.findings(in: model)
+    guard let project = evidence.project else { return findings }
+    let checked = evidence.product.composeChecks.findings(in: evidence.model)
     findings.merge(FindingSet(checked.all.filter { !TriageConclusion.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(
       in: project, library, inspections: inspections, readFile: evidence.readFile)
-    let outdated = ContainerDifferences.findings(project: project, inspections: inspections)
+    let outdated = evidence.model.mismatches.ofRunning.compactMap(\.finding)
     findings.merge(FindingSet(misplaced))
     findings.merge(FindingSet(outdated))
     return findings

@@ -2,6 +2,7 @@ package import ComposeFile
 package import Docker
 package import Findings
 package import ReportModel
+import StackModel
 
 /// All evidence on a stack except its logs, from files or from a running engine.
 package struct StackEvidence {
@@ -23,8 +24,8 @@ package struct StackEvidence {
   package var readFile: ComposeProject.FileReader = { _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
-  /// The services to which the stack model has a connection of each client.
-  var servers: [String: [String]] = [:]
+  /// The model of the stack; empty until the logs are read.
+  var model: Stack = Stack(nil)
   /// The engine's current time, for a running stack.
   package var now: Timestamp?
   /// The line selection; nil if all lines are analysed.

@@ -1,12 +1,12 @@
-import ComposeFile
 import Diagnosis
 import Findings
 import Health
+import StackModel
 
 extension TriageConclusion {
   /// The decisive lines in incident order, with the related compose settings.
   static func decisive(
-    _ assessed: AssessedFindings, for assessment: Assessment, _ project: ComposeProject?
+    _ assessed: AssessedFindings, for assessment: Assessment, _ model: Stack
   ) -> [DecisiveLine] {
     var remaining = assessed.decisive
     var lines: [DecisiveLine] = []
@@ -21,7 +21,7 @@ extension TriageConclusion {
     }
     let unplaced = assessment.causes.first.flatMap { $0.incident == nil ? $0 : nil }
     lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), assessed)
-    let context = FailureContext(project: project)
+    let context = FailureContext(model: model)
     return lines.map { line in
       var line = line
       // Further lines help only when the cause is unconfirmed.

@@ -26,7 +26,7 @@ extension TriageConclusion {
       assessed.health, assessed.ended, assessed.incidental
     )
     (base.clusterNodes, base.isStopExpected) = (stack.clusterNodes, evidence.isStopExpected)
-    (base.mismatches, base.decisive) = (stack.model?.mismatches ?? [], assessed.decisive)
+    (base.mismatches, base.decisive) = (stack.model.mismatches.ofSettings, assessed.decisive)
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
     base.stack = stack.facts.known(assessed.all)
     stack.product.complete(&base, assessed.all, evidence)
@@ -65,8 +65,7 @@ extension TriageConclusion {
       if let version = log.versions.last { result[logger, default: []].insert(version) }
     }
     for finding in findings.all where finding.kind == .log {
-      let product = String(finding.id.prefix { $0 != "/" })
-      result[product] = result[product] ?? []
+      result[finding.family] = result[finding.family] ?? []
     }
     return result.mapValues { $0.sorted().compactMap(SoftwareVersion.init) }
   }

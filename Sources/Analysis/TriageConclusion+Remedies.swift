@@ -37,14 +37,14 @@ extension TriageConclusion {
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }.map { inspection in
-        RemedyEvidence.Container(inspection, written: project[service: inspection.service])
+        RunningContainer(inspection, written: project[service: inspection.service])
       }
     ) { service in
       let source = base.logs.first { $0.service == service }?.sources.last
       return (source.flatMap(evidence.readFile) ?? []).split(separator: 0x0a)
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
-    known.mismatches = base.mismatches
+    known.model = evidence.model
     var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known) { library.cause($0)?.remedy }.complete(&assessment)

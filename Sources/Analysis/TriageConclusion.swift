@@ -6,6 +6,7 @@ import Findings
 import Remedies
 import ReportModel
 import Rules
+import StackModel
 import Templates
 
 /// Turns evidence into a report; it reads further files only through `StackEvidence.readFile`.
@@ -45,14 +46,10 @@ package struct TriageConclusion {
       evidence, pass, stack.findings, clusterNodes: stack.clusterNodes,
       analyzer: LogAnalyzer(library), signatures: signatures)
     var assessed = AssessedFindings(stack.findings, timelines, signatures)
-    let services = evidence.project?.services.map(\.name) ?? []
     assessed.addDerived { findings in
       let matched = findings.filter { !$0.id.hasPrefix(ServiceFailure.findingPrefix) }
-      let related =
-        engine.pathFindings(for: matched)
-        + engine.connectionFindings(
-          for: matched, services: services, loggedServices: pass.logs.map(\.service))
-      return related + (engine.checks.isEmpty ? [] : engine.checkFindings(for: findings + related))
+      let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
+      return related + stack.model.checkFindings(for: findings + related)
     }
     assessed.addDerived { stack.product.findings(linkedTo: $0, evidence) }
     return assessed
@@ -80,7 +77,7 @@ package struct TriageConclusion {
           sample: group.sample)
       }, topology: stack.facts.services, coverage: base.coverage,
       inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
-    report.decisive = Self.decisive(assessed, for: assessment, evidence.project)
+    report.decisive = Self.decisive(assessed, for: assessment, stack.model)
     report.assessment.refineCauses(by: Array(assessed.decisive.values))
     Self.revise(
       &report, notices: &notices, by: ObservedStack(evidence, base.stack, assessed, stack.ignored))

@@ -33,7 +33,7 @@ package struct EvidenceBase: Sendable {
   /// The services that are the nodes of the stack's cluster.
   package var clusterNodes: Set<String> = []
   /// The mismatches of the stack model.
-  package var mismatches: [Mismatch] = []
+  package var mismatches: [SettingMismatch] = []
   /// The decisive line of each service that has one.
   package var decisive: [String: DecisiveLine] = [:]
   /// The names and settings that remedies can use.

@@ -29,7 +29,7 @@ package struct ContainerInspection: Equatable, Sendable {
   package var user = ""
   /// The folder that the process starts in; empty for the root.
   package var workingDirectory = ""
-  var exposedPorts: [String] = []
+  package var exposedPorts: [String] = []
   var healthcheck: [String] = []
   package var labels: [String: String] = [:]
 
@@ -51,7 +51,7 @@ package struct ContainerInspection: Equatable, Sendable {
   var boundPorts: [PublishedPort] = []
   var droppedCapabilities: [String] = []
   package var hasReadOnlyRoot = false
-  var extraHosts: [String] = []
+  package var extraHosts: [String] = []
   package var logDriver = ""
   var logOptions: [String: String] = [:]
 

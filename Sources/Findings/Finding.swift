@@ -30,6 +30,11 @@ package struct Finding: Equatable, Sendable {
   package var fixes: [SettingChange]
   /// The objects that its lines name; nil if its signature has no `about`.
   package var mentions: Mentions?
+  /// What its lines show; nil for most.
+  package var condition: LoggedCondition?
+
+  /// The product or group that it belongs to; an id has the form `FAMILY/NAME`.
+  package var family: String { String(id.prefix { $0 != "/" }) }
   /// Whether it is the result of a check in a running container.
   package var isLiveCheck: Bool = false
 
@@ -45,7 +50,8 @@ package struct Finding: Equatable, Sendable {
   package init(
     id: String, kind: Kind, severity: Severity, title: String, proves: String = "",
     subject: Subject? = nil, count: Int = 1, first: Timestamp? = nil, last: Timestamp? = nil,
-    samples: [Evidence] = [], values: [String: [String]] = [:], fixes: [SettingChange] = []
+    samples: [Evidence] = [], values: [String: [String]] = [:], fixes: [SettingChange] = [],
+    condition: LoggedCondition? = nil
   ) {
     self.id = id
     self.kind = kind
@@ -59,6 +65,7 @@ package struct Finding: Equatable, Sendable {
     self.samples = Self.kept(samples, kind)
     self.values = values.mapValues(Self.bounded)
     self.fixes = fixes
+    self.condition = condition
   }
 
   /// Merges another finding with the same id and subject into this one.

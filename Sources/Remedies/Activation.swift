@@ -1,6 +1,7 @@
 import Basics
 import ComposeFile
 import Diagnosis
+import StackModel
 
 /// The steps that bring edited files into effect, for no more services than need it.
 struct Activation {
@@ -28,10 +29,7 @@ struct Activation {
     guard !down.isEmpty else { return nil }
     var reached = repaired
     let needs = text.project.services.filter(\.isActive).map { service in
-      let lines = down.contains(service.name) ? text.lines(of: service) : []
-      let named = repaired.union(down).filter { name in
-        lines.contains { $0.isProgramSetting && !$0.hosts(named: name).isEmpty }
-      }
+      let named = down.contains(service.name) ? evidence.model.servers(of: service.name) : []
       return (name: service.name, peers: named.union(service.dependencies.map(\.service)))
     }
     while let next = needs.first(where: {

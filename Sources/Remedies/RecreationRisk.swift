@@ -61,6 +61,6 @@ struct RecreationRisk {
     guard isComparable ?? true, let container = evidence.containers(of: known.service).first else {
       return nil
     }
-    return OtherChanges(of: container, in: project).obstacle
+    return PendingChanges(of: container, in: project).obstacle
   }
 }

@@ -1,15 +1,16 @@
 package import ComposeFile
 package import Diagnosis
 import Findings
+package import StackModel
 
 /// The remedy that gives a service a new container, because its files are right already.
 package struct RenewalRemedy {
-  private let container: RemedyEvidence.Container
+  private let container: RunningContainer
   private let project: ComposeProject
   private let stack: KnownStack
 
   package init(
-    of container: RemedyEvidence.Container, in project: ComposeProject, _ stack: KnownStack
+    of container: RunningContainer, in project: ComposeProject, _ stack: KnownStack
   ) {
     (self.container, self.project, self.stack) = (container, project, stack)
   }
@@ -19,7 +20,7 @@ package struct RenewalRemedy {
   /// It is never automatic: only the user knows whether the edits are finished.
   package func remedy(
     _ cause: String, _ title: String, _ action: ContainerOperation.Action,
-    intended: OtherChanges.Change?
+    intended: PendingChanges.Change?
   ) -> Remedy {
     let name = container.service
     let evidence = RemedyEvidence(stack: stack, findings: FindingSet(), containers: [container]) {
@@ -31,7 +32,7 @@ package struct RenewalRemedy {
     }
     var remedy = Remedy(
       cause: cause, title: title, steps: [Remedy.Step(title, operations: operations)])
-    var others = OtherChanges(of: container, in: project)
+    var others = PendingChanges(of: container, in: project)
     others.changes.removeAll { $0 == intended && !$0.isOfVolume }
     remedy.obstacles =
       RecreationRisk(project: project, evidence: evidence).obstacles(

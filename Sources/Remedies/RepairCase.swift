@@ -15,7 +15,7 @@ struct RepairCase {
   var project: ComposeProject { text.project }
 
   /// The mismatch of the stack that the cause rests on.
-  var mismatch: Mismatch? { cause.mismatch.map { evidence.mismatches[$0] } }
+  var mismatch: SettingMismatch? { cause.mismatch.map { evidence.model.mismatches.ofSettings[$0] } }
 
   /// The findings that support the cause.
   var findings: [Finding] { cause.supporting.flatMap { evidence.findings.all($0) } }
@@ -47,20 +47,6 @@ struct RepairCase {
     }
   }
 
-  /// The ports that a service listens on, from a check or else from its log.
-  func observedPorts(of service: ComposeService) -> Set<Int> {
-    let found = evidence.findings.all.filter {
-      $0.values["listening"] != nil
-        && ($0.values["service"]?.first ?? $0.subject?.name) == service.name
-    }
-    let checked = found.filter { $0.id.hasPrefix("check/") }
-    return Set(
-      (checked.isEmpty ? found : checked).flatMap { $0.values["listening"] ?? [] }.compactMap {
-        let last = $0.split(separator: ":").last ?? ""
-        return last.contains(".") ? nil : Int(last.prefix(while: \.isNumber))
-      })
-  }
-
   /// The lines of a service's settings that its program reads.
   func programLines(of service: ComposeService) -> [SettingLine] {
     text.lines(of: service).filter(\.isProgramSetting)
@@ -68,7 +54,7 @@ struct RepairCase {
 
   /// The ports on which a service listens; empty where that is not known.
   func ports(of service: ComposeService) -> Set<Int> {
-    let observed = observedPorts(of: service)
+    let observed = evidence.model.directory.observedPorts(of: service.name)
     return observed.isEmpty ? service.certainPorts : observed
   }
 }

@@ -38,25 +38,10 @@ struct SettingLine: Hashable {
     }
   }
 
-  /// The uses of a name as a host, with their ports; not as a scheme, user or path.
-  ///
-  /// `proxy_pass http://backend/;` has one. In `postgres://postgres:x@postgres:5432/postgres`, only
-  /// the third `postgres` is a host.
-  func hosts(named name: String) -> [(range: Range<String.Index>, port: Int?)] {
-    ranges(of: name).compactMap { range in
-      let (before, after) = (text[..<range.lowerBound], text[range.upperBound...])
-      let word = after.prefix { !$0.isWhitespace && !"/,\"'".contains($0) }
-      guard !after.hasPrefix("://"), !word.contains("@"),
-        !before.hasSuffix("/") || before.hasSuffix("//")
-      else { return nil }
-      let digits = after.first == ":" ? after.dropFirst().prefix(while: \.isNumber) : ""
-      if let port = Int(digits) { return (range.lowerBound..<digits.endIndex, port) }
-      let key = before.lowercased()
-      let isHost =
-        before.hasSuffix("//") || before.hasSuffix("@")
-        || ["host", "addr", "_pass ", "proxy "].contains { key.contains($0) }
-      return isHost && after.first != ":" ? (range, nil) : nil
-    }
+  /// The ports behind a host, as 8000 in `http://localhost:8000/health`.
+  func ports(after host: String) -> [Int] {
+    ranges(of: host).map { text[$0.upperBound...] }.filter { $0.first == ":" }
+      .compactMap { Int($0.dropFirst().prefix(while: \.isNumber)) }
   }
 
   /// The line with these ranges replaced.

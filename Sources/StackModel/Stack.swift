@@ -1,10 +1,13 @@
 import Basics
 package import ComposeFile
+package import Docker
+package import Findings
 
-/// What a stack is set up to do: its services, their settings, connections and accounts.
+/// What a stack is set up to do, and what runs: services, settings, connections and accounts.
 ///
 /// It is filled once, and checks, diagnosis and remedies all ask it.
 package struct Stack {
+  /// Empty where there is no compose file.
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
@@ -13,6 +16,8 @@ package struct Stack {
   package let awaitedToEnd: Set<String>
   /// All pairs of values that must agree and do not.
   package private(set) var mismatches: [Mismatch] = []
+  package let directory: ServiceDirectory
+  let engine: EngineRecords
   private let observations: [String: ServiceObservation]
   /// The active services by their DNS names.
   private let byHost: [String: ComposeService]
@@ -25,12 +30,27 @@ package struct Stack {
   /// The env files that several services read.
   private let sharedFiles: Set<String>
 
-  /// Fills the model; `observations` are by service.
+  /// Fills the model.
+  ///
+  /// - Parameters:
+  ///   - written: The compose files; nil where there are none.
+  ///   - files: The files beside them.
+  ///   - engine: The containers and their checks.
+  ///   - logged: The findings of the logs, which have the "listening on" lines.
+  ///   - loggedServices: The services that have a log.
+  ///   - builds: The builds of the services' images, by service.
   package init(
-    _ project: ComposeProject, files: InputFiles = InputFiles(),
-    observations: [String: ServiceObservation] = [:]
+    _ written: ComposeProject?, files: InputFiles = InputFiles(),
+    engine: EngineRecords = EngineRecords(), logged: [Finding] = [], loggedServices: [String] = [],
+    builds: [String: ImageBuild] = [:]
   ) {
-    (self.project, self.files, self.observations) = (project, files, observations)
+    let project = written ?? ComposeProject { _ in nil }
+    (self.project, self.files, self.engine) = (project, files, engine)
+    let directory = ServiceDirectory(project, engine, logged: logged)
+    // A log may be named after a container, whose service is known then.
+    self.directory = directory.including(
+      loggedServices.filter { directory.services[$0.lowercased()] == nil })
+    observations = ServiceObservation.all(engine, directory)
     services = project.services.filter(\.isActive)
     awaitedToEnd = Set(
       services.flatMap(\.dependencies).filter { $0.condition == .completed }.map(\.service))
@@ -45,7 +65,7 @@ package struct Stack {
     sharedFiles = Set(readers.filter { $0.value.count > 1 }.keys)
     let hosts = Set(byHost.keys)
     for service in services { fill(service, hosts: hosts) }
-    mismatches = Mismatch.all(in: self)
+    mismatches = Mismatch.all(in: self, builds: builds)
   }
 
   private mutating func fill(_ service: ComposeService, hosts: Set<String>) {
@@ -80,7 +100,7 @@ package struct Stack {
 
   package func accounts(of service: ComposeService) -> ServerAccounts? { accounts[service.name] }
 
-  package func observation(of service: String) -> ServiceObservation {
+  func observation(of service: String) -> ServiceObservation {
     observations[service] ?? ServiceObservation()
   }
 
@@ -97,9 +117,31 @@ package struct Stack {
     }
   }
 
-  /// The services that each client is configured to connect to.
-  package var servers: [String: [String]] {
-    connections.mapValues { $0.compactMap { server(of: $0)?.name }.distinct() }
+  /// The services that a service needs: by `depends_on`, or as a host in its settings.
+  package func dependencies(of name: String) -> Set<String> {
+    let written = byName[name]
+    let container = engine.inspections.values.first { $0.service == name && !$0.isOneOff }
+    // Compose notes `db:service_healthy:false,cache:service_started:false` on each container.
+    let labelled = container?.labels["com.docker.compose.depends_on"]?.split(separator: ",")
+      .map { String($0.prefix { $0 != ":" }) }
+    let declared = written?.dependencies.map(\.service) ?? labelled ?? []
+    return servers(of: name).union(declared).subtracting([name])
+  }
+
+  /// The services that the connections, variables and command of a client name as hosts.
+  ///
+  /// The values of its container count where it has one.
+  package func servers(of client: String) -> Set<String> {
+    let written = byName[client]
+    let container = engine.inspections.values.first { $0.service == client && !$0.isOneOff }
+    let variables =
+      container?.assignments ?? written?.environment.map { (name: $0.name, value: $0.value) } ?? []
+    let named =
+      variables.flatMap { directory.services(inVariable: $0.name, value: $0.value) }
+      + (container?.command ?? written?.command?.value ?? []).flatMap {
+        directory.services(in: $0, acceptsBareNames: false)
+      }
+    return Set(named + (connections[client] ?? []).compactMap { server(of: $0)?.name })
   }
 
   /// The other service that a connection leads to.

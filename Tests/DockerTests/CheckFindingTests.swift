@@ -1,5 +1,6 @@
 @testable import Docker
 import Findings
+import StackModel
 import Testing
 
 /// What checks of the running stack prove, and what they leave open.
@@ -27,15 +28,20 @@ import Testing
     return records
   }
 
-  private func log(_ id: String, _ service: String, _ values: [String: [String]] = [:]) -> Finding {
+  private func log(
+    _ id: String, _ service: String, _ values: [String: [String]] = [:],
+    showing condition: LoggedCondition? = nil
+  ) -> Finding {
     Finding(
       id: id, kind: .log, severity: .error, title: "", subject: .service(service),
-      last: Timestamp(nanoseconds: 100_000_000_000), values: values)
+      last: Timestamp(nanoseconds: 100_000_000_000), values: values, condition: condition)
   }
 
   private func ids(_ logs: Finding...) -> [String] {
-    records.checkFindings(for: logs + records.connectionFindings(for: logs)).map(\.id)
+    model(logs).checkFindings(for: logs + model(logs).connectionFindings(for: logs)).map(\.id)
   }
+
+  private func model(_ logs: [Finding] = []) -> Stack { Stack(nil, engine: records, logged: logs) }
 
   private var refused: Finding { log("app/refused", "web", ["refused": ["api:80"]]) }
 
@@ -52,7 +58,7 @@ import Testing
   @Test mutating func socketsOverruleAnOlderLogLine() {
     check.listeners = [ListeningSocket(scope: .all, port: 80)]
     let logs = [refused, log("app/listening", "api", ["listening": ["127.0.0.1:80"]])]
-    #expect(records.connectionFindings(for: logs).map(\.id) == ["container/peer-came-up"])
+    #expect(model(logs).connectionFindings(for: logs).map(\.id) == ["container/peer-came-up"])
   }
 
   @Test(arguments: [(30, []), (300, ["check/port-closed"])])
@@ -80,12 +86,12 @@ import Testing
     check.listeners = [
       ListeningSocket(scope: .loopback, port: 2019), ListeningSocket(scope: other, port: 80),
     ]
-    #expect(records.connectionFindings(for: []).count == count)
+    #expect(model().connectionFindings(for: []).count == count)
   }
 
   @Test(arguments: [true, false])
   mutating func execIsSuggestedOnlyWhereItWouldDecide(isRefused: Bool) {
-    let found = records.connectionFindings(for: isRefused ? [refused] : [])
+    let found = model().connectionFindings(for: isRefused ? [refused] : [])
     #expect(
       records.checkCoverage(for: found).map(\.what) == (isRefused ? ["checks/api/sockets"] : []))
   }
@@ -101,7 +107,8 @@ import Testing
     check.user = ProcessUser(uid: 1000, gid: 1000, otherGroups: [50])
     check.paths["/data", default: PathCheck()].status = FileStatus(
       isFolder: true, uid: uid, gid: 50, mode: mode)
-    #expect(ids(log("app/not-permitted", "api", ["path": [path]])) == expected)
+    #expect(
+      ids(log("app/not-permitted", "api", ["path": [path]], showing: .deniedPath)) == expected)
     #expect(ids() == [])
   }
 
@@ -160,7 +167,9 @@ import Testing
   ])
   mutating func aFullDiskIsACauseOnlyWithALoggedError(space: DiskSpace, isFull: Bool) {
     check.paths["/data", default: PathCheck()].space = space
-    #expect(ids(log("failure/disk-full", "web")) == (isFull ? ["check/disk-full"] : []))
+    #expect(
+      ids(log("failure/disk-full", "web", showing: .fullDisk))
+        == (isFull ? ["check/disk-full"] : []))
     #expect(ids() == (isFull ? ["check/disk-nearly-full"] : []))
   }
 

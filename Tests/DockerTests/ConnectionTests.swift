@@ -1,5 +1,7 @@
+import ComposeFile
 import Docker
 import Findings
+import StackModel
 import Testing
 
 @Suite struct ConnectionTests {
@@ -29,7 +31,7 @@ import Testing
       log("app/failed", "web", refusedAt, values),
       log("app/listening", "api", 5, ["listening": listening]),
     ]
-    return records.connectionFindings(for: findings).map {
+    return Stack(nil, engine: records, logged: findings).connectionFindings(for: findings).map {
       String($0.id.dropFirst("container/".count))
     }
   }
@@ -84,7 +86,7 @@ import Testing
     let refused = Finding(
       id: "app/failed", kind: .log, severity: .warning, title: "", subject: .service("web"),
       first: time, last: time, values: ["refused": ["api:5000"]])
-    let found = records.connectionFindings(for: [refused])
+    let found = Stack(nil, engine: records).connectionFindings(for: [refused])
     #expect(found.map(\.id) == ["container/peer-refuses"])
     #expect(found.first?.severity == severity)
   }
@@ -95,8 +97,11 @@ import Testing
     let failed = Finding(
       id: "app/failed", kind: .log, severity: .warning, title: "", subject: .service("web"),
       values: values)
-    return EngineRecords().connectionFindings(
-      for: [failed], services: services, loggedServices: ["web", "api"])
+    let text = "services:\n" + services.map { "  \($0): {image: app}\n" }.joined()
+    let project = ComposeProject(files: ["compose.yaml"]) {
+      $0 == "compose.yaml" ? Array(text.utf8) : nil
+    }
+    return Stack(project, loggedServices: ["web", "api"]).connectionFindings(for: [failed])
   }
 
   @Test(arguments: [([], []), (["web"], ["container/peer-unknown-host"])])
@@ -137,16 +142,18 @@ import Testing
       """
     let records = EngineRecords(
       inspections: .init(try ContainerInspection.list(json: Array(inspect.utf8))))
-    func ids(_ id: String, _ path: String, _ severity: Severity = .error) -> [String] {
+    func ids(_ condition: LoggedCondition, _ path: String, _ severity: Severity = .error)
+      -> [String]
+    {
       let finding = Finding(
-        id: id, kind: .log, severity: severity, title: "", subject: .service("web"),
-        values: ["path": [path]])
+        id: "app/failed", kind: .log, severity: severity, title: "", subject: .service("web"),
+        values: ["path": [path]], condition: condition)
       return records.pathFindings(for: [finding]).map(\.id)
     }
-    #expect(ids("app/not-permitted", "/data/x") == ["container/denied-on-mount"])
-    #expect(ids("app/not-permitted", "/database/x") == ["container/denied-in-image"])
-    #expect(ids("app/file-missing", "config.yaml") == ["container/missing-in-image"])
-    #expect(ids("nginx/file-missing", "/data/favicon.ico", .neutral).isEmpty)
-    #expect(ids("app/no-space", "/data/x").isEmpty)
+    #expect(ids(.deniedPath, "/data/x") == ["container/denied-on-mount"])
+    #expect(ids(.deniedPath, "/database/x") == ["container/denied-in-image"])
+    #expect(ids(.missingFile, "config.yaml") == ["container/missing-in-image"])
+    #expect(ids(.missingFile, "/data/favicon.ico", .neutral).isEmpty)
+    #expect(ids(.fullDisk, "/data/x").isEmpty)
   }
 }

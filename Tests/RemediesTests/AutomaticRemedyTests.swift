@@ -1,6 +1,7 @@
 @testable import Diagnosis
 import Findings
 import Remedies
+import StackModel
 import Testing
 
 @Suite struct AutomaticRemedyTests {
@@ -13,7 +14,7 @@ import Testing
       web: {image: web, depends_on: [api]}
       job: {image: job}
       """, files: [".env": "KEY=a\n"])
-    stack.containers = ["api", "web", "job"].map(RemedyEvidence.Container.init)
+    stack.containers = ["api", "web", "job"].map(RunningContainer.init)
     change(&stack)
     return stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
   }
@@ -66,7 +67,7 @@ import Testing
     var stack = PlannedStack(
       "api: {image: api, command: serve --host 127.0.0.1, expose: [80]}\nside: {image: side, \(setting)}"
     )
-    stack.containers = ["api", "side"].map(RemedyEvidence.Container.init)
+    stack.containers = ["api", "side"].map(RunningContainer.init)
     let remedy = stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
     #expect(remedy.commands == ["docker compose -p shop up -d --no-deps --pull never \(recreated)"])
   }

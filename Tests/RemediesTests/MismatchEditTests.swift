@@ -10,7 +10,7 @@ import Testing
   private static func repaired(_ files: [String: String]) throws -> [String: String] {
     var stack = PlannedStack("")
     stack.files = files
-    let found = stack.model.mismatches
+    let found = stack.model.mismatches.ofSettings
     try #require(found.first?.certainty == .likely, "\(found.map(\.headline))")
     let remedy = stack.remedy(try #require(found[0].kind.failureClasses.first), of: "app")
     return files.merging(remedy.files.map { ($0.path, String(decoding: $0.after, as: UTF8.self)) })
@@ -36,7 +36,7 @@ import Testing
   func rightValuesAreNoMismatch(server: WiredStack.Server, place: WiredStack.Place) {
     var stack = PlannedStack("")
     stack.files = WiredStack(server, place).files
-    #expect(stack.model.mismatches.map(\.headline) == [])
+    #expect(stack.model.mismatches.ofSettings.map(\.headline) == [])
   }
 
   /// The lines that the edit brings into the files.
@@ -84,7 +84,7 @@ import Testing
       store: {image: relay, command: uvicorn main:app --port 8000 \(option)}
       app: {image: shop, environment: {API_URL: 'http://store:8001'}}
       """)
-    #expect(stack.model.mismatches.count == count)
+    #expect(stack.model.mismatches.ofSettings.count == count)
   }
 
   @Test func aValueInAnAnchorIsMendedThere() throws {

@@ -1,4 +1,5 @@
 import ComposeFile
+import Docker
 import Findings
 import Remedies
 import StackModel
@@ -10,7 +11,7 @@ struct PlannedStack {
   var files: [String: String]
   var findings: [Finding] = []
   var logs: [String: [String]] = [:]
-  var containers: [RemedyEvidence.Container] = []
+  var containers: [RunningContainer] = []
   /// The one port on which a service is seen to listen.
   var listening: [String: Int] = [:]
   var limit: Cause.Limit?
@@ -30,14 +31,20 @@ struct PlannedStack {
   private var read: ComposeProject.FileReader { { [files] in files[$0].map { Array($0.utf8) } } }
 
   var model: Stack {
-    let observations = listening.mapValues { port in
-      var seen = ServiceObservation()
-      seen.listeners = [ServiceObservation.Socket(port: port, isLoopback: false)]
-      return seen
+    var engine = EngineRecords()
+    for (service, port) in listening {
+      var (container, check) = (ContainerInspection(), ContainerCheck(container: service))
+      (container.name, container.service, check.uptimeSeconds) = (service, service, 600)
+      let row = "0: 00000000:\(String(port, radix: 16)) 00000000:0000 0A"
+      check.listeners = ListeningSocket.list(procNetTCP: "sl local_address rem_address st\n" + row)
+      let written = ComposeProject(readFile: read)[service: service]?.environment ?? []
+      container.environment = written.map { "\($0.name)=\($0.value)" }
+      engine.inspections.values.append(container)
+      engine.checks.values.append(check)
     }
     return Stack(
       ComposeProject(readFile: read), files: InputFiles(paths: Array(files.keys), readFile: read),
-      observations: observations)
+      engine: engine, logged: findings)
   }
 
   func remedy(_ failureClass: FailureClass, of service: String) -> Remedy {
@@ -62,14 +69,16 @@ struct PlannedStack {
       id: id, confidence: .likely, probability: 0.9, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
     let model = model
-    cause.mismatch = model.mismatches.firstIndex { $0.kind.failureClasses.contains(failureClass) }
+    cause.mismatch = model.mismatches.ofSettings.firstIndex {
+      $0.kind.failureClasses.contains(failureClass)
+    }
     var assessment = Assessment(
       verdict: .faulty, summary: "", causes: [cause],
       remedies: [Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])])
     var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
-    evidence.mismatches = model.mismatches
+    evidence.model = model
     let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
     _ = RemedyPlanner(text, evidence: evidence) { _ in plan }.complete(&assessment)

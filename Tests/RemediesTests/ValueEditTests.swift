@@ -1,5 +1,6 @@
 import Findings
 import Remedies
+import StackModel
 import Testing
 
 @testable import Diagnosis
@@ -102,7 +103,7 @@ import Testing
   func aClientThatGaveUpWaitsForItsServer(isDown: Bool) {
     var stack = PlannedStack("app:\n  image: app\n  depends_on: [db]\ndb:\n  image: postgres")
     stack.found("container/gave-up-early", "app", ["service": ["db"]])
-    stack.containers = [RemedyEvidence.Container(service: "app")]
+    stack.containers = [RunningContainer(service: "app")]
     stack.containers[0].isDown = isDown
     #expect(stack.remedy(.notReadyYet, of: "app").after.contains("service_healthy") == isDown)
   }

@@ -45,7 +45,7 @@ import Testing
   private static func full(_ options: String, mount: String = "/data") -> Remedy {
     var stack = PlannedStack("store:\n  image: store\n  volumes:\n    - objects:/data")
     stack.files["compose.yaml"]? += "volumes:\n  objects:\n    driver_opts: {\(options)}\n"
-    stack.containers = [RemedyEvidence.Container(service: "store")]
+    stack.containers = [RunningContainer(service: "store")]
     stack.containers[0].volumes = ["/data": "shop_objects"]
     stack.found("check/disk-full", "store", ["mount": [mount]])
     return stack.remedy(.diskFull, of: "store")

@@ -26,6 +26,16 @@ import Testing
     return problems.sorted().map { String($0.description.dropFirst("P/x/a.yaml:".count)) }
   }
 
+  @Test(
+    arguments: [
+      ("x/a", "shows: full-disk", LoggedCondition.fullDisk), ("x/a", "", nil),
+      ("x/data-not-writable", "", .deniedPath), ("x/data-not-writable", "shows: ready", .ready),
+    ] as [(String, String, LoggedCondition?)])
+  func whatALineShowsIsStatedOrEndsItsID(id: String, key: String, condition: LoggedCondition?) {
+    let file = PatternFile(path: "a", id: id, bytes: Array((Self.sound + "\n" + key).utf8))
+    #expect(RuleFile(file).rules.map(\.condition) == [condition])
+  }
+
   @Test func readsASoundFile() throws {
     #expect(Self.problems("", "") == [])
   }

@@ -19,6 +19,7 @@ rules:
         - '{"error":"no space left on device","level":"error","msg":"flush and switch failed","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/disk/no-space
+    shows: full-disk
     title: A disk is full
     severity: error
     match: 'no space left on device'

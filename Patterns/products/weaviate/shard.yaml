@@ -361,6 +361,7 @@ rules:
         - '{"action":"update_shard_status","level":"debug","msg":"shard status changed","prev":"LOADING","reason":"notify ready","shard":"a","status":"READY","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/shard/ready
+    shows: ready
     title: A shard is ready again
     severity: info
     match: 'shard status changed'

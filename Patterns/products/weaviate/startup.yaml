@@ -244,6 +244,7 @@ rules:
         - '{"action":"api_keys_init","error":"failed to create directories: mkdir /var/lib/weaviate/raft: read-only file system","level":"fatal","msg":"apikey client could not start up","time":"2026-01-02T03:04:05Z"}'
 
   - id: weaviate/startup/data-path-not-writable
+    shows: denied-path
     title: A node cannot write to its data path
     severity: error
     match:

@@ -49,7 +49,7 @@ struct FindingSymptoms {
     let lines = indexes.map { timeline.symptoms[$0] }
     let maxLevel = lines.map(\.level).max() ?? .note
     let isTrouble = finding.severity >= .warning
-    let isFailure = maxLevel >= .error || Self.namesPeer(finding) || finding.id.hasPrefix("http/")
+    let isFailure = maxLevel >= .error || Self.namesPeer(finding) || finding.family == "http"
     guard isTrouble || finding.severity == .neutral && isFailure,
       let first = moment(finding.first, lines.map(\.first).min { $0.record < $1.record }, timeline),
       let last = moment(finding.last, lines.map(\.last).max { $0.record < $1.record }, timeline)

@@ -5,6 +5,7 @@ import Failures
 import Findings
 import Health
 import Rules
+import StackModel
 
 /// Builds the timeline of each service from its log, its container and its settings.
 struct StackTimelines {
@@ -49,7 +50,7 @@ struct StackTimelines {
       tallies[started] = Self.tally(of: evidence.composeOutput)
     }
     let names = Set(containers.keys).union(tallies.keys).union(ready).union(reported)
-    let addresses = ServiceAddresses(services: names.union(composed.keys), evidence.project, own)
+    let addresses = evidence.model.directory.including(names)
     let running = own.filter(\.state.isRunning)
     let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
 
@@ -63,12 +64,12 @@ struct StackTimelines {
       timeline.faults = own.filter {
         Self.isFault($0, containers) && !signatures.ignored.covers($0)
       }
-      .map { ServiceTimeline.Fault($0.title, since: $0.first) }
+      .map { ServiceTimeline.ReportedError($0.title, since: $0.first) }
       timeline.isServer =
         inspections[name]?.publishedPorts.isEmpty == false
         || own.contains { $0.values["listening"] != nil }
       timeline.isWanted = isWanted(name, runningProjects)
-      timeline.dependencies = dependencies(of: name, addresses)
+      timeline.dependencies = evidence.model.dependencies(of: name)
       if let tally = tallies[name] {
         let byEngine = service(timeline)
         addLog(analyzer.analysis(of: byEngine, tally), spans[name], to: &timeline)
@@ -157,21 +158,6 @@ struct StackTimelines {
       return composed[name].map { $0.profiles.isEmpty && $0.replicas?.value != 0 } ?? false
     }
     return runningProjects.map { inspections[name]?.project.map($0.contains) ?? false } ?? true
-  }
-
-  private func dependencies(of name: String, _ addresses: ServiceAddresses) -> Set<String> {
-    let (written, container) = (composed[name], inspections[name])
-    let variables =
-      container?.assignments ?? written?.environment.map { (name: $0.name, value: $0.value) } ?? []
-    let command = container?.command ?? written?.command?.value ?? []
-    // Compose notes `db:service_healthy:false,cache:service_started:false` on each container.
-    let labelled = container?.labels["com.docker.compose.depends_on"]?.split(separator: ",")
-      .map { String($0.prefix { $0 != ":" }) }
-    let declared = written?.dependencies.map(\.service) ?? labelled ?? []
-    let named =
-      variables.flatMap { addresses.services(inVariable: $0.name, value: $0.value) }
-      + command.flatMap { addresses.services(in: $0, acceptsBareNames: false) }
-    return Set(declared + named + evidence.servers[name, default: []]).subtracting([name])
   }
 
   /// Services whose container was removed while others kept running.

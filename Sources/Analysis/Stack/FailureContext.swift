@@ -1,10 +1,11 @@
 import Basics
 import ComposeFile
 import Findings
+import StackModel
 
 /// The compose settings related to a decisive line.
 struct FailureContext {
-  let project: ComposeProject?
+  let model: Stack
 
   private static let maxSentences = 3
 
@@ -25,9 +26,7 @@ struct FailureContext {
 
   /// One sentence for each related setting.
   func sentences(for line: DecisiveLine) -> [String] {
-    guard let service = project?.services.first(where: { $0.name == line.service }) else {
-      return []
-    }
+    guard let service = model.service(named: line.service) else { return [] }
     let words = Set(line.objects + Self.words(in: line.evidence.text)).filter { $0.count > 2 }
     var sentences = service.environment.filter { Self.isMeant($0, by: words) }
       .map { "\($0.name) is set in \($0.origin)." }
@@ -48,12 +47,13 @@ struct FailureContext {
       return "Port \(published) is published in \(port.origin)."
     }
     if sentences.isEmpty, line.failureClass.map(Self.ofAddresses.contains) ?? false {
-      let others = (project?.services ?? []).filter { $0.name != service.name }
+      let others = model.project.services.filter { $0.name != service.name }
       sentences = others.flatMap { other in
         other.environment.filter { Self.isMeant($0, by: words) }
           .map { "\($0.name) of \(other.name) is set in \($0.origin)." }
       }
-      sentences += service.environment.filter { $0.value.contains("://") }
+      let addresses = Set(model.connections(of: service).map(\.host.setting.name))
+      sentences += service.environment.filter { addresses.contains($0.name) }
         .map { "\($0.name) says where it connects, \($0.origin)." }
     }
     return Array(sentences.prefix(Self.maxSentences))

@@ -9,8 +9,9 @@ enum LoggedProducts {
     var result: [String: Set<String>] = [:]
     for finding in findings.all where finding.kind == .log {
       guard let service = finding.subject?.name else { continue }
-      let product = String(finding.id.prefix { $0 != "/" })
-      guard ImageProduct.of(image: product) == product, isOwn(finding, of: product) else {
+      let product = finding.family
+      guard Product.all.contains(where: { $0.family == product }), isOwn(finding, of: product)
+      else {
         continue
       }
       result[service, default: []].insert(product)
@@ -20,7 +21,7 @@ enum LoggedProducts {
 
   /// Whether the product wrote the line itself, as `] FATAL:` shows; clients quote its errors.
   private static func isOwn(_ finding: Finding, of product: String) -> Bool {
-    let marks = ImageProduct.logMarks(of: product)
+    let marks = Product.logMarks(ofFamily: product)
     guard !marks.isEmpty else { return true }
     return finding.samples.contains { sample in marks.contains { sample.text.contains($0) } }
   }

@@ -43,7 +43,7 @@ struct ServiceStorage {
 
   /// The user that the entrypoint switches to, by a variable or by the product file.
   func defaultUser(ofProduct product: String?) -> String? {
-    let known = folders.isEmpty ? product.map(ImageProduct.dataFolders) ?? [] : folders
+    let known = folders.isEmpty ? product.map(Product.dataFolders) ?? [] : folders
     return user ?? known.lazy.compactMap(\.owner).first
   }
 

@@ -107,25 +107,13 @@ extension StackFacts {
         address: port.hostAddress, published: "\(published.lowerBound)",
         inner: "\(port.target.lowerBound)", networkProtocol: port.networkProtocol)
     }
-    service.dataFolder = dataLocation(written, container)?.path
+    service.dataFolder = DataLocation(written, container)?.path
     if let folder = service.dataFolder { service.names["data-path"] = [folder] }
     service.names["written-user"] = written?.user.map { [$0.value] }
     if let user = written?.user?.value ?? container?.user, !user.isEmpty {
       service.names["user"] = [user]
     }
     return service
-  }
-
-  /// Where a service keeps its data; the settings of its container count before those of the file.
-  static func dataLocation(_ written: ComposeService?, _ container: ContainerInspection?)
-    -> DataLocation?
-  {
-    let variables =
-      container?.assignments ?? written?.environment.map { ($0.name, $0.value) } ?? []
-    return DataLocation(
-      written, image: written?.image?.value ?? container?.ownImage ?? "",
-      variables: Dictionary(variables) { $1 },
-      mounts: container?.mounts.map(\.destination) ?? written?.volumes.map(\.target) ?? [])
   }
 
   private static func names(

@@ -27,7 +27,7 @@ package struct StackOutline {
     for container in evidence.engine.inspections.values where services[container.service] == nil {
       add(container)
     }
-    guard let stack = evidence.model(logged: FindingSet()) else { return }
+    let stack = evidence.model(logged: FindingSet(), logs: [])
     for service in stack.services {
       if services[service.name] == nil { add(service) }
       services[service.name]? += Self.list("depends on", service.dependencies.map(\.service))

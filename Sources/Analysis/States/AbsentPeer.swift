@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Findings
 import ReportModel
+import StackModel
 
 /// Finds a service without a container that a failing client needs.
 struct AbsentPeer {
@@ -53,10 +54,10 @@ struct AbsentPeer {
     -> (ComposeService, Confidence)?
   {
     guard stack.container(of: client) != nil else { return nil }
-    let addresses = ServiceAddresses(services: absent.map(\.name), nil, [])
+    let model = stack.evidence.model
     let line = stack.decisive[client]
     let isAbsence = Self.ofAbsence.contains(line?.failureClass)
-    let logged = addresses.services(in: line?.evidence.text ?? "", acceptsBareNames: true)
+    let logged = model.directory.services(in: line?.evidence.text ?? "", acceptsBareNames: true)
     if isAbsence, let named = absent.first(where: { logged.contains($0.name) }) {
       return (named, .confirmed)
     }
@@ -65,9 +66,7 @@ struct AbsentPeer {
     guard line?.objects.isEmpty != false,
       causes.allSatisfy({ $0.id == OwnCode.causeID || Self.ofAbsence.contains($0.failureClass) })
     else { return nil }
-    let configured = (project[service: client]?.environment ?? []).flatMap {
-      addresses.services(inVariable: $0.name, value: $0.value)
-    }
+    let configured = model.servers(of: client)
     return absent.first { configured.contains($0.name) }.map { ($0, .likely) }
   }
 }

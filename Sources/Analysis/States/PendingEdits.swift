@@ -6,6 +6,7 @@ import Findings
 import Redaction
 import Remedies
 import ReportModel
+import StackModel
 
 /// Finds the edits of settings and source files that a service's container has not got yet.
 struct PendingEdits {
@@ -14,7 +15,9 @@ struct PendingEdits {
   private let container: ContainerInspection
   private let known: Workspace.Service?
   /// The settings in which the container differs from the files.
-  private var changes: [OtherChanges.Change] = []
+  private var changes: [PendingChanges.Change] = []
+  /// The files of the build that were saved after the container's image was built.
+  private var newerSources: [String] = []
 
   private var name: String { service.name }
 
@@ -30,6 +33,15 @@ struct PendingEdits {
     }
     (self.stack, self.service, self.container) = (stack, service, container)
     known = stack.workspace?.services[service.name]
+    var edited: [PendingChanges.Change] = []
+    for mismatch in stack.evidence.model.mismatches.ofRunning
+    where mismatch.container.name == container.name {
+      switch mismatch.kind {
+      case .edited(let changes): edited = changes
+      case .olderImage(let sources): newerSources = sources
+      case .orphan: break
+      }
+    }
     guard known == nil || isEdited else { return }
     // The shell that started the container may have set what the files leave open.
     let open = service.settings.filter { $0.written != nil }.filter { setting in
@@ -40,8 +52,7 @@ struct PendingEdits {
       }
     }
     let unknown = open.map(\.path) + service.unsetPassThroughs.map { "environment." + $0.value }
-    let running = RemedyEvidence.Container(container, written: service)
-    changes = OtherChanges(of: running, in: project).changes.filter { change in
+    changes = edited.filter { change in
       !unknown.contains { $0 == Self.path(change) || $0.hasPrefix(Self.path(change) + ".") }
     }
   }
@@ -51,12 +62,6 @@ struct PendingEdits {
     guard let known, let created = container.created else { return false }
     return known.hasOtherSettings != false
       && known.files.contains { $0.role == .settings && $0.saved > created }
-  }
-
-  /// The files of the build that were saved after the container's image was built.
-  private var newerSources: [String] {
-    guard let known, let built = known.imageTime, service.node["develop"] == nil else { return [] }
-    return known.files.filter { $0.role == .built && $0.saved > built }.map(\.path)
   }
 
   /// Makes the edits the cause of the service's failure if they concern it, or else a risk.
@@ -127,7 +132,7 @@ struct PendingEdits {
 
   /// Whether the failure names the old value or the setting, or is of the setting's kind.
   private func concerns(
-    _ change: OtherChanges.Change, _ line: DecisiveLine?, _ causes: [CauseScore]
+    _ change: PendingChanges.Change, _ line: DecisiveLine?, _ causes: [CauseScore]
   ) -> Bool {
     let text = ([line?.evidence.text ?? "", container.state.error] + causes.flatMap(\.objects))
       .joined(separator: " ")
@@ -148,7 +153,7 @@ struct PendingEdits {
       && Self.shown(change) == nil
   }
 
-  private func notRecreated(_ change: OtherChanges.Change) -> ObservedCause {
+  private func notRecreated(_ change: PendingChanges.Change) -> ObservedCause {
     let title =
       change.old == nil
       ? "\(name) has not got the new \(Self.label(change))"
@@ -172,10 +177,10 @@ struct PendingEdits {
 
   private func remedy(
     _ cause: String, _ title: String, _ action: ContainerOperation.Action,
-    intended: OtherChanges.Change? = nil
+    intended: PendingChanges.Change? = nil
   ) -> Remedy? {
     stack.project.map { project in
-      let running = RemedyEvidence.Container(container, written: service)
+      let running = RunningContainer(container, written: service)
       return RenewalRemedy(of: running, in: project, stack.known)
         .remedy(cause, title, action, intended: intended)
     }
@@ -190,7 +195,7 @@ struct PendingEdits {
   }
 
   /// The path of a change's setting below the service.
-  private static func path(_ change: OtherChanges.Change) -> String {
+  private static func path(_ change: PendingChanges.Change) -> String {
     let setting = change.setting
     if setting.hasPrefix("mount at ") { return "volumes" }
     if setting.hasSuffix(" ports") { return "ports" }
@@ -198,12 +203,12 @@ struct PendingEdits {
     return keys.contains(setting) ? setting : "environment." + setting
   }
 
-  private static func label(_ change: OtherChanges.Change) -> String {
+  private static func label(_ change: PendingChanges.Change) -> String {
     path(change) == "ports" ? "ports" : change.setting
   }
 
   /// The parts in which the two values differ; nil if they differ only in a secret.
-  private static func shown(_ change: OtherChanges.Change) -> (old: String, new: String)? {
+  private static func shown(_ change: PendingChanges.Change) -> (old: String, new: String)? {
     var redactor = Redactor(isNumbered: false)
     let mark = change.setting + "="
     let values = [change.old, change.new].map { value in

@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import Findings
 import ReportModel
+import StackModel
 
 /// Names the container or program that holds the host port of a service.
 struct TakenPort {
@@ -13,12 +14,9 @@ struct TakenPort {
 
   /// The running containers of services that the compose files no longer have.
   var orphans: [ContainerInspection] {
-    guard let project = stack.project, project.warnings.allSatisfy({ $0.kind != .reference })
-    else { return [] }
-    return stack.evidence.engine.inspections.values.filter { container in
-      !container.isOneOff && container.state.isRunning && stack.isOfTheseFiles(container)
-        && project[service: container.service] == nil
-    }
+    stack.evidence.model.mismatches.ofRunning.compactMap { mismatch in
+      if case .orphan = mismatch.kind { mismatch.container } else { nil }
+    }.filter(stack.isOfTheseFiles)
   }
 
   /// Adds the holder to each cause of a taken port.

@@ -5,7 +5,7 @@ import StackModel
 /// Compares container memory limits with the heap sizes and needs of their programs.
 struct MemoryLimits: ComposeCheck {
   static let heap = CheckRule(
-    "compose/heap-above-memory-limit",
+    LimitMismatch.heapID,
     "A program may use more memory than its container's limit, so the kernel kills it first.")
   static let low = CheckRule(
     "compose/memory-limit-low", "A container's memory limit is below what its server needs.")
@@ -20,24 +20,11 @@ struct MemoryLimits: ComposeCheck {
   static let rules = [heap, low, noMaximum, order, small]
 
   func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [heap(service), low(service), redis(service), order(service), small(service)]
-        .compactMap { $0 }
-    }
-  }
-
-  private func heap(_ service: ComposeService) -> Finding? {
-    guard let limit = service.memoryLimit, limit.value > 0, let heap = service.heapLimit,
-      heap.bytes >= limit.value
-    else { return nil }
-    return Self.heap.finding(
-      .warning, service,
-      "\(heap.name) allows \(RuntimeSize.text(heap.bytes)), the container "
-        + RuntimeSize.text(limit.value),
-      proves: "The program grows past the container's limit before it frees or refuses anything, "
-        + "and the kernel kills it: exit 137 and nothing in its log.",
-      at: [heap.evidence, limit.evidence],
-      values: ["heap": ["\(heap.bytes)"], "limit": ["\(limit.value)"]])
+    stack.mismatches.ofLimits.compactMap(\.writtenFinding)
+      + stack.services.flatMap { service in
+        [low(service), redis(service), order(service), small(service)]
+          .compactMap { $0 }
+      }
   }
 
   private func small(_ service: ComposeService) -> Finding? {

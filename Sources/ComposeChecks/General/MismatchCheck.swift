@@ -41,12 +41,12 @@ struct MismatchCheck: ComposeCheck {
   /// The variables whose unknown hosts another check reports.
   let skippedVariables: Set<String>
 
-  private static func rule(_ kind: Mismatch.Kind, _ summary: String) -> CheckRule {
+  private static func rule(_ kind: SettingMismatch.Kind, _ summary: String) -> CheckRule {
     CheckRule(kind.id, summary)
   }
 
   func findings(in stack: Stack) -> [Finding] {
-    stack.mismatches.filter {
+    stack.mismatches.ofSettings.filter {
       $0.certainty >= .possible
         && !($0.kind == .unknownHost && skippedVariables.contains($0.wrong.setting.name))
     }.map(\.finding)

@@ -58,7 +58,7 @@ struct MismatchRule {
   // MARK: Weighing
 
   /// Nil where the mismatch is not of this incident, or its lines point elsewhere.
-  private func support(of mismatch: Mismatch) -> Support? {
+  private func support(of mismatch: SettingMismatch) -> Support? {
     guard isConcerned(mismatch) else { return nil }
     let line = base.decisive[mismatch.client]
     let showing = accepted.filter { shows($0, mismatch) }
@@ -79,7 +79,7 @@ struct MismatchRule {
     return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
   }
 
-  private func confidence(of mismatch: Mismatch, _ support: Support) -> Confidence? {
+  private func confidence(of mismatch: SettingMismatch, _ support: Support) -> Confidence? {
     switch (mismatch.certainty, support) {
     case (.proven, _), (.likely, .sameClass), (.likely, .sameClassAndNamed),
       (.possible, .sameClassAndNamed):
@@ -97,7 +97,7 @@ struct MismatchRule {
   ///
   /// The nodes of a cluster have causes of their own, whose repairs keep an order. So has a service
   /// that was not started.
-  private func isConcerned(_ mismatch: Mismatch) -> Bool {
+  private func isConcerned(_ mismatch: SettingMismatch) -> Bool {
     guard let incident = scope.incident, !mismatch.isServerInactive,
       !base.clusterNodes.contains(mismatch.client),
       base.findings.contains(mismatch.finding) || mismatch.certainty == .doubtful
@@ -115,7 +115,7 @@ struct MismatchRule {
   }
 
   /// Whether a cause says what the mismatch leads to: its class, and no other product's words.
-  private func shows(_ cause: CauseScore, _ mismatch: Mismatch) -> Bool {
+  private func shows(_ cause: CauseScore, _ mismatch: SettingMismatch) -> Bool {
     guard cause.failureClass.map(mismatch.kind.failureClasses.contains) == true else {
       return false
     }
@@ -125,13 +125,13 @@ struct MismatchRule {
   }
 
   /// Whether a cause is only a consequence of the mismatch, such as the client's crash.
-  private func follows(_ cause: CauseScore, from mismatch: Mismatch) -> Bool {
+  private func follows(_ cause: CauseScore, from mismatch: SettingMismatch) -> Bool {
     cause.failureClass == .programBug && library.cause(cause.id)?.isLastResort == true
       || library.downstream(of: mismatch.causeID).contains { $0.cause.id == cause.id }
   }
 
-  private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: Mismatch) -> Bool {
-    let ids = Set(Mismatch.Kind.allCases.map(\.id))
+  private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: SettingMismatch) -> Bool {
+    let ids = Set(SettingMismatch.Kind.allCases.map(\.id))
     return !cause.supporting.contains(mismatch.kind.id) && !follows(cause, from: mismatch)
       && cause.id != mismatch.causeID
       && observations.findings(cause.supporting).contains {

@@ -25,7 +25,7 @@ extension EvidenceBase {
     guard let rank = lineLevels[finding].flatMap(Self.rank) else { return false }
     let product = String(finding.prefix { $0 != "/" })
     let writers = Set(
-      findings.all.filter { $0.kind == .log && $0.id.hasPrefix(product + "/") }
+      findings.all.filter { $0.kind == .log && $0.family == product }
         .compactMap(\.subject?.name))
     let own = logs.filter { writers.contains($0.service) }
     let levelled = (own.isEmpty ? logs : own).filter { !$0.levels.isEmpty }

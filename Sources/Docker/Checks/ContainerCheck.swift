@@ -95,7 +95,7 @@ package struct DiskSpace: Codable, Equatable, Sendable {
   /// Whether no inode is free, or less than both 64 MiB and a fifth of the size.
   ///
   /// A failed write is usually rolled back, so a full disk rarely has exactly zero bytes left.
-  var isFull: Bool {
+  package var isFull: Bool {
     totalBytes > 0 && (freeInodes == 0 || freeBytes < min(64 << 20, totalBytes / 5))
   }
 

@@ -47,7 +47,7 @@ extension ContainerInspection {
   package var hasProcess: Bool { state.isRunning && !state.isRestarting }
 
   /// Resolves a path against the working directory.
-  func absolutePath(_ path: String) -> String {
+  package func absolutePath(_ path: String) -> String {
     let whole = path.hasPrefix("/") ? path : workingDirectory + "/" + path
     return "/" + whole.split(separator: "/").filter { $0 != "." }.joined(separator: "/")
   }

@@ -1,18 +1,14 @@
 package import Findings
 
 extension EngineRecords {
-  /// Compares the checks of the running stack with what logs and engine report.
+  /// What sockets and entrypoints show about the errors that logs and engine report.
   ///
   /// No finding is an error, and a missing one never counts against a cause.
   ///
-  /// - Parameter findings: The current findings, including those of `connectionFindings`.
+  /// - Parameter findings: The current findings, including those about connections.
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
-    let denied = permissionFindings(for: findings)
-    let list =
-      socketFindings(for: findings) + denied + unwritableDataFindings(besides: denied)
-      + spaceFindings(for: findings) + entrypointFindings() + coveredFileFindings()
-      + limitFindings(for: findings)
+    let list = socketFindings(for: findings) + entrypointFindings() + coveredFileFindings()
     return FindingSet(list).all
   }
 
@@ -23,7 +19,7 @@ extension EngineRecords {
     let refusing = Set(
       findings.filter { Self.undecidedRefusedIDs.contains($0.id) }
         .flatMap { $0.values["service"] ?? [$0.subject?.name ?? ""] })
-    let full = Set(findings.filter(Self.reportsFullDisk).compactMap(\.subject?.name))
+    let full = Set(findings.filter { $0.condition == .fullDisk }.compactMap(\.subject?.name))
     var missing: Set<String> = []
     for (container, check) in checked where container.hasProcess {
       if refusing.contains(container.service), check.listeners == nil,
@@ -45,7 +41,7 @@ extension EngineRecords {
   ]
 
   /// The containers that were checked, each with its result.
-  var checked: [(container: ContainerInspection, check: ContainerCheck)] {
+  package var checked: [(container: ContainerInspection, check: ContainerCheck)] {
     let byName = Dictionary(checks.values.map { ($0.container, $0) }) { first, _ in first }
     return inspections.values.filter { !$0.isOneOff }.compactMap { container in
       byName[container.name].map { (container, $0) }
@@ -55,7 +51,7 @@ extension EngineRecords {
   /// Makes a finding of a check.
   ///
   /// One that confirms a log finding takes its times, so that both expire together.
-  func checkFinding(
+  package func checkFinding(
     _ name: String, _ observed: String, service: String,
     values: [String: [String]], severity: Severity = .warning, confirming logFinding: Finding? = nil
   ) -> Finding {

@@ -66,11 +66,6 @@ package struct ListeningSocket: Codable, Hashable, Sendable {
     return isLoopback ? .loopback : .single
   }
 
-  /// The socket as an endpoint, for comparison with the addresses that clients use.
-  var endpoint: PeerEndpoint {
-    PeerEndpoint(host: scope == .loopback ? "127.0.0.1" : "0.0.0.0", port: port)
-  }
-
   /// `127.0.0.1:3000` for the loopback, otherwise the port alone.
   var text: String { scope == .loopback ? "127.0.0.1:\(port)" : "\(port)" }
 }

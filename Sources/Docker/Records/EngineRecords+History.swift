@@ -143,7 +143,7 @@ extension EngineRecords {
         eventSource: events.source)
       return state.findings().filter { finding in
         finding.severity >= .warning
-          && (listed.isEmpty || finding.id.hasPrefix("container/restart-loop"))
+          && (listed.isEmpty || Self.loopIDs.contains(finding.id))
       }
     }
   }

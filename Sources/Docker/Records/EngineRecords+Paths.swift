@@ -13,7 +13,9 @@ extension EngineRecords {
   package func pathFindings(for findings: [Finding]) -> [Finding] {
     var results: [Finding] = []
     for finding in findings where finding.kind == .log && finding.severity != .neutral {
-      guard let kind = PathErrorKind(finding.id), let service = finding.subject?.name,
+      guard let kind = finding.condition,
+        [.deniedPath, .missingFile, .folderForFile].contains(kind),
+        let service = finding.subject?.name,
         let container = container(of: service)
       else { continue }
       results += finding.paths.compactMap { pathFinding($0, of: container, kind, finding) }
@@ -22,14 +24,14 @@ extension EngineRecords {
   }
 
   private func pathFinding(
-    _ path: String, of container: ContainerInspection, _ kind: PathErrorKind,
+    _ path: String, of container: ContainerInspection, _ kind: LoggedCondition,
     _ finding: Finding
   ) -> Finding? {
     let isAbsolute = path.hasPrefix("/")
     guard isAbsolute || !container.workingDirectory.isEmpty && !path.isEmpty else { return nil }
     let whole = isAbsolute ? path : container.workingDirectory + "/" + path
     let mount = container.mount(holding: whole)
-    if kind == .folder {
+    if kind == .folderForFile {
       guard let mount, mount.type == "bind", mount.destination == whole else { return nil }
       return Finding(
         id: "container/folder-is-mount", kind: .container, severity: .warning,
@@ -38,11 +40,12 @@ extension EngineRecords {
         samples: [Evidence(source: inspections.source, text: "\(whole) from \(mount.identity)")],
         values: ["path": [whole]])
     }
-    let side = mount == nil ? "in-image" : kind == .denied ? "on-mount" : "in-mount"
+    let side = mount == nil ? "in-image" : kind == .deniedPath ? "on-mount" : "in-mount"
     let location = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
     return Finding(
-      id: "container/\(kind.rawValue)-\(side)", kind: .container, severity: .warning,
-      title: kind == .denied
+      id: "container/\(kind == .deniedPath ? "denied" : "missing")-\(side)", kind: .container,
+      severity: .warning,
+      title: kind == .deniedPath
         ? "A path that may not be used lies \(mount == nil ? "in the image" : "on a mount")"
         : "A missing file belongs \(mount == nil ? "into the image" : "into a mount")",
       subject: finding.subject, first: finding.first, last: finding.last,
@@ -54,30 +57,5 @@ extension EngineRecords {
 
 extension Finding {
   /// The paths that a log finding names.
-  var paths: [String] { (values["path"] ?? []) + (values["file"] ?? []) }
-}
-
-/// The kind of path error, derived from the suffix of a finding's id: `mongodb/data-not-writable`.
-enum PathErrorKind: String {
-  case denied, missing, folder
-
-  init?(_ id: String) {
-    let name = id.lastPathPart ?? ""
-    let denied = [
-      "not-writable", "not-permitted", "cannot-write", "cannot-create", "chown-failed",
-      "not-readable",
-    ]
-    let missing = [
-      "file-missing", "config-missing", "certificate-missing", "script-missing", "main-missing",
-    ]
-    if denied.contains(where: name.hasSuffix) {
-      self = .denied
-    } else if missing.contains(where: name.hasSuffix) {
-      self = .missing
-    } else if name == "is-directory" {
-      self = .folder
-    } else {
-      return nil
-    }
-  }
+  package var paths: [String] { (values["path"] ?? []) + (values["file"] ?? []) }
 }

@@ -81,7 +81,7 @@ extension EngineRecords {
 
   /// The port of a local URL in the health check:
   /// `curl -f http://localhost:8080/v1/.well-known/ready`.
-  func probedPort(_ container: ContainerInspection) -> String? {
+  package func probedPort(_ container: ContainerInspection) -> String? {
     let test = container.healthcheck.joined(separator: " ")
     for host in ["localhost:", "127.0.0.1:", "0.0.0.0:", "[::1]:"] {
       guard let range = test.firstRange(of: host) else { continue }

@@ -24,6 +24,11 @@ package struct EngineRecords: Sendable {
   /// The time of the last log line, which is a lower bound for the current time.
   package var lastLogTime: Timestamp?
 
+  /// The ids of the findings on a container that is restarted again and again.
+  package static let loopIDs: Set<String> = [
+    "container/restart-loop", "container/restart-loop-exit-zero",
+  ]
+
   package init(
     inspections: Sourced<ContainerInspection> = Sourced(),
     events: Sourced<ContainerEvent> = Sourced(),
@@ -74,7 +79,7 @@ package struct EngineRecords: Sendable {
   }
 
   /// The first inspected container of a service.
-  func container(of service: String) -> ContainerInspection? {
+  package func container(of service: String) -> ContainerInspection? {
     inspections.values.first { $0.service == service }
   }
 

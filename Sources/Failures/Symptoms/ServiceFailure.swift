@@ -85,7 +85,7 @@ package struct ServiceFailure: Sendable {
       proves: line.knownError?.meaning ?? line.example.map { "The line resembles \"\($0)\"." }
         ?? "",
       subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
-      values: values)
+      values: values, condition: LoggedCondition(known))
   }
 
   /// Whether the class is known well enough to act on.

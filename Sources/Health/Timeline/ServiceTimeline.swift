@@ -34,7 +34,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   }
 
   /// Something that an API, a listing or compose reports as broken now.
-  package struct Fault: Equatable, Sendable {
+  package struct ReportedError: Equatable, Sendable {
     package var text: String
     package var since: Timestamp?
 
@@ -52,7 +52,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var container: ContainerTimeline?
   package var log = Log()
   package var symptoms: [Symptom] = []
-  package var faults: [Fault] = []
+  package var faults: [ReportedError] = []
   /// Whether its API reports that it is ready.
   package var isAPIReady = false
   /// Whether it publishes a port or logs a listening address; otherwise it may be a job.

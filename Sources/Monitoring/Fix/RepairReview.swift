@@ -5,6 +5,7 @@ package import Diagnosis
 import Docker
 import Live
 import Remedies
+import StackModel
 
 /// Asks the engine and compose what a remedy's new containers would change or lose besides the
 /// fault.
@@ -89,8 +90,8 @@ package struct RepairReview {
   {
     let (container, name) = (containers[0], operation.service.service)
     let project = resolvedProject(operation)
-    let known = RemedyEvidence.Container(container, written: nil)
-    var others = OtherChanges(of: known, in: project ?? ComposeProject { _ in nil })
+    let known = RunningContainer(container, written: nil)
+    var others = PendingChanges(of: known, in: project ?? ComposeProject { _ in nil })
     let isSame = isUnchanged(containers, operation)
     if isSame == true {
       // The hash covers the name that a service calls a volume by, not the volume behind it.
@@ -146,7 +147,7 @@ package struct RepairReview {
 
   /// The variables that the container has from neither its image nor the present files.
   private func removedVariables(_ container: ContainerInspection, _ written: ComposeService)
-    -> [OtherChanges.Change]
+    -> [PendingChanges.Change]
   {
     guard let own = image(container.imageID, "{{range .Config.Env}}{{println .}}{{end}}") else {
       return []
@@ -154,12 +155,12 @@ package struct RepairReview {
     return container.assignments.filter { name, value in
       written[environment: name] == nil && !own.contains("\(name)=\(value)") && name != "PATH"
         && !written.unsetPassThroughs.contains { $0.value == name }
-    }.map { OtherChanges.Change($0.0, old: $0.1, new: nil) }
+    }.map { PendingChanges.Change($0.0, old: $0.1, new: nil) }
   }
 
   /// The change of the image, if its name now means another one and the repair does not ask for it.
   private func newImage(of containers: [ContainerInspection], _ operation: ContainerOperation)
-    -> OtherChanges.Change?
+    -> PendingChanges.Change?
   {
     if case .recreate(let image, _) = operation.action, image == .built || image == .newest {
       return nil
@@ -167,7 +168,7 @@ package struct RepairReview {
     func short(_ id: String) -> String { String(id.trimmingPrefix("sha256:").prefix(12)) }
     let now = image(containers[0].image, "{{.Id}}")?.first.map(short)
     return containers.first { !$0.imageID.isEmpty && short($0.imageID) != now }.map {
-      OtherChanges.Change("image under the name \($0.image)", old: short($0.imageID), new: now)
+      PendingChanges.Change("image under the name \($0.image)", old: short($0.imageID), new: now)
     }
   }
 

@@ -80,7 +80,7 @@ enum HealthCheckEditor: Editor {
     let listening = fault.ports(of: service)
     guard listening.count == 1, let right = listening.first else { return nil }
     let probed = lines.flatMap { line in
-      ["localhost", "127.0.0.1", "0.0.0.0"].flatMap(line.hosts(named:)).compactMap(\.port)
+      ["localhost", "127.0.0.1", "0.0.0.0"].flatMap(line.ports(after:))
     }
     guard let wrong = (probed + fault.values("port").compactMap { Int($0) }).first, wrong != right,
       case let changed = lines.compactMap({ $0.replacing("\(wrong)", with: "\(right)") }),
@@ -115,10 +115,8 @@ enum BalancerCheckEditor: Editor {
     guard fault.cause.id.contains("check-path") else { return nil }
     for service in fault.services {
       let lines = fault.text.lines(of: service)
-      let servers = fault.project.services.filter { server in
-        lines.contains { !$0.hosts(named: server.name).isEmpty }
-      }
-      let log = AccessLog(servers.flatMap { fault.evidence.logTail($0.name) })
+      let servers = fault.evidence.model.servers(of: service.name).sorted()
+      let log = AccessLog(servers.flatMap(fault.evidence.logTail))
       for line in lines where line.mentions("httpchk", "http-check", "health_uri") {
         let words = line.text.split(whereSeparator: \.isWhitespace).map(String.init)
         guard let wrong = words.first(where: { $0.hasPrefix("/") }),

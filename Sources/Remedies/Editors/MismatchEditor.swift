@@ -8,7 +8,7 @@ enum MismatchEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard let mismatch = fault.mismatch, !mismatch.corrections.isEmpty else { return nil }
     // A client that has not tried yet is as wrong as the one that failed with the same value.
-    let all = fault.evidence.mismatches.filter { $0.isSame(as: mismatch) }
+    let all = fault.evidence.model.mismatches.ofSettings.filter { $0.isSame(as: mismatch) }
     var proposal = Proposal(
       action: action(mismatch, services: all.map(\.service).distinct()), note: mismatch.note,
       danger: mismatch.caution)
@@ -21,7 +21,7 @@ enum MismatchEditor: Editor {
   }
 
   /// What the edit does, without a secret.
-  private static func action(_ mismatch: Mismatch, services: [String]) -> String {
+  private static func action(_ mismatch: SettingMismatch, services: [String]) -> String {
     let (wrong, right) = (mismatch.wrong, mismatch.corrections[0].text)
     let (clients, server) = (services.listed(max: 4), mismatch.server ?? "its server")
     return switch mismatch.kind {
@@ -40,9 +40,9 @@ enum MismatchEditor: Editor {
   }
 }
 
-extension Mismatch {
+extension SettingMismatch {
   /// Whether two mismatches have the same wrong value, and the same right one.
-  fileprivate func isSame(as other: Mismatch) -> Bool {
+  fileprivate func isSame(as other: SettingMismatch) -> Bool {
     kind == other.kind && server == other.server && wrong.text == other.wrong.text
       && corrections.first?.text == other.corrections.first?.text
       && (certainty > .doubtful || wrong.setting.name == other.wrong.setting.name)

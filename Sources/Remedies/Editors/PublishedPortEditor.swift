@@ -1,12 +1,13 @@
 import ComposeFile
 import Findings
+import StackModel
 
 /// Maps a published port to the port on which the service listens.
 enum PublishedPortEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.listensElsewhere, .connectionRefused) else { return nil }
     for service in fault.services {
-      let listening = fault.observedPorts(of: service)
+      let listening = fault.evidence.model.directory.observedPorts(of: service.name)
       let mappings = service.ports.filter { $0.networkProtocol == "tcp" && $0.target.count == 1 }
       let wrong = mappings.map(\.target.lowerBound).filter { !listening.contains($0) }
       let unpublished = listening.subtracting(mappings.map(\.target.lowerBound))

@@ -16,12 +16,12 @@ struct ValueEdit {
 
   private let text: ProjectText
   /// The corrections of each setting, from its end to its start.
-  private let settings: [[Mismatch.Correction]]
+  private let settings: [[SettingMismatch.Correction]]
 
   private static let maxSettings = 16
   private static let maxCandidates = 24
 
-  init(_ corrections: [Mismatch.Correction], in text: ProjectText) {
+  init(_ corrections: [SettingMismatch.Correction], in text: ProjectText) {
     self.text = text
     func key(_ setting: Setting) -> String { "\(setting.service) \(setting.index)" }
     let unique = corrections.distinct { "\(key($0.wrong.setting)) \($0.wrong.range)" }
@@ -37,10 +37,10 @@ struct ValueEdit {
     for corrections in settings {
       let original = corrections[0].wrong.setting
       for count in 1...corrections.count {
-        let wanted = Mismatch.Correction.text(after: Array(corrections.prefix(count)))
+        let wanted = SettingMismatch.Correction.text(after: Array(corrections.prefix(count)))
         guard let setting = stack.setting(like: original) else { return nil }
         // The edit of an anchor or a variable has changed the setting of this service too.
-        if setting.text == Mismatch.Correction.text(after: corrections) { break }
+        if setting.text == SettingMismatch.Correction.text(after: corrections) { break }
         let trials = candidates(for: corrections[count - 1], in: setting, files)
           .prefix(Self.maxCandidates).lazy.map { candidate in
             let edited = applying(candidate, to: files)
@@ -61,7 +61,7 @@ struct ValueEdit {
 
   /// The text in the entry itself, then in the variables behind it, then the references to these.
   private func candidates(
-    for correction: Mismatch.Correction, in setting: Setting, _ files: [String: [UInt8]]
+    for correction: SettingMismatch.Correction, in setting: Setting, _ files: [String: [UInt8]]
   ) -> [Candidate] {
     func places(of old: String, in origin: SettingOrigin) -> [Candidate] {
       guard !old.isEmpty, let bytes = files[origin.file] ?? text.bytes(origin.file) else {
@@ -84,7 +84,7 @@ struct ValueEdit {
   }
 
   /// The ways to write the right value; a reference keeps a secret in its one place.
-  private func texts(of correction: Mismatch.Correction, in setting: Setting) -> [String] {
+  private func texts(of correction: SettingMismatch.Correction, in setting: Setting) -> [String] {
     let plain = correction.text
     if case .file = setting.source { return [plain] }
     let escaped = plain.replacing("$", with: "$$")

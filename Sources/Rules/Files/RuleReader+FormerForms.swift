@@ -9,6 +9,28 @@ extension RuleReader {
     "own-build",
   ]
 
+  /// The ends of ids by which files said what a signature shows, before there was the key `shows`.
+  private static let formerEndings: [(condition: LoggedCondition, endings: [String])] = [
+    (
+      .deniedPath,
+      [
+        "not-writable", "not-permitted", "cannot-write", "cannot-create", "chown-failed",
+        "not-readable",
+      ]
+    ),
+    (
+      .missingFile,
+      ["file-missing", "config-missing", "certificate-missing", "script-missing", "main-missing"]
+    ),
+    (.folderForFile, ["/is-directory"]),
+    (.fullDisk, ["no-space", "disk-full"]),
+    (.ready, ["/ready", "/started"]),
+  ]
+
+  static func formerCondition(ofID id: String) -> LoggedCondition? {
+    formerEndings.first { $0.endings.contains(where: id.hasSuffix) }?.condition
+  }
+
   /// Reads `refuses`, `harmless` and `ready`.
   mutating func readFormerProduct(_ root: YAMLNode) {
     for node in root["refuses"]?.items ?? [] {

@@ -10,7 +10,7 @@ struct RuleReader {
     case role
     case anyProgram = "any-program"
     case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
-    case about, rate, sequence, proves, also
+    case about, rate, sequence, proves, also, shows
     case provesNot = "proves-not"
   }
 
@@ -51,6 +51,7 @@ struct RuleReader {
         readSignature(key, entry.value, into: &rule)
       }
     }
+    if let id, !seen.contains(.shows) { rule.condition = Self.formerCondition(ofID: id) }
     if !seen.contains(.match) { report(node.line, "match is missing") }
     if id == nil ? completeRole(&rule) : completeSignature(&rule, node, seen) { add(rule) }
   }
@@ -163,6 +164,7 @@ struct RuleReader {
     case .sequence: rule.sequence = sequence(node)
     case .proves: rule.proves = text(node, name) ?? ""
     case .provesNot: rule.provesNot = text(node, name) ?? ""
+    case .shows: rule.condition = choice(node, name, of: LoggedCondition.allCases)
     case .also: rule.also = list(node, name)
     default: report(node.line, "\(name): a rule with an id has none; it has a severity")
     }

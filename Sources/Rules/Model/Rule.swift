@@ -100,6 +100,7 @@ package struct Rule: Sendable {
   package var severity = Severity.error
   package var proves = ""
   package var provesNot = ""
+  package var condition: LoggedCondition?
   /// Ids of signatures that may match this one's examples too.
   package var also: [String] = []
   package var scope = Scope.message

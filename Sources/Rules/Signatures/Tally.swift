@@ -74,7 +74,7 @@ struct Tally: Sendable {
       proves: signature.claim, subject: .service(service), count: count,
       first: first.map { Timestamp(nanoseconds: $0) },
       last: last.map { Timestamp(nanoseconds: $0) },
-      samples: samples, values: valuesByName)
+      samples: samples, values: valuesByName, condition: signature.condition)
     if !signature.about.isEmpty { finding.mentions = mentions ?? Mentions() }
     return signature.advising(finding)
   }

@@ -10,7 +10,7 @@ struct AddressMismatches {
 
   private var endpoint: Endpoint { connection.endpoint }
 
-  var mismatch: Mismatch? {
+  var mismatch: SettingMismatch? {
     if let server = stack.server(of: connection) {
       return stack.canReach(client, server) ? port(of: server) : noSharedNetwork(with: server)
     }
@@ -29,7 +29,7 @@ struct AddressMismatches {
 
   // MARK: Hosts
 
-  private var unknownHost: Mismatch {
+  private var unknownHost: SettingMismatch {
     if let inactive = stack.service(named: endpoint.host) {
       let profiles = inactive.profiles.map(\.value).joined(separator: " or ")
       var mismatch = wrongHost(
@@ -44,7 +44,7 @@ struct AddressMismatches {
       "no service has this name")
   }
 
-  private var localhost: Mismatch? {
+  private var localhost: SettingMismatch? {
     let sharesNamespace = stack.services.contains { $0.networkMode?.value == .service(client.name) }
     let seen = stack.observation(of: client.name)
     guard client.networkMode == nil, !sharesNamespace,
@@ -56,17 +56,18 @@ struct AddressMismatches {
     let isOwnUse =
       intended.isOfItsKind && endpoint.scheme?.hasPrefix("http") != true || connection.isUpstream
       || intended.isSure && client.ports.isEmpty
-    let certainty: Mismatch.Certainty =
+    let certainty: SettingMismatch.Certainty =
       !isOwnUse
       ? .doubtful : seen.isSettled && intended.isOfItsKind && intended.isSure ? .proven : .likely
     return wrongHost(.localhost, intended, certainty, "that is \(client.name) itself")
   }
 
   private func wrongHost(
-    _ kind: Mismatch.Kind, _ intended: IntendedServer?, _ certainty: Mismatch.Certainty,
+    _ kind: SettingMismatch.Kind, _ intended: IntendedServer?,
+    _ certainty: SettingMismatch.Certainty,
     _ note: String
-  ) -> Mismatch {
-    var mismatch = Mismatch(
+  ) -> SettingMismatch {
+    var mismatch = SettingMismatch(
       kind: kind, service: client.name, wrong: connection.host,
       statement: connection.host.statement(as: "host"), note: note, certainty: certainty,
       connection: connection)
@@ -74,19 +75,19 @@ struct AddressMismatches {
     mismatch.server = server.name
     // A config file of IPv6 has brackets around its host, which a name must not have.
     guard !endpoint.host.contains(":") else { return mismatch }
-    mismatch.corrections = [Mismatch.Correction(connection.host, server.name)]
+    mismatch.corrections = [SettingMismatch.Correction(connection.host, server.name)]
     if let port = connection.port, let right = publishedTarget(in: server) {
-      mismatch.corrections.append(Mismatch.Correction(port, "\(right)"))
+      mismatch.corrections.append(SettingMismatch.Correction(port, "\(right)"))
     }
     mismatch.note += "; the service is \(server.name)"
     return mismatch
   }
 
-  private func noSharedNetwork(with server: ComposeService) -> Mismatch {
+  private func noSharedNetwork(with server: ComposeService) -> SettingMismatch {
     func networks(_ service: ComposeService) -> String {
       service.networks.map(\.name).listed(max: 4)
     }
-    return Mismatch(
+    return SettingMismatch(
       kind: .noSharedNetwork, service: client.name, wrong: connection.host,
       statement: "\(client.name) and \(server.name) share no network",
       note: "\(client.name) is on \(networks(client)), \(server.name) on \(networks(server))",
@@ -104,7 +105,7 @@ struct AddressMismatches {
     return listening.contains(requested) || target.map(listening.contains) != true ? nil : target
   }
 
-  private func port(of server: ComposeService) -> Mismatch? {
+  private func port(of server: ComposeService) -> SettingMismatch? {
     // The members of a cluster talk on ports that only their product's checks know.
     guard client.product == nil || client.product?.kind != server.product?.kind else { return nil }
     let seen = stack.observation(of: server.name)
@@ -119,7 +120,7 @@ struct AddressMismatches {
     let wrong = connection.port ?? connection.host
     let right = publishedTarget(in: server) ?? rightPort(of: server, among: listening)
     let ports = right.map { [$0] } ?? listening.sorted()
-    return Mismatch(
+    return SettingMismatch(
       kind: .port, service: client.name, wrong: wrong,
       statement: connection.port?.statement(as: "port")
         ?? "\(wrong.settingName) has no port, which means \(requested)",
@@ -127,7 +128,7 @@ struct AddressMismatches {
       certainty: certainty(ofClosed: requested, in: server), connection: connection,
       server: server.name, source: ListeningPorts(server)?.evidence,
       corrections: right.map {
-        [Mismatch.Correction(wrong, connection.port == nil ? "\(wrong.raw):\($0)" : "\($0)")]
+        [SettingMismatch.Correction(wrong, connection.port == nil ? "\(wrong.raw):\($0)" : "\($0)")]
       } ?? [])
   }
 
@@ -154,7 +155,8 @@ struct AddressMismatches {
   }
 
   /// How sure it is that nothing listens on a port.
-  private func certainty(ofClosed port: Int, in server: ComposeService) -> Mismatch.Certainty {
+  private func certainty(ofClosed port: Int, in server: ComposeService) -> SettingMismatch.Certainty
+  {
     if stack.observation(of: server.name).listeners != nil {
       return stack.observation(of: client.name).isSettled ? .proven : .likely
     }

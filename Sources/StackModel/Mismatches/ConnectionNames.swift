@@ -12,7 +12,7 @@ struct ConnectionNames: Sendable {
 
   init() {}
 
-  init(_ mismatch: Mismatch, in stack: Stack) {
+  init(_ mismatch: SettingMismatch, in stack: Stack) {
     func names(of connection: Connection) -> [String] {
       let endpoint = connection.endpoint
       guard mismatch.kind.isOfAddress else {
@@ -40,7 +40,7 @@ struct ConnectionNames: Sendable {
   }
 }
 
-extension Mismatch {
+extension SettingMismatch {
   /// Which connection a log line is about.
   package enum Mention: Sendable {
     case this, another, none

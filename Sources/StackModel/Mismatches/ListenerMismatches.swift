@@ -8,7 +8,7 @@ struct ListenerMismatches {
   private static let hostKeys: Set<[String]> = [["HOST"], ["HOSTNAME"], ["ADDRESS"], ["B"]]
 
   /// One for each client, or one for the published ports.
-  var mismatches: [Mismatch] {
+  var mismatches: [SettingMismatch] {
     guard server.networkMode == nil, let (bind, isExplicit) = bindAddress else { return [] }
     let connections = stack.services.flatMap(stack.connections).filter {
       stack.server(of: $0)?.name == server.name
@@ -20,11 +20,11 @@ struct ListenerMismatches {
     let isPublic = server.ports.contains { $0.hostAddress?.hasPrefix("127.") != true }
     return users.compactMap { connection in
       certainty(for: connection, bind, isExplicit: isExplicit).map { certainty in
-        Mismatch(
+        SettingMismatch(
           kind: .loopbackOnly, service: server.name, wrong: bind,
           statement: bind.statement(as: "address"), note: "only its own container reaches it",
           certainty: certainty, connection: connection, server: server.name,
-          corrections: [Mismatch.Correction(bind, "0.0.0.0")],
+          corrections: [SettingMismatch.Correction(bind, "0.0.0.0")],
           caution: isPublic
             ? "The published port then answers everybody who can reach the host." : nil)
       }
@@ -60,7 +60,7 @@ struct ListenerMismatches {
 
   /// Nil where the server is seen to listen on another address.
   private func certainty(for connection: Connection?, _ bind: SettingValue, isExplicit: Bool)
-    -> Mismatch.Certainty?
+    -> SettingMismatch.Certainty?
   {
     let seen = stack.observation(of: server.name)
     let wanted = connection?.requestedPort.map { [$0] } ?? server.declaredPorts

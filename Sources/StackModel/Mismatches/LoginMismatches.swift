@@ -11,7 +11,7 @@ struct LoginMismatches {
     (self.stack, self.client, self.connection) = (stack, client, connection)
   }
 
-  var mismatches: [Mismatch] {
+  var mismatches: [SettingMismatch] {
     guard let server = stack.server(of: connection), let accounts = stack.accounts(of: server),
       connection.product.map({ $0.kind == server.product?.kind }) ?? true,
       connection.product != nil || connection.endpoint.scheme?.hasPrefix("http") != true
@@ -24,15 +24,16 @@ struct LoginMismatches {
   }
 
   private func mismatch(
-    _ kind: Mismatch.Kind, _ wrong: SettingValue, _ server: ComposeService, statement: String,
+    _ kind: SettingMismatch.Kind, _ wrong: SettingValue, _ server: ComposeService,
+    statement: String,
     note: String
-  ) -> Mismatch {
-    Mismatch(
+  ) -> SettingMismatch {
+    SettingMismatch(
       kind: kind, service: client.name, wrong: wrong, statement: statement, note: note,
       certainty: .likely, connection: connection, server: server.name)
   }
 
-  private func login(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+  private func login(_ server: ComposeService, _ accounts: ServerAccounts) -> SettingMismatch? {
     let hasOneAccount = accounts.logins.accounts.allSatisfy(\.user.isEmpty)
     guard let name = connection.endpoint.user ?? (hasOneAccount ? accounts.users.first?.name : nil)
     else { return missingLogin(server, accounts) ?? passwordWithoutUser(server, accounts) }
@@ -43,13 +44,13 @@ struct LoginMismatches {
       return nil
     }
     let place = right.place(seenFrom: connection.password ?? connection.host)
-    var result: Mismatch
+    var result: SettingMismatch
     if let wrong = connection.password {
       let name = wrong.isWhole ? wrong.settingName : "the password in \(wrong.settingName)"
       result = mismatch(
         .password, wrong, server, statement: "\(name) differs from \(place)",
         note: "\(server.name) has another password")
-      result.corrections = [Mismatch.Correction(wrong, like: right, isInURL: wrong.isInURL)]
+      result.corrections = [SettingMismatch.Correction(wrong, like: right, isInURL: wrong.isInURL)]
     } else {
       guard !mayHold(right.text) else { return nil }
       result = mismatch(
@@ -68,7 +69,7 @@ struct LoginMismatches {
   ///
   /// Only a log line that names the server's user shows that this account is meant.
   private func passwordWithoutUser(_ server: ComposeService, _ accounts: ServerAccounts)
-    -> Mismatch?
+    -> SettingMismatch?
   {
     guard let password = connection.password, let account = accounts.users.first,
       !accounts.users.contains(where: { $0.password?.text == password.text })
@@ -82,7 +83,9 @@ struct LoginMismatches {
   }
 
   /// A URL without a login, of a server that demands one.
-  private func missingLogin(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+  private func missingLogin(_ server: ComposeService, _ accounts: ServerAccounts)
+    -> SettingMismatch?
+  {
     guard connection.hasLoginInURL, connection.password == nil, connection.product != nil,
       connection.endpoint.scheme?.hasPrefix("http") == false, let account = accounts.users.first,
       let password = account.password, !mayHold(password.text)
@@ -93,7 +96,7 @@ struct LoginMismatches {
       note: "\(server.name) demands that of \(password.place(seenFrom: host))")
     (result.certainty, result.source) = (.possible, password.setting.evidence)
     result.corrections = [
-      Mismatch.Correction(
+      SettingMismatch.Correction(
         host, like: password, isInURL: true, prefix: account.name.percentEncoded + ":",
         suffix: "@" + host.raw)
     ]
@@ -101,17 +104,18 @@ struct LoginMismatches {
   }
 
   /// Writes a password into a URL that has none.
-  private func addition(of password: SettingValue) -> Mismatch.Correction? {
+  private func addition(of password: SettingValue) -> SettingMismatch.Correction? {
     let host = connection.host
     guard let user = connection.user, user.setting.index == host.setting.index else {
-      return Mismatch.Correction(
+      return SettingMismatch.Correction(
         host, like: password, isInURL: true, prefix: ":", suffix: "@" + host.raw)
     }
     return user.text.isEmpty
-      ? nil : Mismatch.Correction(user, like: password, isInURL: true, prefix: user.raw + ":")
+      ? nil
+      : SettingMismatch.Correction(user, like: password, isInURL: true, prefix: user.raw + ":")
   }
 
-  private func user(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+  private func user(_ server: ComposeService, _ accounts: ServerAccounts) -> SettingMismatch? {
     let same = accounts.users.first {
       $0.password != nil && $0.password?.text == connection.endpoint.password
     }
@@ -126,12 +130,12 @@ struct LoginMismatches {
       note: "\(server.name) is set up with \(account.name)")
     result.source = account.user?.setting.evidence ?? server.evidence(of: "image")
     result.corrections = [
-      account.user.map { Mismatch.Correction(wrong, like: $0, isInURL: wrong.isInURL) }
-        ?? Mismatch.Correction(wrong, account.name)
+      account.user.map { SettingMismatch.Correction(wrong, like: $0, isInURL: wrong.isInURL) }
+        ?? SettingMismatch.Correction(wrong, account.name)
     ]
     if same == nil, let password = connection.password, let right = account.password {
       result.corrections.append(
-        Mismatch.Correction(password, like: right, isInURL: password.isInURL))
+        SettingMismatch.Correction(password, like: right, isInURL: password.isInURL))
     }
     let mayBeCreated = accounts.isOpenEnded || accounts.logins.hasOtherUsers
     if same == nil, !isGuest { result.certainty = .possible }
@@ -144,7 +148,7 @@ struct LoginMismatches {
     return result
   }
 
-  private func database(_ server: ComposeService, _ accounts: ServerAccounts) -> Mismatch? {
+  private func database(_ server: ComposeService, _ accounts: ServerAccounts) -> SettingMismatch? {
     guard let wrong = connection.database, let right = accounts.database, wrong.text != right.text,
       !wrong.text.isEmpty, !accounts.logins.ownDatabases.contains(wrong.text)
     else { return nil }
@@ -152,7 +156,7 @@ struct LoginMismatches {
       .database, wrong, server, statement: wrong.statement(as: "database"),
       note: "\(server.name) creates \(right.text)")
     result.source = right.setting.evidence
-    result.corrections = [Mismatch.Correction(wrong, like: right, isInURL: false)]
+    result.corrections = [SettingMismatch.Correction(wrong, like: right, isInURL: false)]
     result.caution =
       "If \(client.name) is meant to start with an empty database, create \(wrong.text) in "
       + "\(server.name) instead. Do not delete the volume for that: it holds your data."

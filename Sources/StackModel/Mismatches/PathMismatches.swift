@@ -8,12 +8,12 @@ struct PathMismatches {
 
   private var settings: [Setting] { stack.settings(of: service.name) }
 
-  var mismatches: [Mismatch] {
+  var mismatches: [SettingMismatch] {
     stack.connections(of: service).compactMap(handedPath) + misplacedFiles
   }
 
   /// A FastCGI proxy sends the path of a script, and the server mounts the same files elsewhere.
-  private func handedPath(_ connection: Connection) -> Mismatch? {
+  private func handedPath(_ connection: Connection) -> SettingMismatch? {
     let pass = connection.host.setting
     let keys = settings.filter { $0.origin.file == pass.origin.file }
     let script = keys.indices.dropFirst().first { keys[$0 - 1].text == "SCRIPT_FILENAME" }.map {
@@ -32,17 +32,17 @@ struct PathMismatches {
     let right = other.target + root.text.dropFirst(mount.target.count)
     // nginx needs its own root for static files, so only the path that it sends changes.
     let sent = script.map { SettingValue($0.text.prefix((variable?.count ?? 0) + 1), in: $0) }
-    return Mismatch(
+    return SettingMismatch(
       kind: .handedPath, service: service.name, wrong: sent ?? root.value,
       statement: "SCRIPT_FILENAME begins with \(root.text)",
       note: "\(server.name) has these files in \(right)",
       certainty: .likely, connection: connection, server: server.name,
       source: other.origin.evidence(text: "\(source):\(other.target)"),
-      corrections: sent.map { [Mismatch.Correction($0, right)] } ?? [])
+      corrections: sent.map { [SettingMismatch.Correction($0, right)] } ?? [])
   }
 
   /// A file is mounted under the name of one that the program reads, but in another folder.
-  private var misplacedFiles: [Mismatch] {
+  private var misplacedFiles: [SettingMismatch] {
     let named =
       settings.filter { $0.source != .mount && $0.text.hasPrefix("/") }.map(\.text)
       + stack.observation(of: service.name).command.map { String($0.drop { $0 != "/" }) }
@@ -59,10 +59,10 @@ struct PathMismatches {
         service.mount(holding: path) == nil && Self.stem(path.lastPathPart ?? "") == Self.stem(name)
       }.distinct()
       guard !isUsed, meant.count == 1 else { return nil }
-      return Mismatch(
+      return SettingMismatch(
         kind: .misplacedFile, service: service.name, wrong: mount.value,
         statement: "\(name) is mounted at \(mount.text)", note: "\(service.name) reads \(meant[0])",
-        certainty: .likely, corrections: [Mismatch.Correction(mount.value, meant[0])])
+        certainty: .likely, corrections: [SettingMismatch.Correction(mount.value, meant[0])])
     }
   }
 

@@ -6,13 +6,13 @@ struct SecretMismatches {
   let stack: Stack
   let service: ComposeService
 
-  var mismatches: [Mismatch] {
+  var mismatches: [SettingMismatch] {
     stack.settings(of: service.name).compactMap(quotes)
       + stack.connections(of: service).compactMap(sharedSecret)
   }
 
   /// `- PASSWORD="abc"`, where the quotes reach the program.
-  private func quotes(_ setting: Setting) -> Mismatch? {
+  private func quotes(_ setting: Setting) -> SettingMismatch? {
     guard let inner = setting.unquoted, service[environment: setting.name]?.isAssignment == true
     else { return nil }
     let connection = stack.connections(of: service).first {
@@ -22,9 +22,9 @@ struct SecretMismatches {
     // A server that has the same quotes has stored them.
     let isAgreed =
       server.map { stack.settings(of: $0.name).contains { $0.text == setting.text } } ?? false
-    var correction = Mismatch.Correction(setting.value, String(inner))
+    var correction = SettingMismatch.Correction(setting.value, String(inner))
     correction.reference = setting.written.map { String($0.dropFirst().dropLast()) }
-    return Mismatch(
+    return SettingMismatch(
       kind: .quotes, service: service.name, wrong: setting.value,
       statement: "\(setting.name) is written with quotes",
       note: "the quotes are a part of the value",
@@ -34,7 +34,7 @@ struct SecretMismatches {
   }
 
   /// A token or key of a server whose product is not known, which its client lacks.
-  private func sharedSecret(_ connection: Connection) -> Mismatch? {
+  private func sharedSecret(_ connection: Connection) -> SettingMismatch? {
     guard let server = stack.server(of: connection), stack.accounts(of: server) == nil,
       !connection.isUpstream
     else { return nil }
@@ -58,7 +58,7 @@ struct SecretMismatches {
     // Two programs may each have a SECRET_KEY of their own, but a token of one name is for each other.
     let isShared = wrong.name == right.name && wrong.words.last == "TOKEN"
     let place = right.value.place(seenFrom: wrong.value)
-    return Mismatch(
+    return SettingMismatch(
       kind: .sharedSecret, service: service.name, wrong: wrong.value,
       statement: wrong.text.isEmpty
         ? "it has no \(wrong.name) like \(place)"
@@ -66,7 +66,7 @@ struct SecretMismatches {
       note: "\(server.name) demands its secret", certainty: isShared ? .possible : .doubtful,
       connection: connection,
       server: server.name, source: right.evidence,
-      corrections: [Mismatch.Correction(wrong.value, like: right.value, isInURL: false)])
+      corrections: [SettingMismatch.Correction(wrong.value, like: right.value, isInURL: false)])
   }
 
   /// The variable that a client of the same image lacks.

@@ -1,6 +1,7 @@
 import Basics
 import BuiltInPatterns
 package import ComposeFile
+package import Docker
 
 /// Where a product keeps its data, by its image and settings.
 package struct DataLocation: Equatable, Sendable {
@@ -18,8 +19,8 @@ package struct DataLocation: Equatable, Sendable {
   package init?(
     _ service: ComposeService?, image: String, variables: [String: String], mounts: [String]
   ) {
-    let reference = ImageReference(image)
-    let product = service == nil ? Product.byImage[reference.name] : service?.product
+    let product =
+      service == nil ? ImageProduct(image, atLeast: .repackaged)?.product : service?.product
     let set = product?.store?.variable.flatMap { variables[$0] }.flatMap {
       $0.hasPrefix("/") ? $0 : nil
     }
@@ -87,5 +88,17 @@ extension ComposeProject {
     return mounts.filter { mount in
       volumes.contains { $0.name == mount.source && $0.driverOptions["type"] == "tmpfs" }
     }
+  }
+}
+
+extension DataLocation {
+  /// Where a service keeps its data; the settings of its container count before those of the file.
+  package init?(_ written: ComposeService?, _ container: ContainerInspection?) {
+    let variables =
+      container?.assignments ?? written?.environment.map { ($0.name, $0.value) } ?? []
+    self.init(
+      written, image: written?.image?.value ?? container?.ownImage ?? "",
+      variables: Dictionary(variables) { $1 },
+      mounts: container?.mounts.map(\.destination) ?? written?.volumes.map(\.target) ?? [])
   }
 }

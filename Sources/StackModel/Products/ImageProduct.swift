@@ -1,43 +1,52 @@
-import Basics
-package import BuiltInPatterns
-
-/// Recognizes products and versions by the names of images.
-package enum ImageProduct {
-  /// The product of an image, such as `postgres` for `postgres:18.1-alpine`; nil if it is not
-  /// known.
-  package static func of(image: String) -> String? {
-    let last = nameAndTag(image)
-    let name = last.split(separator: ":").first.map { $0.lowercased() } ?? last
-    // An exporter, console or module of a product is not the product: `prom/node-exporter:v1`.
-    let companions = ["exporter", "console", "admin", "t2v-", "-ui", "commander", "backup"]
-    guard !companions.contains(where: { name.contains($0) }) else { return nil }
-    return Product.all.first { $0.nameParts.contains { name.contains($0) } }?.family
+/// The known server that an image holds; the only way from an image to a `Product`.
+package struct ImageProduct {
+  /// How closely the image follows the product's own, the loosest first.
+  package enum Packaging: Comparable {
+    /// Its name only contains the product's (`my-postgres`), so it writes the product's lines.
+    case derived
+    /// It has the product's name (`bitnami/redis`), so it also has its ports and variables.
+    case repackaged
+    /// It is the official image or the vendor's, so it also has its paths and programs.
+    case official
   }
 
-  /// The texts that only the server's own lines have, where clients repeat its messages.
-  package static func logMarks(of product: String) -> [String] {
-    Product.all.filter { $0.family == product }.flatMap(\.logMarks)
+  package let product: Product
+  package let packaging: Packaging
+
+  /// Namespaces whose images are the vendor's own, or made from the official ones.
+  private static let vendorNamespaces: Set<String> = [
+    "pgvector", "postgis", "timescale",
+    "clickhouse", "coreos", "docker.elastic.co/elasticsearch", "gcr.io/etcd-development", "grafana",
+    "minio", "prom", "quay.io/coreos", "quay.io/minio", "quay.io/prometheus", "qdrant",
+    "semitechnologies", "cr.weaviate.io/semitechnologies", "valkey", "opensearchproject",
+  ]
+  /// An exporter, console or module of a product is not the product: `prom/node-exporter:v1`.
+  private static let companions = [
+    "exporter", "console", "admin", "t2v-", "-ui", "commander", "backup",
+  ]
+
+  /// Nil for an image that is not known, or is packaged more loosely than asked for.
+  package init?(_ image: String, atLeast wanted: Packaging = .derived) {
+    let reference = ImageReference(image)
+    let name = reference.name.lowercased()
+    if let named = Product.all.first(where: { $0.images.contains(name) }) {
+      let isOwn = reference.isOfficial || Self.vendorNamespaces.contains(reference.namespace)
+      (product, packaging) = (named, isOwn ? .official : .repackaged)
+    } else if wanted == .derived, !Self.companions.contains(where: { name.contains($0) }),
+      let similar = Product.all.first(where: { $0.nameParts.contains { name.contains($0) } })
+    {
+      (product, packaging) = (similar, .derived)
+    } else {
+      return nil
+    }
+    guard packaging >= wanted else { return nil }
   }
 
-  /// The folders of a product's own image.
-  package static func dataFolders(of product: String) -> [DataFolder] {
-    Product.all.filter { $0.family == product }.flatMap { $0.images.sorted() }
-      .flatMap(DataCatalog.builtIn.folders(ofImageNamed:))
-  }
+  /// The family of an image's product, such as `postgres` for `postgres:18.1-alpine`.
+  package static func of(image: String) -> String? { ImageProduct(image)?.product.family }
 
   /// The version in an image's tag; nil for `latest` and digests.
   package static func version(inImage image: String) -> String? {
-    let last = nameAndTag(image)
-    let parts = last.split(separator: ":")
-    guard parts.count == 2, parts[1].first?.isNumber == true || parts[1].first == "v" else {
-      return nil
-    }
-    return String(parts[1])
-  }
-
-  /// An image without its registry, path and digest.
-  private static func nameAndTag(_ image: String) -> String {
-    let path = image.split(separator: "@").first.map(String.init) ?? image
-    return path.lastPathPart ?? path
+    ImageReference(image).tag.flatMap { $0.first?.isNumber == true || $0.first == "v" ? $0 : nil }
   }
 }

@@ -1,4 +1,4 @@
-import BuiltInPatterns
+package import BuiltInPatterns
 import ComposeFile
 import YAML
 
@@ -58,9 +58,14 @@ package struct Product: Sendable {
 
 extension ComposeService {
   /// The product that the service runs, official image or another packaging of it.
-  package var product: Product? {
-    guard let name = imageReference?.name, let product = Product.byImage[name] else { return nil }
-    return runs(product) ? product : nil
+  package var product: Product? { product(.repackaged) }
+
+  /// The product, if the image is the official or vendor one, whose data paths are known.
+  package var officialProduct: Product? { product(.official) }
+
+  private func product(_ packaging: ImageProduct.Packaging) -> Product? {
+    let found = image.flatMap { ImageProduct($0.value, atLeast: packaging) }?.product
+    return found.flatMap { runs($0) ? $0 : nil }
   }
 
   /// Whether the command starts the server, and not a client or a job: `mysqldump -h a shop`.
@@ -74,23 +79,19 @@ extension ComposeService {
       name.contains("entrypoint") || programs.contains { $0 == name }
     }
   }
-
-  /// The product, if the image is the official or vendor one, whose data paths are known.
-  package var officialProduct: Product? {
-    guard let image = imageReference, let product else { return nil }
-    if image.isOfficial { return product }
-    return Product.vendorNamespaces.contains(image.namespace) ? product : nil
-  }
 }
 
 extension Product {
-  /// Namespaces whose images are the vendor's own, or made from the official ones.
-  package static let vendorNamespaces: Set<String> = [
-    "pgvector", "postgis", "timescale",
-    "clickhouse", "coreos", "docker.elastic.co/elasticsearch", "gcr.io/etcd-development", "grafana",
-    "minio", "prom", "quay.io/coreos", "quay.io/minio", "quay.io/prometheus", "qdrant",
-    "semitechnologies", "cr.weaviate.io/semitechnologies", "valkey", "opensearchproject",
-  ]
+  /// The texts that only the server's own lines have, where clients repeat its messages.
+  package static func logMarks(ofFamily family: String) -> [String] {
+    all.filter { $0.family == family }.flatMap(\.logMarks)
+  }
+
+  /// The folders of the own images of a family.
+  package static func dataFolders(ofFamily family: String) -> [DataFolder] {
+    all.filter { $0.family == family }.flatMap { $0.images.sorted() }
+      .flatMap(DataCatalog.builtIn.folders(ofImageNamed:))
+  }
 
   /// The product whose clients use a URL scheme, also with a driver: `postgresql+asyncpg`.
   static func implied(scheme: String) -> Product? {
@@ -105,9 +106,5 @@ extension Product {
 
   private static let byHint: [String: Product] = Dictionary(
     all.flatMap { product in product.hints.map { ($0, product) } }
-  ) { first, _ in first }
-
-  package static let byImage: [String: Product] = Dictionary(
-    all.flatMap { product in product.images.map { ($0, product) } }
   ) { first, _ in first }
 }

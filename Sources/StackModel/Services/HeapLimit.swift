@@ -2,7 +2,7 @@ import ComposeFile
 package import Findings
 
 /// A program's configured limit for its heap or cache.
-package struct HeapLimit {
+package struct HeapLimit: Sendable {
   /// The option or variable that sets it.
   package var name: String
   package var bytes: Int

@@ -1,7 +1,7 @@
 package import Findings
 import StackModel
 
-extension Mismatch {
+extension SettingMismatch {
   /// The id of the cause under which the mismatch is reported.
   var causeID: String {
     let hasOwnLogin = ["postgres", "mariadb", "redis", "rabbitmq"].contains(product)

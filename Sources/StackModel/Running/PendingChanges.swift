@@ -1,9 +1,7 @@
-import Basics
 package import ComposeFile
-package import Diagnosis
 
 /// The settings in which a new container would differ from the present one before any repair.
-package struct OtherChanges {
+package struct PendingChanges: Sendable {
   /// One setting with its old and new value; nil where there is none.
   package struct Change: Equatable, Sendable {
     package var setting: String
@@ -18,14 +16,11 @@ package struct OtherChanges {
     }
   }
 
-  private let service: String
+  package let service: String
   package var changes: [Change] = []
 
-  private static let maxListed = 6
-  private static let maxValueCharacters = 200
-
   /// Compares a container with the project that compose would make it from.
-  package init(of container: RemedyEvidence.Container, in project: ComposeProject) {
+  package init(of container: RunningContainer, in project: ComposeProject) {
     service = container.service
     guard let written = project[service: service] else { return }
     let arguments = Array(container.command.dropFirst(container.entrypoint.count))
@@ -49,25 +44,7 @@ package struct OtherChanges {
     changes += Self.removedMounts(written, container) + Self.ports(written, container)
   }
 
-  /// The changes as an obstacle to a repair; nil if there are none.
-  package var obstacle: Remedy.Obstacle? {
-    guard !changes.isEmpty else { return nil }
-    func text(_ value: String?) -> String {
-      guard let value else { return "none" }
-      // A part of a secret would not be recognised as one, so a long value is left out whole.
-      return value.count > Self.maxValueCharacters ? "a long value" : "'\(value)'"
-    }
-    let list = changes.map { change in
-      SecretName.isSecret(change.setting)
-        ? "\(change.setting) (not shown)"
-        : "\(change.setting) (now \(text(change.old)), then \(text(change.new)))"
-    }
-    return Remedy.Obstacle(
-      .otherChanges, service: service,
-      "A new container of \(service) would also differ in \(list.listed(max: Self.maxListed)).")
-  }
-
-  private static func variables(_ written: ComposeService, _ container: RemedyEvidence.Container)
+  private static func variables(_ written: ComposeService, _ container: RunningContainer)
     -> [Change]
   {
     guard !container.environment.isEmpty else { return [] }
@@ -79,7 +56,7 @@ package struct OtherChanges {
     }
   }
 
-  private static func process(_ written: ComposeService, _ container: RemedyEvidence.Container)
+  private static func process(_ written: ComposeService, _ container: RunningContainer)
     -> [Change]
   {
     let entrypoint = container.entrypoint.joined(separator: " ")
@@ -94,7 +71,7 @@ package struct OtherChanges {
 
   /// The folders and named volumes that the files no longer mount.
   private static func removedMounts(
-    _ written: ComposeService, _ container: RemedyEvidence.Container
+    _ written: ComposeService, _ container: RunningContainer
   )
     -> [Change]
   {
@@ -106,7 +83,7 @@ package struct OtherChanges {
     }.map { Change("mount at \($0.target)", old: $0.source, new: nil) }
   }
 
-  private static func ports(_ written: ComposeService, _ container: RemedyEvidence.Container)
+  private static func ports(_ written: ComposeService, _ container: RunningContainer)
     -> [Change]
   {
     // How the engine lists a range differs between releases.
@@ -115,7 +92,7 @@ package struct OtherChanges {
     else { return [] }
     let new = Set(
       written.ports.map { port in
-        RemedyEvidence.Container.port(
+        RunningContainer.port(
           address: port.hostAddress ?? "",
           published: port.published.map { "\($0.lowerBound)" } ?? "",
           target: "\(port.target.lowerBound)/\(port.networkProtocol)")

@@ -1,5 +1,3 @@
-package import Docker
-
 extension ContainerInspection {
   /// The entries of the environment that have a value, in their order.
   package var assignments: [(name: String, value: String)] {

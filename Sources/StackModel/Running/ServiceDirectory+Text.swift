@@ -1,26 +1,7 @@
 import Basics
-import ComposeFile
-import Docker
 
-/// Finds the services of a stack that a setting or a log line names.
-struct ServiceAddresses {
-  /// The service of each name, alias and IP address, in lower case.
-  private var services: [String: String] = [:]
-
-  init(
-    services names: some Sequence<String>, _ project: ComposeProject?,
-    _ containers: [ContainerInspection]
-  ) {
-    for container in containers where !container.isOneOff {
-      let own = [container.name] + container.networks.flatMap { $0.aliases + $0.addresses }
-      for name in own where !name.isEmpty { services[name.lowercased()] = container.service }
-    }
-    for service in project?.services ?? [] {
-      if let name = service.containerName?.value { services[name.lowercased()] = service.name }
-    }
-    for name in names { services[name.lowercased()] = name }
-  }
-
+/// Finds the services that a setting or a log line names.
+extension ServiceDirectory {
   /// The services used as a host in a text: `db:5432`, `http://api/`, `user@db`.
   ///
   /// - Parameters:
@@ -28,7 +9,7 @@ struct ServiceAddresses {
   ///   - acceptsBareNames: Whether a name counts wherever it stands. That is right for a message
   ///     about a connection, and wrong for most others: services are called `api` and `worker`.
   /// - Returns: The services, sorted.
-  func services(in text: String, acceptsBareNames: Bool) -> [String] {
+  package func services(in text: String, acceptsBareNames: Bool) -> [String] {
     let bytes = Array(text.utf8.prefix(Self.maxBytes))
     var found: Set<String> = []
     for word in bytes.split(whereSeparator: { !Self.isOfName($0) }) {

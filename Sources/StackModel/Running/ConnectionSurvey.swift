@@ -1,44 +1,40 @@
+import ComposeFile
+import Docker
 import Findings
 
-/// Compares the connection errors in logs with addresses, networks and listening ports.
+/// Compares the connection errors in logs with the addresses, networks and listeners of the model.
 struct ConnectionSurvey {
   private let records: EngineRecords
-  private let names: Set<String>
+  private let directory: ServiceDirectory
   /// Whether all services are known, so that an unknown host name is an error.
   private let isStackKnown: Bool
-  /// The listening endpoints of each service, from a check or else from its log.
-  private let listening: [String: [PeerEndpoint]]
-  private let loggedListening: [String: [PeerEndpoint]]
   /// When each service last logged that it listens.
   private let listeningSince: [String: Timestamp]
   private let looping: Set<String>
   private let recreatedPeers: [String: [String]]
 
-  init(
-    records: EngineRecords, findings: [Finding], services: [String], loggedServices: [String]
-  ) {
-    self.records = records
-    names = Set(services + loggedServices)
+  /// The findings that have another name where the client is a proxy.
+  private static let namesForProxies = [
+    "peer-listens-elsewhere": "upstream-listens-elsewhere",
+    "peer-address-changed": "upstream-address-changed",
+  ]
+
+  private var listening: [String: [PeerEndpoint]] { directory.listeners }
+
+  init(_ stack: Stack, findings: [Finding]) {
+    (records, directory) = (stack.engine, stack.directory)
     // People attach `docker inspect` of the one container that fails.
-    isStackKnown = records.inspections.values.count > 1 || !services.isEmpty
-    var listening: [String: [PeerEndpoint]] = [:]
+    isStackKnown = records.inspections.values.count > 1 || !stack.project.services.isEmpty
     var since: [String: Timestamp] = [:]
     for finding in findings {
-      guard let service = finding.subject?.name else { continue }
-      let texts = finding.values["listening"] ?? []
-      listening[service, default: []] += texts.compactMap(PeerEndpoint.init)
-      let isReady =
-        !texts.isEmpty || finding.id.hasSuffix("/ready") || finding.id.hasSuffix("/started")
-      if isReady, let last = finding.last { since[service] = max(since[service] ?? last, last) }
-    }
-    loggedListening = listening
-    self.listening = listening.merging(records.settledListeners.mapValues { $0.map(\.endpoint) }) {
-      $1
+      let isReady = finding.values["listening"] != nil || finding.condition == .ready
+      guard isReady, let service = finding.subject?.name, let last = finding.last else { continue }
+      since[service] = max(since[service] ?? last, last)
     }
     listeningSince = since
     let own = records.findings()
     looping = Set(
-      own.filter { $0.id.hasPrefix("container/restart-loop") }.compactMap(\.subject?.name))
+      own.filter { EngineRecords.loopIDs.contains($0.id) }.compactMap(\.subject?.name))
     recreatedPeers = Dictionary(
       own.filter { $0.id == "container/peer-recreated" }
         .map { ($0.subject?.name ?? "", $0.values["peer"] ?? []) }, uniquingKeysWith: +)
@@ -53,7 +49,7 @@ struct ConnectionSurvey {
     for server in finding.id == "haproxy/check-refused" ? finding.values["server"] ?? [] : [] {
       let name = server.split(separator: "/").last.map { $0.lowercased() } ?? ""
       let peer = PeerEndpoint(host: name, port: nil)
-      guard service(of: peer) != nil else { continue }
+      guard directory.service(at: peer) != nil else { continue }
       list += [failed(peer, by: client, finding, isRefused: true)].compactMap { $0 }
     }
     for kind in ["refused", "unreachable"] {
@@ -94,7 +90,7 @@ struct ConnectionSurvey {
         // A check also sees admin and debug ports, without which the service works.
         isOnLoopback(listeners, port)
           && (listeners.allSatisfy(\.isLoopback)
-            || isOnLoopback(loggedListening[container.service] ?? [], port))
+            || isOnLoopback(directory.loggedListeners[container.service] ?? [], port))
       }
       guard container.state.isRunning, let port = hidden.first else { return nil }
       return Finding(
@@ -134,14 +130,14 @@ struct ConnectionSurvey {
         "peer-host-gateway", "It connects to the host by a name that this engine does not define",
         peer, finding)
     }
-    guard let service = service(of: peer) else {
+    guard let service = directory.service(at: peer) else {
       // Without any list of what exists, a name cannot be called unknown.
       guard isStackKnown, !peer.host.contains(".") else { return nil }
       return makeFinding(
         "peer-unknown-host", "It connects to a host that is not a service of this stack", peer,
         finding)
     }
-    if !shareNetwork(client, service) { return noNetwork(peer, finding, service) }
+    if !directory.shareNetwork(client, service) { return noNetwork(peer, finding, service) }
     if isDown(service) { return down(peer, finding, service) }
     return earlyOrRefused(peer, by: client, finding, service)
   }
@@ -160,7 +156,7 @@ struct ConnectionSurvey {
       return makeFinding(
         "peer-is-self", "It connects to its own container (localhost)", peer, finding)
     }
-    guard let service = service(of: peer) else {
+    guard let service = directory.service(at: peer) else {
       return unassignedAddress(peer, by: client, finding)
     }
     guard service != client else { return nil }
@@ -176,13 +172,13 @@ struct ConnectionSurvey {
         peer, finding, service)
     }
     // nginx resolves its upstreams when it starts; a container made later cannot have been meant.
-    if mayBeStale, finding.id.hasPrefix("nginx/"), startedAfter(service, client) {
+    if mayBeStale, finding.family == "nginx", startedAfter(service, client) {
       return makeFinding(
         "peer-address-changed",
         "It connects to an address that has since gone to another container",
         peer, finding, service)
     }
-    if !shareNetwork(client, service) { return noNetwork(peer, finding, service) }
+    if !directory.shareNetwork(client, service) { return noNetwork(peer, finding, service) }
     guard isRefused else { return nil }
     let listeners = listening[service] ?? []
     if let port = peer.port, listeners.contains(where: { $0.port != nil }),
@@ -212,7 +208,7 @@ struct ConnectionSurvey {
         "peer-address-changed", "It connects to an address that no container has any more", peer,
         finding)
     }
-    if let named = listening.first(where: { $0.value.contains { $0.host == peer.host } })?.key {
+    if let named = directory.service(listeningAt: peer.host) {
       return isDown(named) ? down(peer, finding, named) : nil
     }
     let ended = records.inspections.values.filter { !$0.state.isRunning && $0.service != client }
@@ -288,22 +284,6 @@ struct ConnectionSurvey {
     records.container(of: service)
   }
 
-  private func service(of peer: PeerEndpoint) -> String? {
-    if peer.isAddress {
-      let holder = records.inspections.values
-        .first { $0.networks.contains { $0.addresses.contains(peer.host) } }
-      // Without inspect data, a logged listening address identifies the service.
-      return holder?.service
-        ?? (records.inspections.isEmpty
-          ? listening.first { $0.value.contains { $0.host == peer.host } }?.key : nil)
-    }
-    let found = records.inspections.values.first { container in
-      container.service.lowercased() == peer.host || container.name.lowercased() == peer.host
-        || container.networks.contains { $0.aliases.contains { $0.lowercased() == peer.host } }
-    }
-    return found?.service ?? names.first { $0.lowercased() == peer.host }
-  }
-
   private func isDown(_ service: String) -> Bool {
     guard let container = container(service) else { return !records.inspections.isEmpty }
     return looping.contains(service) || !container.state.isRunning
@@ -318,13 +298,6 @@ struct ConnectionSurvey {
       return false
     }
     return one > two
-  }
-
-  private func shareNetwork(_ one: String, _ other: String) -> Bool {
-    guard let left = container(one), let right = container(other) else { return true }
-    let (names, others) = (left.networks.map(\.name), right.networks.map(\.name))
-    guard !names.isEmpty, !others.isEmpty else { return true }
-    return !Set(names).isDisjoint(with: others)
   }
 
   /// Whether an address is in the ranges that engines give to containers: `172.18.0.2`.
@@ -361,11 +334,8 @@ struct ConnectionSurvey {
     values["peer"] = [peer.port.map { "\(peer.host):\($0)" } ?? peer.host]
     if let service { values["service"] = [service] }
     let isPassed = id == "peer-came-up" || id == "peer-replaced-since"
-    let isProxy = finding.id.hasPrefix("nginx/") || finding.id.hasPrefix("haproxy/")
-    var name = id
-    if isProxy, ["peer-listens-elsewhere", "peer-address-changed"].contains(id) {
-      name = "upstream" + id.dropFirst("peer".count)
-    }
+    let isProxy = ["nginx", "haproxy"].contains(finding.family)
+    let name = (isProxy ? Self.namesForProxies[id] : nil) ?? id
     return Finding(
       // From logs alone it must not count as a second kind of evidence.
       id: "container/" + name, kind: isStackKnown ? .container : .log,

@@ -1,6 +1,6 @@
 package import Findings
 
-extension EngineRecords {
+extension Stack {
   /// Compares the connection errors in logs with the engine's records.
   ///
   /// It reads these values of log findings: `refused` (an endpoint), or `refused-host` and
@@ -29,16 +29,10 @@ extension EngineRecords {
   /// Where a proxy is the client, `upstream-listens-elsewhere` and `upstream-address-changed` stand
   /// for the two that begin with `peer-`.
   ///
-  /// - Parameters:
-  ///   - findings: Findings of the logs, subjects being services.
-  ///   - services: More names that resolve: services of the compose file.
-  ///   - loggedServices: The services that have logs; there may be others.
+  /// - Parameter findings: Findings of the logs, subjects being services.
   /// - Returns: One finding per id and client.
-  package func connectionFindings(
-    for findings: [Finding], services: [String] = [], loggedServices: [String] = []
-  ) -> [Finding] {
-    let survey = ConnectionSurvey(
-      records: self, findings: findings, services: services, loggedServices: loggedServices)
+  package func connectionFindings(for findings: [Finding]) -> [Finding] {
+    let survey = ConnectionSurvey(self, findings: findings)
     var list =
       findings.flatMap(survey.explain) + survey.wrongPortProbes() + survey.loopbackPublishers()
     // If one client gave up, the start order is wrong even though another succeeded.

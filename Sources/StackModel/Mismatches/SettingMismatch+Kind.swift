@@ -1,6 +1,6 @@
 package import Findings
 
-extension Mismatch.Kind {
+extension SettingMismatch.Kind {
   /// The id of its finding.
   package var id: String {
     switch self {
@@ -69,7 +69,7 @@ extension Mismatch.Kind {
   }
 }
 
-extension Mismatch {
+extension SettingMismatch {
   /// A sentence about this stack: `app cannot reach db: DB_HOST is localhost`.
   package var headline: String {
     let failure =
@@ -125,7 +125,7 @@ extension Mismatch {
   }
 }
 
-extension Mismatch.Correction {
+extension SettingMismatch.Correction {
   /// The text of one setting after all of its corrections.
   package static func text(after corrections: [Self]) -> String {
     var bytes = Array((corrections.first?.wrong.setting.text ?? "").utf8)

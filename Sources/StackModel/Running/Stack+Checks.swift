@@ -1,0 +1,116 @@
+import Docker
+package import Findings
+
+extension Stack {
+  /// The mismatches that checks saw, as findings, with what else the checks show.
+  ///
+  /// A mismatch that a current error confirms takes its times; no finding is an error by itself.
+  ///
+  /// - Parameter findings: The current findings, including those of `connectionFindings`.
+  /// - Returns: One finding per id and service.
+  package func checkFindings(for findings: [Finding]) -> [Finding] {
+    let limits = mismatches.ofLimits.compactMap { finding(of: $0, findings) }
+    return FindingSet(engine.checkFindings(for: findings) + storageFindings(findings) + limits).all
+  }
+
+  // MARK: Storage
+
+  /// The closed mounts that a permission error names, and the first closed data folder of another service.
+  ///
+  /// Only one data folder is given, so that the values of its finding belong to one service.
+  private func storageFindings(_ findings: [Finding]) -> [Finding] {
+    let errors = findings.filter { $0.condition == .deniedPath }
+    let all = mismatches.ofStorage
+    let named = all.filter { $0.kind != .unwritableData }.flatMap { mismatch in
+      let container = mismatch.container
+      return errors.filter { $0.subject?.name == mismatch.service }.flatMap { error in
+        error.paths.filter {
+          container.mount(holding: container.absolutePath($0))?.destination == mismatch.path
+        }.map { _ in finding(of: mismatch, confirming: error) }
+      }
+    }
+    let silent = all.first { mismatch in
+      mismatch.kind == .unwritableData && !named.contains { $0.subject?.name == mismatch.service }
+    }
+    return named + [silent].compactMap { $0 }.map { finding(of: $0, confirming: nil) }
+  }
+
+  private func finding(of mismatch: StorageMismatch, confirming error: Finding?) -> Finding {
+    let (path, user, status) = (mismatch.path, mismatch.user.text, mismatch.status)
+    let (owner, mode) = ("\(status.uid):\(status.gid)", String(status.mode, radix: 8))
+    var values = ["path": [path], "user": [user], "current-owner": [owner]]
+    if mismatch.kind != .unwritableData {
+      (values["mount"], values["mode"]) = ([path], [mode])
+    } else if mismatch.container.mount(holding: path)?.destination == path {
+      // A repair changes the owner of a whole mount, which is right only if that is the folder.
+      (values["data"], values["owner"]) = ([path], [user])
+    }
+    let (name, text) =
+      switch mismatch.kind {
+      case .unwritableMount: ("path-not-writable", "It runs as \(user) and may not write to")
+      case .unreadableMount: ("path-not-readable", "It runs as \(user) and may not read")
+      case .unwritableData: ("data-not-writable", "It works as \(user) and may not write to")
+      }
+    return engine.checkFinding(
+      name, "\(text) \(path), which belongs to \(owner) with mode \(mode)",
+      service: mismatch.service, values: values, confirming: error)
+  }
+
+  // MARK: Limits
+
+  /// The finding of a limit that is used up: a cause where an error confirms it, or else a risk.
+  private func finding(of mismatch: LimitMismatch, _ findings: [Finding]) -> Finding? {
+    let service = mismatch.service
+    switch mismatch.kind {
+    case .heap: return nil
+    case .memory(let use):
+      // A program with a fixed heap may work well just below its limit.
+      let timeout = findings.first { isTimeout($0, of: service) }
+      return engine.checkFinding(
+        timeout == nil ? "memory-nearly-full" : "memory-used-up",
+        "It uses \(use.used >> 20) of the \(use.limit >> 20) MiB that its limit allows",
+        service: service,
+        values: [
+          "used": ["\(use.used >> 20)"], "limit": ["\(use.limit >> 20)"], "service": [service],
+        ],
+        confirming: timeout)
+    case .openFiles(let use):
+      return engine.checkFinding(
+        "open-files-used-up",
+        "A process has \(use.used) of the \(use.limit) open files that its limit allows",
+        service: service, values: ["used": ["\(use.used)"], "limit": ["\(use.limit)"]])
+    case .space(let space, let path):
+      let error = failedWrite(to: path, of: service, findings)
+      let free =
+        space.freeInodes == 0
+        ? "no free inodes" : "\(space.freeBytes >> 20) of \(space.totalBytes >> 20) MiB free"
+      return engine.checkFinding(
+        error == nil ? "disk-nearly-full" : "disk-full", "\(path) has \(free)", service: service,
+        values: ["mount": [path]], confirming: error)
+    }
+  }
+
+  /// The error that a full file system explains.
+  ///
+  /// Only the client may log that its server is full. All containers share the root disk.
+  private func failedWrite(to path: String, of service: String, _ findings: [Finding]) -> Finding? {
+    let errors = findings.filter { $0.condition == .fullDisk }
+    let isFullAtReporter = mismatches.ofLimits.contains { other in
+      guard case .space = other.kind else { return false }
+      return errors.contains { $0.subject?.name == other.service }
+    }
+    return errors.first { $0.subject?.name == service }
+      ?? (isFullAtReporter || path == "/" ? nil : errors.first)
+  }
+
+  /// Whether a finding shows a timeout in a service, or in a client that names it.
+  private func isTimeout(_ finding: Finding, of service: String) -> Bool {
+    guard finding.severity >= .warning, finding.kind != .compose else { return false }
+    return finding.samples.contains { sample in
+      let text = sample.text.lowercased()
+      return ["timed out", "timeout", "deadline exceeded"].contains { text.contains($0) }
+        && (finding.subject?.name == service
+          || directory.services(in: text, acceptsBareNames: true).contains(service))
+    }
+  }
+}
