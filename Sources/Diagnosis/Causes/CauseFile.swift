@@ -115,9 +115,12 @@ package struct CauseFile {
     let cause = try required(node, "cause")
     var condition = try self.condition(node)
     condition.when += strings(node["ruled-out-by"])
+    let because = try required(node, "because")
+    // Files without the key `message` begin their reason with the message in quotes.
+    let quoted = because.first == "\"" ? String(because.dropFirst().prefix { $0 != "\"" }) : nil
     return Cause.Confusion(
-      cause: cause, title: node["title"]?.text ?? cause, because: try required(node, "because"),
-      condition: condition, message: node["message"]?.text)
+      cause: cause, title: node["title"]?.text ?? cause, because: because, condition: condition,
+      message: node["message"]?.text ?? quoted)
   }
 
   private func gap(_ node: YAMLNode) throws(CauseFileError) -> Cause.Gap {
