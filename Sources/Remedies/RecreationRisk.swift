@@ -58,7 +58,11 @@ struct RecreationRisk {
   private func otherChanges(_ known: KnownService) -> Remedy.Obstacle? {
     // The analysed files say nothing about a container that was made from others.
     let isComparable = known.invocation.flatMap { evidence.stack.invocation?.hasSameFiles(as: $0) }
-    guard isComparable ?? true, let container = evidence.containers(of: known.service).first else {
+    let hasVariables =
+      known.invocation?.environmentFiles?.count ?? 0 <= project.environmentFiles.count
+    guard isComparable ?? true, hasVariables,
+      let container = evidence.containers(of: known.service).first
+    else {
       return nil
     }
     return PendingChanges(of: container, in: project).obstacle

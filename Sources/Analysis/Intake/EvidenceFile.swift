@@ -5,7 +5,7 @@ package import LogStream
 /// One input with the tree that can open it.
 package struct EvidenceFile {
   let tree: EvidenceTree
-  let entry: EvidenceEntry
+  var entry: EvidenceEntry
   var kind: EvidenceKind
   /// The container that the log's path in a bundle names.
   var container: String?

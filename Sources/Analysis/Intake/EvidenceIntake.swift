@@ -68,6 +68,7 @@ package struct EvidenceIntake {
       add(file)
     }
     parseInspectOutput()
+    placeEnvironmentFiles(among: zip(found, names).filter(\.0.isNamed).map(\.1))
     files.sort { $0.path < $1.path }
     markEnvironmentFiles()
     let empty = files(.empty)
@@ -85,6 +86,14 @@ package struct EvidenceIntake {
       guard let (bytes, isCut) = try? file.contents(limit: EvidenceReader.maxFileBytes), !isCut
       else { continue }
       files[index].inspected = InspectOutput.parse(bytes)
+    }
+  }
+
+  /// Puts env files that the user named beside a bundle where compose had them.
+  private mutating func placeEnvironmentFiles(among named: [String]) {
+    let places = ProjectEnvironmentFiles.places(of: named, in: self)
+    for (index, file) in files.enumerated() {
+      if let place = places[file.path] { files[index].entry.path = place }
     }
   }
 

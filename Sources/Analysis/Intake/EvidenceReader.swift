@@ -163,12 +163,16 @@ package struct EvidenceReader {
     return try? file.contents(limit: 4 << 20).bytes
   }
 
+  /// What the labels of the input's containers say about their project.
+  var labels: ProjectLabels {
+    let containers = intake.files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
+    return ProjectLabels(containers, planned: workspace?.planned)
+  }
+
   /// The paths that services name under `env_file`, and those that `--env-file` named.
   var environmentFilesOfServices: Set<String> {
     guard !intake.files(.composeFile).isEmpty else { return [] }
-    let containers = intake.files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
     var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
-    let labels = ProjectLabels(containers, planned: workspace?.planned)
     guard let project = composeProject(labels, &inputs, &problems) else {
       return []
     }
@@ -197,7 +201,7 @@ package struct EvidenceReader {
     // Compose did not read `.env` if it was given other files, so that is no substitute for them.
     let variables = invocation?.environmentFiles.map(paths)
     for (name, path) in zip(invocation?.environmentFiles ?? [], variables ?? []) where path == nil {
-      problems.append("\(name), from which compose took its variables, is not in the input")
+      problems.append(ProjectEnvironmentFiles.notice(ofMissing: name))
     }
     let project = labels.project(
       files: chosen, environmentFiles: variables?.compactMap { $0 }, folder: folder.lastPathPart,
@@ -212,12 +216,16 @@ package struct EvidenceReader {
             : "another compose file is taken for the stack's: \(chosen.joined(separator: ", "))"))
     }
     for file in intake.files(.environmentFile) { inputs.append(used(file, file.entry.size)) }
-    for warning in project.warnings.prefix(20) { problems.append("\(warning)") }
+    // The missing file may have set any variable.
+    let hasVariables = variables?.contains(nil) != true
+    for warning in project.warnings.filter({ hasVariables || $0.kind != .variable }).prefix(20) {
+      problems.append("\(warning)")
+    }
     return project
   }
 
   /// The file that compose itself would take, with its override; else the first one.
-  private static func projectFiles(_ paths: [String]) -> [String] {
+  static func projectFiles(_ paths: [String]) -> [String] {
     let shallow = paths.sorted {
       ($0.split(separator: "/").count, $0) < ($1.split(separator: "/").count, $1)
     }

@@ -22,7 +22,10 @@ package struct LiveEvidence {
   /// The user's compose options, which stand in for the labels where there is no container.
   var planned: ComposeInvocation?
 
-  package init(environment: [String: String], composeFiles: [String] = []) {
+  package init(environment: [String: String], composeFiles: [String] = [], profiles: [String] = [])
+  {
+    planned = ComposeInvocation()
+    planned?.profiles = profiles
     program = DockerProgram(environment: environment)
     self.environment = environment
     self.composeFiles = composeFiles

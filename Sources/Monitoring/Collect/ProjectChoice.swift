@@ -1,9 +1,10 @@
 import Analysis
 import Basics
-import ComposeFile
+package import ComposeFile
 import Diagnosis
 import Docker
 import EvidenceFiles
+import Live
 import LogStream
 
 /// The compose project that a command line means, found as `docker compose` finds it.
@@ -72,6 +73,29 @@ package struct ProjectChoice: Equatable, Sendable {
     name = options.name ?? environment["COMPOSE_PROJECT_NAME"].flatMap { $0.isEmpty ? nil : $0 }
   }
 
+  /// The project with the files that its containers were made from; nil if the engine has none.
+  package init?(started name: String, profiles: [String], _ environment: [String: String]) {
+    let program = DockerProgram(environment: environment)
+    let listing = try? program.query(.list(ContainerChoice(project: name)))
+    let ids = ListedContainer.list(listing ?? []).map(\.id)
+    guard !ids.isEmpty, let json = try? program.query(.inspect(ids)),
+      let containers = try? ContainerInspection.list(json: json),
+      let invocation = ProjectLabels(containers).invocation, !invocation.files.isEmpty
+    else { return nil }
+    (folder, self.name) = (invocation.folder, name)
+    options = Options(
+      name: name, files: invocation.files, environmentFiles: invocation.environmentFiles ?? [],
+      profiles: profiles)
+  }
+
+  /// The name that the project's containers have, or will have once it is started.
+  package func nameInEngine(_ environment: [String: String]) -> String {
+    if let name { return name }
+    let listing = try? DockerProgram(environment: environment).query(.list(ContainerChoice()))
+    return name(among: ListedContainer.list(listing ?? []), environment)
+      ?? defaultName(project(environment))
+  }
+
   /// The path of a project file from any folder.
   package func path(_ file: String) -> String { file.hasPrefix("/") ? file : "\(folder)/\(file)" }
 
@@ -85,7 +109,8 @@ package struct ProjectChoice: Equatable, Sendable {
     project(environment)[service: service] != nil
   }
 
-  private func project(_ environment: [String: String]) -> ComposeProject {
+  /// Reads the project as compose would with these options.
+  package func project(_ environment: [String: String]) -> ComposeProject {
     ComposeProject(
       files: options.files, environment: environment.filter { $0.key != "COMPOSE_FILE" },
       profiles: options.profiles,

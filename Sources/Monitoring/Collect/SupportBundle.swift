@@ -1,5 +1,6 @@
 import Analysis
 import Basics
+import Diagnosis
 import Docker
 import Findings
 package import Live
@@ -87,6 +88,7 @@ package struct SupportBundle {
     let all = choice == ContainerChoice() ? ListedContainer.list(list) : nil
     var workspace = Workspace(folder: project?.folder ?? "")
     (workspace.isLive, workspace.isWhole) = (isTemporary, names.isEmpty)
+    workspace.profiles = source.planned?.profiles ?? []
     if let project, let all {
       (workspace.profiles, workspace.namedService) = (project.options.profiles, project.service)
       choice.project = project.name(among: all, source.environment)

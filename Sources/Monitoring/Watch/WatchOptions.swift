@@ -8,6 +8,8 @@ package struct WatchOptions {
   package var names: [String] = []
   package var readsInput = false
   package var choice = ContainerChoice()
+  /// The options of compose that the user gave.
+  package var project = ProjectChoice.Options()
   package var composeFiles: [String] = []
   package var tail: Int? = 20_000
   package var since: String?

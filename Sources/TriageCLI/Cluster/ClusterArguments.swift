@@ -1,5 +1,6 @@
 import WeaviateTriage
 import Findings
+import Monitoring
 import Weaviate
 
 /// The arguments that `cluster` and `probe` share: node addresses and the API key.
@@ -7,6 +8,8 @@ struct ClusterArguments {
   var endpoints: [NodeEndpoint] = []
   var saved: [String]
   var composeFiles: [String]
+  /// The project that `-p`, `-f`, `--env-file` and `--profile` select; nil without them.
+  var project: ProjectChoice?
   var format: PageFormat
   var threshold: Severity
   var width: Int?
@@ -16,22 +19,23 @@ struct ClusterArguments {
   var authorityFile: String?
 
   /// The options that `cluster` and `probe` have in common.
-  static let options: [OptionSyntax] = [
-    OptionSyntax(
-      "--node", .text("URL"), isRepeatable: true,
-      summary: "a node's address: http://HOST:PORT or NAME=http://HOST:PORT"),
-    OptionSyntax(
-      "--compose", .file, isRepeatable: true, summary: "the compose file of the cluster"),
-    ClusterKeyOptions.keyFile,
-    OptionSyntax("--ca-file", .file, summary: "CA certificates to trust for HTTPS"),
-    OptionSyntax("--timeout", .seconds(0.1...120), summary: "time limit for each response"),
-    OptionSyntax(
-      "--format", .choice("FORMAT", ["terminal", "markdown", "json"]), summary: "output format"
-    ),
-    OptionSyntax(
-      "--width", .integer("COLUMNS", 40...1000),
-      summary: "output width (default: terminal width, or 80)"),
-  ]
+  static let options: [OptionSyntax] =
+    [
+      OptionSyntax(
+        "--node", .text("URL"), isRepeatable: true,
+        summary: "a node's address: http://HOST:PORT or NAME=http://HOST:PORT"),
+      OptionSyntax(
+        "--compose", .file, isRepeatable: true, summary: "the compose file of the cluster"),
+      ClusterKeyOptions.keyFile,
+      OptionSyntax("--ca-file", .file, summary: "CA certificates to trust for HTTPS"),
+      OptionSyntax("--timeout", .seconds(0.1...120), summary: "time limit for each response"),
+      OptionSyntax(
+        "--format", .choice("FORMAT", ["terminal", "markdown", "json"]), summary: "output format"
+      ),
+      OptionSyntax(
+        "--width", .integer("COLUMNS", 40...1000),
+        summary: "output width (default: terminal width, or 80)"),
+    ] + ProjectChoice.Options.syntax
 
   /// Rejected options: a key on the command line is visible in the process list.
   static let refused: [String: String] = {
@@ -63,6 +67,26 @@ struct ClusterArguments {
         throw UsageError("--node \(endpoint.service) is given twice")
       }
       endpoints.append(endpoint)
+    }
+  }
+
+  /// Finds the project of compose's options; with `-p` and no file, the engine knows the files.
+  mutating func selectProject(_ words: CommandWords, _ environment: [String: String])
+    throws(UsageError)
+  {
+    let options = ProjectChoice.Options(words)
+    guard !options.isEmpty else { return }
+    guard composeFiles.isEmpty, saved.isEmpty else {
+      throw UsageError(
+        "-p, -f, --env-file and --profile cannot be combined with --compose or --saved")
+    }
+    guard let name = options.name, options.files.isEmpty else {
+      project = try options.project(environment)
+      return
+    }
+    project = ProjectChoice(started: name, profiles: options.profiles, environment)
+    if project == nil {
+      throw UsageError("the project \(name) has no container; name its file with -f")
     }
   }
 

@@ -39,9 +39,10 @@ enum ClusterCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let arguments: ClusterArguments
+    var arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 15)
+      try arguments.selectProject(words, commandContext.environment)
     } catch {
       return usageError("\(error)")
     }

@@ -7,6 +7,7 @@ import Docker
 import EvidenceFiles
 import Findings
 import Live
+import Monitoring
 import Rules
 import StackModel
 import Weaviate
@@ -68,7 +69,11 @@ struct ClusterSource {
   init?(live arguments: ClusterArguments, _ commandContext: CommandContext) {
     endpoints = arguments.endpoints
     var files = arguments.composeFiles
-    if files.isEmpty, endpoints.isEmpty {
+    if let choice = arguments.project {
+      let project = choice.project(commandContext.environment)
+      addNodes(
+        of: project, file: project.mainFiles.first ?? choice.folder, commandContext.environment)
+    } else if files.isEmpty, endpoints.isEmpty {
       let found = KnownStack.standardFiles.first { (try? commandContext.readFile($0)) != nil }
       guard let file = found else { return nil }
       files = [file]
@@ -87,10 +92,16 @@ struct ClusterSource {
     let project = ComposeProject(files: names, environment: environment) { path in
       (try? readFile(folder + path)).map(PlainText.utf8)
     }
+    addNodes(of: project, file: files[0], environment)
+  }
+
+  private mutating func addNodes(
+    of project: ComposeProject, file: String, _ environment: [String: String]
+  ) {
     notices += project.warnings.prefix(5).map { "\($0)" }
     let clusters = project.weaviateClusters.sorted { $0.count > $1.count }
     guard let members = clusters.first else {
-      problems.append("\(files[0]): no Weaviate service found")
+      problems.append("\(file): no Weaviate service found")
       return
     }
     for other in clusters.dropFirst() {

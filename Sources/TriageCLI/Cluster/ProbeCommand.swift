@@ -44,9 +44,10 @@ enum ProbeCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    let arguments: ClusterArguments
+    var arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 35)
+      try arguments.selectProject(words, commandContext.environment)
     } catch {
       return usageError("\(error)")
     }

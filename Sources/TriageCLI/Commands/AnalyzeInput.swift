@@ -29,6 +29,9 @@ enum AnalyzeInput {
     if operands.count == 1, isService(operands[0], of: project, terminal) {
       project?.service = operands[0]
     }
+    if project?.service == nil, isSavedStack(operands, options) {
+      return .paths(operands + options.environmentFiles)
+    }
     if !options.isEmpty || project?.service != nil {
       guard operands.isEmpty || project?.service != nil else {
         throw UsageError("`\(operands[0])` is no service of the project that the options select")
@@ -56,6 +59,13 @@ enum AnalyzeInput {
     return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
   }
 
+  /// Whether the operands are files, and the options only add the env files that those lack.
+  private static func isSavedStack(_ operands: [String], _ options: ProjectChoice.Options) -> Bool {
+    !options.isEmpty && options == .init(environmentFiles: options.environmentFiles)
+      && !operands.isEmpty && operands.allSatisfy { FileSystem.kind(of: $0) != nil }
+      && !operands.contains(where: [".", "./"].contains)
+  }
+
   /// The stack of a project, which need not have containers; without files, only its name counts.
   private static func selected(
     _ project: ProjectChoice?, _ options: ProjectChoice.Options, _ terminal: Terminal
@@ -69,10 +79,7 @@ enum AnalyzeInput {
       }
       return .running(stack, composeFile: nil)
     }
-    let named = (project.options.files + project.options.environmentFiles).map(project.path)
-    if let missing = named.first(where: { !FileManager.default.isReadableFile(atPath: $0) }) {
-      throw UsageError("\(missing) cannot be read")
-    }
+    try project.requireNamedFiles()
     var stack = RunningStack(project, terminal.environment)
     stack.acceptsUnstarted = true
     let here = FileManager.default.currentDirectoryPath + "/"

@@ -20,8 +20,6 @@ enum CollectCommand: Command {
       OptionSyntax(
         "--output", short: "o", .file,
         summary: "the archive to write (default logtriage-TIME.tar.gz)"),
-      OptionSyntax(
-        "--project", short: "p", .text("NAME"), summary: "only containers of this compose project"),
       OptionSyntax("--all", summary: "include the containers of all projects"),
       OptionSyntax(
         "--label", .text("KEY=VALUE"), isRepeatable: true,
@@ -38,14 +36,15 @@ enum CollectCommand: Command {
       ),
       OptionSyntax.exec,
       OptionSyntax("--no-redact", summary: "leave passwords and keys in the bundle"),
-    ] + ClusterKeyOptions.syntax,
+    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax,
     discussion: [
       "Writes a bundle for logtriage analyze. By default, it collects the logs of the compose "
         + "project in the current folder. With --all, or if the folder has no compose file, it "
-        + "collects the logs of all containers. You can also select containers by name.",
+        + "collects the logs of all containers. You can also select containers by name, and "
+        + "another project with -p, -f, --env-file and --profile, as in docker compose.",
       "The bundle also contains the output of docker inspect, ps and events, the local "
-        + "compose files, the files they mount, the configuration files and start scripts in "
-        + "folders they mount, and Weaviate API responses. It records the "
+        + "compose and env files, the files they mount, the configuration files and start scripts "
+        + "in folders they mount, and Weaviate API responses. It records the "
         + "host's memory, disk and clock, and the results of read-only checks: listening ports, "
         + "owners of mounts and free space. A manifest lists sizes and errors.",
       "If one part fails, the rest is still collected. Secrets are hidden before anything is "
@@ -61,19 +60,25 @@ enum CollectCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
-    let choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
+    let (options, environment) = (ProjectChoice.Options(words), commandContext.environment)
+    let selected = try options.project(environment)
+    guard selected == nil || !words.has("--all") else {
+      return usageError("--all cannot be combined with -f, --env-file or --profile")
+    }
+    let choice = ContainerChoice(
+      project: selected?.nameInEngine(environment) ?? options.name, labels: words.all("--label"))
     let since = words["--since"]
     guard DockerInvocation.events(choice, since: since, until: nil).arguments != nil else {
       return usageError("invalid value for --project, --label or --since; use docker's syntax")
     }
     let source = LiveEvidence(
-      environment: commandContext.environment, composeFiles: words.all("--compose")
+      environment: environment, composeFiles: words.all("--compose"), profiles: options.profiles
     ).using(try ClusterKeyOptions(words, commandContext))
     let folder = FileManager.default.currentDirectoryPath
     let isChosen = words.has("--all") || !words.operands.isEmpty || choice != ContainerChoice()
     var collection = SupportBundle(
       source, choice: choice,
-      project: isChosen ? nil : ProjectChoice(from: folder, commandContext.environment),
+      project: isChosen ? nil : ProjectChoice(from: folder, environment),
       names: words.operands,
       since: since, logLimit: (words["--log-size"].flatMap(Int.init) ?? 20) << 20,
       isRedacted: !words.has("--no-redact"))

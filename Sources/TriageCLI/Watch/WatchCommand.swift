@@ -14,11 +14,12 @@ enum WatchCommand: Command {
 
   static let syntax = CommandSyntax(
     "watch", summary: "follow containers and report problems as they happen",
-    operands: .words("CONTAINER", 0...200), options: WatchOptions.syntax + ClusterKeyOptions.syntax,
+    operands: .words("CONTAINER", 0...200),
+    options: ProjectChoice.Options.syntax + WatchOptions.syntax + ClusterKeyOptions.syntax,
     discussion: [
       "Follows Docker events and the logs of all containers, or only of the containers or "
-        + "compose services that you name. Containers created or started later are added "
-        + "automatically.",
+        + "compose services that you name. -p, -f, --env-file and --profile select one project, as "
+        + "in docker compose. Containers created or started later are added automatically.",
       "A finding appears within a second of its log line. The diagnosis describes the current "
         + "state and is shown whenever it changes. On exit, watch prints the full diagnosis, or "
         + "writes it to the --report file.",
@@ -37,6 +38,7 @@ enum WatchCommand: Command {
     ],
     examples: [
       "logtriage watch", "logtriage watch --project shop --report shop.html",
+      "logtriage watch -f dev.yaml --env-file dev.env",
       "logtriage watch api --for 10m --exit-on likely",
       "logtriage watch --format jsonl --on-finding ./notify",
       "logtriage watch --notify 'curl -fsS --data-binary @- https://ntfy.sh/TOPIC'",
@@ -54,8 +56,8 @@ enum WatchCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) throws -> CommandLineProgram.Outcome {
-    let options = try WatchOptions(words)
     let environment = commandContext.environment
+    let options = try WatchOptions(words, environment)
     if words.has("--notify-test"), let line = options.notifyCommand {
       let command = NotifyCommand(line, environment: environment)
       return command.sendTest(project: options.choice.project).map(ExitStatus.incomplete.error)
@@ -63,8 +65,11 @@ enum WatchCommand: Command {
     }
     var knowledge = try TriageKnowledge(
       environment, adding: words.all("--patterns"), inputs: options.composeFiles)
-    let source = LiveEvidence(environment: environment, composeFiles: options.composeFiles)
-      .using(try ClusterKeyOptions(words, commandContext))
+    let source = LiveEvidence(
+      environment: environment, composeFiles: options.composeFiles,
+      profiles: options.project.profiles
+    )
+    .using(try ClusterKeyOptions(words, commandContext))
     knowledge.ignored = words.all("--ignore")
     CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
     Interruption.holdAll()

@@ -5,7 +5,7 @@ import Live
 import Monitoring
 
 extension WatchOptions {
-  init(_ words: CommandWords) throws(UsageError) {
+  init(_ words: CommandWords, _ environment: [String: String] = [:]) throws(UsageError) {
     self.init()
     names = words.operands
     if names.contains("-") {
@@ -15,7 +15,9 @@ extension WatchOptions {
       readsInput = true
       names = []
     }
-    choice = ContainerChoice(project: words["--project"], labels: words.all("--label"))
+    project = ProjectChoice.Options(words)
+    let name = try project.project(environment)?.nameInEngine(environment) ?? project.name
+    choice = ContainerChoice(project: name, labels: words.all("--label"))
     guard DockerInvocation.list(choice).arguments != nil else {
       throw UsageError("invalid value for --project or --label; use docker's syntax")
     }
@@ -72,8 +74,6 @@ extension WatchOptions {
   }
 
   static let syntax: [OptionSyntax] = [
-    OptionSyntax(
-      "--project", short: "p", .text("NAME"), summary: "only containers of this compose project"),
     OptionSyntax(
       "--label", .text("KEY=VALUE"), isRepeatable: true, summary: "only containers with this label"),
     OptionSyntax(

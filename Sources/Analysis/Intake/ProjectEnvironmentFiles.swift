@@ -1,0 +1,31 @@
+import Basics
+import Diagnosis
+
+/// The files of `--env-file` that a saved bundle lacks.
+///
+/// A bundle may come from a stranger, so its labels never open a file. They only say which place a
+/// file takes that the user has named beside the bundle.
+enum ProjectEnvironmentFiles {
+  static func notice(ofMissing name: String) -> String {
+    "\(name), from which compose took its variables, is not in the input; "
+      + "add it with --env-file FILE"
+  }
+
+  /// The path in the input's copy of the project for each named file, by the file's own path.
+  ///
+  /// - Parameter named: The paths of the files that the user named one by one.
+  static func places(of named: [String], in intake: EvidenceIntake) -> [String: String] {
+    let composeFiles = EvidenceReader.projectFiles(intake.files(.composeFile).map(\.path))
+    guard !named.isEmpty, let copy = composeFiles.first?.folderPrefix,
+      let invocation = EvidenceReader(intake).labels.invocation
+    else { return [:] }
+    let present = Set(intake.files.map(\.path))
+    var places: [String: String] = [:]
+    for file in invocation.environmentFiles ?? [".env"] {
+      let place = copy + (invocation.bundleNames[file] ?? file)
+      let candidates = named.filter { $0.lastPathPart == file.lastPathPart && places[$0] == nil }
+      if !present.contains(place), candidates.count == 1 { places[candidates[0]] = place }
+    }
+    return places
+  }
+}
