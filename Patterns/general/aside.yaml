@@ -4,6 +4,10 @@ rules:
     match:
       - 'Is the server running on that host'
       - 'Data Dictionary initialization failed.'
+      - 'For more information about this error, try'
+      - 'Some errors have detailed explanations'
+      - 'aborting due to {}previous error'
+      - 'could not compile {} due to'
       - 'exited with code {}'
       - 'exit status {}'
       - 'exited: {} (exit status {}'

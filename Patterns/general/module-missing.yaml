@@ -20,7 +20,6 @@ rules:
       - 'Error relocating {path}: {symbol}: symbol not found'
       - '{}: symbol lookup error: {path}: undefined symbol: {symbol}'
       - 'Unable to load dynamic library ''{name}'''
-      - 'Call to undefined function {name}()'
       - 'Class "{name}" not found'
       - 'Root composer.json requires PHP extension {ext} * but it is missing from your system.'
       - 'Composer detected issues in your platform:'

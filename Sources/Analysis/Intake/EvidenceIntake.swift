@@ -185,7 +185,8 @@ package struct EvidenceIntake {
     // A truncated log is usable; a truncated document is not.
     if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
     // Standard input has no file name, and its reader reports why it is not a log.
-    let isKnown = known.kind.isLog || known.kind.isEngineResponse && start.isComplete
+    let isBuild = known.kind == .composeOutput && FailedBuild(start.text, source: "-") != nil
+    let isKnown = known.kind.isLog || (known.kind.isEngineResponse || isBuild) && start.isComplete
     return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
   }
 

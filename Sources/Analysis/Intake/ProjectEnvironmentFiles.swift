@@ -13,7 +13,7 @@ enum ProjectEnvironmentFiles {
 
   /// The path in the input's copy of the project for each named file, by the file's own path.
   ///
-  /// - Parameter named: The paths of the files that the user named one by one.
+  /// `named` has the paths of the files that the user named one by one.
   static func places(of named: [String], in intake: EvidenceIntake) -> [String: String] {
     let composeFiles = EvidenceReader.projectFiles(intake.files(.composeFile).map(\.path))
     guard !named.isEmpty, let copy = composeFiles.first?.folderPrefix,

@@ -8,15 +8,26 @@ enum ErrorChain {
   /// The reason is the end of a Python traceback, the deepest `Caused by` that names something, or
   /// the line after the header of a panic.
   static func promotingReason(in record: [ClassifiedLine]) -> [ClassifiedLine] {
+    let record = withoutQuotedSource(record)
     let shown = record.filter { !$0.isFrame && !$0.isHarmless }
     guard let best = shown.max(by: { $0.score < $1.score }), let index = reason(in: record),
       best.quality < .knownMessage || isTracebackHeader(best)
     else { return record }
-    var record = record
-    record[index].score = max(record[index].score, best.score + lead)
-    record[index].level = max(record[index].level, best.level)
-    (record[index].isFrame, record[index].isPlain) = (false, false)
-    return record.filter { !isTracebackHeader($0) }
+    var lines = record
+    lines[index].score = max(lines[index].score, best.score + lead)
+    lines[index].level = max(lines[index].level, best.level)
+    (lines[index].isFrame, lines[index].isPlain) = (false, false)
+    return lines.filter { !isTracebackHeader($0) }
+  }
+
+  /// Leaves out the source line that Node quotes between the place of an error and a caret.
+  ///
+  /// `throw new Error('…')` has the words of the error, and would be taken for it.
+  private static func withoutQuotedSource(_ record: [ClassifiedLine]) -> [ClassifiedLine] {
+    guard record.count > 3, record[0].messageText.last?.isNumber == true,
+      record[2].messageText.allSatisfy({ $0 == "^" || $0.isWhitespace })
+    else { return record }
+    return [record[0]] + record[2...]
   }
 
   /// Whether a record has stack frames.

@@ -43,7 +43,10 @@ package struct StackFrame: Hashable, Sendable, Codable {
   /// Reads the frame that a line of a log consists of or ends with; nil for any other line.
   package init?(_ logged: Substring) {
     let text = logged.prefix(Self.maxLineLength).trimming(while: \.isWhitespace)
-    let readers = [Self.python, Self.afterAt, Self.php, Self.rust, Self.atStart]
+    let readers = [
+      Self.python, Self.afterAt, Self.php, Self.rust, Self.compiler, Self.requiredRuby,
+      Self.atStart,
+    ]
     guard let (path, rest) = readers.lazy.compactMap({ $0(text) }).first,
       let number = Int(rest.prefix(9).prefix(while: \.isNumber)), number > 0,
       let ending = path.split(separator: ".").dropFirst().last,
@@ -94,6 +97,18 @@ package struct StackFrame: Hashable, Sendable, Codable {
   private static func rust(_ text: Substring) -> Place? {
     guard text.contains(" panicked at ") else { return nil }
     return text.split(separator: " ").last.flatMap { split($0, at: ":") }
+  }
+
+  /// Reads the place of a compile error; rustc gives it a line of its own: `--> src/a.rs:3:20`.
+  private static func compiler(_ text: Substring) -> Place? {
+    if text.hasPrefix("--> ") { return split(text.dropFirst(4), at: ":") }
+    return CompilerError(text).map { ($0.path, $0.position) }
+  }
+
+  /// Reads `a.rb:1:in 'require': /b.rb:3: syntax error`, where the mistake is in the second file.
+  private static func requiredRuby(_ text: Substring) -> Place? {
+    guard text.hasSuffix("(SyntaxError)") else { return nil }
+    return split(text, at: "': ").flatMap { atStart($0.rest) }
   }
 
   /// Reads `/a.go:8 +0x1d`, `from a.rb:3:in 'f'`, `psql:/a.sql:1: ERROR` and `/a.sh: line 4: …`.

@@ -14,6 +14,8 @@ package struct StackTrace: Equatable, Sendable {
   private static let maxLinesAbove = 5
   private static let maxLinesBelow = 12
 
+  private static let compileError = "compile error: "
+
   /// The types of errors that only a change of the code ends, whatever the settings are.
   private static let mistakes = [
     "SyntaxError", "IndentationError", "TabError", "NameError", "UnboundLocalError",
@@ -22,7 +24,7 @@ package struct StackTrace: Equatable, Sendable {
     "ArithmeticException", "ArrayIndexOutOfBoundsException", "IndexOutOfBoundsException",
     "NullReferenceException", "IndexOutOfRangeException", "DivideByZeroException", "Parse error",
     "panic: runtime error", "panic: assignment to entry in nil map", "panic: index out of bounds",
-    "DivisionByZeroError", "ERROR: syntax error",
+    "DivisionByZeroError", "ERROR: syntax error", "Error: Call to undefined", compileError,
   ]
 
   /// Whether the type of the error points to a mistake in the code.
@@ -34,8 +36,17 @@ package struct StackTrace: Equatable, Sendable {
   /// Finds the trace of a line among the records of its log; nil without a frame of its own code.
   init?(of line: ClassifiedLine, among records: [CandidateLine]) {
     guard let number = line.evidence.line, !line.isHarmless else { return nil }
-    let (above, below) = Self.lines(around: number, of: line.candidate, records)
-    let message = line.messageText[...]
+    var (above, below) = Self.lines(around: number, of: line.candidate, records)
+    var message = line.messageText[...]
+    if let refused = CompilerError.reason(message, before: below.first) {
+      guard let frame = StackFrame(refused.place), !frame.isOfLibrary else { return nil }
+      self.frames = [frame]
+      error = SecretCut.text((Self.compileError + refused.message).prefix(Evidence.maxTextLength))
+      return
+    }
+    if let cause = Self.innermostCause(in: below) {
+      (above, message, below) = ([], below[cause], Array(below[(cause + 1)...]))
+    }
     let isPanic = above.last?.contains(" panicked at ") == true
     let frames: [StackFrame]
     if above.suffix(Self.maxLinesAbove).contains(where: { $0.contains("File \"") }) {
@@ -56,6 +67,17 @@ package struct StackTrace: Equatable, Sendable {
     let reason = message.contains(" panicked at ") && message.last == ":" ? below.first : nil
     let text = (isPanic || reason != nil ? "panic: " : "") + Self.bare(reason ?? message)
     error = SecretCut.text(text.prefix(Evidence.maxTextLength))
+  }
+
+  /// The index of the last `Caused by` that the program's own code led to.
+  private static func innermostCause(in lines: [Substring]) -> Int? {
+    let lead = "Caused by: "
+    return lines.indices.last { index in
+      lines[index].hasPrefix(lead)
+        && lines[(index + 1)...].prefix { !$0.hasPrefix(lead) }.contains {
+          StackFrame($0)?.isOfLibrary == false
+        }
+    }
   }
 
   /// The other lines of a line's record, and those of other records close to it.
@@ -111,6 +133,12 @@ package struct StackTrace: Equatable, Sendable {
     }
     if text.hasPrefix("Exception in thread \""), let end = text.firstRange(of: "\" ") {
       text = text[end.upperBound...]
+    }
+    // Go's HTTP server outlives the panic of a handler, and names the client.
+    if let start = text.prefix(100).firstRange(of: "panic serving "),
+      let end = text[start.upperBound...].firstRange(of: ": ")
+    {
+      text = "panic: " + text[end.upperBound...]
     }
     if let frame = StackFrame(text), let place = text.ranges(of: frame.path).last {
       let (before, after) = (text[..<place.lowerBound], text[place.upperBound...])

@@ -96,7 +96,8 @@ final class MadeProject {
       "Error":"\(error)","StartedAt":"\(time(201))"\(exit == nil ? "" : ",\"FinishedAt\":\"\(time(210))\"")}}
       """)
     try answer("inspect", "[\(inspected.joined(separator: ","))]")
-    try answer("log-\(id)", log.split(separator: "\n").map { "\(time(205)) \($0)\n" }.joined())
+    let lines = log.isEmpty ? [] : log.split(separator: "\n", omittingEmptySubsequences: false)
+    try answer("log-\(id)", lines.map { "\(time(205)) \($0)\n" }.joined())
   }
 
   var terminal: Terminal {

@@ -1,6 +1,7 @@
 @testable import Monitoring
 @testable import TriageCLI
 import Foundation
+import Live
 import TestSupport
 import Testing
 
