@@ -17,7 +17,7 @@ import Testing
     }
     if progress == .incomplete { progress = reader.end() }
     let body = String(decoding: reader.body, as: UTF8.self)
-    if case .failed(let reason) = progress { return (reader.status, body, reason) }
+    if case .failed(let reason) = progress { return (reader.status, body, reason.text) }
     return (reader.status, body, nil)
   }
 

@@ -82,19 +82,19 @@ struct CurlTransport: NodeTransport {
   private static func response(_ result: ProcessBatch.Result) -> HTTPResponse {
     let marker = Array(marker.utf8)
     guard let start = lastIndex(of: marker, in: result.output) else {
-      let reason =
+      let failure: HTTPFailure =
         switch result.end {
-        case .tooLong: "the answer is too long"
-        case .timedOut: "no answer in time"
-        default: "no connection: the program `curl` cannot be run"
+        case .tooLong: .tooLong
+        case .timedOut: .timedOut
+        default: .notConnected(reason: "the program `curl` cannot be run")
         }
-      return HTTPResponse(status: 0, problem: reason)
+      return HTTPResponse(status: 0, failure: failure)
     }
     let fields = String(decoding: result.output[(start + marker.count)...], as: UTF8.self)
       .split(whereSeparator: \.isWhitespace)
     let seconds = fields.count > 1 ? Double(fields[1]) ?? 0 : 0
     guard result.status == 0, let status = fields.first.flatMap({ Int($0) }), status > 0 else {
-      return HTTPResponse(status: 0, seconds: seconds, problem: problem(result.status))
+      return HTTPResponse(status: 0, seconds: seconds, failure: failure(result.status))
     }
     return HTTPResponse(status: status, body: Array(result.output[..<start]), seconds: seconds)
   }
@@ -110,21 +110,21 @@ struct CurlTransport: NodeTransport {
   }
 
   /// What curl's exit status means (`man curl`, EXIT CODES).
-  private static func problem(_ status: Int32?) -> String {
+  private static func failure(_ status: Int32?) -> HTTPFailure {
     switch status {
-    case 1, 3: "no connection: the address is no HTTP address"
-    case 5, 6: "no connection: the host name cannot be resolved"
-    case 7: "no connection: refused, or no route"
-    case 18: "half an answer: the connection ended within it"
-    case 27: "no connection: curl has not enough memory"
-    case 28: "no answer in time"
-    case 35: "no connection: the TLS handshake failed"
-    case 52: "the connection ended without an answer"
-    case 55, 56: "the connection was reset"
-    case 58, 60, 77: "no connection: the server's certificate is not trusted"
-    case 63: "the answer is too long"
-    case .some(let code): "no whole answer (curl exit status \(code))"
-    case nil: "no answer in time"
+    case 1, 3: .notConnected(reason: "the address is no HTTP address")
+    case 5, 6: .notConnected(reason: "the host name cannot be resolved")
+    case 7: .notConnected(reason: "refused, or no route")
+    case 18: .broken(reason: "half an answer: the connection ended within it")
+    case 27: .notConnected(reason: "curl has not enough memory")
+    case 28: .timedOut
+    case 35: .notConnected(reason: "the TLS handshake failed")
+    case 52: .broken(reason: "the connection ended without an answer")
+    case 55, 56: .broken(reason: "the connection was reset")
+    case 58, 60, 77: .notConnected(reason: "the server's certificate is not trusted")
+    case 63: .tooLong
+    case .some(let code): .broken(reason: "no whole answer (curl exit status \(code))")
+    case nil: .timedOut
     }
   }
 }

@@ -20,14 +20,14 @@ struct HTTPExchange {
   private var phase = Phase.idle
   private var started = ContinuousClock.now
   /// Why the connections that were tried so far failed.
-  private var failure: String
+  private var failure: HTTPFailure
 
   /// The timeout for connecting, in seconds.
   private static let connectTimeout = 4.0
 
   init(_ request: HTTPRequest, to address: WebAddress, at addresses: [SocketAddress]) {
     host = address.authority
-    failure = "no connection to \(address.authority): refused, or no route"
+    failure = .notConnected(reason: "refused, or no route", address: address.authority)
     timeout = request.timeout
     self.addresses = addresses[...]
     output = Self.bytes(of: request, to: address)[...]
@@ -74,10 +74,10 @@ struct HTTPExchange {
     }
     guard response == nil, ContinuousClock.now >= deadline else { return }
     if phase == .connecting, !addresses.isEmpty {
-      failure = "no answer in time"
+      failure = .timedOut
       connectNext()
     } else {
-      fail(phase == .connecting ? "no connection: no answer in time" : "no answer in time")
+      fail(phase == .connecting ? .notConnected(reason: "no answer in time") : .timedOut)
     }
   }
 
@@ -120,7 +120,7 @@ struct HTTPExchange {
       do {
         count = try socket?.descriptor.readAvailable(into: chunk)
       } catch {
-        return fail("the connection was reset")
+        return fail(.broken(reason: "the connection was reset"))
       }
       guard let count else { return }
       let progress = count == 0 ? reader.end() : reader.append(chunk[..<count])
@@ -135,7 +135,7 @@ struct HTTPExchange {
 
   private var seconds: Double { (ContinuousClock.now - started) / .seconds(1) }
 
-  private mutating func fail(_ reason: String) {
-    response = HTTPResponse(status: 0, seconds: seconds, problem: reason)
+  private mutating func fail(_ reason: HTTPFailure) {
+    response = HTTPResponse(status: 0, seconds: seconds, failure: reason)
   }
 }

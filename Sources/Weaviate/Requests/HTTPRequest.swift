@@ -47,21 +47,26 @@ package struct HTTPResponse: Equatable, Sendable {
   package var body: [UInt8]
   /// From the first byte sent to the last one received.
   package var seconds: Double
-  /// Why there is no whole response; empty when there is one.
-  package var problem: String
+  /// Why there is no whole response; nil when there is one.
+  package var failure: HTTPFailure?
 
-  package init(status: Int, body: [UInt8] = [], seconds: Double = 0, problem: String = "") {
+  package init(status: Int, body: [UInt8] = [], seconds: Double = 0, failure: HTTPFailure? = nil) {
     self.status = status
     self.body = body
     self.seconds = seconds
-    self.problem = problem
+    self.failure = failure
   }
+
+  /// The failure in words; empty when there is a response.
+  package var problem: String { failure?.text ?? "" }
 
   /// Whether the status is 401 or 403.
   package var isDenied: Bool { status == 401 || status == 403 }
 
   /// Whether the request may have reached the server although no response came.
-  package var mayHaveArrived: Bool { status == 0 && !problem.hasPrefix("no connection") }
+  package var mayHaveArrived: Bool {
+    if case .notConnected? = failure { false } else { status == 0 }
+  }
 
   /// Whether the request was refused because it carries a key at all.
   ///
@@ -90,6 +95,6 @@ package protocol NodeTransport: Sendable {
 extension NodeTransport {
   /// Sends one request.
   package func response(to request: HTTPRequest) -> HTTPResponse {
-    send([request]).first ?? HTTPResponse(status: 0, problem: "no answer")
+    send([request]).first ?? HTTPResponse(status: 0, failure: .broken(reason: "no answer"))
   }
 }

@@ -9,7 +9,7 @@ struct HTTPResponseReader {
   enum Progress: Equatable {
     case incomplete
     case complete
-    case failed(String)
+    case failed(HTTPFailure)
   }
 
   private enum Part: Equatable {
@@ -55,8 +55,9 @@ struct HTTPResponseReader {
   func end() -> Progress {
     switch part {
     case .untilClose, .done: .complete
-    case .head where buffer.isEmpty: .failed("the connection ended without an answer")
-    default: .failed("half an answer: the connection ended within it")
+    case .head where buffer.isEmpty:
+      .failed(.broken(reason: "the connection ended without an answer"))
+    default: .failed(.broken(reason: "half an answer: the connection ended within it"))
     }
   }
 
@@ -85,8 +86,8 @@ struct HTTPResponseReader {
     }
   }
 
-  private static let notHTTP = Progress.failed("this is no HTTP answer")
-  private static let tooLong = Progress.failed("the answer is too long")
+  private static let notHTTP = Progress.failed(.broken(reason: "this is no HTTP answer"))
+  private static let tooLong = Progress.failed(.tooLong)
 
   /// Reads up to `count` bytes of the body; `next` maps the number still missing to the next part.
   private mutating func body(at count: Int, _ next: (Int) -> Part) -> Progress? {

@@ -20,12 +20,12 @@ struct SocketTransport: NodeTransport {
     var waiting: [Job] = []
     for (index, request) in requests.enumerated() {
       guard let address = addresses[index], !address.isSecure else {
-        responses[index].problem = "no connection: the address is no HTTP address"
+        responses[index].failure = .notConnected(reason: "the address is no HTTP address")
         continue
       }
       let key = SocketAddress.Name(host: address.host, port: address.port)
       guard let known = found[key], !known.isEmpty else {
-        responses[index].problem = "no connection: the host name cannot be resolved"
+        responses[index].failure = .notConnected(reason: "the host name cannot be resolved")
         continue
       }
       waiting.append((index, HTTPExchange(request, to: address, at: known)))

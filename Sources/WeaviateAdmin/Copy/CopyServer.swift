@@ -205,7 +205,7 @@ extension HTTPResponse {
   /// Whether the server is temporarily unavailable, whatever the request was.
   var isUnavailable: Bool {
     switch status {
-    case 0: problem != "the answer is too long"
+    case 0: failure != .tooLong
     case 429, 502, 503, 504: true
     // 1.25 to 1.38 respond like this while there is no leader.
     case 403, 500: message.contains("leader not found")

@@ -27,10 +27,20 @@ package struct CopyTally: Equatable, Sendable {
   package var danglingReferences = 0
   /// Objects that were copied without a vector whose index was dropped.
   package var droppedVectors = 0
-  /// The first failures and differences, as `id: message`.
-  package var samples: [String] = []
+  /// The first failures and differences.
+  var entries: [Sample] = []
+
+  /// What went wrong with one object or tenant.
+  struct Sample: Equatable, Sendable {
+    let subject: String
+    let message: String
+    var isTenant = false
+  }
 
   private static let maxSamples = 10
+
+  /// The first failures and differences, as `id: message`.
+  package var samples: [String] { entries.map { "\($0.subject): \($0.message)" } }
 
   /// The objects that the writing pass has handled.
   package var read: Int { copied + present + kept + failed }
@@ -41,10 +51,10 @@ package struct CopyTally: Equatable, Sendable {
   }
 
   /// Forgets what a comparison found; `earlier` are the samples from before it.
-  mutating func resetComparison(to earlier: [String]) {
+  mutating func resetComparison(to earlier: [Sample]) {
     (compared, different, absent, outdated) = (0, 0, 0, 0)
     (extraVectors, danglingReferences, droppedVectors) = (0, 0, 0)
-    samples.removeAll { !earlier.contains($0) && !$0.hasPrefix("tenant ") }
+    entries.removeAll { !earlier.contains($0) && !$0.isTenant }
   }
 
   mutating func fail(_ id: String, _ message: String) {
@@ -52,17 +62,20 @@ package struct CopyTally: Equatable, Sendable {
     addSample(id, message)
   }
 
-  /// Adds a sample; only the first message for an id is kept, because it gives the reason.
-  mutating func addSample(_ id: String, _ message: String) {
-    add(sample: "\(id): \(message)")
+  /// Counts a tenant that is left out, which no later comparison sees again.
+  mutating func fail(tenant: String, _ message: String) {
+    failed += 1
+    add(sample: Sample(subject: "tenant \(tenant)", message: message, isTenant: true))
   }
 
-  private mutating func add(sample: String) {
-    let id = sample.prefix { $0 != ":" } + ":"
-    guard samples.count < Self.maxSamples, !samples.contains(where: { $0.hasPrefix(id) }) else {
-      return
-    }
-    samples.append(sample)
+  /// Adds a sample; only the first message for an id is kept, because it gives the reason.
+  mutating func addSample(_ id: String, _ message: String) {
+    add(sample: Sample(subject: id, message: message))
+  }
+
+  private mutating func add(sample: Sample) {
+    let isNew = !entries.contains { $0.subject == sample.subject }
+    if isNew, entries.count < Self.maxSamples { entries.append(sample) }
   }
 
   mutating func add(_ other: CopyTally) {
@@ -80,6 +93,6 @@ package struct CopyTally: Equatable, Sendable {
     different += other.different
     danglingReferences += other.danglingReferences
     droppedVectors += other.droppedVectors
-    for sample in other.samples { add(sample: sample) }
+    for sample in other.entries { add(sample: sample) }
   }
 }

@@ -32,30 +32,48 @@ package struct ClusterCommands {
     "restore-voters", "copy-credentials", "shrink",
   ]
 
-  var texts: [String: String] {
-    Dictionary(uniqueKeysWithValues: zip(Self.names, Self.verbs.map(text)))
+  /// A command line, or the name without a value that stands for it.
+  private enum Command {
+    case line(String)
+    case lacking(String)
   }
 
-  private func text(_ verb: String) -> String {
+  /// The text of each of `names`.
+  var texts: [String: String] {
+    let texts = Self.verbs.map { verb -> String in
+      switch command(verb) {
+      case .line(let line): line
+      case .lacking(let name): "{\(name)}"
+      }
+    }
+    return Dictionary(uniqueKeysWithValues: zip(Self.names, texts))
+  }
+
+  /// The command line of a verb; without options if it cannot work on this stack.
+  func line(_ verb: String) -> String {
+    if case .line(let line) = command(verb) { line } else { "logtriage cluster \(verb)" }
+  }
+
+  private func command(_ verb: String) -> Command {
     let services = nodes.compactMap { stack[$0.service] }
     let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)
     let hasContainers = !nodes.isEmpty && containers.count == nodes.count
     guard isComposed || hasContainers && Self.withoutCompose.contains(verb),
       let options = isComposed ? composeOptions : option("--containers", containers)
-    else { return "{weaviate.no.compose-file}" }
+    else { return .lacking("weaviate.no.compose-file") }
     guard Self.withoutAPI.contains(verb) || nodes.allSatisfy({ $0.port != nil }) else {
-      return "{weaviate.ports}"
+      return .lacking("weaviate.ports")
     }
     // Voters that lost their services are back when these commands run.
     let grows = stack.names["weaviate.lost-voters"] != nil
     if verb == "readdress", !grows, stack.names["weaviate.together"] == nil {
-      return "{weaviate.together}"
+      return .lacking("weaviate.together")
     }
     if verb == "fill", nodes.count < 2 && !grows || !mayHaveReplicas {
-      return "{weaviate.no.replicas}"
+      return .lacking("weaviate.no.replicas")
     }
-    return (["logtriage", "cluster", verb] + options).joined(separator: " ")
+    return .line((["logtriage", "cluster", verb] + options).joined(separator: " "))
   }
 
   /// The project, and the services where the command would not choose these by their images.

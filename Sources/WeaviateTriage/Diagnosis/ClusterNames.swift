@@ -29,8 +29,8 @@ struct ClusterNames {
     project = ProjectLabels(containers).name ?? evidence.project?.name?.value
   }
 
-  /// Adds the names to those of the stack.
-  func add(to stack: inout KnownStack) {
+  /// Adds the names to those of the stack, and returns the stack's repair commands.
+  func add(to stack: inout KnownStack) -> ClusterCommands {
     stack.apiKey = ClusterKey.key(of: nodes, stack)
     if !nodes.isEmpty { addNodes(to: &stack) }
     let collections = reading.placement.collections
@@ -42,6 +42,7 @@ struct ClusterNames {
       let values = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
       stack.shell["weaviate.segment-options"] = values.joined(separator: " ")
     }
+    return commands
   }
 
   private func addNodes(to stack: inout KnownStack) {

@@ -130,11 +130,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   ) {
     if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
     base.facts = reading.facts(layout, logged: base.products[name] ?? [])
-    ClusterNames(reading, layout, findings, evidence).add(to: &base.stack)
+    let commands = ClusterNames(reading, layout, findings, evidence).add(to: &base.stack)
     // The text of a risk can hold facts, but no commands of steps.
-    base.facts["weaviate.readdress"] =
-      base.stack.shell["cluster:readdress"].flatMap { $0.hasPrefix("{") ? nil : $0 }
-      ?? "logtriage cluster readdress"
+    base.facts["weaviate.readdress"] = commands.line("readdress")
     // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.stack.names["serving"] = readyServices }
     base.stack.names["weaviate.endpoints"] = reading.endpoints(layout)

@@ -180,7 +180,7 @@ struct ProbeTests {
       counter.value += 1
       if counter.value < last { return inner.send(requests) }
       if counter.value == last, arrives { _ = inner.send(requests) }
-      return requests.map { _ in HTTPResponse(status: 0, problem: "no connection: dead") }
+      return requests.map { _ in HTTPResponse(status: 0, failure: .notConnected(reason: "dead")) }
     }
   }
 

@@ -77,7 +77,7 @@ extension CollectionCopy {
   /// Counts writes of objects that may have been counted before; the comparison counts failures.
   private func addRewrites(_ tally: CopyTally) {
     var added = CopyTally(copied: tally.copied - tally.replaced, updated: tally.replaced)
-    added.samples = tally.samples
+    added.entries = tally.entries
     report.tally.add(added)
     if tally.copied > 0 { hasSeenChanges = true }
   }
@@ -107,7 +107,7 @@ extension CollectionCopy {
   func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
-    writingSamples = writingSamples ?? report.tally.samples
+    writingSamples = writingSamples ?? report.tally.entries
     var replicas = ReplicaCheck(
       target: target.server, factor: (target.collections[name] ?? settings).schema.factor)
     try forEachPartition(followsReferences: true) { partition throws(CopyError) in

@@ -14,7 +14,7 @@ final class CollectionCopy {
   /// The named vectors that are added to the target while objects are written, in that order.
   var deferredVectors: [String] = []
   /// The samples from before the first comparison; nil until it starts.
-  var writingSamples: [String]?
+  var writingSamples: [CopyTally.Sample]?
   /// What the last comparison said about replicas.
   var replicaFindings: [String] = []
   /// Whether a source was seen to change during the copy.
@@ -88,7 +88,7 @@ final class CollectionCopy {
 
   private func drop(_ tenant: String, _ reason: String) {
     tenants[tenant] = nil
-    report.tally.fail("tenant \(tenant)", reason)
+    report.tally.fail(tenant: tenant, reason)
   }
 
   /// The sources that have a partition.
