@@ -120,6 +120,7 @@ let package = Package(
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "Findings", "JSON", "Rendering", "ReportModel", "StackModel", "Weaviate", "WeaviateAdmin",
+        "BuiltInPatterns", "YAML",
       ]),
     module(
       "Monitoring",
@@ -161,7 +162,10 @@ let package = Package(
     tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests(
       "ComposeTests",
-      ["ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel", "WeaviateTriage"]),
+      [
+        "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel",
+        "WeaviateTriage", "YAML",
+      ]),
     tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
     tests("DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),

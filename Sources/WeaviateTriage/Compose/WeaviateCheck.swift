@@ -23,9 +23,10 @@ private struct WeaviateChecks: ComposeCheck {
 
   private static let checks: [any WeaviateCheck] = [
     RaftJoinUnset(), RaftJoinContent(), RaftBootstrapExpect(), RaftPorts(), GossipJoin(),
-    GossipFounder(), NodeNames(), NodePorts(), AdvertisedAddress(), NodeDataPath(), NodeVersions(),
+    GossipFounder(), NodeNames(), NodePorts(), NodeDataPath(), NodeVersions(),
     CorrectSettings(), NodeNetworks(), NodeSpelling(), NodeProxies(), NodeProfiles(),
-    NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeSwitches(),
+    NodeReplication(), NodeModules(), NodeValues(), NodeMemory(), NodeAccess(), NodeHealthchecks(),
+    SettingChecks(),
   ]
 
   func findings(in stack: Stack) -> [Finding] {

@@ -5,9 +5,6 @@ import StackModel
 
 /// Replication settings of the nodes of a cluster.
 struct NodeReplication: WeaviateCheck {
-  static let async = CheckRule(
-    "compose/weaviate/async-replication-disabled",
-    "ASYNC_REPLICATION_DISABLED stops the repair of replicas on a cluster.")
   static let aboveNodes = CheckRule(
     "compose/weaviate/minimum-factor-above-nodes",
     "REPLICATION_MINIMUM_FACTOR is above the number of nodes, so no collection can be made.")
@@ -20,26 +17,14 @@ struct NodeReplication: WeaviateCheck {
   static let settings = CheckRule(
     "compose/weaviate/settings-differ",
     "A setting that all nodes of a cluster must share is not the same on all of them.")
-  static let rules = [async, aboveNodes, aboveMaximum, auth, settings]
+  static let rules = [aboveNodes, aboveMaximum, auth, settings]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
-        [async(node, cluster), aboveNodes(node, cluster), aboveMaximum(node)].compactMap { $0 }
+        [aboveNodes(node, cluster), aboveMaximum(node)].compactMap { $0 }
       } + (cluster.isMultiNode ? auth(cluster) + shared(cluster) : [])
     }
-  }
-
-  private func async(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
-    guard cluster.isMultiNode, let setting = node.setting("ASYNC_REPLICATION_DISABLED"),
-      setting.isTrue, node.has(.asyncSwitch) ?? true
-    else { return nil }
-    return Self.async.finding(
-      .warning, node.service, "ASYNC_REPLICATION_DISABLED is set",
-      proves: "Replicas that missed writes stay different: the switch is stronger than what a "
-        + "collection asks for.",
-      at: [setting.evidence],
-      fixes: [node.change("ASYNC_REPLICATION_DISABLED", to: nil)])
   }
 
   private func aboveNodes(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
@@ -61,7 +46,7 @@ struct NodeReplication: WeaviateCheck {
     guard let minimum = node.setting("REPLICATION_MINIMUM_FACTOR"),
       let maximum = node.setting("REPLICATION_MAXIMUM_FACTOR"),
       let low = Int(minimum.text), let high = Int(maximum.text), high > 0, low > high,
-      node.has(.maximumFactor) ?? true
+      !node.ignores(maximum.variable)
     else { return nil }
     return Self.aboveMaximum.finding(
       .error, node.service, "The minimum factor \(low) is above the maximum factor \(high)",
@@ -90,16 +75,7 @@ struct NodeReplication: WeaviateCheck {
     }
   }
 
-  private static let sharedNames = [
-    "ENABLE_MODULES", "ENABLE_API_BASED_MODULES", "DEFAULT_VECTORIZER_MODULE",
-    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED", "AUTHENTICATION_APIKEY_ENABLED",
-    "AUTHENTICATION_APIKEY_ALLOWED_KEYS", "AUTHENTICATION_APIKEY_USERS",
-    "AUTHENTICATION_OIDC_ENABLED", "AUTHENTICATION_OIDC_ISSUER", "AUTHORIZATION_ADMINLIST_ENABLED",
-    "AUTHORIZATION_RBAC_ENABLED", "AUTHORIZATION_RBAC_ROOT_USERS", "REPLICATION_MINIMUM_FACTOR",
-    "REPLICATION_MAXIMUM_FACTOR", "ASYNC_REPLICATION_DISABLED", "ASYNC_INDEXING",
-    "AUTOSCHEMA_ENABLED", "BACKUP_S3_BUCKET", "BACKUP_GCS_BUCKET", "BACKUP_AZURE_CONTAINER",
-    "GRPC_MAX_MESSAGE_SIZE", "REPLICA_MOVEMENT_ENABLED",
-  ]
+  private static let sharedNames = WeaviateVariables.all.filter(\.isShared).flatMap(\.names)
 
   private func shared(_ cluster: WeaviateCluster) -> [Finding] {
     let first = cluster.nodes[0]

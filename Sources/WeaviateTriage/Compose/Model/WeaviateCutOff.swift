@@ -1,4 +1,5 @@
 import ComposeChecks
+import Findings
 import StackModel
 
 /// The first Weaviate releases that contain a change.
@@ -27,20 +28,15 @@ struct WeaviateCutOff: Sendable {
   static let gossipedDataPort = WeaviateCutOff([32: 0])
   /// Nodes join gossip again by themselves while members are missing.
   static let periodicRejoin = WeaviateCutOff([34: 20, 35: 15, 36: 6, 37: 0])
-  /// `ASYNC_REPLICATION_DISABLED` is read.
-  static let asyncSwitch = WeaviateCutOff([30: 0])
-  /// `RAFT_ENABLE_FQDN_RESOLVER` is gone.
-  static let noFQDNResolver = WeaviateCutOff([30: 0])
-  /// `REPLICATION_MAXIMUM_FACTOR` is read.
-  static let maximumFactor = WeaviateCutOff([37: 4, 38: 0])
-  /// Modules that call a vendor's API are on unless `API_BASED_MODULES_DISABLED` is set; before,
-  /// `ENABLE_API_BASED_MODULES` switched them on (`usecases/config/environment.go`).
-  static let vendorModulesByDefault = WeaviateCutOff([33: 0])
-  /// RBAC together with anonymous access ends the process (`usecases/config/config_handler.go`).
-  static let rolesWantLogin = WeaviateCutOff([28: 3, 29: 0])
 }
 
 extension WeaviateNode {
   /// Whether the release has a change; nil when the release is unknown.
   func has(_ cutOff: WeaviateCutOff) -> Bool? { version.map(cutOff.isReached) }
+
+  /// Whether the release is known and lies in a range; a tag such as `1.32` is the newest patch.
+  func runs(_ range: VersionRange) -> Bool {
+    version.flatMap { SoftwareVersion("\($0.major).\($0.minor).\($0.patch ?? 99_999)") }
+      .map(range.contains) ?? false
+  }
 }

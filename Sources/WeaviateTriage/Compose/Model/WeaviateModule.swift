@@ -1,61 +1,32 @@
 import ComposeChecks
 import StackModel
+import YAML
 
-/// A Weaviate module that needs a service or a storage location.
-struct WeaviateModule: Sendable {
+/// A module that needs a service or a storage location: a row of `weaviate-modules.yaml`.
+struct WeaviateModule: TableRow {
   /// As ENABLE_MODULES names it.
   let name: String
   /// The variables for that location; one of them must be set.
   let variables: [String]
-  /// Whether the variable is the address of a service.
-  var isService = true
   /// What the names of its published images have in common; nil where there is no service.
-  var image: String?
+  let image: String?
   /// The switch that lets a node start without the service; nil where there is none.
-  var waitSwitch: String?
-  /// The ports on which the published inference containers listen.
-  var ports: Set<Int> = [8080]
+  let waitSwitch: String?
+  /// The port on which the published images listen.
+  let port: Int
 
-  static let all: [WeaviateModule] = [
-    WeaviateModule(
-      name: "text2vec-transformers",
-      variables: ["TRANSFORMERS_INFERENCE_API", "TRANSFORMERS_PASSAGE_INFERENCE_API"],
-      image: "transformers-inference", waitSwitch: "TRANSFORMERS_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "text2vec-contextionary", variables: ["CONTEXTIONARY_URL"], image: "contextionary",
-      ports: [9999]),
-    WeaviateModule(
-      name: "text2vec-gpt4all", variables: ["GPT4ALL_INFERENCE_API"], image: "gpt4all",
-      waitSwitch: "GPT4ALL_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "text2vec-model2vec", variables: ["MODEL2VEC_INFERENCE_API"], image: "model2vec",
-      waitSwitch: "MODEL2VEC_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "multi2vec-clip", variables: ["CLIP_INFERENCE_API"], image: "multi2vec-clip",
-      waitSwitch: "CLIP_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "multi2vec-bind", variables: ["BIND_INFERENCE_API"], image: "multi2vec-bind"),
-    WeaviateModule(name: "img2vec-neural", variables: ["IMAGE_INFERENCE_API"], image: "img2vec"),
-    WeaviateModule(
-      name: "qna-transformers", variables: ["QNA_INFERENCE_API"], image: "qna-transformers",
-      waitSwitch: "QNA_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "ner-transformers", variables: ["NER_INFERENCE_API"], image: "ner-transformers",
-      waitSwitch: "NER_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "sum-transformers", variables: ["SUM_INFERENCE_API"], image: "sum-transformers",
-      waitSwitch: "SUM_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "reranker-transformers", variables: ["RERANKER_INFERENCE_API"],
-      image: "reranker-transformers", waitSwitch: "RERANKER_WAIT_FOR_STARTUP"),
-    WeaviateModule(
-      name: "text-spellcheck", variables: ["SPELLCHECK_INFERENCE_API"], image: "spellcheck"),
-    WeaviateModule(name: "backup-s3", variables: ["BACKUP_S3_BUCKET"], isService: false),
-    WeaviateModule(name: "backup-gcs", variables: ["BACKUP_GCS_BUCKET"], isService: false),
-    WeaviateModule(name: "backup-azure", variables: ["BACKUP_AZURE_CONTAINER"], isService: false),
-    WeaviateModule(
-      name: "backup-filesystem", variables: ["BACKUP_FILESYSTEM_PATH"], isService: false),
-  ]
+  static let table: String = "weaviate-modules"
+  static let all: [WeaviateModule] = builtInRows()
+
+  init(_ row: YAMLNode) throws(TableError) {
+    try row.allowKeys("name", "variables", "image", "port", "wait")
+    (name, variables) = (try row.required("name"), try row.requiredList("variables"))
+    (image, waitSwitch) = (row["image"]?.text, row["wait"]?.text)
+    port = try row["port"]?.parsed { Int($0) } ?? 8080
+  }
+
+  /// Whether the variables hold the address of a service.
+  var isService: Bool { image != nil }
 
   /// The module whose published image a service runs; nil for images of other names.
   static func served(by image: ImageReference) -> WeaviateModule? {
@@ -82,8 +53,7 @@ extension WeaviateNode {
     guard let vendor = name.split(separator: "-").last, Self.vendors.contains(String(vendor)) else {
       return false
     }
-    let isSwitchedOn = isOn("ENABLE_API_BASED_MODULES") && has(.vendorModulesByDefault) != true
-    let isDefault = has(.vendorModulesByDefault) ?? true
-    return isSwitchedOn || (isDefault && !isOn("API_BASED_MODULES_DISABLED"))
+    let (on, off) = ("ENABLE_API_BASED_MODULES", "API_BASED_MODULES_DISABLED")
+    return (!ignores(on) && isOn(on)) || (!ignores(off) && !isOn(off))
   }
 }

@@ -11,14 +11,11 @@ struct NodeDataPath: WeaviateCheck {
   static let network = CheckRule(
     "compose/weaviate/data-on-network-file-system",
     "The data volume is an NFS or CIFS share, on which memory maps and file locks do not hold.")
-  static let required = CheckRule(
-    "compose/weaviate/data-path-unset",
-    "PERSISTENCE_DATA_PATH is unset on a release (before 1.24) that does not start without it.")
-  static let rules = [notOnVolume, network, required]
+  static let rules = [notOnVolume, network]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
-      [notOnVolume(node), network(node, stack), required(node)].compactMap { $0 }
+      [notOnVolume(node), network(node, stack)].compactMap { $0 }
     }
   }
 
@@ -63,15 +60,5 @@ struct NodeDataPath: WeaviateCheck {
       proves: "The storage engine needs memory maps and file locks, which network shares keep "
         + "only in part.",
       at: [volume.origin.evidence(text: "\(name): type \(type)")], values: ["type": [type]])
-  }
-
-  private func required(_ node: WeaviateNode) -> Finding? {
-    guard node.setting("PERSISTENCE_DATA_PATH") == nil, let version = node.version,
-      !version.isAtLeast(line: 24)
-    else { return nil }
-    return Self.required.finding(
-      .error, node.service, "PERSISTENCE_DATA_PATH is not set",
-      proves: "Release \(version) ends at start without it.",
-      fixes: [node.change("PERSISTENCE_DATA_PATH", to: "/var/lib/weaviate")])
   }
 }

@@ -23,23 +23,10 @@ struct NodeModules: WeaviateCheck {
   static let unused = CheckRule(
     "compose/weaviate/module-endpoint-unused",
     "A module's address is set and the module is not enabled.")
-  static let fileBackup = CheckRule(
-    "compose/weaviate/backup-filesystem-on-cluster",
-    "Backups to the file system are enabled on a cluster, where every node has its own.")
-  static let backupPath = CheckRule(
-    "compose/weaviate/backup-path-not-on-volume",
-    "BACKUP_FILESYSTEM_PATH is relative or lies on no volume.")
-  static let rules = [
-    hostUnknown, localhost, port, endpoint, notEnabled, unused, fileBackup, backupPath,
-  ]
+  static let rules = [hostUnknown, localhost, port, endpoint, notEnabled, unused]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      cluster.nodes.flatMap { node in
-        modules(node, stack)
-          + [notEnabled(node), fileBackup(node, cluster), backupPath(node)].compactMap { $0 }
-      }
-    }
+    clusters.flatMap(\.nodes).flatMap { modules($0, stack) + [notEnabled($0)].compactMap { $0 } }
   }
 
   private func modules(_ node: WeaviateNode, _ stack: Stack) -> [Finding] {
@@ -120,7 +107,7 @@ struct NodeModules: WeaviateCheck {
         // Without a service to name, the node can at least start.
         fixes: [fixes ?? module.waitSwitch.flatMap { node.change($0, to: "false") }])
     }
-    let known = target.declaredPorts.union(module.ports)
+    let known = target.declaredPorts.union([module.port])
     guard let port = end.port, !known.contains(port), target.image != nil else { return nil }
     return Self.port.finding(
       .warning, node.service,
@@ -152,24 +139,5 @@ struct NodeModules: WeaviateCheck {
     guard let module = WeaviateModule.all.first(where: { $0.name == name }), module.isService
     else { return false }
     return module.variables.allSatisfy { node.setting($0) == nil }
-  }
-
-  private func fileBackup(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
-    guard cluster.isMultiNode, node.enabledModules.contains("backup-filesystem") else { return nil }
-    return Self.fileBackup.finding(
-      .warning, node.service, "backup-filesystem is enabled on \(cluster.nodes.count) nodes",
-      proves: "Backups of a cluster need one place that all nodes reach: S3, GCS or Azure.",
-      at: [node.setting("ENABLE_MODULES")?.evidence])
-  }
-
-  private func backupPath(_ node: WeaviateNode) -> Finding? {
-    guard let setting = node.setting("BACKUP_FILESYSTEM_PATH"),
-      node.enabledModules.contains("backup-filesystem"),
-      !setting.text.hasPrefix("/") || node.service.mount(holding: setting.text) == nil
-    else { return nil }
-    return Self.backupPath.finding(
-      .warning, node.service, "Backups go to \(setting.text), which is on no volume",
-      proves: "They are lost with the container, when they are needed most.",
-      at: [setting.evidence], values: ["path": [setting.text]])
   }
 }

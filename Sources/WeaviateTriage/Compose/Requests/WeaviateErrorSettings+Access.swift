@@ -93,9 +93,7 @@ extension WeaviateErrorSettings {
     let errors = errors("auth/forbidden", "auth/denied")
     let users = Set(errors.flatMap { $0.values["user"] ?? [] }).sorted()
     guard let user = users.first,
-      let node = nodes(errors).first(where: {
-        $0.isOn("AUTHORIZATION_RBAC_ENABLED") || $0.isOn("AUTHORIZATION_ENABLE_RBAC")
-      }), permissions(node) == nil
+      let node = nodes(errors).first(where: \.hasRoles), permissions(node) == nil
     else { return [] }
     // `create_data [[Domain: data, Collection: Policy, Tenant: *]]`
     let lacking = errors.flatMap { $0.values["permission"] ?? [] }.map { text -> String in

@@ -6,23 +6,17 @@ import StackModel
 /// Errors of configured limits; the fix doubles a limit, or raises it to what was queried for.
 extension WeaviateErrorSettings {
   var limitFindings: [Finding] {
-    let results = errors("request/query-maximum")
-    let requested = (results.numbers("offset").max() ?? 0) + (results.numbers("limit").max() ?? 0)
     let memory = errors(
       "memory/batch-refused", "memory/object-refused", "memory/shard-refused",
       "memory/import-paused", "request/not-enough-memory")
     return [
-      raise("query-maximum", "QUERY_MAXIMUM_RESULTS", results, default: 10_000, atLeast: requested),
-      raise(
-        "query-limit", "QUERY_CROSS_REFERENCE_DEPTH_LIMIT", errors("request/reference-depth"),
-        default: 5),
-      raise("query-limit", "MAXIMUM_CONCURRENT_GET_REQUESTS", errors("request/too-many-queries")),
       usageLimits, messageSizes, nodes(errors("request/provider-timeout")).map(moduleTimeout),
       nodes(memory).compactMap(heapLimit),
     ].flatMap { $0 }
   }
 
-  private func raise(
+  /// Doubles a limit, or raises it to what is `needed`; `fallback` is its value when it is unset.
+  func raise(
     _ name: String, _ variable: String, _ errors: [Finding], default fallback: Int? = nil,
     atLeast needed: Int = 0
   ) -> [Finding] {

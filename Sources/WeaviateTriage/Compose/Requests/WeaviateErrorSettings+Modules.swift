@@ -4,11 +4,10 @@ import ComposePatch
 import Findings
 import StackModel
 
-/// Errors of modules, their providers, and features that are switched off.
+/// Errors of modules and their providers.
 extension WeaviateErrorSettings {
   var moduleFindings: [Finding] {
-    providerKeys + refusedProviderKeys + modulesOff + backupModules + dockerHost + featuresOff
-      + vectorLengths
+    providerKeys + refusedProviderKeys + modulesOff + backupModules + dockerHost + vectorLengths
   }
 
   private var providerKeys: [Finding] {
@@ -92,7 +91,7 @@ extension WeaviateErrorSettings {
     let hosts = stack.services.filter {
       $0.imageReference.flatMap(WeaviateModule.served)?.name == module.name
     }
-    return hosts.count == 1 && module.ports == [8080] ? "http://\(hosts[0].name):8080" : nil
+    return hosts.count == 1 && module.port == 8080 ? "http://\(hosts[0].name):8080" : nil
   }
 
   private var dockerHost: [Finding] {
@@ -108,29 +107,6 @@ extension WeaviateErrorSettings {
           SettingChange(
             service: node.service.name, path: "extra_hosts.\(host)", value: "host-gateway")
         ])
-    }
-  }
-
-  private var featuresOff: [Finding] {
-    let tokenizers = errors("request/tokenizer-off")
-    var switches: [(errors: [Finding], variable: String, wanted: Bool)] = [
-      (errors("api/dynamic-index-refused"), "ASYNC_INDEXING", true),
-      (errors("request/db-users-off"), "AUTHENTICATION_DB_USERS_ENABLED", true),
-      (errors("request/graphql-off"), "DISABLE_GRAPHQL", false),
-    ]
-    for name in tokenizers.names("tokenizer") {
-      switches.append((tokenizers, "ENABLE_TOKENIZER_\(name)", true))
-    }
-    return switches.flatMap { errors, variable, wanted in
-      nodes(errors).filter { $0.isOn(variable) != wanted }.map { node -> Finding in
-        let fixes = [node.change(variable, to: "\(wanted)")]
-        guard let setting = node.setting(variable) else {
-          return missing("feature-off", variable, on: node, fixes: fixes)
-        }
-        return finding(
-          "feature-off", node.service, "\(variable) is \(setting.text) on \(node.service.name)",
-          objects: [variable], fixes: fixes)
-      }
     }
   }
 

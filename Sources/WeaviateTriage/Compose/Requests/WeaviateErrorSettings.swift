@@ -24,7 +24,8 @@ struct WeaviateErrorSettings {
 
   /// The findings, with ids below `compose/weaviate/for-error/`.
   var findings: [Finding] {
-    clusters.isEmpty ? [] : accessFindings + moduleFindings + limitFindings + placeFindings
+    guard !clusters.isEmpty else { return [] }
+    return accessFindings + moduleFindings + tableFindings + limitFindings + placeFindings
   }
 
   // MARK: Errors

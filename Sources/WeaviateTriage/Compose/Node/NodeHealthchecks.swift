@@ -1,0 +1,54 @@
+import ComposeChecks
+import ComposeFile
+import Findings
+import StackModel
+
+/// Health checks of nodes that can never pass.
+struct NodeHealthchecks: WeaviateCheck {
+  static let deadlock = CheckRule(
+    "compose/weaviate/ready-deadlock",
+    "A node waits for another to be ready, which needs the waiting node to elect a leader.")
+  static let needsKey = CheckRule(
+    "compose/weaviate/healthcheck-authenticated",
+    "The health check asks a path that needs a key, so it always fails.")
+  static let rules = [deadlock, needsKey]
+
+  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
+    clusters.flatMap { cluster in
+      cluster.nodes.flatMap { [deadlock($0, cluster), needsKey($0)].compactMap { $0 } }
+    }
+  }
+
+  /// Detects a voter that waits for a peer whose health check requests `/v1/.well-known/ready`.
+  private func deadlock(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+    guard cluster.isMultiNode, node.usesRaft else { return nil }
+    for dependency in node.service.dependencies where dependency.condition == .healthy {
+      guard let peer = cluster.nodes.first(where: { $0.service.name == dependency.service }),
+        let check = peer.service.healthcheck, check.evidence.text.contains("/ready"),
+        (peer.expect ?? 1) > 1
+      else { continue }
+      return Self.deadlock.finding(
+        .error, node.service, "It is not started before \(peer.service.name) is ready",
+        proves: "/v1/.well-known/ready needs a leader, and a leader needs \(peer.expect ?? 1) "
+          + "voters: the nodes that wait. Ask /live, or wait for the start only.",
+        at: [
+          dependency.origin.evidence(text: "depends_on: \(dependency.service)"), check.evidence,
+        ], values: ["peer": [peer.service.name]])
+    }
+    return nil
+  }
+
+  /// Detects a health check without a key for a protected path: `http://127.0.0.1:8080/v1/meta`.
+  private func needsKey(_ node: WeaviateNode) -> Finding? {
+    guard let check = node.service.healthcheck,
+      let setting = node.setting("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"), !setting.isTrue,
+      node.isOn("AUTHENTICATION_APIKEY_ENABLED") || node.isOn("AUTHENTICATION_OIDC_ENABLED"),
+      ["/v1/meta", "/v1/schema", "/v1/nodes"].contains(where: check.evidence.text.contains),
+      !check.evidence.text.lowercased().contains("authorization")
+    else { return nil }
+    return Self.needsKey.finding(
+      .warning, node.service, "The health check asks a path that needs a key",
+      proves: "Without a key the answer is 401; /v1/.well-known/live and /ready need none.",
+      at: [check.evidence, setting.evidence])
+  }
+}
