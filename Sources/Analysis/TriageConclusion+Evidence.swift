@@ -20,7 +20,7 @@ extension TriageConclusion {
         + stack.uncheckedCoverage(assessed),
       services: stack.facts.services, logs: logs,
       products: products(stack.facts, stack.pass, findings, loggingVersions: stack.product.name),
-      inputs: kinds(evidence, logs), lineIDs: Set(library.signatures.map(\.id)),
+      inputs: kinds(evidence, logs), lineIDs: Set(library.index.ids),
       lineLevels: lineLevels(findings))
     (base.health, base.ended, base.incidental) = (
       assessed.health, assessed.ended, assessed.incidental

@@ -59,7 +59,7 @@ package struct TriageKnowledge: Sendable {
       }
     }
     let ids = Set(causes.map(\.id))
-    for rule in library.signatures where rule.meaning != nil && !ids.contains(rule.id) {
+    for rule in library.advisingSignatures where !ids.contains(rule.id) {
       causes.append(
         Cause(ofRule: rule.id, title: rule.title, failureClass: rule.failureClass, fix: rule.fix))
     }

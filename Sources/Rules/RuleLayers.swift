@@ -6,7 +6,7 @@ import Findings
 /// without an id, of the earlier file at its path. A project's folder only adds.
 struct RuleLayers {
   private(set) var files: [String: RuleFile] = [:]
-  private(set) var signatures: [String: Rule] = [:]
+  private(set) var signatures: [String: CompiledSignature] = [:]
   private(set) var causes: [String: PatternFile] = [:]
   /// The rules of replaced product files that hold for any program, without their advice.
   private(set) var inherited: [Rule] = []
@@ -28,7 +28,7 @@ struct RuleLayers {
         } else if folder.isOfProject, signatures[rule.id] != nil {
           problems.append(rule.problem(Self.onlyAdds(rule.id)))
         } else {
-          let earlier = signatures.updateValue(rule, forKey: rule.id)
+          let earlier = signatures.updateValue(CompiledSignature(rule), forKey: rule.id)?.signature
           if let earlier, earlier.file != replaced?.file.path {
             replacements.append("\(rule.file) replaces \(earlier.id) of \(earlier.file)")
           }

@@ -4,8 +4,6 @@ import YAML
 
 /// All rules, products and cause files of some folders; later folders win.
 package struct RuleLibrary: Sendable {
-  /// The rules with an id, sorted by it.
-  package let signatures: [Rule]
   /// All rules, compiled for matching.
   package let index: RuleIndex
   package let products: [ProductFacts]
@@ -29,12 +27,13 @@ package struct RuleLibrary: Sendable {
     var layers = RuleLayers()
     for folder in folders { layers.add(folder) }
     let files = layers.files.valuesSortedByKey
-    signatures = layers.signatures.valuesSortedByKey
-    indexOfID = Dictionary(zip(layers.signatures.keys.sorted(), 0...)) { $1 }
+    let ids = layers.signatures.keys.sorted()
+    indexOfID = Dictionary(zip(ids, 0...)) { $1 }
     var messageRules = layers.inherited
     messageRules.reserveCapacity(files.reduce(messageRules.count) { $0 + $1.messageRules.count })
     for file in files { messageRules += file.messageRules }
-    index = RuleIndex(signatures: signatures, messageRules: messageRules)
+    index = RuleIndex(
+      signatures: ids.compactMap { layers.signatures[$0] }, messageRules: messageRules)
     products = files.compactMap(\.product)
     classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
     causeFiles = layers.causes.valuesSortedByKey
@@ -48,14 +47,23 @@ package struct RuleLibrary: Sendable {
   /// 16 hexadecimal digits that change when any file's id or content does.
   package var digest: String { lazyDigest.value }
 
+  /// The rules with an id, sorted by it; each is a copy, and rules are large.
+  package var signatures: [Rule] { index.numbers.map { index[$0].signature } }
+
+  /// The signatures that say what their line means, and so need no cause.
+  package var advisingSignatures: [Rule] {
+    index.numbers.filter { index[$0].signature.meaning != nil }.map { index[$0].signature }
+  }
+
   /// All rules, the signatures first.
   package var rules: [Rule] { signatures + index.messageRules }
 
-  package func signature(_ id: String) -> Rule? { indexOfID[id].map { signatures[$0] } }
+  package func signature(_ id: String) -> Rule? { indexOfID[id].map { index[$0].signature } }
 
   /// What each line shows to be over: signature id → ids, and prefixes as `prefix/*`, of findings.
   package var endings: [String: [String]] {
-    Dictionary(signatures.filter { !$0.ends.isEmpty }.map { ($0.id, $0.ends) }, uniquingKeysWith: +)
+    let ends = zip(index.ids, index.numbers.map { index[$0].signature.ends })
+    return Dictionary(ends.filter { !$1.isEmpty }, uniquingKeysWith: +)
   }
 
   /// Where its products keep their data.
@@ -84,6 +92,6 @@ package struct RuleLibrary: Sendable {
 }
 
 extension Dictionary where Key == String {
-  /// Sorts the keys alone, since rules and files are large to move.
+  /// Sorts the keys alone, since files are large to move.
   fileprivate var valuesSortedByKey: [Value] { keys.sorted().compactMap { self[$0] } }
 }

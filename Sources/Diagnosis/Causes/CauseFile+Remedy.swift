@@ -1,3 +1,4 @@
+import Basics
 import YAML
 
 /// Parses the `remedy` and `next-check` keys of a cause file.
@@ -87,6 +88,9 @@ extension CauseFile {
   /// and the spelled-out form of `{up-all}`.
   private static func withPlaceholders(_ command: String) -> String {
     if command == "{compose} up -d" { return "{up-all}" }
+    // Few commands have a word in capitals, and the search by characters is slow.
+    guard zip(command.utf8, command.utf8.dropFirst()).contains(where: { $0.isUpper && $1.isUpper })
+    else { return command }
     var result = ""
     var word = ""
     for character in command + "\n" {

@@ -9,15 +9,17 @@ struct LineForm {
   /// Whether the next line continues it: `error: cannot make /x:`.
   var endsWithColon: Bool
 
+  private static let reasonWords: [StaticString] = ["caused by", "reason:", "because", "[cause]"]
+
   init(_ line: Substring) {
     let rest = line.drop(while: \.isWhitespace)
     let isIndented = rest.startIndex != line.startIndex
     let lower = rest.prefix(200).lowercased()
     isFrame =
       isIndented && Self.isFrame(rest) || rest.hasPrefix("--- End of")
-      || rest.hasPrefix("goroutine ") || rest.contains(".go:") && rest.contains(" +0x")
+      || rest.hasPrefix("goroutine ") || rest.holds(".go:") && rest.holds(" +0x")
       || rest.hasPrefix("#") && rest.dropFirst().first?.isNumber == true
-      || rest.last == ")" && rest.contains("(0x")
+      || rest.last == ")" && rest.holds("(0x")
       || Self.isSourceLocation(rest)
     endsWithColon = rest.last { !$0.isWhitespace } == ":"
     let name = rest.prefix { $0.isLetter || $0.isNumber || "._$".contains($0) }
@@ -27,27 +29,27 @@ struct LineForm {
       || Self.isRubyException(rest)
     isReason =
       isException || rest.hasPrefix("--->")
-      || ["caused by", "reason:", "because", "[cause]"].contains { lower.contains($0) }
+      || Self.reasonWords.contains(where: lower.holds)
   }
 
   /// Whether a line is only a source location: `/shop/main.go:7:`, or Ruby's form with `:in`.
   private static func isSourceLocation(_ rest: Substring) -> Bool {
     let position = rest.prefix { !$0.isWhitespace }
     let parts = position.split(separator: ":")
-    guard position.contains("/"), parts.count > 1, parts[1].allSatisfy(\.isNumber) else {
+    guard position.holds("/"), parts.count > 1, parts[1].allSatisfy(\.isNumber) else {
       return false
     }
     let more = rest[position.endIndex...]
     return more.allSatisfy(\.isWhitespace)
       || position.hasSuffix(":in") && (more.last == "'" || more.last == ">")
-        && !more.contains("': ")
+        && !more.holds("': ")
   }
 
   /// Whether a line is a Ruby exception: `Shop::TillMissing: no till here`, or one that ends with
   /// `(TillMissing)`.
   private static func isRubyException(_ rest: Substring) -> Bool {
-    if rest.contains(".rb:"), rest.contains(":in "), rest.last == ")" { return rest.contains(" (") }
-    guard let position = rest.firstRange(of: "::") else { return false }
+    if rest.holds(".rb:"), rest.holds(":in "), rest.last == ")" { return rest.holds(" (") }
+    guard rest.holds("::"), let position = rest.firstRange(of: "::") else { return false }
     let names = rest.prefix { !$0.isWhitespace }
     return rest.first?.isUppercase == true && names.last == ":"
       && position.upperBound < names.endIndex
@@ -61,6 +63,6 @@ struct LineForm {
     if rest.hasPrefix("... "), rest.hasSuffix(" more") { return true }
     // Source lines that a trace quotes: a call, and nothing else.
     let call = rest.prefix { !$0.isWhitespace }
-    return rest.last == ")" && call.contains("(") && !rest.contains(": ")
+    return rest.last == ")" && call.holds("(") && !rest.holds(": ")
   }
 }

@@ -54,13 +54,16 @@ package struct StackChecker {
     let byIndex = Mutex<[Int: ContainerCheck]>([:])
   }
 
-  /// Reads on another thread, because a call on a dead network share never returns.
+  /// Reads on other threads, because a call on a dead network share never returns.
+  ///
+  /// They are several, since the kernel takes milliseconds for each table of sockets.
   private func readHost(_ containers: [ContainerInspection]) -> [Int: ContainerCheck] {
     let results = Results()
-    Threads.run(count: 1, timeout: seconds / 2) { _ in
+    let threads = min(4, containers.count)
+    Threads.run(count: threads, timeout: seconds / 2) { first in
       guard let host = HostCheck(containers) else { return }
-      for (index, container) in containers.enumerated() {
-        let check = host.check(container)
+      for index in stride(from: first, to: containers.count, by: threads) {
+        let check = host.check(containers[index])
         results.byIndex.withLock { $0[index] = check }
       }
     }

@@ -1,4 +1,3 @@
-import Basics
 package import LogStream
 
 /// Literal text with placeholders that a line of a log is compared with.
@@ -36,15 +35,15 @@ package final class Template: Hashable, Sendable {
   ///
   /// A loose one has folded literals, and is searched with `looseMatch`.
   package init(_ text: String, isLoose: Bool = false) throws(TemplateError) {
-    var reader = TemplateReader(text)
+    var reader = TemplateReader(text, isFolding: isLoose)
     try reader.read()
     self.text = text
-    literals = isLoose ? reader.literals.map { $0.map { $0.folded } } : reader.literals
+    literals = reader.literals
     placeholders = reader.placeholders
     isAnchoredAtStart = reader.isAnchoredAtStart
     isAnchoredAtEnd = reader.isAnchoredAtEnd
     keepsNothing = placeholders.allSatisfy { $0.name.isEmpty }
-    steps = TemplateSteps(literals, placeholders.map { $0.kind })
+    steps = TemplateSteps(literals, placeholders)
   }
 
   package static func == (left: Template, right: Template) -> Bool { left.text == right.text }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Reads the text of a template into literals and placeholders.
 struct TemplateReader {
   private(set) var literals: [[UInt8]] = []
@@ -6,12 +8,15 @@ struct TemplateReader {
   private(set) var isAnchoredAtEnd = false
 
   private let bytes: [UInt8]
+  /// Whether the literals are folded, as a loose template needs them.
+  private let isFolding: Bool
   /// What is left to read.
   private var position = 0
   private var end: Int
   private var literal: [UInt8] = []
 
-  init(_ text: String) {
+  init(_ text: String, isFolding: Bool) {
+    self.isFolding = isFolding
     bytes = Array(text.utf8)
     end = bytes.count
   }
@@ -31,8 +36,14 @@ struct TemplateReader {
       default: readText()
       }
     }
-    literals.append(literal)
+    endLiteral()
     try check()
+  }
+
+  private mutating func endLiteral() {
+    if isFolding { for index in literal.indices { literal[index] = literal[index].folded } }
+    literals.append(literal)
+    literal = []
   }
 
   /// Takes what stands before the next byte that means something.
@@ -70,8 +81,7 @@ struct TemplateReader {
       kind = named
     }
     if !placeholders.isEmpty, literal.isEmpty { throw .adjacentPlaceholders }
-    literals.append(literal)
-    literal = []
+    endLiteral()
     placeholders.append(
       Template.Placeholder(name: String(decoding: name, as: UTF8.self), kind: kind))
   }

@@ -12,7 +12,7 @@ final class TemplateSteps: @unchecked Sendable {
   let steps: UnsafeMutableBufferPointer<Step>
   private let literals: UnsafeMutableRawBufferPointer
 
-  init(_ literals: [[UInt8]], _ kinds: [PlaceholderKind]) {
+  init(_ literals: [[UInt8]], _ placeholders: [Template.Placeholder]) {
     self.literals = .allocate(byteCount: literals.reduce(0) { $0 + $1.count }, alignment: 1)
     steps = .allocate(capacity: literals.count)
     var start = 0
@@ -21,7 +21,7 @@ final class TemplateSteps: @unchecked Sendable {
         rebasing: self.literals[start..<(start + literal.count)])
       literal.withUnsafeBytes { copy.copyMemory(from: $0) }
       start += literal.count
-      let kind = index < kinds.count ? kinds[index] : .any
+      let kind = index < placeholders.count ? placeholders[index].kind : .any
       steps.initializeElement(
         at: index, to: Step(literal: ByteText(.init(copy)), kind: kind, bytes: kind.bytes))
     }

@@ -1,5 +1,6 @@
 import BuiltInPatterns
 import Platform
+import Synchronization
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -29,7 +30,24 @@ package struct PatternFolder: Sendable {
   package init(_ files: [PatternFile], isOfProject: Bool = false) {
     self.isOfProject = isOfProject
     bytesLeft = isOfProject ? PatternFile.maxBytes : 64 << 20
-    for file in files { add(file) }
+    ruleFiles = Self.parsed(files.filter(\.hasRules))
+    for file in files where !file.hasRules { add(file) }
+  }
+
+  private final class Shares: Sendable {
+    let files = Mutex<[Int: RuleFile]>([:])
+  }
+
+  /// Parses rule files on a few threads, since every run waits for them.
+  private static func parsed(_ files: [PatternFile]) -> [RuleFile] {
+    let (threads, shares) = (min(4, Machine.processorCount, files.count), Shares())
+    Threads.run(count: threads) { first in
+      for index in stride(from: first, to: files.count, by: threads) {
+        let file = RuleFile(files[index])
+        shares.files.withLock { $0[index] = file }
+      }
+    }
+    return shares.files.withLock { parsed in files.indices.compactMap { parsed[$0] } }
   }
 
   /// Reads a folder, or one file in a product's folder; a path that is neither is a problem.
@@ -88,7 +106,7 @@ package struct PatternFolder: Sendable {
       var cause = file
       cause.id.removeFirst("causes/".count)
       causes.append(cause)
-    } else if !file.id.hasPrefix("tables/") {
+    } else if file.hasRules {
       ruleFiles.append(RuleFile(file))
     }
   }
@@ -96,4 +114,8 @@ package struct PatternFolder: Sendable {
   private mutating func report(_ path: String, _ message: String) {
     problems.append(PatternProblem(path: path, line: 1, message: message))
   }
+}
+
+extension PatternFile {
+  fileprivate var hasRules: Bool { !id.hasPrefix("causes/") && !id.hasPrefix("tables/") }
 }

@@ -57,7 +57,7 @@ package struct RuleFile: Sendable {
     }
     if let list = root["rules"] {
       if list.items.isEmpty { reader.report(list.line, "rules: a list of rules") }
-      for node in list.items { reader.read(node, id: node["id"]?.text) }
+      reader.read(list: list.items)
     }
     if isWording { reader.readFormerWording(root) } else { reader.readFormerProduct(root) }
   }

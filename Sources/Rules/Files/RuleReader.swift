@@ -30,6 +30,13 @@ struct RuleReader {
     self.file = file
   }
 
+  /// Reads the items of `rules`.
+  mutating func read(list: [YAMLNode]) {
+    // Rules are large, so a growing list would move much memory.
+    messageRules.reserveCapacity(list.count { $0["id"] == nil })
+    for node in list { read(node, id: node["id"]?.text) }
+  }
+
   /// Reads a rule; with an id it is a signature.
   mutating func read(_ node: YAMLNode, id: String?) {
     guard node.isMapping else { return report(node.line, "a rule has keys, such as match") }
@@ -269,7 +276,7 @@ struct RuleReader {
   ) -> Template? {
     do {
       let template = try Template(text, isLoose: isLoose)
-      if template.longestLiteral.count >= minLiteral { return template }
+      if template.literals.contains(where: { $0.count >= minLiteral }) { return template }
       report(line, "\(key): needs literal text of at least \(minLiteral) bytes")
     } catch {
       report(line, "\(key): \(error)")

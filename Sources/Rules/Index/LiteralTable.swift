@@ -31,7 +31,7 @@ final class LiteralTable: Sendable {
   /// A shorter part of a message, such as `port `, stands in too many lines.
   private static let minPhraseLength = 8
 
-  init(signatures: [Rule], messageRules: [Rule]) {
+  init(signatures: [CompiledSignature], messageRules: [Rule]) {
     var (literals, targets): ([[UInt8]], [Target]) = ([], [])
     func add(_ literal: [UInt8], _ target: Target) {
       literals.append(literal)
@@ -54,11 +54,11 @@ final class LiteralTable: Sendable {
     messageScanner = LiteralScanner(messageLiterals)
     for (literal, mark) in Keywords.marked { add(literal, .keyword(mark, length: literal.count)) }
     for number in signatures.indices {
-      for (index, template) in signatures[number].match.enumerated() {
+      for (index, template) in signatures[number].signature.match.enumerated() {
         let candidate = SignatureCandidate(number: number, templates: TemplateSet(index: index))
         add(template.longestLiteral, .signature(candidate))
       }
-      for template in signatures[number].sequence?.templates ?? [] {
+      for template in signatures[number].signature.sequence?.templates ?? [] {
         let candidate = SignatureCandidate(number: number, isSequence: true, templates: .all)
         add(template.longestLiteral, .signature(candidate))
       }
@@ -78,16 +78,18 @@ final class LiteralTable: Sendable {
 
   /// The longest part of a message that JSON does not escape; empty where that is too short.
   private static func literal(of template: Template) -> [UInt8] {
-    var longest: ArraySlice<UInt8> = []
-    for literal in template.literals where literal.count > longest.count {
-      var rest = literal[...]
-      while !rest.isEmpty {
-        let part = rest.prefix { !isEscapedInJSON($0) }
-        if part.count > longest.count { longest = part }
-        rest = rest.dropFirst(part.count + 1)
+    var longest: [UInt8] = []
+    for literal in template.literals where literal.count >= minPhraseLength {
+      var best = 0..<0
+      var start = 0
+      for end in 0...literal.count where end == literal.count || isEscapedInJSON(literal[end]) {
+        if end - start > best.count { best = start..<end }
+        start = end + 1
       }
+      guard best.count > longest.count, best.count >= minPhraseLength else { continue }
+      longest = best.count == literal.count ? literal : Array(literal[best])
     }
-    return longest.count >= minPhraseLength ? Array(longest) : []
+    return longest
   }
 
   /// Whether the keywords in a template give its lines a mark already.

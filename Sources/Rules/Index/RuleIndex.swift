@@ -19,8 +19,8 @@ package final class RuleIndex: Sendable {
   /// Built for the first line, which commands such as `patterns list` never have.
   let table: Lazy<LiteralTable>
 
-  init(signatures: [Rule], messageRules: [Rule]) {
-    self.signatures = signatures.map(CompiledSignature.init)
+  init(signatures: [CompiledSignature], messageRules: [Rule]) {
+    self.signatures = signatures
     self.messageRules = messageRules
     table = Lazy { LiteralTable(signatures: signatures, messageRules: messageRules) }
   }
