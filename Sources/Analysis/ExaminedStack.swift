@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import ReportModel
 import Rules
 import StackModel
 
@@ -37,6 +38,9 @@ struct ExaminedStack {
   }
 
   var model: Stack { evidence.model }
+
+  /// All files that were given, sorted by path.
+  var inputs: [TriageReport.Input] { (evidence.inputs + pass.inputs).sorted { $0.path < $1.path } }
 
   /// The services that are the nodes of the stack's cluster.
   var clusterNodes: Set<String> { Set(product.nodes.map(\.service)) }

@@ -39,8 +39,12 @@ package protocol ProductAnalyzer {
   func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding]
   /// Adds the names that the product's causes and remedies use.
   func complete(_ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence)
-  /// Adds effects, withholds remedies that lack evidence, and returns notices for the user.
-  func complete(_ assessment: inout Assessment) -> [String]
+  /// Adds what only the cluster shows, before any remedy exists: the node at fault, and effects.
+  func complete(_ diagnosis: inout StackDiagnosis)
+  /// The remedy, or what to do in its place while the evidence is not enough for it.
+  func permitted(_ remedy: Remedy) -> Remedy
+  /// What the user should know about the parts of the stack that were left out.
+  var notices: [String] { get }
   /// The cluster as its nodes describe it; nil without responses.
   var clusterMap: ClusterMap? { get }
 }

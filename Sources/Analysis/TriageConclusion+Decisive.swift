@@ -6,26 +6,26 @@ import StackModel
 extension TriageConclusion {
   /// The decisive lines in incident order, with the related compose settings.
   static func decisive(
-    _ assessed: AssessedFindings, for assessment: Assessment, _ model: Stack
+    _ assessed: AssessedFindings, for diagnosis: StackDiagnosis, _ model: Stack
   ) -> [DecisiveLine] {
     var remaining = assessed.decisive
     var lines: [DecisiveLine] = []
     let members = Dictionary(grouping: remaining.keys.sorted()) {
       assessed.health.services[$0]?.incident
     }
-    for incident in assessment.incidents {
+    for incident in diagnosis.incidents {
       let names = [incident.root] + (members[incident.root] ?? [])
       let own = names.compactMap { remaining.removeValue(forKey: $0) }
-      let cause = assessment.causes.first { $0.incident == incident.root }
+      let cause = diagnosis.causes.first { $0.incident == incident.root }
       lines += withProof(of: cause, own, assessed)
     }
-    let unplaced = assessment.causes.first.flatMap { $0.incident == nil ? $0 : nil }
+    let unplaced = diagnosis.causes.first.flatMap { $0.incident == nil ? $0 : nil }
     lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), assessed)
     let context = FailureContext(model: model)
     return lines.map { line in
       var line = line
       // Further lines help only when the cause is unconfirmed.
-      if assessment.causes.first?.confidence == .confirmed { line.also = [] }
+      if diagnosis.causes.first?.confidence == .confirmed { line.also = [] }
       line.context += context.sentences(for: line)
       return line
     }

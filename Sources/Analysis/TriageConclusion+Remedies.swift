@@ -8,32 +8,22 @@ import StackModel
 extension TriageConclusion {
   private static let logTailLines = 50_000
 
-  /// A diagnosis with its whole remedies, and the notices on those that are missing.
-  struct Advice {
-    let assessment: Assessment
-    let notices: [String]
-  }
-
   /// Decides what repairs the causes of a diagnosis.
-  func remedies(for diagnosis: Assessment, of stack: ExaminedStack, _ base: EvidenceBase) -> Advice
-  {
-    var assessment = diagnosis
-    var notices = stack.product.complete(&assessment)
-    notices += completeRemedies(of: &assessment, stack.evidence, base, stack.causes)
-    assessment.remedies.removeAll(where: \.isEmpty)
-    let untrusted = knowledge.untrustedCauses(in: assessment)
-    for (index, remedy) in assessment.remedies.enumerated() where untrusted.contains(remedy.cause) {
-      assessment.remedies[index].isAutomatic = false
+  func remedies(for diagnosis: StackDiagnosis, of stack: ExaminedStack) -> Advice {
+    let advisor = RemedyAdvisor(
+      planner: diagnosis.entries.isEmpty ? nil : planner(stack.evidence, diagnosis.base),
+      untrusted: knowledge.untrustedCauses(among: diagnosis.causes),
+      permitted: stack.product.permitted)
+    var advice = advisor.advice(for: diagnosis)
+    for (index, cause) in diagnosis.causes.enumerated() {
+      advice.entries[index].remark = TakenPort.remark(on: advice.entries[index].remedy, of: cause)
     }
-    return Advice(assessment: assessment, notices: notices)
+    return advice
   }
 
-  /// Adds edits and diffs to the remedies, and returns a notice for each diff that cannot be made.
-  private func completeRemedies(
-    of assessment: inout Assessment, _ evidence: StackEvidence, _ base: EvidenceBase,
-    _ library: CauseLibrary
-  ) -> [String] {
-    guard let project = evidence.project, !assessment.remedies.isEmpty else { return [] }
+  /// The planner of edits and diffs; nil without a compose file.
+  private func planner(_ evidence: StackEvidence, _ base: EvidenceBase) -> RemedyPlanner? {
+    guard let project = evidence.project else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }.map { inspection in
@@ -47,6 +37,6 @@ extension TriageConclusion {
     known.model = evidence.model
     var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
-    return RemedyPlanner(text, evidence: known) { library.cause($0)?.remedy }.complete(&assessment)
+    return RemedyPlanner(text, evidence: known)
   }
 }

@@ -5,19 +5,20 @@ import Findings
 import ReportModel
 
 extension TriageConclusion {
-  /// Adds what the project folder shows: the user's code, compose's states, and recent changes.
-  static func revise(_ report: inout TriageReport, notices: inout [String], by stack: ObservedStack)
-  {
-    OwnCode(stack: stack).revise(&report)
-    ComposeStates(stack: stack).revise(&report)
+  /// Adds to a report the project folder and its recent changes.
+  static func addFolder(of stack: ObservedStack, to report: inout TriageReport) {
     report.changes = RecentChanges(stack: stack).all(in: report)
     report.isLive = stack.workspace?.isLive ?? false
     report.folder = stack.workspace?.folder
-    let ids = report.assessment.causes.map(\.id) + report.assessment.risks.map(\.id)
-    if ids.contains(ComposeState.fileRefused.rawValue) {
-      let said = Set((stack.evidence.writtenProject?.warnings ?? []).map(\.description))
-      notices.removeAll(where: said.contains)
-    }
+  }
+
+  /// The parser's warnings that a diagnosis already reports, as compose's refusal of the files.
+  static func reportedWarnings(in diagnosis: StackDiagnosis, _ evidence: StackEvidence)
+    -> Set<String>
+  {
+    let ids = diagnosis.causes.map(\.id) + diagnosis.risks.map(\.id)
+    guard ids.contains(ComposeState.fileRefused.rawValue) else { return [] }
+    return Set((evidence.writtenProject?.warnings ?? []).map(\.description))
   }
 
   /// Whether a finding calls variables unset that the shell gave to the service's container.

@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Failures
 import Findings
+import Health
 import Remedies
 import ReportModel
 import Rules
@@ -29,11 +30,19 @@ package struct TriageConclusion {
     of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
     let stack = ExaminedStack(evidence, pass, knowledge)
+    // 1 and 2: What is failing now, and where does it begin?
     let health = health(of: stack)
+    // 3: Why?
     let base = evidenceBase(of: stack, health, novelty)
-    let diagnosis = Diagnostician(stack.causes, writer: RemedyWriter()).assess(base)
-    let advice = remedies(for: diagnosis, of: stack, base)
-    return outcome(advice, of: stack, health, base, novelty)
+    let observed = ObservedStack(evidence, base.stack, health, stack.ignored)
+    let causes = causes(of: stack, health, observed, base)
+    // 4: What repairs it?
+    let advice = remedies(for: causes.diagnosis, of: stack)
+
+    var report = report(of: stack, health, causes, advice, observed)
+    report.novelty = novelty?.summary
+    if let selection = evidence.selection { report.restrict(to: selection) }
+    return outcome(report, of: stack, health, causes.diagnosis, advice)
   }
 
   /// Decides what is failing now and where it begins, and which findings still count.
@@ -47,7 +56,7 @@ package struct TriageConclusion {
       analyzer: LogAnalyzer(library), signatures: signatures)
     var assessed = AssessedFindings(stack.findings, timelines, signatures)
     assessed.addDerived { findings in
-      let matched = findings.filter { !$0.id.hasPrefix(ServiceFailure.findingPrefix) }
+      let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
       return related + stack.model.checkFindings(for: findings + related)
     }
@@ -56,46 +65,51 @@ package struct TriageConclusion {
   }
 
   /// Puts the answers into a report, beside what the project's folder shows.
-  private func outcome(
-    _ advice: Advice, of stack: ExaminedStack, _ assessed: AssessedFindings, _ base: EvidenceBase,
-    _ novelty: LogNovelty?
-  ) -> TriageRun.Outcome {
-    let (evidence, pass, engine) = (stack.evidence, stack.pass, stack.evidence.engine)
-    let assessment = advice.assessment
-    var findings = assessed.all
-    findings.merge(base.unlistedFindings(of: assessment.causes))
-    let unchecked = stack.uncheckedCoverage(assessed).prefix(4)
-    var notices =
-      evidence.notices + unchecked.map { "\($0.what) was not observable; --exec may decide" }
-      + advice.notices
+  private func report(
+    of stack: ExaminedStack, _ assessed: AssessedFindings, _ explained: ExplainedStack,
+    _ advice: Advice, _ observed: ObservedStack
+  ) -> TriageReport {
+    var assessment = Assessment(explained.diagnosis, advice)
+    assessment.services = assessment.services.map(OwnCode(stack: observed).withProjectPaths)
     var report = TriageReport(
       toolVersion: Release.version, patternsDigest: library.digest,
-      assessment: assessment, findings: findings.all,
-      unexplained: pass.unmatched.groups.prefix(20).map { group in
+      assessment: assessment, findings: explained.findings,
+      unexplained: stack.pass.unmatched.groups.prefix(20).map { group in
         TriageReport.Unexplained(
           template: group.template, count: group.count, severity: group.severity,
           sample: group.sample)
-      }, topology: stack.facts.services, coverage: base.coverage,
-      inputs: (evidence.inputs + pass.inputs).sorted { $0.path < $1.path })
-    report.decisive = Self.decisive(assessed, for: assessment, stack.model)
-    report.assessment.refineCauses(by: Array(assessed.decisive.values))
-    Self.revise(
-      &report, notices: &notices, by: ObservedStack(evidence, base.stack, assessed, stack.ignored))
-    report.troubles = pass.logs.compactMap { log in
+      }, topology: stack.facts.services, coverage: explained.diagnosis.base.coverage,
+      inputs: stack.inputs)
+    (report.decisive, report.code) = (explained.decisive, explained.code)
+    Self.addFolder(of: observed, to: &report)
+    report.troubles = stack.pass.logs.compactMap { log in
       log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
     }
-    report.novelty = novelty?.summary
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
-    if let selection = evidence.selection { report.restrict(to: selection) }
     report.cluster = stack.product.clusterMap
+    return report
+  }
+
+  /// The report with what a command prints beside it, or keeps for a later run.
+  private func outcome(
+    _ report: TriageReport, of stack: ExaminedStack, _ assessed: AssessedFindings,
+    _ diagnosis: StackDiagnosis, _ advice: Advice
+  ) -> TriageRun.Outcome {
+    let (evidence, pass, engine) = (stack.evidence, stack.pass, stack.evidence.engine)
+    let unchecked = stack.uncheckedCoverage(assessed).prefix(4)
+    let notices =
+      evidence.notices + unchecked.map { "\($0.what) was not observable; --exec may decide" }
+      + stack.product.notices + advice.notices
+    let reported = Self.reportedWarnings(in: diagnosis, evidence)
     var outcome = TriageRun.Outcome(
-      report: report, problems: evidence.problems + pass.problems, notices: notices,
+      report: report, problems: evidence.problems + pass.problems,
+      notices: notices.filter { !reported.contains($0) },
       explanation: explained.map { name in
-        assessed.explanation(of: name, in: assessment)
-          ?? Diagnostician(stack.causes).explanation(of: name, in: base)
+        assessed.explanation(of: name, among: diagnosis.services)
+          ?? Diagnostician(stack.causes).explanation(of: name, in: diagnosis.base)
       } ?? [],
-      logs: pass.logs, kinds: base.inputs,
+      logs: pass.logs, kinds: diagnosis.base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))

@@ -68,8 +68,8 @@ package struct TriageKnowledge: Sendable {
   }
 
   /// The causes of an assessment that a `.logtriage` folder has a part in; their steps are only shown.
-  package func untrustedCauses(in assessment: Assessment) -> Set<String> {
-    let causes = assessment.causes.filter {
+  package func untrustedCauses(among all: [CauseScore]) -> Set<String> {
+    let causes = all.filter {
       !library.projectIDs.isDisjoint(with: [$0.id] + $0.supporting)
     }
     return library.projectIDs.union(causes.map(\.id))

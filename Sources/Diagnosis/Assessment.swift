@@ -37,6 +37,13 @@ package struct Assessment: Equatable, Sendable {
 
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
+
+  /// The remedy of a cause; two incidents with the same cause may each have their own.
+  package func remedy(of cause: CauseScore) -> Remedy? {
+    let own = remedies.filter { $0.cause == cause.id }
+    let position = causes.filter { $0.id == cause.id }.firstIndex(of: cause) ?? 0
+    return own.dropFirst(position).first ?? own.first
+  }
 }
 
 /// The certainty of a cause.
@@ -94,6 +101,7 @@ package struct CauseScore: Equatable, Sendable {
   package var isLastResort: Bool = false
   /// Whether it is a state between the project's files and its containers, which facts show.
   package var isComposeState: Bool = false
+  package var group: Cause.Group = .other
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }

@@ -3,19 +3,13 @@ import Findings
 /// Finds the cause of each incident, with a confidence.
 package struct Diagnostician {
   let library: CauseLibrary
-  private let writer: (any AdviceWriter)?
 
-  /// Without a writer, an assessment has no remedies and no check of a cause.
-  package init(_ library: CauseLibrary, writer: (any AdviceWriter)? = nil) {
-    self.writer = writer
-    self.library = library
-  }
+  package init(_ library: CauseLibrary) { self.library = library }
 
   /// Scores all known causes against the evidence of a run.
-  package func assess(_ base: EvidenceBase) -> Assessment {
+  package func diagnose(_ base: EvidenceBase) -> StackDiagnosis {
     let scorer = CauseScorer(library: library)
     let diagnoses = IncidentScope.all(in: base).map { IncidentDiagnosis($0, scorer) }
-    return AssessmentWriter(library: library, base: base, diagnoses: diagnoses, writer: writer)
-      .assessment
+    return DiagnosisWriter(library: library, base: base, diagnoses: diagnoses).diagnosis
   }
 }

@@ -102,12 +102,14 @@ struct IncidentDiagnosis {
     return candidates.count == 1 ? candidates[0] : nil
   }
 
-  /// The service where the change is to be made.
-  func service(of cause: CauseScore, changes: [SettingChange]) -> String? {
-    if let known = cause.service { return known }
-    let changed = changes.map(\.service)
-    if let root = cause.incident, changed.contains(root) { return root }
-    if let service = changed.first(where: { !$0.isEmpty }) { return service }
+  /// A cause with the service that is at fault.
+  func located(_ cause: CauseScore) -> CauseScore {
+    var located = cause
+    located.service = cause.service ?? service(of: cause)
+    return located
+  }
+
+  private func service(of cause: CauseScore) -> String? {
     let evidence = evidence(of: cause)
     // The client reports it, and the server must listen on another address.
     if cause.failureClass == .listensElsewhere,

@@ -1,4 +1,5 @@
 package import Findings
+import Health
 
 /// One dated finding in the timeline.
 package struct TimelineEntry: Equatable, Sendable {
@@ -53,7 +54,7 @@ struct IncidentTimeline {
     let own = Set(causes.flatMap(\.supporting))
     let consequences = causes.flatMap { consequencePatterns(of: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
-    let lines = base.findings.all.filter { own.contains($0.id) && $0.id.hasPrefix("failure/") }
+    let lines = base.findings.all.filter { own.contains($0.id) && FailureID.all.contains($0.id) }
     let decisive = Dictionary(grouping: lines, by: \.subject).mapValues { $0.flatMap(\.samples) }
     let all = base.findings.all.compactMap { finding -> TimelineEntry? in
       guard let first = finding.first else { return nil }
@@ -70,7 +71,7 @@ struct IncidentTimeline {
         Self.role(of: finding, beside: $0)
       }) {
         role = shared
-      } else if finding.severity == .error, !finding.id.hasPrefix("failure/") {
+      } else if finding.severity == .error, !FailureID.all.contains(finding.id) {
         // Generic `failure/` findings are left out: they would repeat a known cause.
         let isOver = observations.ended[finding.id]?.contains { $0.subject == finding.subject }
         role = isOver == true ? .episode : .other

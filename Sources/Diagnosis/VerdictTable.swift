@@ -3,33 +3,42 @@ import Health
 
 /// Folds the states of the services and the causes into the verdict of the stack.
 struct VerdictTable {
-  let base: EvidenceBase
-  /// The assessment so far, with its services, causes and past episodes.
-  let assessment: Assessment
+  typealias Decision = (verdict: Assessment.Verdict, summary: String, isFaultSeen: Bool)
+
+  private let diagnosis: StackDiagnosis
+
+  init(_ diagnosis: StackDiagnosis) { self.diagnosis = diagnosis }
+
+  private var base: EvidenceBase { diagnosis.base }
+
+  /// The verdict and its summary; `isFaultSeen` decides the exit status of an unknown stack.
+  var decision: Decision {
+    let row = firstRow
+    let summary = ([row.summary] + diagnosis.caveats).joined(separator: " ")
+    return (row.verdict, summary, row.isFaultSeen)
+  }
 
   /// The result of the first row that applies.
-  ///
-  /// `isFaultSeen` decides the exit status of an unknown stack.
-  var decision: (verdict: Assessment.Verdict, summary: String, isFaultSeen: Bool) {
-    let accepted = assessment.causes.filter(\.isAccepted)
+  private var firstRow: Decision {
+    let accepted = diagnosis.causes.filter(\.isAccepted)
     if !accepted.isEmpty {
       let titles = accepted.prefix(2).map(\.title).joined(separator: ". Also: ")
       return (.faulty, titles + ".", isFaultSeen: true)
     }
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
-      || !stackErrors.isEmpty && !assessment.causes.isEmpty
+      || !stackErrors.isEmpty && !diagnosis.causes.isEmpty
     {
       return (.faulty, unprovenSummary, isFaultSeen: true)
     }
-    if has(.suspect, .recovering) || !stackErrors.isEmpty || !assessment.causes.isEmpty
+    if has(.suspect, .recovering) || !stackErrors.isEmpty || !diagnosis.causes.isEmpty
       || !NovelErrors(base: base).lines.isEmpty
     {
       return (.unknown, unprovenSummary, isFaultSeen: true)
     }
     if has(.stopped) { return (.unknown, sentences(about: .stopped), isFaultSeen: false) }
     if has(.starting) { return (.unknown, sentences(about: .starting), isFaultSeen: false) }
-    if !assessment.recovered.isEmpty {
-      let titles = assessment.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
+    if !diagnosis.recovered.isEmpty {
+      let titles = diagnosis.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
       return (.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
     }
     if has(.healthy, .completed) { return (.healthy, healthySummary, isFaultSeen: false) }
@@ -37,7 +46,7 @@ struct VerdictTable {
   }
 
   private func has(_ states: ServiceStatus.State...) -> Bool {
-    assessment.services.contains { states.contains($0.state) }
+    diagnosis.services.contains { states.contains($0.state) }
   }
 
   /// Errors that belong to no service.
@@ -55,14 +64,14 @@ struct VerdictTable {
   // MARK: Summaries
 
   private func sentences(about state: ServiceStatus.State) -> String {
-    assessment.services.filter { $0.state == state }.prefix(3).map { "\($0.name) \($0.reason)." }
+    diagnosis.services.filter { $0.state == state }.prefix(3).map { "\($0.name) \($0.reason)." }
       .joined(separator: " ")
   }
 
   /// The summary of a fault without an accepted cause.
   private var unprovenSummary: String {
-    let roots = assessment.incidents.prefix(3).compactMap { incident in
-      assessment.services.first { $0.name == incident.root }
+    let roots = diagnosis.incidents.prefix(3).compactMap { incident in
+      diagnosis.services.first { $0.name == incident.root }
     }
     let facts =
       roots.map { "\($0.name) \($0.reason)." }
@@ -71,23 +80,24 @@ struct VerdictTable {
     let cause =
       if !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) {
         "Try what failed once more: if it works now, these errors are old."
-      } else if let first = assessment.causes.first {
+      } else if let first = diagnosis.causes.first {
         "Not confirmed: \(first.title)."
+      } else if base.inputs == ["compose"] {
+        "The compose file has errors."
       } else {
-        base.inputs == ["compose"]
-          ? "The compose file has errors." : "No known cause explains this evidence."
+        diagnosis.isErrorLocated ? "" : "No known cause explains this evidence."
       }
     return (facts + [cause]).joined(separator: " ") + NovelErrors(base: base).sentence
   }
 
   private var healthySummary: String {
-    let risks = assessment.risks.count
+    let risks = diagnosis.risks.count { !$0.isPending }
     let tail = risks == 0 ? "" : " \(risks) setting\(risks == 1 ? " is a risk" : "s are risks")."
     // Nodes that hold different objects or schemas log nothing about it.
     let isUncompared = !base.inputs.contains("api") && base.clusterNodes.count > 1
     let comparison =
       " Whether the nodes hold the same data is not known: `logtriage cluster` compares them."
-    let names = assessment.services.filter { $0.state != .unknown }.map(\.name)
+    let names = diagnosis.services.filter { $0.state != .unknown }.map(\.name)
     let subject = names.count == 1 ? names[0] : "\(names.count) services"
     return "No fault was found in \(subject)." + (isUncompared ? comparison : "") + tail
   }

@@ -34,6 +34,18 @@ package struct ServiceHealth: Equatable, Sendable {
   package internal(set) var incident: String?
 }
 
+/// A fault that a cause proves although its service may show no symptom of it, such as a cluster
+/// whose nodes each work alone.
+package struct ProvenFault: Equatable, Sendable {
+  package let title: String
+  package let service: String
+  package let since: Timestamp?
+
+  package init(_ title: String, of service: String, since: Timestamp?) {
+    (self.title, self.service, self.since) = (title, service, since)
+  }
+}
+
 /// What is failing now, and where each fault begins.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
@@ -83,16 +95,27 @@ package struct StackHealth: Equatable, Sendable {
     Set(services.filter { $0.value.incident == incident.root }.keys)
   }
 
-  /// Records a fault that a cause proves although the service shows no symptom of it, such as a
-  /// cluster whose nodes each work alone.
-  ///
-  /// - Returns: The root of the incident that the service belongs to.
-  @discardableResult
-  package mutating func addProvenFault(_ title: String, of name: String, since: Timestamp?)
-    -> String
-  {
-    guard var service = services[name] else { return name }
-    let root = service.incident ?? name
+  /// The root of a service's incident; the service itself if it takes part in none.
+  package func root(of name: String) -> String { services[name]?.incident ?? name }
+
+  /// The health together with the faults that causes prove, as a report lists it.
+  package func including(_ faults: [ProvenFault]) -> StackHealth {
+    var result = self
+    for fault in faults { result.add(fault) }
+    // A proven fault ranks above a suspect or recovering service, unless that one is dying.
+    let isUncertain = { [services = result.services] (incident: Incident) in
+      [.suspect, .recovering].contains(services[incident.root]?.status.state)
+        && services[incident.root]?.isDead != true
+    }
+    let incidents = result.incidents
+    result.incidents = incidents.filter { !isUncertain($0) } + incidents.filter(isUncertain)
+    return result
+  }
+
+  private mutating func add(_ fault: ProvenFault) {
+    let (name, title, since) = (fault.service, fault.title, fault.since)
+    guard var service = services[name] else { return }
+    let root = root(of: name)
     if service.incident == nil { incidents.append(Incident(root: name, since: since)) }
     service.incident = root
     if root == name, ![.failing, .stopped].contains(service.status.state) {
@@ -103,7 +126,6 @@ package struct StackHealth: Equatable, Sendable {
       service.status.rule = ServiceStatus.Basis.causeProven.rawValue
     }
     services[name] = service
-    return root
   }
 
   /// The end of the log of a service that cannot be judged.

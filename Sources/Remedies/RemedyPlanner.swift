@@ -2,15 +2,14 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import ComposePatch
-package import Diagnosis
+import Diagnosis
 import Findings
 import StackModel
 
-/// Completes the remedies of an assessment with edits, and decides which of them are automatic.
+/// Completes a remedy with edits, and decides whether it is automatic.
 package struct RemedyPlanner {
   private let text: ProjectText
   private let evidence: RemedyEvidence
-  private let plan: (String) -> Cause.RemedyPlan?
 
   /// The editors that take precedence over the setting changes of a cause file or finding.
   private static var preferred: [any Editor.Type] {
@@ -29,50 +28,36 @@ package struct RemedyPlanner {
     ]
   }
 
-  /// `plan` gives the remedy of a cause as its file states it.
-  package init(
-    _ text: ProjectText, evidence: RemedyEvidence, plan: @escaping (String) -> Cause.RemedyPlan?
-  ) {
+  package init(_ text: ProjectText, evidence: RemedyEvidence) {
     self.text = text
     self.evidence = evidence
-    self.plan = plan
   }
 
-  /// Completes all remedies, and returns a notice for each diff that could not be made.
-  package func complete(_ assessment: inout Assessment) -> [String] {
-    var notices: [String] = []
-    var causes = assessment.causes
-    for index in assessment.remedies.indices {
-      var remedy = assessment.remedies[index]
-      guard let causeIndex = causes.firstIndex(where: { $0.id == remedy.cause }) else { continue }
-      let cause = causes.remove(at: causeIndex)
-      var files: [String: [UInt8]] = [:]
-      do {
-        files = try edit(
-          &remedy, RepairCase(cause: cause, plan: plan(cause.id), text: text, evidence: evidence))
-      } catch {
-        notices.append("no diff for \(remedy.cause): \(error)")
-      }
-      if files.isEmpty { remedy.replaceDiff() }
-      // An editor may find the wrong value in another service than the one that fails.
-      let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
-      let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
-      if let changed = services.first, !services.contains(cause.service ?? ""),
-        let known = assessment.causes.firstIndex(of: cause)
-      {
-        assessment.causes[known].service = changed
-      }
-      decide(&remedy, files, confidence: cause.confidence)
-      // Two causes may want the same change; it is to be shown once.
-      if remedy.patch != nil,
-        assessment.remedies[..<index].contains(where: { $0.patch == remedy.patch })
-      {
-        remedy.referToDiffAbove()
-        (remedy.patch, remedy.file, remedy.edits) = (nil, nil, [])
-      }
-      assessment.remedies[index] = remedy
+  /// A whole remedy.
+  struct Result {
+    var remedy: Remedy
+    /// The services whose settings or files it changes.
+    var services: [String] = []
+    /// Why its diff could not be made.
+    var notice: String?
+  }
+
+  /// Completes the steps that were written from the plan of a cause file.
+  func completed(_ written: Remedy, for cause: CauseScore, plan: Cause.RemedyPlan) -> Result {
+    var remedy = written
+    var files: [String: [UInt8]] = [:]
+    var notice: String?
+    do {
+      files = try edit(
+        &remedy, RepairCase(cause: cause, plan: plan, text: text, evidence: evidence))
+    } catch {
+      notice = "no diff for \(remedy.cause): \(error)"
     }
-    return notices
+    if files.isEmpty { remedy.replaceDiff() }
+    let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
+    let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
+    decide(&remedy, files, for: cause)
+    return Result(remedy: remedy, services: services, notice: notice)
   }
 
   // MARK: Edits
@@ -84,14 +69,15 @@ package struct RemedyPlanner {
     // The order of steps on a Weaviate cluster was proven on live servers, and stays. So does a
     // step that copies data out and mounts the copy.
     let keepsSteps =
-      remedy.cause.hasPrefix("weaviate/")
+      fault.cause.group == .weaviate
       || remedy.steps.contains { $0.appliesEdits && $0.operations.contains(where: \.savesData) }
     let editors = keepsSteps ? [] : Self.preferred + (remedy.changes.isEmpty ? Self.others : [])
     for editor in editors {
       guard let proposal = editor.proposal(for: fault),
         let files = try? files(proposal.files, proposal.changes), !files.isEmpty
       else { continue }
-      var step = Remedy.Step("\(proposal.action): \(Remedy.Step.diffSuffix)")
+      var step = Remedy.Step("")
+      step.setAction(byDiff: proposal.action)
       step.withoutDiff = proposal.action
       step.kind = .edit
       remedy.title = proposal.action
@@ -156,7 +142,7 @@ package struct RemedyPlanner {
 
   // MARK: Automatic remedies
 
-  private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], confidence: Confidence) {
+  private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: CauseScore) {
     guard !remedy.operations.isEmpty else { return }
     let edited = files.isEmpty ? text.project : text.project(with: files)
     let changed = files.isEmpty ? [] : text.servicesChanged(by: files)
@@ -190,7 +176,7 @@ package struct RemedyPlanner {
     remedy.obstacles = RecreationRisk(project: text.project, evidence: evidence)
       .obstacles(to: remedy.operations, edited: edited)
     remedy.isApplicable =
-      isComplete && confidence >= .likely && !remedy.cause.hasPrefix("weaviate/")
+      isComplete && cause.confidence >= .likely && cause.group != .weaviate
       && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }
   }
 

@@ -30,9 +30,9 @@ struct RepairCase {
     cause.failureClass.map(classes.contains) ?? false
   }
 
-  /// Whether the id of the cause or of one of its findings contains a string.
-  func isAbout(_ text: String) -> Bool {
-    ([cause.id] + cause.supporting).contains { $0.contains(text) }
+  /// Whether the cause, or one of its findings, has one of these ids.
+  func isAbout(_ ids: String...) -> Bool {
+    ([cause.id] + cause.supporting).contains(where: ids.contains)
   }
 
   /// The values that the cause's findings captured under these names.

@@ -1,5 +1,4 @@
 import Findings
-import Remedies
 import Testing
 
 @testable import Diagnosis
@@ -116,7 +115,7 @@ import Testing
     service.container = "stack_a_1"
     var base = EvidenceBase(findings: FindingSet([finding("f")]), inputs: ["logs"])
     base.stack = KnownStack(services: [service])
-    return Diagnostician(CauseLibrary(causes), writer: RemedyWriter()).assess(base).nextCheck
+    return Diagnostician(CauseLibrary(causes)).assess(base).nextCheck
   }
 
   @Test func theCheckSeparatesTheLeadingCauseFromItsRival() throws {

@@ -1,10 +1,10 @@
 import ComposeFile
 import Docker
 import Findings
-import Remedies
 import StackModel
 
 @testable import Diagnosis
+@testable import Remedies
 
 /// A project in memory with one accepted cause, and the remedy that is planned for it.
 struct PlannedStack {
@@ -72,17 +72,15 @@ struct PlannedStack {
     cause.mismatch = model.mismatches.ofSettings.firstIndex {
       $0.kind.failureClasses.contains(failureClass)
     }
-    var assessment = Assessment(
-      verdict: .faulty, summary: "", causes: [cause],
-      remedies: [Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])])
+    cause.group = Cause.Group(ofPath: id)
+    let written = Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])
     var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
     evidence.model = model
     let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
-    _ = RemedyPlanner(text, evidence: evidence) { _ in plan }.complete(&assessment)
-    return assessment.remedies[0]
+    return RemedyPlanner(text, evidence: evidence).completed(written, for: cause, plan: plan).remedy
   }
 }
 

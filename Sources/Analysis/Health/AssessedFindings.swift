@@ -148,8 +148,8 @@ struct AssessedFindings {
   /// The output of `--explain SERVICE`: the deciding rows of the health table.
   ///
   /// Nil for a name that is no service.
-  func explanation(of name: String, in assessment: Assessment) -> [String]? {
-    guard let status = assessment.services.first(where: { $0.name == name }),
+  func explanation(of name: String, among services: [ServiceStatus]) -> [String]? {
+    guard let status = services.first(where: { $0.name == name }),
       let timeline = timelines.timelines.first(where: { $0.name == name })
     else { return nil }
     let decisions = health.services[name]?.symptoms ?? []

@@ -50,7 +50,7 @@ struct IgnoreList {
       switch symptom.kind {
       case .failedRequests: "http/requests-failing"
       case .refusedRequests: "http/requests-refused"
-      default: ServiceFailure.findingPrefix + (symptom.failureClass?.rawValue ?? "unexplained")
+      default: symptom.failureClass.map(FailureID.of) ?? FailureID.unexplained
       }
     return !symptom.isSummary && covers(id, of: service)
   }

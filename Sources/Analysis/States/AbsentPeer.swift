@@ -2,7 +2,6 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
-import ReportModel
 import StackModel
 
 /// Finds a service without a container that a failing client needs.
@@ -20,13 +19,13 @@ struct AbsentPeer {
     }
   }
 
-  func revise(_ report: inout TriageReport) {
+  func explain(_ explained: inout ExplainedStack) {
     let absent = absent
     guard !absent.isEmpty else { return }
-    for client in report.assessment.incidents.prefix(16).map(\.root) {
+    for client in explained.diagnosis.incidents.prefix(16).map(\.root) {
       // A product's own cause about that service knows more.
-      guard let (peer, confidence) = needed(by: client, among: absent, report),
-        report.assessment.acceptedCauses(of: client).allSatisfy({ $0.service != peer.name })
+      guard let (peer, confidence) = needed(by: client, among: absent, explained),
+        explained.diagnosis.acceptedCauses(of: client).allSatisfy({ $0.service != peer.name })
       else { continue }
       let profile = peer.isActive ? nil : peer.profiles.first
       let state = profile.map { "whose profile \($0.value) is not active" }
@@ -44,13 +43,15 @@ struct AbsentPeer {
         "Start \(peer.name)" + (profile.map { " with the profile \($0.value)" } ?? ""),
         command: stack.compose(options + ["up", "-d", "--no-recreate", peer.name, client]))
       cause.advise([start])
-      report.lead(with: cause, stack.ignored)
+      explained.lead(with: cause, stack.ignored)
     }
   }
 
   /// The service that the client's error names, or else its settings unless the error points
   /// elsewhere.
-  private func needed(by client: String, among absent: [ComposeService], _ report: TriageReport)
+  private func needed(
+    by client: String, among absent: [ComposeService], _ explained: ExplainedStack
+  )
     -> (ComposeService, Confidence)?
   {
     guard stack.container(of: client) != nil else { return nil }
@@ -62,7 +63,7 @@ struct AbsentPeer {
       return (named, .confirmed)
     }
     // An error that names another host, or a known cause, speaks against the setting.
-    let causes = report.assessment.acceptedCauses(of: client)
+    let causes = explained.diagnosis.acceptedCauses(of: client)
     guard line?.objects.isEmpty != false,
       causes.allSatisfy({ $0.id == OwnCode.causeID || Self.ofAbsence.contains($0.failureClass) })
     else { return nil }

@@ -1,6 +1,5 @@
 import Diagnosis
 import Findings
-import ReportModel
 
 /// A state between the files of a compose project and its running containers.
 ///
@@ -75,7 +74,7 @@ struct ObservedCause {
   }
 }
 
-extension TriageReport {
+extension ExplainedStack {
   /// Puts a cause first in the incident of its service, unless the user ignores it.
   mutating func lead(
     with observed: ObservedCause, _ ignored: IgnoreList,
@@ -85,10 +84,10 @@ extension TriageReport {
     var cause = observed.cause
     cause.incident =
       cause.incident
-      ?? assessment.incidents.first { ([$0.root] + $0.affected).contains(cause.service ?? "") }?
+      ?? diagnosis.incidents.first { ([$0.root] + $0.affected).contains(cause.service ?? "") }?
       .root
     findings.append(observed.finding)
-    assessment.lead(with: cause, observed.remedy, replacing: isReplaced)
+    diagnosis.lead(with: cause, observed.remedy.map(Repair.stated), replacing: isReplaced)
   }
 
   /// Lists a state that causes no failure before the other risks, unless the user ignores it.
@@ -100,8 +99,8 @@ extension TriageReport {
       id: state.rawValue, kind: .compose, severity: .warning, title: text,
       subject: service.map(Subject.service))
     guard !ignored.covers(finding) else { return }
-    assessment.risks.insert(
+    diagnosis.risks.insert(
       Risk(pending: state.rawValue, text, command: command),
-      at: assessment.risks.count(where: \.isPending))
+      at: diagnosis.risks.count(where: \.isPending))
   }
 }

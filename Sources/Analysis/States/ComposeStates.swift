@@ -5,25 +5,27 @@ import Docker
 import Findings
 import ReportModel
 
-/// Revises a diagnosis by the states between a project's files and its containers.
+/// Finds the causes and risks in the states between a project's files and its containers.
 struct ComposeStates {
   let stack: ObservedStack
+  let inputs: [TriageReport.Input]
 
-  func revise(_ report: inout TriageReport) {
-    reviseByOutput(&report)
-    if reviseByRefusal(&report) { return }
-    FailedJobs(stack: stack).revise(&report)
-    TakenPort(stack: stack).revise(&report)
+  func explain(_ explained: inout ExplainedStack) {
+    explainByOutput(&explained)
+    if explainByRefusal(&explained) { return }
+    FailedJobs(stack: stack).explain(&explained)
+    TakenPort(stack: stack).explain(&explained)
     guard let project = stack.project else { return }
-    AbsentPeer(stack: stack, project: project).revise(&report)
+    AbsentPeer(stack: stack, project: project).explain(&explained)
     for service in project.services.prefix(256) {
-      PendingEdits(of: service, in: project, stack)?.revise(&report)
+      PendingEdits(of: service, in: project, stack)?.explain(&explained)
     }
     guard let workspace = stack.workspace else { return }
-    reviseByMissing(StartObstacles(stack: stack, project: project, workspace: workspace), &report)
-    let named = report.assessment.causes.map(\.title).joined(separator: " ")
+    explainByMissing(
+      StartObstacles(stack: stack, project: project, workspace: workspace), &explained)
+    let named = explained.diagnosis.causes.map(\.title).joined(separator: " ")
     for orphan in TakenPort(stack: stack).orphans where !named.contains(orphan.name) {
-      report.note(
+      explained.note(
         .orphan, of: orphan.service,
         "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
         command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" }, stack.ignored)
@@ -31,20 +33,19 @@ struct ComposeStates {
   }
 
   /// Returns whether compose refuses the files, which then say nothing about the containers.
-  private func reviseByRefusal(_ report: inout TriageReport) -> Bool {
+  private func explainByRefusal(_ explained: inout ExplainedStack) -> Bool {
     // Beside saved logs, or in a paste, a compose file may be an excerpt.
-    let inputs = report.inputs.filter(\.used)
-    let isFileAlone = inputs.allSatisfy { input in
+    let isFileAlone = inputs.filter(\.used).allSatisfy { input in
       ["compose-file", "env-file"].contains(input.format) && !input.path.contains("#")
     }
     guard stack.workspace != nil || isFileAlone,
-      let cause = RefusedFiles(stack: stack, findings: report.findings).cause
+      let cause = RefusedFiles(stack: stack, findings: explained.findings).cause
     else { return false }
     if stack.evidence.engine.inspections.isEmpty {
-      report.lead(with: cause, stack.ignored)
+      explained.lead(with: cause, stack.ignored)
     } else {
       let reason = cause.finding.samples.first.map { "\($0.location): \(cause.finding.title)" }
-      report.note(
+      explained.note(
         .fileRefused, of: nil,
         "Compose refuses the files, so no edit takes effect: \(reason ?? cause.cause.facts.joined())",
         command: nil, stack.ignored)
@@ -52,21 +53,21 @@ struct ComposeStates {
     return true
   }
 
-  private func reviseByMissing(_ obstacles: StartObstacles, _ report: inout TriageReport) {
+  private func explainByMissing(_ obstacles: StartObstacles, _ explained: inout ExplainedStack) {
     let workspace = obstacles.workspace
     if let service = workspace.namedService.flatMap({ obstacles.project[service: $0] }),
       stack.container(of: service.name) == nil, !service.isActive || obstacles.all.isEmpty
     {
       var cause = obstacles.notStarted(service)
       cause.remedy?.obstacles += [obstacles.namesake].compactMap { $0 }
-      return report.lead(with: cause, stack.ignored)
+      return explained.lead(with: cause, stack.ignored)
     }
     guard workspace.isWhole else { return }
     guard workspace.plan != nil || workspace.namedService != nil else {
       // People start only a part of a file, so a service without a container is no fault by itself.
       for cause in obstacles.all {
         let state = ComposeState(rawValue: cause.cause.id) ?? .notStarted
-        report.note(
+        explained.note(
           state, of: cause.cause.service, cause.cause.title + ".", command: nil, stack.ignored)
       }
       return
@@ -74,14 +75,14 @@ struct ComposeStates {
     let causes = obstacles.all
     for var cause in (causes.isEmpty ? [obstacles.notStarted] : causes).reversed() {
       cause.remedy?.obstacles += [obstacles.namesake].compactMap { $0 }
-      report.lead(with: cause, stack.ignored) {
+      explained.lead(with: cause, stack.ignored) {
         ComposeState(rawValue: $0.id) == nil && $0.supporting != [$0.id]
       }
     }
   }
 
   /// Adds the causes that compose's own output states, while no container shows a later state.
-  private func reviseByOutput(_ report: inout TriageReport) {
+  private func explainByOutput(_ explained: inout ExplainedStack) {
     guard stack.evidence.engine.inspections.isEmpty else { return }
     let build = stack.evidence.composeOutput.lazy.compactMap {
       FailedBuild($0.bytes, source: $0.path)
@@ -90,21 +91,21 @@ struct ComposeStates {
     // One message alone is read as a log.
     let lines =
       stated.values.map { Evidence(source: stated.source, line: $0.line, text: $0.text) }
-      + report.decisive.filter { $0.failureClass == .engine }.map(\.evidence)
+      + explained.decisive.filter { $0.failureClass == .engine }.map(\.evidence)
     let failure = lines.lazy.compactMap(Self.cause)
-    guard var cause = build.first?.cause(decisive: report.decisive.first) ?? failure.first else {
+    guard var cause = build.first?.cause(decisive: explained.decisive.first) ?? failure.first else {
       return
     }
-    cause.cause.incident = report.assessment.incidents.first?.root
+    cause.cause.incident = explained.diagnosis.incidents.first?.root
     // A rule for the line itself knows more than that the step failed.
     guard
-      report.assessment.acceptedCauses(of: cause.cause.incident).allSatisfy({
-        $0.id.hasPrefix("failure/") || $0.failureClass == .startCommandBroken
+      explained.diagnosis.acceptedCauses(of: cause.cause.incident).allSatisfy({
+        $0.group == .failureClass || $0.failureClass == .startCommandBroken
           || cause.cause.id == ComposeState.buildFailed.rawValue
       })
     else { return }
-    report.lead(with: cause, stack.ignored) {
-      $0.id.hasPrefix("failure/") || $0.failureClass == .startCommandBroken
+    explained.lead(with: cause, stack.ignored) {
+      $0.group == .failureClass || $0.failureClass == .startCommandBroken
     }
   }
 

@@ -12,18 +12,18 @@ struct FailedJobs {
 
   private static let scriptFolder = "/docker-entrypoint-initdb.d/"
 
-  func revise(_ report: inout TriageReport) {
-    for incident in report.assessment.incidents.prefix(16) {
-      let causes = report.assessment.acceptedCauses(of: incident.root)
+  func explain(_ explained: inout ExplainedStack) {
+    for incident in explained.diagnosis.incidents.prefix(16) {
+      let causes = explained.diagnosis.acceptedCauses(of: incident.root)
       // A cause about a peer or a setting says more than that the job failed.
       guard causes.allSatisfy(Self.isGeneral), let line = stack.decisive[incident.root] else {
         continue
       }
-      let code = report.code.first { $0.service == incident.root }
+      let code = explained.code.first { $0.service == incident.root }
       if let code, code.path.hasPrefix(Self.scriptFolder), code.path.hasSuffix(".sql") {
-        halfInitialised(code, causes.first, &report)
+        halfInitialised(code, causes.first, &explained)
       } else if let job = job(incident.root, line, code, isExplained: !causes.isEmpty) {
-        report.lead(with: job, stack.ignored)
+        explained.lead(with: job, stack.ignored)
       }
     }
   }
@@ -34,7 +34,7 @@ struct FailedJobs {
   }
 
   private func halfInitialised(
-    _ code: CodeLocation, _ old: CauseScore?, _ report: inout TriageReport
+    _ code: CodeLocation, _ old: CauseScore?, _ explained: inout ExplainedStack
   ) {
     let (service, script) = (code.service, code.file ?? code.path)
     var cause = CauseScore(
@@ -64,7 +64,7 @@ struct FailedJobs {
       "The statements before line \(code.line) have run. Leave them out, or rows may be added twice."
     let remedy = Remedy(
       cause: cause.id, title: steps[0].action, danger: code.line > 1 ? danger : nil, steps: steps)
-    report.assessment.lead(with: cause, remedy) { _ in true }
+    explained.diagnosis.lead(with: cause, .stated(remedy)) { _ in true }
   }
 
   private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?, isExplained: Bool)

@@ -65,42 +65,41 @@ struct PendingEdits {
   }
 
   /// Makes the edits the cause of the service's failure if they concern it, or else a risk.
-  func revise(_ report: inout TriageReport) {
-    let assessment = report.assessment
-    let incident = assessment.incidents.first { incident in
+  func explain(_ explained: inout ExplainedStack) {
+    let diagnosis = explained.diagnosis
+    let incident = diagnosis.incidents.first { incident in
       incident.root == name
-        || assessment.acceptedCauses(of: incident.root).contains { $0.service == name }
+        || diagnosis.acceptedCauses(of: incident.root).contains { $0.service == name }
     }
-    let causes = incident.map { assessment.acceptedCauses(of: $0.root) } ?? []
-    // A remedy with a diff has found the wrong value in the files as they are now.
-    let isStillWrong = causes.contains { assessment.remedy(of: $0)?.patch != nil }
+    let causes = incident.map { diagnosis.acceptedCauses(of: $0.root) } ?? []
+    let isStillWrong = causes.contains { Self.restsOnFiles($0, diagnosis.base) }
     let line = incident.flatMap { stack.decisive[name] ?? stack.decisive[$0.root] }
     if incident != nil, !isStillWrong,
       let change = changes.first(where: { concerns($0, line, causes) })
     {
       var cause = notRecreated(change)
       cause.cause.failureClass = causes.first?.failureClass ?? line?.failureClass
-      return report.lead(with: cause, stack.ignored)
+      return explained.lead(with: cause, stack.ignored)
     }
     if isEdited, !changes.isEmpty || known?.hasOtherSettings == true, !isStillWrong {
       let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
-      report.note(
+      explained.note(
         .notRecreated, of: name,
         "\(name) has not got your edit of \(list); a restart does not apply it.",
         command: safeCommand(.recreate(.named)), stack.ignored)
     }
-    if incident?.root == name, !isStillWrong { noteUnread(named: line, &report) }
+    if incident?.root == name, !isStillWrong { noteUnread(named: line, &explained) }
     guard !newerSources.isEmpty || known?.hasNewerImage == true && service.build != nil else {
       return
     }
     let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
     let title = "\(name) still runs the old \(what)"
     // Without a cause the class of the line may be a guess, which a stack trace outweighs.
-    let isRaised = report.code.contains { $0.service == name && $0.isEditedSince }
+    let isRaised = explained.code.contains { $0.service == name && $0.isEditedSince }
     let classes =
       causes.isEmpty ? [isRaised ? .programBug : line?.failureClass] : causes.map(\.failureClass)
     guard incident?.root == name, classes.allSatisfy(Self.ofSource.contains) else {
-      return report.note(
+      return explained.note(
         .imageOutdated, of: name, title + ".", command: safeCommand(.recreate(.built)),
         stack.ignored)
     }
@@ -112,19 +111,27 @@ struct PendingEdits {
         : "The image was built before that was saved, and neither restart nor up builds it again."
     ]
     cause.remedy = remedy(cause.cause.id, "Build and recreate \(name)", .recreate(.built))
-    report.lead(with: cause, stack.ignored)
+    explained.lead(with: cause, stack.ignored)
+  }
+
+  /// Whether a cause rests on a wrong value in the files as they are now.
+  private static func restsOnFiles(_ cause: CauseScore, _ base: EvidenceBase) -> Bool {
+    cause.mismatch != nil
+      || cause.supporting.flatMap { base.findings.all($0) }.contains {
+        $0.kind == .compose && $0.severity >= .warning
+      }
   }
 
   /// Notes a mounted file that the error names, and that was saved after the last failure.
-  private func noteUnread(named line: DecisiveLine?, _ report: inout TriageReport) {
+  private func noteUnread(named line: DecisiveLine?, _ explained: inout ExplainedStack) {
     guard let failed = stack.lastError(of: name), let started = container.state.started,
-      !report.code.contains(where: { $0.service == name && $0.isEditedSince })
+      !explained.code.contains(where: { $0.service == name && $0.isEditedSince })
     else { return }
     let paths = (line?.evidence.text ?? "").split { " \"':,()".contains($0) }
     let named = paths.compactMap { service.projectFile(mountedAt: String($0)) }
     let saved = known?.files.first { named.contains($0.path) && $0.saved > max(failed, started) }
     guard let saved else { return }
-    report.note(
+    explained.note(
       .notRecreated, of: name,
       "\(saved.path) was saved after that error, and \(name) has not started since.",
       command: stack.compose("restart", name), stack.ignored)

@@ -3,7 +3,6 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
-import ReportModel
 import StackModel
 
 /// Names the container or program that holds the host port of a service.
@@ -20,9 +19,10 @@ struct TakenPort {
   }
 
   /// Adds the holder to each cause of a taken port.
-  func revise(_ report: inout TriageReport) {
-    for cause in report.assessment.causes where cause.id == Self.causeID {
-      let failure = report.findings.first {
+  func explain(_ explained: inout ExplainedStack) {
+    for entry in explained.diagnosis.entries where entry.score.id == Self.causeID {
+      let cause = entry.score
+      let failure = explained.findings.first {
         $0.id == StartFailure.portTaken.id && $0.service == cause.service
       }
       guard let name = cause.service, let port = failure?.values["port"]?.first,
@@ -31,21 +31,24 @@ struct TakenPort {
       var observed = observed(port, of: name, holder)
       observed.cause.incident = cause.incident
       if isOrphan(holder) {
-        report.lead(with: observed, stack.ignored) { $0.id == Self.causeID }
+        explained.lead(with: observed, stack.ignored) { $0.id == Self.causeID }
         continue
       }
       // Another port harms no other project, so that remedy stays.
       var named = cause
       (named.title, named.confidence) = (observed.cause.title, .confirmed)
       named.probability = max(cause.probability, observed.cause.probability)
-      let remedy = report.assessment.remedy(of: cause)
-      let isLeftOpen = remedy?.edits.contains(where: \.new.isEmpty) == true
-      named.facts = [
-        (isLeftOpen ? "Without a host port, Docker chooses a free one. " : "")
-          + "To keep \(port), stop \(holder.name) instead."
-      ]
-      report.assessment.lead(with: named, remedy) { $0 == cause }
+      named.facts = ["To keep \(port), stop \(holder.name) instead."]
+      explained.diagnosis.lead(with: named, entry.repair) { $0 == cause }
     }
+  }
+
+  /// What a remedy does that removes the host port, where the cause offers to stop its holder.
+  static func remark(on remedy: Remedy?, of cause: CauseScore) -> String? {
+    guard cause.id == causeID, !cause.facts.isEmpty,
+      remedy?.edits.contains(where: \.new.isEmpty) == true
+    else { return nil }
+    return "Without a host port, Docker chooses a free one."
   }
 
   /// The cause for a service without a container, whose start would fail at a port.

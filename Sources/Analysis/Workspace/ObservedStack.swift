@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import Failures
 import Findings
+import Health
 
 /// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
 struct ObservedStack {
@@ -25,7 +26,7 @@ struct ObservedStack {
     (traces, decisive) = (assessed.traces, assessed.decisive)
     let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
     containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
-    let logged = assessed.all.all.filter { $0.id.hasPrefix(ServiceFailure.findingPrefix) }
+    let logged = assessed.all.all.filter { FailureID.all.contains($0.id) }
       .map { ($0.service, $0.last) }
     let times =
       logged + decisive.map { ($0.key, $0.value.evidence.time) }

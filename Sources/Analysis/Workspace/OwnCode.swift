@@ -12,27 +12,45 @@ struct OwnCode {
 
   static let causeID: String = "app/unhandled-error"
 
-  /// Adds the places of errors to a report, and words the causes that lie in the user's code.
-  func revise(_ report: inout TriageReport) {
-    for line in report.decisive {
+  /// Words the causes that lie in the user's code.
+  func explain(_ lines: [DecisiveLine], in diagnosis: inout StackDiagnosis) {
+    for line in lines where diagnosis.incidents.contains(where: { $0.root == line.service }) {
       guard let trace = stack.trace(of: line) else { continue }
-      let code = location(of: trace, in: line.service)
-      report.code.append(code)
-      guard report.assessment.incidents.contains(where: { $0.root == line.service }) else {
-        continue
-      }
-      explain(code, trace, line, in: &report.assessment)
+      explain(location(of: trace, in: line.service), trace, in: &diagnosis)
     }
-    // The note on a single error of a working service ends with the place in the container.
-    for (index, service) in report.assessment.services.enumerated() {
-      for trace in (stack.traces[service.name] ?? []).map(\.trace) {
-        let place = "(\(trace.place))"
-        guard let note = service.notes.firstIndex(where: { $0.contains(place) }) else { continue }
-        let code = location(of: trace, in: service.name)
-        report.assessment.services[index].notes[note].replace(place, with: "(\(code.location))")
-        if !report.code.contains(where: { $0.service == service.name }) { report.code.append(code) }
-      }
+  }
+
+  /// The places of the decisive lines' errors, and of the single errors of working services.
+  func locations(of lines: [DecisiveLine], _ services: [ServiceStatus]) -> [CodeLocation] {
+    let decisive = lines.compactMap { line in
+      stack.trace(of: line).map { location(of: $0, in: line.service) }
     }
+    let noted = services.compactMap { service -> CodeLocation? in
+      guard !decisive.contains(where: { $0.service == service.name }) else { return nil }
+      let trace = traces(of: service).first { Self.note(on: $0, in: service) != nil }
+      return trace.map { location(of: $0, in: service.name) }
+    }
+    return decisive + noted
+  }
+
+  /// A service as a report shows it: its notes name places in the project, not in the container.
+  func withProjectPaths(_ service: ServiceStatus) -> ServiceStatus {
+    var shown = service
+    for trace in traces(of: service) {
+      guard let note = Self.note(on: trace, in: service) else { continue }
+      let code = location(of: trace, in: service.name)
+      shown.notes[note].replace("(\(trace.place))", with: "(\(code.location))")
+    }
+    return shown
+  }
+
+  private func traces(of service: ServiceStatus) -> [StackTrace] {
+    (stack.traces[service.name] ?? []).map(\.trace)
+  }
+
+  /// The position of the note on a single error, which ends with the place in the container.
+  private static func note(on trace: StackTrace, in service: ServiceStatus) -> Int? {
+    service.notes.firstIndex { $0.contains("(\(trace.place))") }
   }
 
   /// The innermost frame that lies in a project file, or else the innermost one.
@@ -58,10 +76,10 @@ struct OwnCode {
 
   /// Replaces the advice for somebody else's program, unless the code is known to be that.
   private func explain(
-    _ code: CodeLocation, _ trace: StackTrace, _ line: DecisiveLine, in assessment: inout Assessment
+    _ code: CodeLocation, _ trace: StackTrace, in diagnosis: inout StackDiagnosis
   ) {
     let service = code.service
-    let causes = assessment.acceptedCauses(of: service)
+    let causes = diagnosis.acceptedCauses(of: service)
     let written = stack.project?[service: service]
     let isOwn = code.file != nil || written?.build != nil
     guard causes.allSatisfy({ [Self.causeID, "failure/program-bug"].contains($0.id) }) else {
@@ -70,8 +88,8 @@ struct OwnCode {
     guard !causes.isEmpty || isOwn && trace.isMistakeInCode,
       isOwn || written == nil && stack.known[service]?.product == nil
     else {
-      return assessment.summary.replace(
-        "No known cause explains this evidence.", with: "", maxReplacements: 1)
+      diagnosis.isErrorLocated = true
+      return
     }
     var cause =
       causes.first
@@ -87,7 +105,7 @@ struct OwnCode {
         at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
         isBuilt: !isMounted && written?.build != nil)
       : isMistake ? advice.remedy(ofUnknownAuthorAt: code.location) : nil
-    assessment.lead(with: cause, remedy) { _ in true }
+    diagnosis.lead(with: cause, remedy.map(Repair.stated)) { _ in true }
   }
 }
 

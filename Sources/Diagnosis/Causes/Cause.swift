@@ -17,6 +17,24 @@ package struct Cause: Sendable {
     case rare, normal, frequent
   }
 
+  /// The groups of causes that are treated in a way of their own.
+  package enum Group: Sendable {
+    /// It stands for a whole class of failures, and takes its texts from its finding.
+    case failureClass
+    /// It is a fault of Weaviate, whose steps keep their order and are never automatic.
+    case weaviate
+    case other
+
+    /// The group that the folder of a pattern file states.
+    init(ofPath path: String) {
+      switch path.split(separator: "/").dropLast().first {
+      case "failure": self = .failureClass
+      case "weaviate": self = .weaviate
+      default: self = .other
+      }
+    }
+  }
+
   /// A condition on what was found and on the version; empty means always.
   package struct Condition: Sendable {
     /// Ids of findings of which one must be present.
@@ -108,6 +126,7 @@ package struct Cause: Sendable {
 
   /// The path below `Patterns/causes` without `.yaml`.
   package var id: String
+  var group: Group = .other
   var prior: Prior
   /// The kind of fault; nil if the file has no `class`.
   package var failureClass: FailureClass?
@@ -145,7 +164,8 @@ extension Cause {
   package init(ofRule id: String, title: String, failureClass: FailureClass?, fix: String?) {
     let link = Link(finding: id, strength: .always, isDecisive: true)
     self.init(
-      id: id, prior: .frequent, failureClass: failureClass, evidence: [link], title: title,
+      id: id, group: Group(ofPath: id), prior: .frequent, failureClass: failureClass,
+      evidence: [link], title: title,
       remedy: fix.map { RemedyPlan(title: $0) }, isOfRule: true)
   }
 }

@@ -64,7 +64,7 @@ package struct CauseFile {
 
   private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
     Cause(
-      id: id, prior: try keyword(root["prior"], default: .normal),
+      id: id, group: Cause.Group(ofPath: id), prior: try keyword(root["prior"], default: .normal),
       failureClass: try failureClass(root["class"]),
       isLastResort: root["last-resort"]?.text == "true",
       isAtServer: root["at-server"]?.text == "true", appliesTo: product,

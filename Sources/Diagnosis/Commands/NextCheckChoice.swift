@@ -1,7 +1,7 @@
 import Findings
 import Platform
 
-/// Chooses the read-only command with the highest expected information gain.
+/// Ranks the checks of causes by their expected information gain.
 ///
 /// Each check is modelled as a test of its own cause: positive for that cause and those that lead
 /// to it, rarely for any other. The entropy is taken over the named causes, their rivals and
@@ -9,7 +9,6 @@ import Platform
 struct NextCheckChoice {
   let library: CauseLibrary
   let text: PassageText
-  let writer: (any AdviceWriter)?
 
   /// The true and false positive rates of a check.
   private static let truePositiveRate = 0.95
@@ -22,18 +21,20 @@ struct NextCheckChoice {
     var score: CauseScore?
   }
 
-  /// The check that best separates the causes; if all are confirmed, that of the first.
-  func best(_ causes: [CauseScore]) -> NextCheck? {
+  /// The checks, first the one that best separates the causes.
+  ///
+  /// If all causes are confirmed, only the first one is checked.
+  func ranked(_ causes: [CauseScore]) -> [CheckCandidate] {
     let isOpen = causes.contains { $0.confidence != .confirmed }
     let hypotheses = hypotheses(of: isOpen ? causes : Array(causes.prefix(1)))
-    var best: (check: NextCheck, gain: Double)?
+    var ranked: [(check: CheckCandidate, gain: Double)] = []
     for hypothesis in hypotheses {
       guard let check = check(of: hypothesis, beside: hypotheses) else { continue }
       let gain = gain(testing: hypothesis.id, hypotheses)
       // On a tie the first wins: causes are sorted by rank.
-      if best.map({ gain > $0.gain + 1e-9 }) ?? true { best = (check, gain) }
+      ranked.insert((check, gain), at: ranked.firstIndex { gain > $0.gain + 1e-9 } ?? ranked.count)
     }
-    return best?.check
+    return ranked.map(\.check)
   }
 
   // MARK: Hypotheses
@@ -83,19 +84,16 @@ struct NextCheckChoice {
     weights.reduce(0) { $1 > 0 ? $0 - $1 * logarithm($1) : $0 }
   }
 
-  // MARK: The command
+  // MARK: The check
 
-  private func check(of hypothesis: Hypothesis, beside others: [Hypothesis]) -> NextCheck? {
-    guard let check = library.cause(hypothesis.id)?.nextCheck,
-      let command = writer?.command(of: check, for: hypothesis.score, text)
-    else { return nil }
+  private func check(of hypothesis: Hypothesis, beside others: [Hypothesis]) -> CheckCandidate? {
+    guard let check = library.cause(hypothesis.id)?.nextCheck else { return nil }
     let separated = others.filter { other in
       other.id != hypothesis.id
         && chance(of: hypothesis.id, given: other.id) <= Self.falsePositiveRate
     }
-    return NextCheck(
-      command: command,
-      separates: [hypothesis.id] + separated.prefix(3).map(\.id),
-      why: text.filled(check.why))
+    return CheckCandidate(
+      check: check, score: hypothesis.score,
+      separates: [hypothesis.id] + separated.prefix(3).map(\.id), text: text)
   }
 }

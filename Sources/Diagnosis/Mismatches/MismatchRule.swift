@@ -180,6 +180,7 @@ struct MismatchRule {
     cause.leadsTo = known?.leadsTo ?? []
     cause.failureClass = showing.first?.failureClass ?? library.cause(id)?.failureClass
     cause.objects = showing.flatMap(\.objects).distinct()
+    cause.group = library.cause(id)?.group ?? .other
     (cause.service, cause.mismatch) = (mismatch.service, index)
     return cause
   }

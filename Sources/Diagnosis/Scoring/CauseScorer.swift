@@ -50,7 +50,7 @@ struct CauseScorer {
     let cause = candidate.cause
     let findings = text.observations.findings(candidate.supporting)
     // The cause of a rule or of a failure class takes its texts from its finding.
-    let isGeneral = cause.isOfRule || cause.id.hasPrefix("failure/")
+    let isGeneral = cause.isOfRule || cause.group == .failureClass
     let known = Set(candidate.effects.keys)
     let rivals = zip(model.candidates, posteriors).filter { other, posterior in
       other.cause.id != cause.id && posterior >= 0.05
@@ -79,7 +79,8 @@ struct CauseScorer {
           id: other.cause.id, separatedBy: other.cause.nextCheck.map { text.filled($0.why) } ?? "",
           probability: posterior)
       }, failureClass: cause.failureClass,
-      objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort)
+      objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort,
+      group: cause.group)
   }
 
   /// Keeps the root causes: drops those that an accepted cause leads to.

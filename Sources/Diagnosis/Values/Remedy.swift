@@ -17,6 +17,8 @@ package struct Remedy: Equatable, Sendable {
     package var operations: [ContainerOperation] = []
     /// Whether its command continues where an earlier run of it has ended.
     package var isResumable = false
+    /// Whether its action ends by pointing to the remedy's diff.
+    package private(set) var pointsToDiff = false
 
     package init(
       _ action: String, why: String? = nil, command: String? = nil, verify: String? = nil
@@ -25,6 +27,22 @@ package struct Remedy: Equatable, Sendable {
       self.why = why
       self.command = command
       self.verify = verify
+    }
+
+    /// Sets the action of a step whose change is in the diff.
+    package mutating func setAction(byDiff action: String) {
+      (self.action, pointsToDiff) = ("\(action): \(Self.diffSuffix)", true)
+    }
+
+    /// Ends the action with other words than the pointer to the diff, if it has one.
+    package mutating func replaceDiffSuffix(with text: String) {
+      guard pointsToDiff else { return }
+      (action, pointsToDiff) = (action.dropLast(Self.diffSuffix.count) + text, false)
+    }
+
+    fileprivate mutating func replaceDiff() {
+      guard let prose = withoutDiff.take() else { return }
+      (action, pointsToDiff) = (prose, false)
     }
   }
 
@@ -57,9 +75,6 @@ package struct Remedy: Equatable, Sendable {
       (self.kind, self.service, self.warning) = (kind, service, warning)
     }
   }
-
-  /// The start of the ids of causes that stand for a whole class of failures.
-  package static let classPrefix: String = "failure/"
 
   /// The id of the cause that it removes.
   package var cause: String
@@ -102,9 +117,6 @@ package struct Remedy: Equatable, Sendable {
     set { isApplicable = newValue }
   }
 
-  /// Whether it is that of a class of failures, and neither a rule nor an editor gave it a step.
-  package var isEmpty: Bool { steps.isEmpty && cause.hasPrefix(Self.classPrefix) }
-
   /// The warnings of the obstacles, and then the caution; nil if there is none.
   package var danger: String? {
     let texts = obstacles.map(\.warning).distinct() + [caution].compactMap { $0 }
@@ -125,10 +137,7 @@ package struct Remedy: Equatable, Sendable {
 
   /// Replaces references to the diff with prose, for a diff that cannot be made or shown.
   package mutating func replaceDiff() {
-    for index in steps.indices {
-      guard let action = steps[index].withoutDiff.take() else { continue }
-      steps[index].action = action
-    }
+    for index in steps.indices { steps[index].replaceDiff() }
   }
 }
 
@@ -137,9 +146,5 @@ extension Remedy.Step {
   package static let diffSuffix: String = "apply the diff below"
 
   /// Whether the remedy's edits are written in this step.
-  package var appliesEdits: Bool { kind == .edit || action.hasSuffix(Self.diffSuffix) }
-
-  package mutating func replaceDiffSuffix(with text: String) {
-    if action.hasSuffix(Self.diffSuffix) { action = action.dropLast(Self.diffSuffix.count) + text }
-  }
+  package var appliesEdits: Bool { kind == .edit || pointsToDiff }
 }

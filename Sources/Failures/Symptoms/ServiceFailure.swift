@@ -5,11 +5,6 @@ import Rules
 
 /// The decisive line of a service's log, and the finding made of it.
 package struct ServiceFailure: Sendable {
-  /// The prefix of finding ids; the class follows.
-  package static let findingPrefix = "failure/"
-  /// The prefix for classes that are uncertain.
-  package static let hintPrefix = "failure/perhaps/"
-
   private let analysis: LogAnalysis
   private let line: ClassifiedLine
   /// The runners-up.
@@ -74,13 +69,13 @@ package struct ServiceFailure: Sendable {
         analysis.hasEnded || status == .current
       else { return nil }
       return Finding(
-        id: Self.findingPrefix + "unexplained", kind: .log, severity: .error,
+        id: FailureID.unexplained, kind: .log, severity: .error,
         title: analysis.hasEnded ? "It exited with an error" : "Its log ends with an error",
         subject: subject, count: line.count, last: line.lastTime, samples: [line.evidence],
         values: analysis.hasEnded ? ["ended": ["yes"]] : [:])
     }
     return Finding(
-      id: (isCertain ? Self.findingPrefix : Self.hintPrefix) + known.rawValue, kind: .log,
+      id: isCertain ? FailureID.of(known) : FailureID.hint(of: known), kind: .log,
       severity: .error, title: title(known),
       proves: line.knownError?.meaning ?? line.example.map { "The line resembles \"\($0)\"." }
         ?? "",

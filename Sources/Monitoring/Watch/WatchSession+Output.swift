@@ -30,7 +30,7 @@ extension WatchSession {
       }
     }
     // Keyword hints are scored, but not reported.
-    present.removeAll { $0.id.hasPrefix(ServiceFailure.hintPrefix) }
+    present.removeAll { FailureID.hints.contains($0.id) }
     let time = now
     let new = reportedFindings.new(of: present, minSeverity: options.minSeverity)
     let sorted = new.sorted {

@@ -8,7 +8,7 @@ import StackModel
 /// Corrects the program, the port or the path of a service's health check.
 enum HealthCheckEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
-    guard fault.cause.id.contains("healthcheck") else { return nil }
+    guard fault.cause.id == "docker/healthcheck-broken" else { return nil }
     for service in fault.services {
       let words: [String]
       switch service.healthcheck?.test {
@@ -18,7 +18,8 @@ enum HealthCheckEditor: Editor {
       }
       let lines = fault.text.lines(of: service).filter { $0.key == "healthcheck" }
       let found =
-        fault.isAbout("command-missing")
+        fault.isAbout(
+          "container/healthcheck-command-missing", "compose/healthcheck-command-missing")
         ? program(words, service, fault)
         : port(lines, service, fault) ?? path(words, lines, service, fault)
       if let found { return found }
@@ -112,7 +113,7 @@ enum HealthCheckEditor: Editor {
 /// Corrects the path by which a load balancer checks its servers: `option httpchk GET /health`.
 enum BalancerCheckEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
-    guard fault.cause.id.contains("check-path") else { return nil }
+    guard fault.cause.id == "haproxy/check-path-wrong" else { return nil }
     for service in fault.services {
       let lines = fault.text.lines(of: service)
       let servers = fault.evidence.model.servers(of: service.name).sorted()

@@ -10,7 +10,8 @@ import StackModel
 /// `memcached -m 256` with `mem_limit: 64m` gets 384m.
 enum MemoryLimitEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
-    guard fault.isOf(.outOfMemory), fault.isAbout("oom-killed") else { return nil }
+    guard fault.isOf(.outOfMemory), fault.isAbout("docker/oom-killed", "container/oom-killed")
+    else { return nil }
     for service in fault.services {
       guard let limit = service.memoryLimit?.value, let program = service.programMemory,
         program.bytes < 1 << 44, program.bytes + program.bytes / 4 > limit,

@@ -44,7 +44,7 @@ enum MountSourceEditor: Editor {
 enum MemoryVolumeEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     // The steps for a Weaviate node also repair its replicas.
-    guard fault.isOf(.diskFull), !fault.isAbout("weaviate/") else { return nil }
+    guard fault.isOf(.diskFull), !fault.isAbout("weaviate/disk/no-space") else { return nil }
     let full = fault.values("mount")
     for service in fault.services {
       let mounts = fault.project.memoryVolumes(of: service)

@@ -1,12 +1,11 @@
 import Basics
-package import Diagnosis
+import Diagnosis
 import Findings
 
 /// Writes the remedy of a cause for the stack at hand.
-package struct RemedyWriter: AdviceWriter {
-  package init() {}
-
-  package func command(of check: Cause.Check, for score: CauseScore?, _ text: PassageText)
+struct RemedyWriter {
+  /// The command of a check; nil if it lacks a name or would change something.
+  func command(of check: Cause.Check, for score: CauseScore?, _ text: PassageText)
     -> String?
   {
     let scope = StepScope(
@@ -16,7 +15,7 @@ package struct RemedyWriter: AdviceWriter {
     return scope.stack.apiKey?.prependingExport(to: command, scope) ?? command
   }
 
-  package func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore, _ text: PassageText)
+  func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore, _ text: PassageText)
     -> Remedy
   {
     let scope = StepScope(
@@ -36,7 +35,7 @@ package struct RemedyWriter: AdviceWriter {
     }
     if changes.isEmpty { steps = Self.keepingNewOwners(steps, scope.stack) }
     var title = text.filled(plan.title)
-    let isOfClass = score.id.hasPrefix(Remedy.classPrefix)
+    let isOfClass = score.group == .failureClass
     // Where the change cannot be named, the restart after it repairs nothing.
     if isOfClass, steps.count < plan.steps.count { steps = [] }
     let isAdvice = isOfClass && (steps.first?.kind ?? .manual) == .manual
@@ -99,9 +98,7 @@ package struct RemedyWriter: AdviceWriter {
   /// Rewords later edit steps, since the first one applies the whole diff.
   private static func applyingDiffOnce(_ steps: [Remedy.Step]) -> [Remedy.Step] {
     var result = steps
-    for index in steps.indices.filter({ steps[$0].action.hasSuffix(Remedy.Step.diffSuffix) })
-      .dropFirst()
-    {
+    for index in steps.indices.filter({ steps[$0].pointsToDiff }).dropFirst() {
       result[index].replaceDiffSuffix(with: "the same diff does it")
     }
     return result

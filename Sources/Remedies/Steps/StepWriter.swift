@@ -120,7 +120,7 @@ package struct StepWriter {
     if scope.stack.composeFile == nil || !owner.isComposed {
       step.action = prose
     } else {
-      step.action = "\(action): \(Remedy.Step.diffSuffix)"
+      step.setAction(byDiff: action)
       step.withoutDiff = prose
       step.kind = .edit
       changes += wanted.filter { !changes.contains($0) }

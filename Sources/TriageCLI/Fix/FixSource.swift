@@ -90,7 +90,7 @@ struct FixSource {
       var reading = try knowledge.analyze(sources, terminal: terminal)
       if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
-      diagnosis.untrusted = knowledge.untrustedCauses(in: diagnosis.assessment)
+      diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
       diagnosis.accepted = accepted
       return diagnosis
     } catch {

@@ -5,7 +5,7 @@ import Findings
 import StackModel
 import Weaviate
 
-/// Puts into an assessment what only the cluster shows: which node is at fault, and what is lost.
+/// What only the cluster shows: which node is at fault, and what is lost.
 struct ClusterAnswer {
   /// The sentences about lost data.
   private var losses: [String] = []
@@ -38,14 +38,19 @@ struct ClusterAnswer {
     services["weaviate/node-down"] = most.count == 1 ? most.first : nil
   }
 
-  func apply(to assessment: inout Assessment) {
-    for (index, cause) in assessment.causes.enumerated() {
-      assessment.causes[index].service = services[cause.id] ?? cause.service
-    }
-    guard assessment.verdict == .faulty || assessment.verdict == .unknown else { return }
-    let accepted = assessment.causes.filter { $0.confidence > .possible }.map(\.id)
+  /// A cause with the node that it is about.
+  func located(_ cause: DiagnosedCause) -> DiagnosedCause {
+    guard let service = services[cause.score.id] else { return cause }
+    var located = cause
+    (located.score.service, located.isServiceCertain) = (service, true)
+    return located
+  }
+
+  /// What is lost, and what the cluster shows about the accepted causes.
+  func effects(of causes: [CauseScore]) -> [Effect] {
+    let accepted = causes.filter { $0.confidence > .possible }.map(\.id)
     // A node that stalls may still answer gossip, and then no cause is proven.
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
-    assessment.effects += (losses + own).distinct().prefix(5).map { Effect(text: $0) }
+    return (losses + own).distinct().prefix(5).map { Effect(text: $0) }
   }
 }

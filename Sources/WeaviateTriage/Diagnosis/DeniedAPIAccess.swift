@@ -26,24 +26,23 @@ struct DeniedAPIAccess {
     return guarded.isEmpty ? !received.isEmpty : guarded.contains { $0.status != 401 }
   }
 
-  /// Adds the denial to the summary, and withholds the remedies that would move data blindly.
-  func apply(to assessment: inout Assessment) {
-    let names = services.joined(separator: ", ")
-    assessment.summary +=
-      " The API of \(names) refused access, so collections and replicas were not checked; "
-      + "set \(ClusterShell.variable) or use --key-file."
-    assessment.remedies = assessment.remedies.map { remedy in
-      guard Self.movingData.contains(remedy.cause) else { return remedy }
-      let step = Remedy.Step(
-        "Run logtriage in the folder of the compose file, while the nodes run",
-        why: "The repair moves data, and its steps depend on what each node holds. logtriage "
-          + "takes the key from each node's container. If that key may not read the schema and "
-          + "the nodes, set \(ClusterShell.variable) to one that may.",
-        command: "logtriage analyze")
-      return Remedy(
-        cause: remedy.cause,
-        title: "Repeat the analysis with an API key before you change anything",
-        danger: remedy.danger, steps: [step])
-    }
+  /// The sentence that ends the summary.
+  var caveat: String {
+    "The API of \(services.joined(separator: ", ")) refused access, so collections and replicas "
+      + "were not checked; set \(ClusterShell.variable) or use --key-file."
+  }
+
+  /// The remedy, unless it would move data blindly.
+  func permitted(_ remedy: Remedy) -> Remedy {
+    guard Self.movingData.contains(remedy.cause) else { return remedy }
+    let step = Remedy.Step(
+      "Run logtriage in the folder of the compose file, while the nodes run",
+      why: "The repair moves data, and its steps depend on what each node holds. logtriage "
+        + "takes the key from each node's container. If that key may not read the schema and "
+        + "the nodes, set \(ClusterShell.variable) to one that may.",
+      command: "logtriage analyze")
+    return Remedy(
+      cause: remedy.cause, title: "Repeat the analysis with an API key before you change anything",
+      danger: remedy.danger, steps: [step])
   }
 }

@@ -138,12 +138,19 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     base.stack.names["weaviate.endpoints"] = reading.endpoints(layout)
   }
 
-  package func complete(_ assessment: inout Assessment) -> [String] {
-    if assessment.verdict == .faulty || assessment.verdict == .unknown {
-      assessment.effects += reading.effects
+  package func complete(_ diagnosis: inout StackDiagnosis) {
+    if [.faulty, .unknown].contains(diagnosis.verdict) {
+      diagnosis.effects += reading.effects + answer.effects(of: diagnosis.causes)
     }
-    answer.apply(to: &assessment)
-    DeniedAPIAccess(reading.cluster)?.apply(to: &assessment)
+    diagnosis.entries = diagnosis.entries.map(answer.located)
+    if let denied = DeniedAPIAccess(reading.cluster) { diagnosis.caveats.append(denied.caveat) }
+  }
+
+  package func permitted(_ remedy: Remedy) -> Remedy {
+    DeniedAPIAccess(reading.cluster)?.permitted(remedy) ?? remedy
+  }
+
+  package var notices: [String] {
     guard !otherProjects.isEmpty else { return [] }
     let names = otherProjects.sorted().joined(separator: ", ")
     return ["\(names): another project's cluster; analyse it alone to learn its causes"]

@@ -40,25 +40,23 @@ import Testing
 
   // MARK: Refused requests
 
-  private static func assessment(status: Int) -> Assessment {
-    var assessment = Assessment(verdict: .faulty, summary: "Split.")
-    assessment.remedies = ["weaviate/raft-not-joined", "weaviate/node-down"].map {
-      Remedy(cause: $0, title: "", steps: [Remedy.Step("Stop"), Remedy.Step("Move")])
-    }
+  private static func denial(status: Int) -> DeniedAPIAccess? {
     let response = SavedResponse(
       service: "a", request: .schema, status: status, body: Array("{}".utf8), source: "")
-    DeniedAPIAccess(ClusterView(expected: [], responses: [response]))?.apply(to: &assessment)
-    return assessment
+    return DeniedAPIAccess(ClusterView(expected: [], responses: [response]))
   }
 
-  @Test func noDataIsMovedWhileTheAPIRefuses() {
-    #expect(Self.assessment(status: 401).remedies.map(\.steps.count) == [1, 2])
-    #expect(Self.assessment(status: 200).remedies.map(\.steps.count) == [2, 2])
+  @Test func noDataIsMovedWhileTheAPIRefuses() throws {
+    let remedies = ["weaviate/raft-not-joined", "weaviate/node-down"].map {
+      Remedy(cause: $0, title: "", steps: [Remedy.Step("Stop"), Remedy.Step("Move")])
+    }
+    let denial = try #require(Self.denial(status: 401))
+    #expect(remedies.map(denial.permitted).map(\.steps.count) == [1, 2])
   }
 
-  @Test func theSummaryNamesTheNodeThatRefuses() {
-    #expect(Self.assessment(status: 401).summary.contains("The API of a refused"))
-    #expect(Self.assessment(status: 200).summary == "Split.")
+  @Test func theCaveatNamesTheNodeThatRefuses() {
+    #expect(Self.denial(status: 401)?.caveat.contains("The API of a refused") == true)
+    #expect(Self.denial(status: 200) == nil)
   }
 
   // MARK: Keys

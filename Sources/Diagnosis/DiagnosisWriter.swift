@@ -2,20 +2,15 @@ import Basics
 import Findings
 import Health
 
-/// Combines the diagnoses of all incidents into causes, remedies, risks and the verdict.
-struct AssessmentWriter {
+/// Combines the diagnoses of all incidents into the causes, risks and past faults of the stack.
+struct DiagnosisWriter {
   private let library: CauseLibrary
   private let base: EvidenceBase
   private let diagnoses: [IncidentDiagnosis]
-  private let writer: (any AdviceWriter)?
   /// The findings of the whole stack.
   private let observations: Observations
 
-  init(
-    library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis],
-    writer: (any AdviceWriter)?
-  ) {
-    self.writer = writer
+  init(library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis]) {
     self.library = library
     self.base = base
     self.diagnoses = diagnoses
@@ -28,9 +23,14 @@ struct AssessmentWriter {
     PassageText(base: diagnosis.scope.base, observations: diagnosis.observations)
   }
 
-  var assessment: Assessment {
-    var result = Assessment(verdict: .unknown, summary: "")
-    addCauses(to: &result)
+  var diagnosis: StackDiagnosis {
+    let entries = diagnoses.flatMap(entries)
+    let proven = entries.map(\.score).filter(\.isAccepted).compactMap { cause in
+      cause.incident.map { ProvenFault(cause.title, of: $0, since: cause.first) }
+    }
+    var result = StackDiagnosis(base, proving: proven)
+    result.entries = Self.ranked(entries, by: result.incidents)
+    result.guesses = diagnoses.flatMap { $0.guesses.map($0.located) }
     let accepted = result.causes.filter(\.isAccepted)
     let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
@@ -42,63 +42,50 @@ struct AssessmentWriter {
     result.timeline = timeline.entries(
       causes: accepted.isEmpty ? result.causes : accepted, recovered: result.recovered)
     result.onset = timeline.onset(result.timeline)
-    (result.verdict, result.summary, result.isFaultSeen) =
-      VerdictTable(base: base, assessment: result).decision
-    let isOpen = result.verdict == .unknown || result.verdict == .faulty && accepted.isEmpty
-    result.nextCheck =
-      diagnoses.lazy.compactMap { diagnosis in
-        var causes = diagnosis.causes
-        for index in causes.indices {
-          // A check runs in the service at fault, unless that one is down.
-          causes[index].service = diagnosis.service(of: causes[index], changes: [])
-            .flatMap { base.health.services[$0]?.isDown == true ? nil : $0 }
-        }
-        return NextCheckChoice(library: library, text: text(of: diagnosis), writer: writer).best(
-          causes)
-      }.first ?? (isOpen ? WantedEvidence(base: base).check : nil)
+    result.checks = diagnoses.flatMap(checks)
     return result
   }
 
-  /// Adds the causes in the order of their incidents, the accepted ones first, with their remedies.
-  private func addCauses(to result: inout Assessment) {
-    var health = base.health
-    var found: [(cause: CauseScore, remedy: Remedy?)] = []
-    for diagnosis in diagnoses {
-      for var cause in diagnosis.causes {
-        let plan = cause.isAccepted ? library.cause(cause.id)?.remedy : nil
-        let remedy = plan.flatMap { writer?.remedy($0, for: cause, text(of: diagnosis)) }
-        cause.service = diagnosis.service(of: cause, changes: remedy?.changes ?? [])
-        if cause.isAccepted, let name = cause.incident ?? cause.service {
-          cause.incident = health.addProvenFault(cause.title, of: name, since: cause.first)
-        }
-        found.append((cause, remedy))
+  /// The causes of one incident, each with its service and the plan of its repair.
+  private func entries(of diagnosis: IncidentDiagnosis) -> [DiagnosedCause] {
+    let text = text(of: diagnosis)
+    return diagnosis.causes.map { scored in
+      var cause = diagnosis.located(scored)
+      guard cause.isAccepted else { return DiagnosedCause(score: cause) }
+      let plan = library.cause(cause.id)?.remedy
+      if scored.incident == nil, scored.service == nil {
+        // No symptom shows where it is, so it is where its findings want a setting changed.
+        let wanted = text.findings(plan?.fixesOf ?? []).flatMap(\.fixes).map(\.service)
+        cause.service = wanted.first { !$0.isEmpty } ?? cause.service
       }
-      for var guess in diagnosis.guesses {
-        guess.service = diagnosis.service(of: guess, changes: [])
-        result.guesses.append(guess)
-      }
+      cause.incident = (cause.incident ?? cause.service).map(base.health.root)
+      return DiagnosedCause(
+        score: cause, repair: plan.map { .planned($0, scored, text) },
+        isServiceCertain: scored.service != nil)
     }
-    // A proven fault ranks above a suspect or recovering service, unless that one is dying.
-    let isUncertain = { (incident: Incident) in
-      [.suspect, .recovering].contains(health.services[incident.root]?.status.state)
-        && health.services[incident.root]?.isDead != true
-    }
-    result.incidents =
-      health.incidents.filter { !isUncertain($0) } + health.incidents.filter(isUncertain)
-    result.services = health.statuses
+  }
+
+  /// The causes in the order of their incidents, the accepted ones first.
+  private static func ranked(_ entries: [DiagnosedCause], by incidents: [Incident])
+    -> [DiagnosedCause]
+  {
     func rank(_ cause: CauseScore) -> (Int, Int) {
-      let index = result.incidents.firstIndex { $0.root == cause.incident }
-      return (cause.isAccepted ? 0 : 1, index ?? result.incidents.count)
+      let index = incidents.firstIndex { $0.root == cause.incident }
+      return (cause.isAccepted ? 0 : 1, index ?? incidents.count)
     }
-    found.sort { rank($0.cause) < rank($1.cause) }
-    result.causes = found.map(\.cause)
-    // Two causes may share their steps, which are listed once.
-    for next in found.compactMap(\.remedy) {
-      let isDuplicate = result.remedies.contains {
-        $0.steps == next.steps && $0.changes == next.changes && $0.danger == next.danger
+    return entries.sorted { rank($0.score) < rank($1.score) }
+  }
+
+  private func checks(of diagnosis: IncidentDiagnosis) -> [CheckCandidate] {
+    let causes = diagnosis.causes.map { scored in
+      var cause = diagnosis.located(scored)
+      // A check runs in the service at fault, unless that one is down.
+      if let name = cause.service, base.health.services[name]?.isDown == true {
+        cause.service = nil
       }
-      if !isDuplicate { result.remedies.append(next) }
+      return cause
     }
+    return NextCheckChoice(library: library, text: text(of: diagnosis)).ranked(causes)
   }
 
   /// The past faults, beginning with the root of the latest.
@@ -136,7 +123,7 @@ struct AssessmentWriter {
     guard service.state == .recovered, let trouble = base.health.services[service.name]?.pastTrouble
     else { return nil }
     return RecoveredEpisode(
-      id: trouble.wasCrash ? "container/crashes" : "failure/unexplained",
+      id: trouble.wasCrash ? "container/crashes" : FailureID.unexplained,
       explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last)
   }
 

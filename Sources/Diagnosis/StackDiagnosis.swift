@@ -1,0 +1,119 @@
+package import Findings
+import Health
+
+/// Why a stack fails: its causes and risks, before any remedy is written.
+package struct StackDiagnosis {
+  /// The evidence, with the health of the services as their symptoms show it.
+  package let base: EvidenceBase
+  /// The state of each service, including the faults that only a cause proves.
+  package let services: [ServiceStatus]
+  /// The incidents, including those that only a cause proves.
+  package let incidents: [Incident]
+  /// The present causes, the most probable first.
+  package var entries: [DiagnosedCause] = []
+  package var guesses: [CauseScore] = []
+  package var ruledOut: [RuledOutCause] = []
+  package var risks: [Risk] = []
+  package var recovered: [RecoveredEpisode] = []
+  package var effects: [Effect] = []
+  package var timeline: [TimelineEntry] = []
+  package var onset: Onset?
+  /// The checks that could separate the causes, the most informative first.
+  package var checks: [CheckCandidate] = []
+  /// Whether a stack trace shows where an error arose, although no cause explains it.
+  package var isErrorLocated = false
+  /// Sentences on what could not be examined, which end the summary.
+  package var caveats: [String] = []
+
+  init(_ base: EvidenceBase, proving faults: [ProvenFault] = []) {
+    let health = base.health.including(faults)
+    (self.base, services, incidents) = (base, health.statuses, health.incidents)
+  }
+
+  package var causes: [CauseScore] { entries.map(\.score) }
+
+  package var verdict: Assessment.Verdict { VerdictTable(self).decision.verdict }
+
+  /// The command that gathers the most useful missing input, while no cause explains a fault.
+  package var wantedEvidence: NextCheck? {
+    let verdict = verdict
+    let isOpen = verdict == .unknown || verdict == .faulty && !causes.contains(where: \.isAccepted)
+    return isOpen ? WantedEvidence(base: base).check : nil
+  }
+
+  /// The likely and confirmed causes of an incident; nil stands for those outside of any.
+  package func acceptedCauses(of root: String?) -> [CauseScore] {
+    causes.filter { $0.isAccepted && $0.incident == root }
+  }
+
+  /// Refines each incident's first cause with the objects and class of its decisive line.
+  package mutating func refineCauses(by lines: [DecisiveLine]) {
+    var refined: Set<String?> = []
+    for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {
+      guard let line = lines.first(where: { $0.service == cause.incident }) else { continue }
+      if cause.objects.isEmpty { entries[index].score.objects = line.objects }
+      // One cause may show as a refused connection, a timeout or an unknown name.
+      if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
+        entries[index].score.failureClass = line.failureClass
+      }
+    }
+  }
+
+  /// Makes a cause that facts show the first of its incident, and drops those that it replaces.
+  ///
+  /// Such a cause needs no check.
+  package mutating func lead(
+    with cause: CauseScore, _ repair: Repair?, replacing isReplaced: (CauseScore) -> Bool
+  ) {
+    let index = causes.firstIndex { $0.incident == cause.incident || !$0.isAccepted }
+    entries.removeAll {
+      $0.score.incident == cause.incident && (!$0.score.isAccepted || isReplaced($0.score))
+    }
+    entries.insert(
+      DiagnosedCause(score: cause, repair: repair), at: min(index ?? .max, entries.count))
+    checks = []
+  }
+}
+
+/// A cause, and how it is to be repaired.
+package struct DiagnosedCause {
+  package var score: CauseScore
+  /// Nil unless the cause is accepted and a repair is known.
+  package var repair: Repair?
+  /// Whether the evidence names the service at fault, which otherwise is the likeliest one.
+  package var isServiceCertain = false
+}
+
+/// What a remedy is made from.
+package enum Repair {
+  /// The plan of a cause file, with the score and the texts that fill its placeholders.
+  case planned(Cause.RemedyPlan, CauseScore, PassageText)
+  /// The steps that follow from an observed fact, such as a container that lacks an edit.
+  case stated(Remedy)
+}
+
+/// The check of a cause file, before its command is written.
+package struct CheckCandidate {
+  package let check: Cause.Check
+  /// Nil for a cause that is only a rival of the reported ones.
+  package let score: CauseScore?
+  /// The ids of the causes that its output separates.
+  let separates: [String]
+  package let text: PassageText
+
+  package func nextCheck(running command: String) -> NextCheck {
+    NextCheck(command: command, separates: separates, why: text.filled(check.why))
+  }
+}
+
+extension Assessment {
+  /// A diagnosis as a report holds it, with its verdict and without remedies.
+  package init(_ diagnosis: StackDiagnosis) {
+    let (verdict, summary, isFaultSeen) = VerdictTable(diagnosis).decision
+    self.init(
+      verdict: verdict, summary: summary, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
+      risks: diagnosis.risks, recovered: diagnosis.recovered, effects: diagnosis.effects,
+      timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
+      services: diagnosis.services, incidents: diagnosis.incidents, guesses: diagnosis.guesses)
+  }
+}

@@ -1,0 +1,125 @@
+package import Diagnosis
+import Findings
+
+/// What repairs the causes of a diagnosis, and what to check next.
+package struct Advice {
+  /// The advice on one cause.
+  package struct Entry {
+    /// Nil if the cause has no remedy, or shares that of an earlier cause.
+    package var remedy: Remedy?
+    /// The service where the change is made, if the remedy shows that.
+    package var service: String?
+    /// A sentence on the remedy's edit, which a report shows before the facts of the cause.
+    package var remark: String?
+  }
+
+  /// One for each cause of the diagnosis, in its order.
+  package var entries: [Entry] = []
+  package var nextCheck: NextCheck?
+  /// One for each diff that could not be made.
+  package var notices: [String] = []
+
+  package var remedies: [Remedy] { entries.compactMap(\.remedy) }
+}
+
+extension Assessment {
+  /// A diagnosis beside its advice; a cause is shown at the service where its remedy acts.
+  package init(_ diagnosis: StackDiagnosis, _ advice: Advice) {
+    self = Assessment(diagnosis)
+    (remedies, nextCheck) = (advice.remedies, advice.nextCheck)
+    causes = zip(diagnosis.causes, advice.entries).map { cause, entry in
+      var shown = cause
+      shown.service = entry.service ?? cause.service
+      if let remark = entry.remark {
+        shown.facts = [([remark] + cause.facts).joined(separator: " ")]
+      }
+      return shown
+    }
+  }
+}
+
+/// Writes the remedies and the next check of a diagnosis, which it leaves as it is.
+package struct RemedyAdvisor {
+  private let planner: RemedyPlanner?
+  private let untrusted: Set<String>
+  private let permitted: (Remedy) -> Remedy
+
+  /// - Parameters:
+  ///   - planner: Nil without a compose file; no remedy then has edits.
+  ///   - untrusted: The ids of the causes whose remedies are never automatic.
+  ///   - permitted: Replaces a remedy for which the evidence is not enough.
+  package init(
+    planner: RemedyPlanner? = nil, untrusted: Set<String> = [],
+    permitted: @escaping (Remedy) -> Remedy = { $0 }
+  ) {
+    (self.planner, self.untrusted, self.permitted) = (planner, untrusted, permitted)
+  }
+
+  package func advice(for diagnosis: StackDiagnosis) -> Advice {
+    var advice = Advice(nextCheck: Self.nextCheck(of: diagnosis))
+    var written: [Remedy] = []
+    for cause in diagnosis.entries {
+      var entry = Advice.Entry()
+      switch cause.repair {
+      case nil: break
+      case .stated(let remedy): entry.remedy = remedy
+      case .planned(let plan, var scored, let text):
+        let remedy = RemedyWriter().remedy(plan, for: scored, text)
+        if !cause.isServiceCertain { entry.service = Self.service(changedBy: remedy, of: scored) }
+        // Two causes may share their steps, which are listed once.
+        if written.contains(where: remedy.hasSameSteps) { break }
+        written.append(remedy)
+        scored.service = entry.service ?? cause.score.service
+        let result = completed(remedy, for: scored, plan, after: advice.remedies)
+        // An editor may find the wrong value in another service than the one that fails.
+        if let changed = result.services.first, !result.services.contains(scored.service ?? "") {
+          entry.service = changed
+        }
+        // A class of failures has no remedy unless a rule or an editor gave it a step.
+        if scored.group != .failureClass || !result.remedy.steps.isEmpty {
+          entry.remedy = result.remedy
+        }
+        if let notice = result.notice { advice.notices.append(notice) }
+      }
+      advice.entries.append(entry)
+    }
+    return advice
+  }
+
+  private func completed(
+    _ written: Remedy, for cause: CauseScore, _ plan: Cause.RemedyPlan, after earlier: [Remedy]
+  ) -> RemedyPlanner.Result {
+    let remedy = permitted(written)
+    var result =
+      planner?.completed(remedy, for: cause, plan: plan) ?? RemedyPlanner.Result(remedy: remedy)
+    // Two causes may want the same change; it is to be shown once.
+    if let patch = result.remedy.patch, earlier.contains(where: { $0.patch == patch }) {
+      result.remedy.referToDiffAbove()
+      (result.remedy.patch, result.remedy.file, result.remedy.edits) = (nil, nil, [])
+    }
+    if untrusted.contains(cause.id) { result.remedy.isAutomatic = false }
+    return result
+  }
+
+  /// The service whose settings a remedy changes; of several, the root of the incident.
+  private static func service(changedBy remedy: Remedy, of cause: CauseScore) -> String? {
+    let changed = remedy.changes.map(\.service).filter { !$0.isEmpty }
+    return changed.first { $0 == cause.incident } ?? changed.first
+  }
+
+  /// The best check whose command can be written, or else the most useful missing input.
+  private static func nextCheck(of diagnosis: StackDiagnosis) -> NextCheck? {
+    for candidate in diagnosis.checks {
+      let command = RemedyWriter().command(
+        of: candidate.check, for: candidate.score, candidate.text)
+      if let command { return candidate.nextCheck(running: command) }
+    }
+    return diagnosis.wantedEvidence
+  }
+}
+
+extension Remedy {
+  fileprivate func hasSameSteps(as other: Remedy) -> Bool {
+    steps == other.steps && changes == other.changes && danger == other.danger
+  }
+}
