@@ -31,6 +31,16 @@ import Testing
     #expect(cause.requires == [["a", "b"], ["c"]])
   }
 
+  @Test(
+    arguments: [
+      ("because: no, message: out of sync", "out of sync"),
+      ("because: '\"out of sync\" is harmless'", "out of sync"), ("because: it is harmless", nil),
+    ] as [(String, String?)])
+  func aMisleadingMessageIsStatedOrQuoted(keys: String, message: String?) throws {
+    let cause = try Self.read("title: x\nconfused-with: [{cause: db/slow, \(keys)}]")
+    #expect(cause.confusedWith.map(\.message) == [message])
+  }
+
   @Test func aFlatListOfRequirementsIsOneGroup() throws {
     #expect(try Self.read("title: x\nrequires: [a, b]").requires == [["a", "b"]])
   }
