@@ -11,6 +11,7 @@ import StackModel
 struct ExaminedStack {
   let evidence: StackEvidence
   let pass: LogPass
+  let model: Stack
   /// The product analyzer, once it has chosen its cluster.
   let product: any ProductAnalyzer
   let findings: FindingSet
@@ -23,10 +24,10 @@ struct ExaminedStack {
     var (evidence, product) = (given, given.product)
     let logged = pass.matcher.findings
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
-    evidence.model = evidence.model(logged: logged, logs: pass.logs)
+    model = evidence.model(logged: logged, logs: pass.logs)
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
-      stated: Self.stateFindings(evidence, knowledge.library))
+      stated: Self.stateFindings(evidence, model, knowledge.library))
     var facts = StackFacts(
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
@@ -36,8 +37,6 @@ struct ExaminedStack {
     (self.evidence, self.pass) = (evidence, pass)
     (self.product, self.facts) = (product, facts)
   }
-
-  var model: Stack { evidence.model }
 
   /// All files that were given, sorted by path.
   var inputs: [TriageReport.Input] { (evidence.inputs + pass.inputs).sorted { $0.path < $1.path } }
@@ -51,17 +50,18 @@ struct ExaminedStack {
   }
 
   /// The findings from engine data and the compose file.
-  private static func stateFindings(_ evidence: StackEvidence, _ library: RuleLibrary) -> FindingSet
-  {
+  private static func stateFindings(
+    _ evidence: StackEvidence, _ model: Stack, _ library: RuleLibrary
+  ) -> FindingSet {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
     guard let project = evidence.project else { return findings }
-    let checked = evidence.product.composeChecks.findings(in: evidence.model)
+    let checked = evidence.product.composeChecks.findings(in: model)
     findings.merge(FindingSet(checked.all.filter { !TriageConclusion.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(
       in: project, library, inspections: inspections, readFile: evidence.readFile)
-    let outdated = evidence.model.mismatches.ofRunning.compactMap(\.finding)
+    let outdated = model.mismatches.ofRunning.compactMap(\.finding)
     findings.merge(FindingSet(misplaced))
     findings.merge(FindingSet(outdated))
     return findings

@@ -2,7 +2,6 @@ package import ComposeFile
 package import Docker
 package import Findings
 package import ReportModel
-import StackModel
 
 /// All evidence on a stack except its logs, from files or from a running engine.
 package struct StackEvidence {
@@ -24,8 +23,6 @@ package struct StackEvidence {
   package var readFile: ComposeProject.FileReader = { _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
-  /// The model of the stack; empty until the logs are read.
-  var model: Stack = Stack(nil)
   /// The engine's current time, for a running stack.
   package var now: Timestamp?
   /// The line selection; nil if all lines are analysed.

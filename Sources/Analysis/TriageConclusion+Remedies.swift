@@ -11,7 +11,7 @@ extension TriageConclusion {
   /// Decides what repairs the causes of a diagnosis.
   func remedies(for diagnosis: StackDiagnosis, of stack: ExaminedStack) -> Advice {
     let advisor = RemedyAdvisor(
-      planner: diagnosis.entries.isEmpty ? nil : planner(stack.evidence, diagnosis.base),
+      planner: diagnosis.entries.isEmpty ? nil : planner(stack, diagnosis.base),
       untrusted: knowledge.untrustedCauses(among: diagnosis.causes),
       permitted: stack.product.permitted)
     var advice = advisor.advice(for: diagnosis)
@@ -22,7 +22,8 @@ extension TriageConclusion {
   }
 
   /// The planner of edits and diffs; nil without a compose file.
-  private func planner(_ evidence: StackEvidence, _ base: EvidenceBase) -> RemedyPlanner? {
+  private func planner(_ stack: ExaminedStack, _ base: EvidenceBase) -> RemedyPlanner? {
+    let evidence = stack.evidence
     guard let project = evidence.project else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
@@ -34,7 +35,7 @@ extension TriageConclusion {
       return (source.flatMap(evidence.readFile) ?? []).split(separator: 0x0a)
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
-    known.model = evidence.model
+    known.model = stack.model
     var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known)

@@ -30,31 +30,39 @@ package struct TriageConclusion {
     of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
     let stack = ExaminedStack(evidence, pass, knowledge)
-    // 1 and 2: What is failing now, and where does it begin?
-    let health = health(of: stack)
+    let timelines = timelines(of: stack)
+    // 1: What is failing now?
+    let states = ServiceStates(timelines.timelines, now: timelines.now)
+    // 2: Where does it begin?
+    let health = StackHealth(states)
     // 3: Why?
-    let base = evidenceBase(of: stack, health, novelty)
-    let observed = ObservedStack(evidence, base.stack, health, stack.ignored)
-    let causes = causes(of: stack, health, observed, base)
+    let assessed = findings(of: stack, timelines, health)
+    let base = evidenceBase(of: stack, assessed, novelty)
+    let observed = ObservedStack(stack, base.stack, assessed)
+    let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
     let advice = remedies(for: causes.diagnosis, of: stack)
 
-    var report = report(of: stack, health, causes, advice, observed)
+    var report = report(of: stack, assessed, causes, advice, observed)
     report.novelty = novelty?.summary
     if let selection = evidence.selection { report.restrict(to: selection) }
-    return outcome(report, of: stack, health, causes.diagnosis, advice)
+    return outcome(report, of: stack, assessed, causes.diagnosis, advice)
   }
 
-  /// Decides what is failing now and where it begins, and which findings still count.
-  private func health(of stack: ExaminedStack) -> AssessedFindings {
-    let (evidence, pass, engine) = (stack.evidence, stack.pass, stack.evidence.engine)
-    let rules = library.endings.merging(evidence.product.resolutionRules, uniquingKeysWith: +)
+  /// The runs and symptoms of each service.
+  private func timelines(of stack: ExaminedStack) -> StackTimelines {
+    let rules = library.endings.merging(stack.evidence.product.resolutionRules, uniquingKeysWith: +)
     let signatures = FindingSymptoms(
       stack.findings, rules: rules, causes: knowledge.causes, ignored: stack.ignored)
-    let timelines = StackTimelines(
-      evidence, pass, stack.findings, clusterNodes: stack.clusterNodes,
-      analyzer: LogAnalyzer(library), signatures: signatures)
-    var assessed = AssessedFindings(stack.findings, timelines, signatures)
+    return StackTimelines(stack, analyzer: LogAnalyzer(library), signatures: signatures)
+  }
+
+  /// The findings that still count, with what the stack model and the product say about them.
+  private func findings(of stack: ExaminedStack, _ timelines: StackTimelines, _ health: StackHealth)
+    -> AssessedFindings
+  {
+    let (evidence, engine) = (stack.evidence, stack.evidence.engine)
+    var assessed = AssessedFindings(stack.findings, timelines, health)
     assessed.addDerived { findings in
       let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)

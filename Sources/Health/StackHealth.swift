@@ -46,7 +46,7 @@ package struct ProvenFault: Equatable, Sendable {
   }
 }
 
-/// What is failing now, and where each fault begins.
+/// Where each fault begins, and which services only follow from it.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
   /// The incidents, the most important first.
@@ -58,31 +58,10 @@ package struct StackHealth: Equatable, Sendable {
   /// The health of a stack of which nothing is known.
   package init() {}
 
-  /// Evaluates the timelines at a time.
-  ///
-  /// - Parameters:
-  ///   - timelines: One for each service.
-  ///   - now: The end of the evidence by the engine's clock; nil where no input has a time.
-  package init(_ timelines: [ServiceTimeline], now: Timestamp?) {
-    let activity = StackActivity(timelines, now: now)
-    var troubled: [TroubledService] = []
-    for timeline in timelines {
-      let facts = Self.facts(of: timeline, in: activity)
-      let row = ServiceTable.row(for: facts)
-      let reason = row.result.reason(facts)
-      let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
-      let status = ServiceStatus(
-        name: timeline.name, state: row.result.state, reason: reason.text, since: reason.since,
-        rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
-        notes: ServiceNotes(facts: facts).all + ending(of: timeline, in: row.result.state))
-      services[timeline.name] = ServiceHealth(
-        status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
-        isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,
-        isDead: facts.isDead, blamesPeer: facts.leadingSymptom?.isAboutPeer == true,
-        pastTrouble: facts.pastTrouble)
-      if status.state.isTrouble { troubled.append(TroubledService(facts, status)) }
-    }
-    apply(IncidentGrouping(troubled))
+  /// Groups the services that are in trouble into incidents, each with its root.
+  package init(_ states: ServiceStates) {
+    services = states.services
+    apply(IncidentGrouping(states.troubled))
   }
 
   /// The services, sorted by name.
@@ -128,14 +107,6 @@ package struct StackHealth: Equatable, Sendable {
     services[name] = service
   }
 
-  /// The end of the log of a service that cannot be judged.
-  private func ending(of timeline: ServiceTimeline, in state: ServiceStatus.State) -> [String] {
-    guard state == .unknown, timeline.container == nil, !timeline.isAccepted,
-      let line = timeline.log.lastLine
-    else { return [] }
-    return ["ends its log with: \(line)"]
-  }
-
   private mutating func apply(_ grouping: IncidentGrouping) {
     incidents = grouping.incidents
     for (name, root) in grouping.roots { services[name]?.incident = root }
@@ -156,27 +127,6 @@ package struct StackHealth: Equatable, Sendable {
       }
       services[name]?.status = status
     }
-  }
-
-  private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)
-    -> ServiceFacts
-  {
-    let hasCrashed = timeline.hasCrashed(at: activity.now)
-    var all = timeline.symptoms.map {
-      SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
-    }
-    // Error lines that end with failed requests share the status of those requests.
-    for requests in all where requests.symptom.kind == .failedRequests {
-      let status = SymptomTable.decision(for: requests).status
-      for index in all.indices where all[index].symptom.level > .note {
-        let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)
-        if apart ?? .infinity <= HealthPolicy.sameEvent { all[index].requestsBeside = status }
-      }
-    }
-    let decisions = all.map(SymptomTable.decision)
-    return ServiceFacts(
-      timeline: timeline, stack: activity, hasCrashed: hasCrashed, symptomFacts: all,
-      decisions: decisions)
   }
 }
 

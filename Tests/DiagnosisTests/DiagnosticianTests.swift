@@ -59,7 +59,7 @@ import Testing
       timeline.container?.exitCode = status ?? 0
       return timeline
     }
-    return StackHealth(timelines, now: nil)
+    return StackHealth(ServiceStates(timelines, now: nil))
   }
 
   private static func weak() throws -> Cause {

@@ -18,7 +18,7 @@ import Testing
     ]
     var service = ServiceTimeline("a")
     service.container = ContainerTimeline(.running)
-    base.health = StackHealth([service], now: nil)
+    base.health = StackHealth(ServiceStates([service], now: nil))
     return Diagnostician(CauseLibrary([])).assess(base)
   }
 

@@ -67,7 +67,9 @@ struct AnalysedLog {
       .analysis(of: LogAnalysis.Service(service, images: images), tally)
     var timeline = ServiceTimeline(service)
     (timeline.log, timeline.symptoms) = (analysis.log, analysis.symptoms)
-    statuses = StackHealth([timeline], now: nil).services[service]?.symptoms.map(\.status) ?? []
+    statuses =
+      StackHealth(ServiceStates([timeline], now: nil)).services[service]?.symptoms.map(\.status)
+      ?? []
   }
 
   init(_ lines: [String]) { self.init(SampleLog.tally(lines)) }

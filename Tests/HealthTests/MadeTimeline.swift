@@ -87,7 +87,7 @@ struct MadeTimeline: Sendable {
   }
 
   static func health(_ services: [MadeTimeline], at now: Double) -> StackHealth {
-    StackHealth(services.map(\.made), now: time(now))
+    StackHealth(ServiceStates(services.map(\.made), now: time(now)))
   }
 }
 

@@ -20,10 +20,10 @@ struct AssessedFindings {
   private let ignored: IgnoreList
   private let timelines: StackTimelines
 
-  init(_ findings: FindingSet, _ timelines: StackTimelines, _ signatures: FindingSymptoms) {
-    self.timelines = timelines
+  init(_ findings: FindingSet, _ timelines: StackTimelines, _ health: StackHealth) {
+    (self.timelines, self.health) = (timelines, health)
+    let signatures = timelines.signatures
     ignored = signatures.ignored
-    health = StackHealth(timelines.timelines, now: timelines.now)
     let revised = timelines.evidence.engine.revised(findings.all, by: timelines.timelines)
     all = FindingSet(revised.filter { !timelines.noise.contains($0) })
     let assessed = FindingSet(timelines.symptomOfFinding.map(\.finding))

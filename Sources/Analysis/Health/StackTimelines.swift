@@ -21,15 +21,15 @@ struct StackTimelines {
   let now: Timestamp?
 
   let evidence: StackEvidence
+  let signatures: FindingSymptoms
   private let inspections: [String: ContainerInspection]
   private let composed: [String: ComposeService]
 
-  init(
-    _ evidence: StackEvidence, _ pass: LogPass, _ findings: FindingSet, clusterNodes: Set<String>,
-    analyzer: LogAnalyzer, signatures: FindingSymptoms
-  ) {
+  init(_ stack: ExaminedStack, analyzer: LogAnalyzer, signatures: FindingSymptoms) {
+    let (evidence, pass, findings) = (stack.evidence, stack.pass, stack.findings)
+    let clusterNodes = stack.clusterNodes
     let engine = evidence.engine
-    self.evidence = evidence
+    (self.evidence, self.signatures) = (evidence, signatures)
     now = engine.now
     let own = engine.inspections.values.filter { !$0.isOneOff }
     inspections = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
@@ -50,7 +50,7 @@ struct StackTimelines {
       tallies[started] = Self.tally(of: evidence.composeOutput)
     }
     let names = Set(containers.keys).union(tallies.keys).union(ready).union(reported)
-    let addresses = evidence.model.directory.including(names)
+    let addresses = stack.model.directory.including(names)
     let running = own.filter(\.state.isRunning)
     let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
 
@@ -69,7 +69,7 @@ struct StackTimelines {
         inspections[name]?.publishedPorts.isEmpty == false
         || own.contains { $0.values["listening"] != nil }
       timeline.isWanted = isWanted(name, runningProjects)
-      timeline.dependencies = evidence.model.dependencies(of: name)
+      timeline.dependencies = stack.model.dependencies(of: name)
       if let tally = tallies[name] {
         let byEngine = service(timeline)
         addLog(analyzer.analysis(of: byEngine, tally), spans[name], to: &timeline)

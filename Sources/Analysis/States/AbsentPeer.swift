@@ -55,7 +55,7 @@ struct AbsentPeer {
     -> (ComposeService, Confidence)?
   {
     guard stack.container(of: client) != nil else { return nil }
-    let model = stack.evidence.model
+    let model = stack.model
     let line = stack.decisive[client]
     let isAbsence = Self.ofAbsence.contains(line?.failureClass)
     let logged = model.directory.services(in: line?.evidence.text ?? "", acceptsBareNames: true)

@@ -34,7 +34,7 @@ struct PendingEdits {
     (self.stack, self.service, self.container) = (stack, service, container)
     known = stack.workspace?.services[service.name]
     var edited: [PendingChanges.Change] = []
-    for mismatch in stack.evidence.model.mismatches.ofRunning
+    for mismatch in stack.model.mismatches.ofRunning
     where mismatch.container.name == container.name {
       switch mismatch.kind {
       case .edited(let changes): edited = changes

@@ -13,7 +13,7 @@ struct TakenPort {
 
   /// The running containers of services that the compose files no longer have.
   var orphans: [ContainerInspection] {
-    stack.evidence.model.mismatches.ofRunning.compactMap { mismatch in
+    stack.model.mismatches.ofRunning.compactMap { mismatch in
       if case .orphan = mismatch.kind { mismatch.container } else { nil }
     }.filter(stack.isOfTheseFiles)
   }

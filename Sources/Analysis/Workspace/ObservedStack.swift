@@ -5,10 +5,12 @@ import Docker
 import Failures
 import Findings
 import Health
+import StackModel
 
 /// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
 struct ObservedStack {
   let evidence: StackEvidence
+  let model: Stack
   let known: KnownStack
   /// The stack traces of each service, each with the line of its error.
   let traces: [String: [(error: Evidence, trace: StackTrace)]]
@@ -18,11 +20,8 @@ struct ObservedStack {
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]
 
-  init(
-    _ evidence: StackEvidence, _ known: KnownStack, _ assessed: AssessedFindings,
-    _ ignored: IgnoreList
-  ) {
-    (self.evidence, self.known, self.ignored) = (evidence, known, ignored)
+  init(_ stack: ExaminedStack, _ known: KnownStack, _ assessed: AssessedFindings) {
+    (evidence, model, self.known, ignored) = (stack.evidence, stack.model, known, stack.ignored)
     (traces, decisive) = (assessed.traces, assessed.decisive)
     let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
     containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }

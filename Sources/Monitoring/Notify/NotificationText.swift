@@ -23,9 +23,8 @@ struct NotificationText {
     }
     let affected = assessment.incidents.first { $0.root == status.name }?.affected ?? []
     let word = status.state == .suspect && cause == nil ? "UNKNOWN" : "FAULTY"
-    let reason = status.reason.trimmingPrefix(ServiceStatus.faultPrefix)
-    let joint = status.reason.hasPrefix(ServiceStatus.faultPrefix) ? ": " : " "
-    var lines = [headline(word, project, status.name + joint + reason)]
+    let reason = status.faultTitle.map { ": " + $0 } ?? " " + status.reason
+    var lines = [headline(word, project, status.name + reason)]
     if !affected.isEmpty { lines.append("also fails: \(affected.listed(max: 5))") }
     let decisive = report.decisive.first { $0.service == status.name }?.evidence
     lines += explanation(cause, line: decisive, report)

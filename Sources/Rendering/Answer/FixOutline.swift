@@ -32,9 +32,9 @@ struct FixOutline {
     diff = isShort && isDiffShort ? changes : []
     steps = (isShort ? needed : []).map { step in
       var step = step
-      if isMarked, step.action.hasSuffix(Self.diffHint) {
+      if isMarked, step.pointsToDiff {
         // The first sentence says what is changed, and any other one why.
-        step.action.removeLast(Self.diffHint.count)
+        step.action.replace(Self.diffHint, with: "")
         let end = step.action.firstRange(of: ". ")?.lowerBound ?? step.action.endIndex
         step.action.insert(contentsOf: ", as marked", at: end)
       }

@@ -11,7 +11,7 @@ struct NodeLogs {
     set =
       others.isEmpty
       ? findings : FindingSet(findings.all.filter { !($0.subject.map(excluded.contains) ?? false) })
-    let subjects = set.all.filter { $0.kind == .log && $0.id.hasPrefix("weaviate/") }
+    let subjects = set.all.filter { $0.kind == .log && $0.family == "weaviate" }
       .compactMap(\.subject)
     let services = Set(subjects)
     self.services = services

@@ -2,6 +2,9 @@ import Basics
 import Findings
 
 extension NodeView {
+  /// The reason of all requests that need a leader while the cluster has none.
+  package static let noLeaderReason: String = "there is no leader to ask (403)"
+
   /// The requests without a usable response, each with the reason; sorted.
   var unobserved: [Coverage] {
     if !isReachable {
@@ -32,7 +35,7 @@ extension NodeView {
     case (401, _):
       return "the API wants a key: set WEAVIATE_API_KEY or --key-file (401)"
     case (403, _) where message.contains("leader not found"):
-      return "there is no leader to ask (403)"
+      return noLeaderReason
     case (403, _):
       return "the key may not read this (403)"
     case (300..<400, _):

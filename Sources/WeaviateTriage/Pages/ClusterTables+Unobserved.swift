@@ -42,7 +42,7 @@ extension ClusterTables {
 
   /// Whether the reason is already listed as an issue, or is normal, as for inactive tenants.
   private func isKnown(_ reason: String, request: String?) -> Bool {
-    if reason.hasPrefix("there is no leader") { return true }
+    if reason == NodeView.noLeaderReason { return true }
     return survey.collections.contains { $0.hasTenants && request == "shards-\($0.name)" }
   }
 
