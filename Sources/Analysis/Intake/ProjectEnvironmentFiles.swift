@@ -11,6 +11,15 @@ enum ProjectEnvironmentFiles {
       + "add it with --env-file FILE"
   }
 
+  /// The one env file of the input that has the name of a missing one, such as beside a bundle.
+  ///
+  /// Any project has a `.env`, so that name proves nothing.
+  static func namesake(of missing: String, in intake: EvidenceIntake) -> String? {
+    guard let name = missing.lastPathPart, name != ".env", name.contains(".env") else { return nil }
+    let found = intake.files.filter { $0.path.lastPathPart == name }
+    return found.count == 1 ? found[0].path : nil
+  }
+
   /// The path in the input's copy of the project for each named file, by the file's own path.
   ///
   /// `named` has the paths of the files that the user named one by one.

@@ -42,7 +42,10 @@ import Testing
   }
 
   /// A bundle without the env file that its container was made with, and that file beside it.
-  private static func saved(_ words: (String) -> [String]) throws -> CommandLineProgram.Outcome {
+  private static func saved(
+    input: String = "/bundle", copies: [String] = ["prod.env", "env/prod.env"],
+    _ words: (String) -> [String]
+  ) throws -> CommandLineProgram.Outcome {
     let folder = try TemporaryFolder()
     try folder.write(
       "bundle/compose.yaml",
@@ -66,17 +69,23 @@ import Testing
       "bundle/logs/worker.log",
       "redis.exceptions.ConnectionError: Error 111 connecting to localhost:6379. Connection refused.\n"
     )
-    for name in ["prod.env", "env/prod.env"] {
+    for name in copies {
       try folder.write(name, "URL=redis://localhost:6379/0\n")
     }
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     return AnalyzeCommand.run(
-      arguments: [folder.path + "/bundle"] + words(folder.path), terminal: terminal)
+      arguments: [folder.path + input] + words(folder.path), terminal: terminal)
   }
 
   @Test func aNamedEnvFileTakesItsPlaceInABundle() throws {
     let outcome = try Self.saved { ["--env-file", $0 + "/prod.env"] }
     #expect(outcome.output.contains("env/prod.env:1"), "\(outcome)")
+  }
+
+  @Test(arguments: [["prod.env"], ["a/prod.env", "b/prod.env"]])
+  func theOneEnvFileOfThatNameInTheInputIsRead(copies: [String]) throws {
+    let outcome = try Self.saved(input: "", copies: copies) { _ in [] }
+    #expect(outcome.output.contains("prod.env:1") == (copies.count == 1), "\(outcome)")
   }
 
   @Test func theLabelsOfABundleOpenNoFile() throws {
