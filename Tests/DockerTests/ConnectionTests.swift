@@ -135,6 +135,14 @@ import Testing
     #expect(try ids(["refused": ["api:5000"]], refusedAt: 60) == ["peer-refuses"])
   }
 
+  @Test(arguments: [false, true]) func aOneOffContainerIsNoServiceThatALineNames(isOneOff: Bool) {
+    var container = ContainerInspection()
+    (container.name, container.service, container.isOneOff) = ("shop-db-1", "db", isOneOff)
+    let stack = Stack(nil, engine: EngineRecords(inspections: .init([container])))
+    let named = stack.directory.services(in: "shop-db-1:5432", acceptsBareNames: false)
+    #expect(named == (isOneOff ? [] : ["db"]))
+  }
+
   @Test func pathsAreSortedByTheMountThatHoldsThem() throws {
     let inspect = """
       [{"Id":"1","Name":"/web","State":{"Status":"running"},"Config":{"WorkingDir":"/app"},

@@ -15,11 +15,9 @@ package struct ServiceDirectory {
 
   init(_ project: ComposeProject, _ engine: EngineRecords, logged: [Finding]) {
     self.engine = engine
-    // A container of `docker compose run` gets an address too, but the service's own come last.
-    let containers = engine.inspections.values
-    for container in containers.filter(\.isOneOff) + containers.filter({ !$0.isOneOff }) {
-      let own = [container.name] + container.networks.flatMap { $0.aliases + $0.addresses }
-      for name in own where !name.isEmpty { services[name.lowercased()] = container.service }
+    let containers = engine.inspections.values.filter { !$0.isOneOff }
+    for container in containers {
+      for name in container.hostNames { services[name] = container.service }
     }
     for service in project.services {
       if let name = service.containerName?.value { services[name.lowercased()] = service.name }
@@ -54,8 +52,10 @@ package struct ServiceDirectory {
   /// The service that a logged endpoint leads to.
   func service(at peer: PeerEndpoint) -> String? {
     // Without inspect data, a logged listening address identifies the service.
-    guard peer.isAddress, engine.inspections.isEmpty else { return services[peer.host] }
-    return service(listeningAt: peer.host)
+    if peer.isAddress, engine.inspections.isEmpty { return service(listeningAt: peer.host) }
+    // A container of `docker compose run` is no service, but its address is not unassigned.
+    return services[peer.host]
+      ?? engine.inspections.values.first { $0.hostNames.contains(peer.host) }?.service
   }
 
   /// The service that has logged that it listens at an address.
@@ -67,5 +67,13 @@ package struct ServiceDirectory {
   func shareNetwork(_ one: String, _ other: String) -> Bool {
     let names = [one, other].map { Set(engine.container(of: $0)?.networks.map(\.name) ?? []) }
     return names.contains(where: \.isEmpty) || !names[0].isDisjoint(with: names[1])
+  }
+}
+
+extension ContainerInspection {
+  /// Its name, aliases and addresses, in lower case.
+  fileprivate var hostNames: [String] {
+    ([name] + networks.flatMap { $0.aliases + $0.addresses }).filter { !$0.isEmpty }
+      .map { $0.lowercased() }
   }
 }
