@@ -95,6 +95,7 @@ package struct RemedyPlanner {
       attach(files, note: proposal.note, to: &remedy)
       return files
     }
+    remedy.changes = text.project.keepingSwap(remedy.changes)
     let files = try files([:], remedy.changes)
     guard !files.isEmpty else { return [:] }
     if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {

@@ -15,6 +15,8 @@ struct PlannedStack {
   /// The one port on which a service is seen to listen.
   var listening: [String: Int] = [:]
   var limit: Cause.Limit?
+  /// The changes that the cause file asks for.
+  var changes: [SettingChange] = []
 
   init(_ services: String, files: [String: String] = [:]) {
     let indented = services.split(separator: "\n").map { "  \($0)\n" }.joined()
@@ -73,7 +75,7 @@ struct PlannedStack {
       $0.kind.failureClasses.contains(failureClass)
     }
     cause.group = Cause.Group(ofPath: id)
-    let written = Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")])
+    let written = Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")], changes: changes)
     var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }

@@ -43,6 +43,13 @@ import Testing
     #expect(stack.remedy("docker/oom-killed", .outOfMemory, of: "cache").changed == changed)
   }
 
+  @Test(arguments: [("64m", ["128m"]), ("96m", ["160m"]), ("1g", []), ("-1", [])])
+  func aHigherMemoryLimitKeepsTheSwap(total: String, raised: [String]) {
+    var stack = PlannedStack("app: {image: shop, mem_limit: 64m, memswap_limit: \(total)}")
+    stack.changes = [SettingChange(service: "app", path: "mem_limit", value: "128m")]
+    #expect(stack.remedy(.outOfMemory, of: "app").changes.compactMap(\.value) == ["128m"] + raised)
+  }
+
   @Test(arguments: [
     ("  wait 5s;\n", "  wait 600s;\n"), ("  wait 20m;\n", "  wait 40m;\n"), ("", "  wait 600s;\n"),
   ])

@@ -19,11 +19,9 @@ enum MemoryLimitEditor: Editor {
       else { continue }
       let bytes = program.bytes + program.bytes / 2
       let value = "\(max(bytes >> 20, 16))m"
-      var changes = [SettingChange(service: service.name, path: path, value: value)]
-      // The engine refuses a limit of memory and swap that is below that of memory.
-      if let swap = service.memorySwapLimit?.value, (0..<bytes).contains(swap) {
-        changes.append(SettingChange(service: service.name, path: "memswap_limit", value: value))
-      }
+      let changes = fault.project.keepingSwap([
+        SettingChange(service: service.name, path: path, value: value)
+      ])
       return Proposal(
         action: "Raise the memory limit of \(service.name) to \(value)",
         note: "\(program.option) allows \(ByteSize.text(program.bytes))", changes: changes)
