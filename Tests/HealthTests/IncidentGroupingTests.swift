@@ -102,6 +102,14 @@ import Testing
       failing("b", .requests(.failedRequests)).needs("db"), gives: "b", "a"),
   ]
 
+  @Test(arguments: [("172.25.0.3", 1), ("localhost", 2), ("127.0.0.1", 2)])
+  func anErrorAboutTheOwnLoopbackFollowsNoOtherService(host: String, incidents: Int) {
+    let refused = MadeTimeline.Entry.bad("dial \(host):6379: refused", .error, .connectionRefused)
+    let client = MadeTimeline.running().logs(refused, every: 1, 100...130)
+    let other = MadeTimeline.running("ledger").logs(.error, every: 1, 100...130)
+    #expect(MadeTimeline.health([client, other], at: 130).incidents.count == incidents)
+  }
+
   @Test(arguments: [(["db"], "because of db"), ([], "while db fails")])
   func onlyADependencyIsABecause(peers: [String], words: String) {
     let client = Self.failing("api", .refused()).with { $0.dependencies = Set(peers) }

@@ -171,6 +171,11 @@ struct IncidentGrouping {
     for service in ordered where service.symptom?.isAboutPeer == true {
       // A server without dependencies logs such errors about its clients.
       let isServer = service.isInspected && service.isUp && needed.contains(service.name)
+      // The loopback of a known container leads to no other service.
+      let words = (service.symptom?.text ?? "").split { !$0.isLetter && !$0.isNumber && $0 != "." }
+      if service.isInspected, words.contains("localhost") || words.contains("127.0.0.1") {
+        continue
+      }
       if service.dependencies.isEmpty, !isServer { link(service, to: root, .blocked) }
     }
   }
