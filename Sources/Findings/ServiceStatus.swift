@@ -34,13 +34,20 @@ package struct ServiceStatus: Equatable, Sendable {
     case guessedLink = "fails-beside-service"
   }
 
-  /// The prefix of a reason that is the title of a finding or a cause.
-  package static let faultPrefix: String = "has a fault: "
+  /// Why a service has its state.
+  package struct Reason: Equatable, Sendable {
+    package var text: String
+    /// Whether the text is the title of a finding or a cause, and no phrase that follows the name.
+    package var isFaultTitle: Bool
+
+    package init(_ text: String, isFaultTitle: Bool = false) {
+      (self.text, self.isFaultTitle) = (text, isFaultTitle)
+    }
+  }
 
   package var name: String
   package var state: State
-  /// A phrase that follows the name: `keeps crashing: 3 restarts, exit status 1`.
-  package var reason: String
+  package var why: Reason
   /// When the service entered the state, where that is known.
   package var since: Timestamp?
   /// The name of the row in the health table that decided.
@@ -53,18 +60,19 @@ package struct ServiceStatus: Equatable, Sendable {
   /// The rule that decided, if it is one on which other modules act.
   package var basis: Basis? { Basis(rawValue: rule) }
 
+  /// The reason as a phrase that follows the name: `keeps crashing: 3 restarts, exit status 1`.
+  package var reason: String { why.isFaultTitle ? "has a fault: " + why.text : why.text }
+
   /// The title of the finding or cause for which the service fails, where that is its reason.
-  package var faultTitle: String? {
-    reason.hasPrefix(Self.faultPrefix) ? String(reason.dropFirst(Self.faultPrefix.count)) : nil
-  }
+  package var faultTitle: String? { why.isFaultTitle ? why.text : nil }
 
   package init(
-    name: String, state: State, reason: String, since: Timestamp? = nil, rule: String = "",
-    dependsOn: [String] = [], notes: [String] = []
+    name: String, state: State, reason: String, isFaultTitle: Bool = false,
+    since: Timestamp? = nil, rule: String = "", dependsOn: [String] = [], notes: [String] = []
   ) {
     self.name = name
     self.state = state
-    self.reason = reason
+    why = Reason(reason, isFaultTitle: isFaultTitle)
     self.since = since
     self.rule = rule
     self.dependsOn = dependsOn

@@ -19,7 +19,8 @@ package struct ServiceStates {
       let reason = row.result.reason(facts)
       let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
       let status = ServiceStatus(
-        name: timeline.name, state: row.result.state, reason: reason.text, since: reason.since,
+        name: timeline.name, state: row.result.state, reason: reason.text,
+        isFaultTitle: reason.isFaultTitle, since: reason.since,
         rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
         notes: ServiceNotes(facts: facts).all + ending(of: timeline, in: row.result.state))
       services[timeline.name] = ServiceHealth(

@@ -99,7 +99,8 @@ package struct StackHealth: Equatable, Sendable {
     service.incident = root
     if root == name, ![.failing, .stopped].contains(service.status.state) {
       if service.status.state != .suspect {
-        (service.status.reason, service.status.since) = (ServiceStatus.faultPrefix + title, since)
+        service.status.why = ServiceStatus.Reason(title, isFaultTitle: true)
+        service.status.since = since
       }
       service.status.state = .failing
       service.status.rule = ServiceStatus.Basis.causeProven.rawValue
@@ -115,14 +116,14 @@ package struct StackHealth: Equatable, Sendable {
       switch link.role {
       case .blocked where !grouping.isKnown(link, of: name):
         (status.state, status.rule) = (.blocked, Self.guessedLinkRule)
-        status.reason += ", while \(link.target) fails"
+        status.why.text += ", while \(link.target) fails"
       case .blocked:
         (status.state, status.rule) = (.blocked, "needs-failing-service")
-        status.reason += ", because of \(link.target)"
+        status.why.text += ", because of \(link.target)"
         status.dependsOn = Set(status.dependsOn + [link.target]).sorted()
       case .witness:
         (status.state, status.rule) = (.healthy, "turns-failing-client-away")
-        status.reason = "works, and logs the errors of \(link.target)"
+        status.why = ServiceStatus.Reason("works, and logs the errors of \(link.target)")
       case .member: break
       }
       services[name]?.status = status

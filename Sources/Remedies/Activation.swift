@@ -64,7 +64,7 @@ struct Activation {
     }
     let added = step.operations[named...].map(\.service.service)
     if !added.isEmpty {
-      step.action += ", and \(added.joined(separator: ", ")) in the same namespace"
+      step.task += ", and \(added.joined(separator: ", ")) in the same namespace"
     }
     return step
   }

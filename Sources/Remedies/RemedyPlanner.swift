@@ -76,8 +76,8 @@ package struct RemedyPlanner {
       guard let proposal = editor.proposal(for: fault),
         let files = try? files(proposal.files, proposal.changes), !files.isEmpty
       else { continue }
-      var step = Remedy.Step("")
-      step.setAction(byDiff: proposal.action)
+      var step = Remedy.Step(proposal.action)
+      step.diff = .below
       step.withoutDiff = proposal.action
       step.kind = .edit
       remedy.title = proposal.action

@@ -167,7 +167,7 @@ private final class ReportRedaction {
     update(&assessment.causes, redact)
     update(&assessment.guesses, redact)
     update(&assessment.services) { service in
-      hide(&service.reason)
+      hide(&service.why.text)
       hide(&service.notes)
     }
     update(&assessment.ruledOut) { cause in
@@ -211,7 +211,7 @@ private final class ReportRedaction {
     hide(&remedy.caution)
     update(&remedy.obstacles) { hide(&$0.warning) }
     update(&remedy.steps) { step in
-      hide(&step.action)
+      hide(&step.task)
       hide(&step.why)
       hide(&step.withoutDiff)
       step.operations = []

@@ -5,7 +5,8 @@ package import Findings
 package struct Remedy: Equatable, Sendable {
   /// One step; `command` and `verify` are shell text for a person to read and run.
   package struct Step: Equatable, Sendable {
-    package var action: String
+    /// What to do, without the pointer to a diff.
+    package var task: String
     package var why: String?
     package var command: String?
     package var verify: String?
@@ -17,33 +18,33 @@ package struct Remedy: Equatable, Sendable {
     package var operations: [ContainerOperation] = []
     /// Whether its command continues where an earlier run of it has ended.
     package var isResumable = false
-    /// Whether its action ends by pointing to the remedy's diff.
-    package private(set) var pointsToDiff = false
+    /// The diff that makes its change; nil if none does.
+    package var diff: DiffPointer?
 
     package init(
-      _ action: String, why: String? = nil, command: String? = nil, verify: String? = nil
+      _ task: String, why: String? = nil, command: String? = nil, verify: String? = nil
     ) {
-      self.action = action
+      self.task = task
       self.why = why
       self.command = command
       self.verify = verify
     }
 
-    /// Sets the action of a step whose change is in the diff.
-    package mutating func setAction(byDiff action: String) {
-      (self.action, pointsToDiff) = ("\(action): \(Self.diffSuffix)", true)
-    }
+    /// The task, and the pointer to its diff.
+    package var action: String { diff.map { "\(task): \($0.rawValue)" } ?? task }
 
-    /// Ends the action with other words than the pointer to the diff, if it has one.
-    package mutating func replaceDiffSuffix(with text: String) {
-      guard pointsToDiff else { return }
-      (action, pointsToDiff) = (action.dropLast(Self.diffSuffix.count) + text, false)
-    }
+    /// The action for a page on which the remedy's own diff follows the step directly.
+    package var actionBeforeDiff: String { diff == .below ? task : action }
 
-    fileprivate mutating func replaceDiff() {
-      guard let prose = withoutDiff.take() else { return }
-      (action, pointsToDiff) = (prose, false)
-    }
+    /// Whether the remedy's edits are written in this step.
+    package var appliesEdits: Bool { kind == .edit || diff == .below }
+  }
+
+  /// Where a report has the diff of a step; the raw value ends the step's action.
+  package enum DiffPointer: String, Sendable {
+    case below = "apply the diff below"
+    case earlierStep = "the same diff does it"
+    case earlierRemedy = "it is in the diff of the fix above"
   }
 
   /// How a step is carried out.
@@ -130,21 +131,16 @@ package struct Remedy: Equatable, Sendable {
 
   /// Points the steps to the identical diff of an earlier remedy.
   package mutating func referToDiffAbove() {
-    for index in steps.indices {
-      steps[index].replaceDiffSuffix(with: "it is in the diff of the fix above")
+    for index in steps.indices where steps[index].diff == .below {
+      steps[index].diff = .earlierRemedy
     }
   }
 
   /// Replaces references to the diff with prose, for a diff that cannot be made or shown.
   package mutating func replaceDiff() {
-    for index in steps.indices { steps[index].replaceDiff() }
+    for index in steps.indices {
+      guard let prose = steps[index].withoutDiff.take() else { continue }
+      (steps[index].task, steps[index].diff) = (prose, nil)
+    }
   }
-}
-
-extension Remedy.Step {
-  /// The end of an action whose change is in the diff.
-  package static let diffSuffix: String = "apply the diff below"
-
-  /// Whether the remedy's edits are written in this step.
-  package var appliesEdits: Bool { kind == .edit || pointsToDiff }
 }

@@ -4,10 +4,13 @@ import Findings
 /// The reason for a service's state, as a phrase that follows its name.
 struct Reason {
   let text: String
+  /// Whether the text is the title of a finding instead.
+  let isFaultTitle: Bool
   let since: Timestamp?
 
-  init(_ text: String, since: Timestamp? = nil) {
+  init(_ text: String, isFaultTitle: Bool = false, since: Timestamp? = nil) {
     self.text = text
+    self.isFaultTitle = isFaultTitle
     self.since = since
   }
 
@@ -79,7 +82,7 @@ struct Reason {
 
   static func fault(_ facts: ServiceFacts) -> Reason {
     let fault = facts.timeline.faults.first
-    return Reason(ServiceStatus.faultPrefix + (fault?.text ?? ""), since: fault?.since)
+    return Reason(fault?.text ?? "", isFaultTitle: true, since: fault?.since)
   }
 
   static func symptom(_ facts: ServiceFacts) -> Reason {

@@ -107,8 +107,7 @@ package struct FixScript {
     // Where no step names the diff, all steps rely on it.
     if !remedy.steps.contains(where: \.appliesEdits) { lines += edits }
     for (index, step) in remedy.steps.enumerated() {
-      let action = step.action.replacing(": " + Remedy.Step.diffSuffix, with: "")
-      lines += Self.comment("\(index + 1). \(action)")
+      lines += Self.comment("\(index + 1). \(step.actionBeforeDiff)")
       if let why = step.why { lines += Self.comment(why, indent: "   ") }
       lines += Self.split(step.command).map {
         isRun && step.kind != .optional ? $0 : "#    \($0)"

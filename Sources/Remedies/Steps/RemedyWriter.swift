@@ -98,8 +98,8 @@ struct RemedyWriter {
   /// Rewords later edit steps, since the first one applies the whole diff.
   private static func applyingDiffOnce(_ steps: [Remedy.Step]) -> [Remedy.Step] {
     var result = steps
-    for index in steps.indices.filter({ steps[$0].pointsToDiff }).dropFirst() {
-      result[index].replaceDiffSuffix(with: "the same diff does it")
+    for index in steps.indices.filter({ steps[$0].diff == .below }).dropFirst() {
+      result[index].diff = .earlierStep
     }
     return result
   }

@@ -77,7 +77,7 @@ package struct StepWriter {
       step.isResumable = template.commandNames.contains { $0.hasPrefix("cluster:") }
     } else {
       // Without a command, the action must name everything.
-      step.action = try Self.text(template.action, scope)
+      step.task = try Self.text(template.action, scope)
     }
     if template.isOptional { step.kind = .optional }
     return step
@@ -118,9 +118,9 @@ package struct StepWriter {
       verify: verification(template, scope))
     let prose = Self.prose(action, wanted, scope.stack)
     if scope.stack.composeFile == nil || !owner.isComposed {
-      step.action = prose
+      step.task = prose
     } else {
-      step.setAction(byDiff: action)
+      step.diff = .below
       step.withoutDiff = prose
       step.kind = .edit
       changes += wanted.filter { !changes.contains($0) }

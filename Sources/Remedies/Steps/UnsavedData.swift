@@ -78,7 +78,7 @@ struct UnsavedData {
     }
     guard !commands.isEmpty else { return steps }
     let names = step.operations.map(\.service.service).joined(separator: ", ")
-    step.setAction(byDiff: "Copy the data of \(names) out, and mount the copy")
+    (step.task, step.diff) = ("Copy the data of \(names) out, and mount the copy", .below)
     step.command = commands.joined(separator: "\n")
     step.verify = "ls \(folders.joined(separator: " "))   # expected: the files of each"
     return steps[..<first] + [step] + steps[first...]

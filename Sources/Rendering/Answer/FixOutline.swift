@@ -12,7 +12,6 @@ struct FixOutline {
   /// The danger text; complete whenever steps are listed.
   let danger: String?
 
-  private static let diffHint = ": " + Remedy.Step.diffSuffix
   private static let maxSteps = 4
   private static let maxActionCharacters = 360
   /// A repair with more commands is a script, which stops at its first failure.
@@ -31,15 +30,16 @@ struct FixOutline {
     let isDiffShort = changes.count <= Self.maxDiffLines
     diff = isShort && isDiffShort ? changes : []
     steps = (isShort ? needed : []).map { step in
+      guard step.diff == .below else { return step }
       var step = step
-      if isMarked, step.pointsToDiff {
+      step.diff = nil
+      if isMarked {
         // The first sentence says what is changed, and any other one why.
-        step.action.replace(Self.diffHint, with: "")
-        let end = step.action.firstRange(of: ". ")?.lowerBound ?? step.action.endIndex
-        step.action.insert(contentsOf: ", as marked", at: end)
+        let end = step.task.firstRange(of: ". ")?.lowerBound ?? step.task.endIndex
+        step.task.insert(contentsOf: ", as marked", at: end)
+      } else if !isDiffShort || changes.isEmpty || step.kind != .edit {
+        step.task += ": apply the diff"
       }
-      let hasDiff = isDiffShort && !changes.isEmpty && step.kind == .edit
-      step.action.replace(Self.diffHint, with: hasDiff ? "" : ": apply the diff")
       return step
     }
     showsCommands =
