@@ -62,7 +62,7 @@ let package = Package(
       name: "PatternPackPlugin", capability: .buildTool(), dependencies: ["pattern-pack"],
       path: "Sources/PatternPackPlugin"),
     .target(
-      name: "BuiltInPatterns", dependencies: ["YAML"],
+      name: "BuiltInPatterns", dependencies: ["Basics", "YAML"],
       // A link to the folder, so that the build looks again when a file comes or goes.
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
@@ -90,7 +90,7 @@ let package = Package(
       "ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
     module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
-    module("WeaviateAdmin", ["Basics", "JSON", "Platform", "Weaviate"]),
+    module("WeaviateAdmin", ["Basics", "BuiltInPatterns", "JSON", "Platform", "Weaviate"]),
     module(
       "Docker", ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
 
@@ -100,8 +100,8 @@ let package = Package(
     module(
       "Remedies",
       [
-        "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Findings",
-        "Health", "StackModel",
+        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
+        "Findings", "Health", "StackModel",
       ]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(

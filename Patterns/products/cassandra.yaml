@@ -1,5 +1,6 @@
 product: cassandra
 images: [cassandra, bitnami/cassandra, scylladb/scylla, datastax/dse-server]
+image-names: [cassandra]
 data:
   - {path: /var/lib/cassandra, uid: 999, store: true, volume: true}
   - {path: /bitnami/cassandra, uid: 1001, of: bitnami, store: true}

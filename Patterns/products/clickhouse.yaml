@@ -1,5 +1,6 @@
 product: clickhouse
 images: [clickhouse, clickhouse/clickhouse-server, yandex/clickhouse-server, altinity/clickhouse-server, bitnami/clickhouse]
+image-names: [clickhouse-server, clickhouse]
 data:
   - {path: /var/lib/clickhouse, uid: 101, store: true, volume: true}
   - {path: /var/log/clickhouse-server, uid: 101, note: the real log}

@@ -1,5 +1,6 @@
 product: couchdb
 images: [couchdb, apache/couchdb, bitnami/couchdb]
+image-names: [couchdb]
 data:
   - {path: /opt/couchdb/data, store: true, volume: true}
   - {path: /opt/couchdb/etc/local.d, note: settings made at run time}

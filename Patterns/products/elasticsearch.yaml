@@ -1,5 +1,6 @@
 product: elasticsearch
 images: [elasticsearch, docker.elastic.co/elasticsearch/elasticsearch, bitnami/elasticsearch, bitnamilegacy/elasticsearch]
+image-names: [elasticsearch]
 data:
   - {path: /usr/share/elasticsearch/data, uid: '1000:0', store: true}
 rules:

@@ -1,5 +1,6 @@
 product: haproxy
 images: [haproxy, haproxytech/haproxy-alpine, haproxytech/haproxy-ubuntu, tecnativa/docker-socket-proxy]
+image-names: [haproxy]
 data:
   - {path: /usr/local/etc/haproxy, read: true, note: 'uid 99 (haproxy), configuration only'}
 rules:

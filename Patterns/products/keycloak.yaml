@@ -1,5 +1,6 @@
 product: keycloak
 images: [quay.io/keycloak/keycloak, keycloak/keycloak, bitnami/keycloak, bitnamilegacy/keycloak, jboss/keycloak]
+image-names: [keycloak]
 data:
   - {path: /opt/keycloak/data, note: only with the file database of start-dev}
 rules:

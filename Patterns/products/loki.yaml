@@ -1,5 +1,6 @@
 product: loki
 images: [grafana/loki]
+image-names: [loki]
 data:
   - {path: /loki, uid: 10001, store: true}
 rules:

@@ -1,5 +1,6 @@
 product: mariadb
 images: [mariadb, linuxserver/mariadb, lscr.io/linuxserver/mariadb, bitnami/mariadb, bitnamilegacy/mariadb, mariadb/server, yobasystems/alpine-mariadb]
+image-names: [mariadb]
 data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /config, uid: 911, of: linuxserver, store: true}

@@ -1,5 +1,6 @@
 product: memcached
 images: [memcached, bitnami/memcached]
+image-names: [memcached]
 rules:
   - match: 'failed to listen on TCP port {port}: Address already in use'
     class: port-taken

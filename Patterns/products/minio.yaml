@@ -1,5 +1,6 @@
 product: minio
 images: [minio/minio, quay.io/minio/minio, bitnami/minio, bitnamilegacy/minio]
+image-names: [minio]
 data:
   - {path: /data, note: 'as given in command: server /data'}
   - {path: /bitnami/minio/data, of: bitnami}

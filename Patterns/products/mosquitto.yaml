@@ -1,5 +1,6 @@
 product: mosquitto
 images: [eclipse-mosquitto]
+image-names: [eclipse-mosquitto]
 data:
   - {path: /mosquitto/data, uid: 1883, store: true, volume: true}
   - {path: /mosquitto/log, uid: 1883}

@@ -1,5 +1,6 @@
 product: mysql
 images: [mysql, mysql/mysql-server, container-registry.oracle.com/mysql/community-server, percona, percona/percona-server, bitnami/mysql, bitnamilegacy/mysql]
+image-names: [mysql, mysql-server, percona]
 data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /bitnami/mysql/data, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: nats
 images: [nats, nats-streaming, bitnami/nats, natsio/nats-server]
+image-names: [nats]
 data:
   - {path: /data, note: only with -sd /data; the official image runs as root and stores in /tmp/nats without it}
 rules:

@@ -1,5 +1,6 @@
 product: ollama
 images: [ollama/ollama]
+image-names: [ollama]
 data:
   - {path: /root/.ollama}
 rules:

@@ -1,5 +1,6 @@
 product: opensearch
 images: [opensearchproject/opensearch, bitnami/opensearch, public.ecr.aws/opensearchproject/opensearch]
+image-names: [opensearch]
 data:
   - {path: /usr/share/opensearch/data, uid: 1000, store: true}
 rules:

@@ -1,5 +1,6 @@
 product: prometheus
 images: [prom/prometheus, quay.io/prometheus/prometheus, bitnami/prometheus]
+image-names: [prometheus]
 data:
   - {path: /prometheus, uid: 65534, store: true, volume: true, option: [--storage.tsdb.path]}
 rules:

@@ -1,5 +1,6 @@
 product: qdrant
 images: [qdrant/qdrant]
+image-names: [qdrant]
 data:
   - {path: /qdrant/storage, store: true, note: 1000 in unprivileged tags}
 rules:

@@ -1,5 +1,6 @@
 product: rabbitmq
 images: [rabbitmq, bitnami/rabbitmq, bitnamilegacy/rabbitmq]
+image-names: [rabbitmq]
 data:
   - {path: /var/lib/rabbitmq, uid: rabbitmq, store: true, volume: true, note: the folder name contains the host name}
   - {path: /bitnami/rabbitmq/mnesia, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: traefik
 images: [traefik]
+image-names: [traefik]
 data:
   - {path: /letsencrypt, note: or wherever storage= points; acme.json with mode 600}
 rules:

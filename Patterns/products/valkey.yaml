@@ -1,5 +1,6 @@
 product: valkey
 images: [valkey/valkey, valkey/valkey-bundle, bitnami/valkey, bitnamilegacy/valkey]
+image-names: [valkey]
 data:
   - {path: /data, uid: valkey, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, of: bitnami, store: true}

@@ -1,5 +1,6 @@
 product: zookeeper
 images: [zookeeper, confluentinc/cp-zookeeper, bitnami/zookeeper, bitnamilegacy/zookeeper, wurstmeister/zookeeper]
+image-names: [zookeeper, cp-zookeeper]
 data:
   - {path: /data, uid: 1000}
   - {path: /datalog, uid: 1000, note: transaction logs; keep it together with /data}

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Diagnosis
 import Docker
@@ -57,9 +58,9 @@ extension TriageConclusion {
     let written = (stack.project?.services ?? []).compactMap { $0.image?.value }
     for (own, tagged) in stack.inspections.map({ ($0.ownImage, $0.image) }) + zip(written, written)
     {
-      guard let product = ImageProduct.of(image: own) else { continue }
+      guard let product = Product.family(ofImage: own) else { continue }
       result[product, default: []].formUnion(
-        [ImageProduct.version(inImage: tagged)].compactMap { $0 })
+        [ImageReference(tagged).version].compactMap { $0 })
     }
     for log in pass.logs {
       if let version = log.versions.last { result[logger, default: []].insert(version) }

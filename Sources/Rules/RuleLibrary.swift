@@ -6,7 +6,8 @@ import YAML
 package struct RuleLibrary: Sendable {
   /// All rules, compiled for matching.
   package let index: RuleIndex
-  package let products: [ProductFacts]
+  /// Its products, and the images that hold them.
+  package let catalog: ImageCatalog
   /// The headline for a failure of each class.
   package let classTitles: [FailureClass: String]
   /// The files of the causes, which the Diagnosis module reads, sorted by id.
@@ -34,7 +35,7 @@ package struct RuleLibrary: Sendable {
     for file in files { messageRules += file.messageRules }
     index = RuleIndex(
       signatures: ids.compactMap { layers.signatures[$0] }, messageRules: messageRules)
-    products = files.compactMap(\.product)
+    catalog = ImageCatalog(files.compactMap(\.product))
     classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
     causeFiles = layers.causes.valuesSortedByKey
     problems = (layers.problems + files.flatMap(\.problems)).sorted()
@@ -66,14 +67,7 @@ package struct RuleLibrary: Sendable {
     return Dictionary(ends.filter { !$1.isEmpty }, uniquingKeysWith: +)
   }
 
-  /// Where its products keep their data.
-  package var dataCatalog: DataCatalog { DataCatalog(products.map { ($0.images, $0.data) }) }
-
-  /// The products that an image belongs to.
-  package func products(ofImage image: String) -> [ProductFacts] {
-    let name = DataCatalog.withoutTag(image)
-    return products.filter { $0.has(image: name) }
-  }
+  package var products: [ProductFacts] { catalog.products }
 
   /// Whether a product's rule is for the version that a service with these images may run.
   package func isForVersion(_ rule: Rule, of images: [String]) -> Bool {
@@ -87,7 +81,8 @@ package struct RuleLibrary: Sendable {
     let name = service.lowercased()
     let words = Set(name.split { !$0.isLetter && !$0.isNumber }.map(String.init) + [name])
     let named = products.filter { words.contains($0.name) }
-    return Set((named + images.flatMap(products(ofImage:))).map(\.name))
+    let packaged = images.flatMap { catalog.products(in: $0, atLeast: .listed) }
+    return Set((named + packaged).map(\.name))
   }
 }
 

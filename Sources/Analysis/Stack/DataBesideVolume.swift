@@ -19,7 +19,7 @@ enum DataBesideVolume {
     inspections: [ContainerInspection] = [], readFile: ComposeProject.FileReader = { _ in nil }
   ) -> [Finding] {
     let folder = project.mainFiles.first?.folderPrefix ?? ""
-    let catalog = library.dataCatalog
+    let catalog = library.catalog
     return project.services.compactMap { service in
       let container = inspections.first { $0.service == service.name }
       let paths =

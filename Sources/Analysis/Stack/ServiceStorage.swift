@@ -21,7 +21,7 @@ struct ServiceStorage {
   init(_ written: ComposeService?, _ container: ContainerInspection?, check: ContainerCheck?) {
     (self.written, self.container, self.check) = (written, container, check)
     let image = container?.ownImage ?? written?.image?.value
-    folders = image.map(DataCatalog.builtIn.folders(ofImage:)) ?? []
+    folders = image.map(ImageCatalog.builtIn.folders(ofImage:)) ?? []
   }
 
   /// The user that the service is set to work as, as chown takes it.

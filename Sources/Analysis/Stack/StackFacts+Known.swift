@@ -13,7 +13,7 @@ extension StackFacts {
     let written = Dictionary((project?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
     // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
-    let named = Set(images.compactMap(ImageProduct.of))
+    let named = Set(images.compactMap(Product.family(ofImage:)))
     let products = LoggedProducts.of(findings).filter { !named.contains($0.value) }
     var stack = KnownStack(
       services: services.map { identity in
@@ -92,7 +92,7 @@ extension StackFacts {
     service.isBuilt = written?.build != nil
     service.hasPullPolicy = written?.node["pull_policy"] != nil
     let named = written?.image?.value ?? container?.ownImage
-    service.product = named.flatMap(ImageProduct.of) ?? logged
+    service.product = named.flatMap(Product.family(ofImage:)) ?? logged
     service.environment =
       written.map { written in
         Dictionary(written.environment.map { ($0.name, $0.value) }) { $1 }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 package import Findings
 import StackModel

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Findings
 import StackModel

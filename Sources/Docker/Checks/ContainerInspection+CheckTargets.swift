@@ -17,7 +17,7 @@ extension ContainerInspection {
 
   /// The folders that its product must write to and that lie inside a mount, each with that mount.
   package var writtenFoldersBelowMounts: [(path: String, mount: ContainerMount)] {
-    DataCatalog.builtIn.folders(ofImage: ownImage).filter(\.isWritten).compactMap { folder in
+    ImageCatalog.builtIn.folders(ofImage: ownImage).filter(\.isWritten).compactMap { folder in
       guard let mount = mount(holding: folder.path), mount.destination != folder.path,
         mount.isWritable, mount.source.hasPrefix("/"), checkedMounts.contains(mount)
       else { return nil }

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Findings
 
 extension EngineRecords {
@@ -54,7 +55,8 @@ extension EngineRecords {
     }
     // RabbitMQ keeps its data under its host name.
     if let current = container(of: service), !current.hostname.isEmpty,
-      current.id.hasPrefix(current.hostname), event.image.contains("rabbitmq")
+      current.id.hasPrefix(current.hostname),
+      ImageCatalog.builtIn.has("rabbitmq", in: event.image, atLeast: .similar)
     {
       list.append(
         finding(

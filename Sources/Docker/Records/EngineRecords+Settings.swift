@@ -128,9 +128,9 @@ extension EngineRecords {
   /// Whether a mount holds the data of a server, which only one process may use.
   private func holdsData(_ mount: ContainerMount, _ service: String) -> Bool {
     guard let container = container(of: service) else { return false }
-    let own = DataCatalog.builtIn.folders(ofImage: container.ownImage).filter(\.isStore)
+    let own = ImageCatalog.builtIn.folders(ofImage: container.ownImage).filter(\.isStore)
     // An image of the user's own may hold any server, and only a name such as `/data` says nothing.
-    return (own.isEmpty ? DataCatalog.builtIn.stores : own).contains { store in
+    return (own.isEmpty ? ImageCatalog.builtIn.stores : own).contains { store in
       if let set = store.variable.flatMap(container.variable), !set.isEmpty {
         return set.isWithin(mount.destination)
       }

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Diagnosis
 
 /// Commands that run a database's client as its superuser.
@@ -20,7 +21,10 @@ extension ServiceCommands {
       let database = isAdministrative ? "postgres" : environment["POSTGRES_DB"] ?? user
       return exec(["psql", "-U", user, "-d", database])
     case "mariadb":
-      let program = service.image?.contains("mariadb") == false ? "mysql" : "mariadb"
+      let isMariaDB = service.image.map {
+        ImageCatalog.builtIn.has("mariadb", in: $0, atLeast: .similar)
+      }
+      let program = isMariaDB == false ? "mysql" : "mariadb"
       let password = "$(printenv MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD | head -1)"
       return exec(["sh", "-c", "\(program) -uroot -p\"\(password)\" \"$@\"", "sh"])
     default: return nil

@@ -15,7 +15,9 @@ package struct RuleFile: Sendable {
   private(set) var classTitle: (failureClass: FailureClass, title: String)?
   package private(set) var problems: [PatternProblem] = []
 
-  private static let keys = ["product", "images", "data", "source", "class", "title", "rules"]
+  private static let keys = [
+    "product", "images", "image-names", "data", "source", "class", "title", "rules",
+  ]
 
   package init(_ file: PatternFile) {
     self.file = file
@@ -46,9 +48,7 @@ package struct RuleFile: Sendable {
     reader.checkKeys(root, Self.keys, of: "a file of rules", tolerating: RuleReader.formerKeys)
     if let name = root["product"].flatMap({ reader.text($0, "product") }) {
       reader.product = name
-      let data = (root["data"]?.items ?? []).compactMap(DataFolder.init)
-      let images = (root["images"]?.items ?? []).compactMap { $0.text?.lowercased() }
-      product = ProductFacts(name: name, images: images, data: data)
+      product = ProductFacts(name: name) { root[$0] }
     } else if id.hasPrefix("products/") || root["images"] != nil {
       return reader.report(root.line, "product is missing")
     }

@@ -40,7 +40,7 @@ package struct StorageMismatch: Sendable {
   private static func dataFolders(of container: ContainerInspection, _ check: ContainerCheck)
     -> [Self]
   {
-    DataCatalog.builtIn.folders(ofImage: container.ownImage).filter(\.isWritten).compactMap {
+    ImageCatalog.builtIn.folders(ofImage: container.ownImage).filter(\.isWritten).compactMap {
       folder in
       guard let user = check.writer(of: folder, in: container),
         container.mount(holding: folder.path)?.isWritable == true,

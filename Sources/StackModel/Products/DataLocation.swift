@@ -20,7 +20,7 @@ package struct DataLocation: Equatable, Sendable {
     _ service: ComposeService?, image: String, variables: [String: String], mounts: [String]
   ) {
     let product =
-      service == nil ? ImageProduct(image, atLeast: .repackaged)?.product : service?.product
+      service == nil ? Product(image: image, atLeast: .repackaged) : service?.product
     let set = product?.store?.variable.flatMap { variables[$0] }.flatMap {
       $0.hasPrefix("/") ? $0 : nil
     }

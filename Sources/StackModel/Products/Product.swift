@@ -1,3 +1,4 @@
+package import Basics
 package import BuiltInPatterns
 import ComposeFile
 import YAML
@@ -8,8 +9,8 @@ package struct Product: Sendable {
   package let kind: String
   /// The display name.
   package let title: String
-  /// The last parts of image names.
-  package let images: Set<String>
+  /// The products of `Patterns/products` that are this server; by default its `kind`.
+  private let products: [String]
   /// The default ports of the image, the main one first.
   package let ports: [Int]
   /// URL schemes of its clients.
@@ -28,8 +29,6 @@ package struct Product: Sendable {
   package let programs: [String]
   /// The prefix of the signatures and causes that apply to it.
   package let family: String?
-  /// Parts of image names by which any packaging of it is known.
-  package let nameParts: [String]
   /// What the server's own lines have, and its messages lack when a client repeats them: `] FATAL:`.
   package let logMarks: [String]
   /// Whether settings such as `DB_HOST` can mean it.
@@ -44,27 +43,54 @@ package struct Product: Sendable {
   private init(_ row: YAMLNode) {
     func list(_ key: String) -> [String] { row[key]?.texts ?? [] }
     (kind, title) = (row["kind"]?.text ?? "", row["title"]?.text ?? "")
-    (images, ports) = (Set(list("images")), list("ports").compactMap { Int($0) })
+    products = row["products"]?.texts ?? [kind]
+    ports = list("ports").compactMap { Int($0) }
     (schemes, hints) = (Set(list("schemes")), Set(list("hints")))
-    store = list("images").flatMap(DataCatalog.builtIn.folders(ofImageNamed:)).first(
-      where: \.isStore)
+    store = products.flatMap(ImageCatalog.builtIn.folders(ofProduct:)).first(where: \.isStore)
     (capabilities, lacks) = (Set(list("capabilities")), Set(list("lacks")))
     (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
-    (nameParts, logMarks) = (list("name-parts"), list("log-marks"))
+    logMarks = list("log-marks")
     (isDatabase, reads) = (row["database"]?.text == "true", list("reads"))
     logins = row["logins"].map(LoginSettings.init)
   }
 }
 
+extension Product {
+  /// The server in an image that is packaged at least as closely as asked for.
+  package init?(image: String, atLeast packaging: ImageCatalog.Packaging) {
+    guard let first = Self.all(in: image, atLeast: packaging).first else { return nil }
+    self = first
+  }
+
+  /// The family whose lines an image writes, such as `postgres` for `my-postgres:18`.
+  package static func family(ofImage image: String) -> String? {
+    all(in: image, atLeast: .similar).lazy.compactMap(\.family).first
+  }
+
+  private static func all(in image: String, atLeast packaging: ImageCatalog.Packaging) -> [Product]
+  {
+    let names = ImageCatalog.builtIn.products(in: image, atLeast: packaging).map(\.name)
+    return names.isEmpty ? [] : all.filter { $0.products.contains(where: names.contains) }
+  }
+}
+
 extension ComposeService {
+  /// The parts of the image's name; nil for a service that is only built.
+  package var imageReference: ImageReference? { image.map { ImageReference($0.value) } }
+
+  /// Whether its image holds a product, whatever its command runs.
+  package func hasImage(of product: String, atLeast packaging: ImageCatalog.Packaging) -> Bool {
+    image.map { ImageCatalog.builtIn.has(product, in: $0.value, atLeast: packaging) } ?? false
+  }
+
   /// The product that the service runs, official image or another packaging of it.
   package var product: Product? { product(.repackaged) }
 
   /// The product, if the image is the official or vendor one, whose data paths are known.
   package var officialProduct: Product? { product(.official) }
 
-  private func product(_ packaging: ImageProduct.Packaging) -> Product? {
-    let found = image.flatMap { ImageProduct($0.value, atLeast: packaging) }?.product
+  private func product(_ packaging: ImageCatalog.Packaging) -> Product? {
+    let found = image.flatMap { Product(image: $0.value, atLeast: packaging) }
     return found.flatMap { runs($0) ? $0 : nil }
   }
 
@@ -89,8 +115,8 @@ extension Product {
 
   /// The folders of the own images of a family.
   package static func dataFolders(ofFamily family: String) -> [DataFolder] {
-    all.filter { $0.family == family }.flatMap { $0.images.sorted() }
-      .flatMap(DataCatalog.builtIn.folders(ofImageNamed:))
+    all.filter { $0.family == family }.flatMap(\.products)
+      .flatMap(ImageCatalog.builtIn.folders(ofProduct:))
   }
 
   /// The product whose clients use a URL scheme, also with a driver: `postgresql+asyncpg`.

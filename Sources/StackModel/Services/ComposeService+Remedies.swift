@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import ComposeFile
 
 /// The facts about a service that the remedy editors need.
@@ -16,7 +17,8 @@ extension ComposeService {
   /// The option that sets the program's memory limit, with its value in bytes.
   package var programMemory: (option: String, bytes: Int)? {
     if let limit = heapLimit { return (limit.name, limit.bytes) }
-    let isMemcached = imageReference?.name == "memcached" || commandWords.first == "memcached"
+    let isMemcached =
+      hasImage(of: "memcached", atLeast: .repackaged) || commandWords.first == "memcached"
     guard isMemcached, let megabytes = option("-m", "--memory-limit").flatMap({ Int($0) }),
       (1..<(1 << 24)).contains(megabytes)
     else { return nil }

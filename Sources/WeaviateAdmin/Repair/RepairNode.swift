@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import JSON
 import Weaviate
 
@@ -26,7 +27,7 @@ package struct RepairNode: Equatable, Sendable {
 
   /// Whether an image is Weaviate, from any registry.
   package static func isWeaviate(image: String) -> Bool {
-    image.split(separator: "/").last?.prefix { $0 != ":" && $0 != "@" } == "weaviate"
+    ImageCatalog.builtIn.has("weaviate", in: image, atLeast: .repackaged)
   }
 }
 

@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import ComposeChecks
 import Docker
 import Findings
@@ -47,11 +48,11 @@ enum ClusterErrors {
   private static func revertedDowngrades(_ engine: EngineRecords) -> [Finding] {
     // The events may begin after the start of the first version, and then only its end names it.
     let runs = engine.events.values.filter {
-      ["start", "die"].contains($0.action) && ImageProduct.of(image: $0.image) == "weaviate"
+      ["start", "die"].contains($0.action) && Product.family(ofImage: $0.image) == "weaviate"
     }
     return Dictionary(grouping: runs, by: \.service).compactMap { service, events in
       let minors = events.compactMap { event in
-        ImageProduct.version(inImage: event.image)?.split(separator: ".").dropFirst().first
+        ImageReference(event.image).version?.split(separator: ".").dropFirst().first
           .flatMap { Int($0) }
       }
       guard let current = minors.last,

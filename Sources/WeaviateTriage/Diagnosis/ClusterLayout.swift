@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import ComposeChecks
 package import Docker
 package import Findings
@@ -39,7 +40,7 @@ package struct ClusterLayout {
         service: service,
         node: container?.variable("CLUSTER_HOSTNAME") ?? member?.node ?? logNames[service]
           ?? container?.shortID,
-        version: member?.version ?? container.flatMap { ImageProduct.version(inImage: $0.image) },
+        version: member?.version ?? container.flatMap { ImageReference($0.image).version },
         isRunning: inspections.isEmpty ? nil : container?.state.isRunning ?? false)
       node.addresses = container?.networks.flatMap(\.addresses) ?? []
       return node
@@ -52,7 +53,7 @@ package struct ClusterLayout {
 
 extension ContainerInspection {
   /// Whether the container is a Weaviate node; one made by `docker compose run` is not.
-  package var isWeaviate: Bool { !isOneOff && ImageProduct.of(image: ownImage) == "weaviate" }
+  package var isWeaviate: Bool { !isOneOff && Product.family(ofImage: ownImage) == "weaviate" }
 
   /// The host name inside the container, unless one was set.
   fileprivate var shortID: String? { id.count >= 12 ? String(id.prefix(12)) : nil }

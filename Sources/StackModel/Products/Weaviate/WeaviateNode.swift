@@ -1,3 +1,5 @@
+import Basics
+import BuiltInPatterns
 package import ComposeFile
 
 /// A service that runs a Weaviate server, with its settings as that server reads them.
@@ -12,13 +14,12 @@ package struct WeaviateNode {
 
   /// Nil unless the image is named `weaviate` or the service sets two of `markerVariables`.
   package init?(_ service: ComposeService) {
-    let image = service.imageReference
-    let namesIt = image.map { $0.name == "weaviate" } ?? false
+    let namesIt = service.hasImage(of: "weaviate", atLeast: .repackaged)
     let markers = service.environment.filter { Self.markerVariables.contains($0.name) }
     guard namesIt || markers.count >= 2 else { return nil }
     self.service = service
-    let isVersioned = image?.name.contains("weaviate") ?? false
-    version = isVersioned ? (image?.tag).flatMap(WeaviateVersion.init(tag:)) : nil
+    let isVersioned = service.hasImage(of: "weaviate", atLeast: .similar)
+    version = isVersioned ? (service.imageReference?.tag).flatMap(WeaviateVersion.init(tag:)) : nil
     settings = Self.settings(of: service)
   }
 

@@ -1,4 +1,5 @@
 import Analysis
+import BuiltInPatterns
 import Failures
 import Rules
 

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import StackModel
 import YAML

@@ -1,7 +1,5 @@
-import ComposeFile
-
 /// The parts of an image's name: `registry/path/name:tag@digest`.
-package struct ImageReference: Equatable {
+package struct ImageReference: Equatable, Sendable {
   /// The registry and the path, without `docker.io` and `library`; empty for official images.
   package var namespace: String
   /// The last part of the path.
@@ -32,11 +30,12 @@ package struct ImageReference: Equatable {
 
   /// Whether it is an image of Docker's official library.
   package var isOfficial: Bool { namespace.isEmpty }
-}
 
-extension ComposeService {
-  /// The parts of the image's name; nil for a service that is only built.
-  package var imageReference: ImageReference? {
-    image.map { ImageReference($0.value) }
+  /// The namespace and the name in lower case: `postgres` for `docker.io/library/postgres:17`.
+  package var repository: String { (isOfficial ? name : namespace + "/" + name).lowercased() }
+
+  /// The tag, if it is a version; nil for `latest` and digests.
+  package var version: String? {
+    tag.flatMap { $0.first?.isNumber == true || $0.first == "v" ? $0 : nil }
   }
 }
