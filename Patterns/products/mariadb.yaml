@@ -267,6 +267,7 @@ rules:
   - id: mariadb/database-denied
     title: 'A user has no permission to use a database'
     severity: error
+    shows: missing-database
     match:
       - 'Access denied for user ''{user}''@''{from}'' to database ''{database}'''
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
@@ -279,6 +280,7 @@ rules:
   - id: mariadb/database-missing
     title: 'The requested MariaDB or MySQL database does not exist'
     severity: error
+    shows: missing-database
     match:
       - match: 'Unknown database ''{database}'''
         class: database-not-prepared

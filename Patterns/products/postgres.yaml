@@ -439,6 +439,7 @@ rules:
   - id: postgres/database-missing
     title: 'A database that a client asks for does not exist'
     severity: error
+    shows: missing-database
     match:
       - 'failed: FATAL:  database "{database}" does not exist'
       - 'FATAL: database "{database}" does not exist'

@@ -67,6 +67,7 @@ package struct TriageConclusion {
       let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
       return related + stack.model.checkFindings(for: findings + related)
+        + stack.model.firstStartFindings(for: matched)
     }
     assessed.addDerived { stack.product.findings(linkedTo: $0, evidence) }
     return assessed

@@ -8,6 +8,8 @@ package enum LoggedCondition: String, CaseIterable, Sendable {
   /// A folder lies where the program expects a file.
   case folderForFile = "folder-for-file"
   case fullDisk = "full-disk"
+  /// The database that the line names does not exist, or not for its user.
+  case missingDatabase = "missing-database"
   /// The program accepts connections from here on.
   case ready
 

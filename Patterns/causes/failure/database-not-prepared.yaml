@@ -13,6 +13,11 @@ evidence:
     strength: usually
 remedy:
   title: 'Create what is missing in the database'
+  danger:
+    - when: [compose/database-set-after-first-start]
+      text: >-
+        {compose/database-set-after-first-start:setting} changed after the first start, unless the database was dropped.
+        Your data is in the database of the old name. Do not delete the volume to apply the new one.
   steps:
     - do: 'Check the name of the database in the client''s settings, then run the application''s migrations or setup script'
 source: the words that programs use for this kind of fault

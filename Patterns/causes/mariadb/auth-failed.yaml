@@ -1,8 +1,14 @@
 title: "MariaDB or MySQL refuses a client's login"
-explanation: >-
-  No account on the server matches the client's user, password, host and authentication method, or
-  the account may not use the database. MARIADB_PASSWORD and MYSQL_PASSWORD are used only when the
-  data directory is first created.
+explanation:
+  - when: [compose/database-set-after-first-start]
+    text: >-
+      {compose/database-set-after-first-start:setting} changed after the first start, unless the database was dropped.
+      The image creates {compose/database-set-after-first-start:database} only with an empty data directory.
+  - unless: [compose/database-set-after-first-start]
+    text: >-
+      No account on the server matches the client's user, password, host and authentication method, or
+      the account may not use the database. MARIADB_PASSWORD and MYSQL_PASSWORD are used only when the
+      data directory is first created.
 prior: frequent
 class: wrong-credentials
 applies-to: mariadb
@@ -38,11 +44,16 @@ next-check:
   command: '{mariadb.sql} -e "select user, host from mysql.user"'
   why: 'lists the users and the hosts that they may log in from'
 remedy:
-  title: 'Give the client the password of the server'
+  title: 'Give the client the login that the server has'
   danger: >-
     Do not delete the volume to apply a changed variable: you would lose the data.
   steps:
     - do: 'Give the client the user and password that the server has stored'
+      unless: [compose/database-set-after-first-start]
+    - do: 'Write the old name of the database again, in the server and in its clients. Your data is in that one'
+      when: [compose/database-set-after-first-start]
+      check: '{mariadb.sql} -e "show databases"'
+      expect: the old name
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

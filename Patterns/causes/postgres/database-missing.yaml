@@ -1,7 +1,13 @@
 title: 'The requested database does not exist'
-explanation: >-
-  The server is running and accepts the login, but has no database with that name. POSTGRES_DB
-  creates a database only when the data directory is first created.
+explanation:
+  - when: [compose/database-set-after-first-start]
+    text: >-
+      {compose/database-set-after-first-start:setting} changed after the first start, unless the database was dropped.
+      The image creates {compose/database-set-after-first-start:database} only with an empty data directory.
+  - unless: [compose/database-set-after-first-start]
+    text: >-
+      The server is running and accepts the login, but has no database with that name. POSTGRES_DB
+      creates a database only when the data directory is first created.
 prior: normal
 class: database-not-prepared
 applies-to: postgres
@@ -33,9 +39,15 @@ next-check:
   why: 'lists the databases'
 remedy:
   title: 'Correct the database name, or create the database'
-  danger: >-
-    If POSTGRES_DB was changed after the first start, your data is in the database of the old name,
-    and a new database is empty. Do not delete the volume to apply POSTGRES_DB.
+  danger:
+    - when: [compose/database-set-after-first-start]
+      text: >-
+        Your data is in the database of the old name, and a new database is empty. To go on with the
+        data, write the old name again. Do not delete the volume to apply the new one.
+    - unless: [compose/database-set-after-first-start]
+      text: >-
+        If POSTGRES_DB was changed after the first start, your data is in the database of the old name,
+        and a new database is empty. Do not delete the volume to apply POSTGRES_DB.
   steps:
     - do: 'Create {found.database}, which the client asks for'
       command: '{postgres.admin-sql} -c ''create database "{found.database}"'''
