@@ -37,7 +37,7 @@ struct OwnCode {
   func withProjectPaths(_ service: ServiceStatus) -> ServiceStatus {
     var shown = service
     for trace in traces(of: service) {
-      guard let note = Self.note(on: trace, in: service) else { continue }
+      guard let note = Self.note(on: trace, in: shown) else { continue }
       let code = location(of: trace, in: service.name)
       shown.notes[note].replace("(\(trace.place))", with: "(\(code.location))")
     }

@@ -97,7 +97,9 @@ final class MadeProject {
       """)
     try answer("inspect", "[\(inspected.joined(separator: ","))]")
     let lines = log.isEmpty ? [] : log.split(separator: "\n", omittingEmptySubsequences: false)
-    try answer("log-\(id)", lines.map { "\(time(205)) \($0)\n" }.joined())
+    // The engine writes nine decimals; a shorter time would count as the program's own.
+    let stamp = time(205).replacing("Z", with: ".000000000Z")
+    try answer("log-\(id)", lines.map { "\(stamp) \($0)\n" }.joined())
   }
 
   var terminal: Terminal {

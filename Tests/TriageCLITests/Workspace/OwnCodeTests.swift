@@ -138,6 +138,19 @@ import Testing
     #expect(report.contains("Correct api/shop.py:2") == isMistake, "\(report)")
   }
 
+  @Test func eachNoteOfAWorkingServiceHasThePathInTheProject() throws {
+    let project = try MadeProject("services: {api: {image: 'shop:1', volumes: ['./api:/app']}}")
+    try project.save("api/shop.js", "const cart = {}\ncart.open()\n")
+    let work = String(repeating: "INFO a cart was saved\n", count: 30)
+    let errors = [
+      Self.node, Self.node.replacing("TypeError: cart.open", with: "RangeError: a till"),
+    ]
+    let log = (["listening on :8000"] + errors).map { $0 + "\n" + work }.joined()
+    try project.add("api", log: log)
+    let notes = try project.json("services").first?["notes"] as? [String]
+    #expect(notes?.map { $0.hasSuffix("(api/shop.js:2)") } == [true, true], "\(notes ?? [])")
+  }
+
   @Test func codeOfAForeignImageIsNoProjectFile() throws {
     let project = try Self.project("init: true")
     #expect(try project.json("code").first?["file"] is NSNull)
