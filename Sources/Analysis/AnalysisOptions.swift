@@ -13,6 +13,8 @@ package struct AnalysisOptions {
   /// The number of context lines around each quoted line.
   package var linesAround: Int = 0
   package var temporaryFolder: String?
+  /// Whether an env file that a single bundle lacks is looked for beside it.
+  package var looksBesideBundle: Bool = false
   /// Is called from the reading threads after each block of a log.
   package var progress: (@Sendable (ReadingProgress.Step) -> Void)?
   package var isCancelled: @Sendable () -> Bool = { false }

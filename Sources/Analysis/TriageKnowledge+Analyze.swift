@@ -26,7 +26,7 @@ extension TriageKnowledge {
         throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
     }
-    let intake = EvidenceIntake(sources, input: input, temporaryFolder: options.temporaryFolder)
+    let intake = EvidenceIntake(sources, input: input, options)
     guard intake.hasEvidence else {
       let list = paths.joined(separator: ", ")
       throw .noEvidence(
@@ -41,5 +41,17 @@ extension TriageKnowledge {
 }
 
 extension EvidenceIntake {
+  /// Lists the sources, and the env files beside a bundle if the options allow that.
+  fileprivate init(_ sources: [EvidenceSource], input: ReplayedText?, _ options: AnalysisOptions) {
+    self.init(sources, input: input, temporaryFolder: options.temporaryFolder)
+    guard options.looksBesideBundle, sources.count == 1, case .path(let bundle) = sources[0],
+      bundle != "-", !files.contains(where: \.entry.isPipe)
+    else { return }
+    let added = NeighbouringEnvironmentFiles.paths(beside: bundle, in: self)
+    guard !added.isEmpty else { return }
+    self = EvidenceIntake(
+      sources + added.map(EvidenceSource.path), temporaryFolder: options.temporaryFolder)
+  }
+
   var logBytes: Int { files(.log).reduce(0) { $0 + $1.entry.size } }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Docker
 import EvidenceFiles
 import LogImport
 import LogStream
@@ -224,6 +225,11 @@ package struct EvidenceIntake {
 
   /// The files of one kind, in the order of their paths.
   package func files(_ kind: EvidenceKind) -> [EvidenceFile] { files.filter { $0.kind == kind } }
+
+  /// The containers of all saved output of `docker inspect`.
+  var containers: [ContainerInspection] {
+    files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
+  }
 
   /// Whether anything can be analysed.
   var hasEvidence: Bool {

@@ -164,10 +164,7 @@ package struct EvidenceReader {
   }
 
   /// What the labels of the input's containers say about their project.
-  var labels: ProjectLabels {
-    let containers = intake.files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
-    return ProjectLabels(containers, planned: workspace?.planned)
-  }
+  var labels: ProjectLabels { ProjectLabels(intake.containers, planned: workspace?.planned) }
 
   /// The paths that services name under `env_file`, and those that `--env-file` named.
   var environmentFilesOfServices: Set<String> {
@@ -220,10 +217,21 @@ package struct EvidenceReader {
     for file in intake.files(.environmentFile) { inputs.append(used(file, file.entry.size)) }
     // The missing file may have set any variable.
     let hasVariables = variables?.contains(nil) != true
-    for warning in project.warnings.filter({ hasVariables || $0.kind != .variable }).prefix(20) {
-      problems.append("\(warning)")
+    let warnings = project.warnings.filter {
+      $0.kind != .variable || hasVariables && !isSetByShell($0, in: project)
     }
+    problems += warnings.prefix(20).map(\.description)
     return project
+  }
+
+  /// Whether a container has another value than the line with an unset variable gives it.
+  private func isSetByShell(_ warning: ComposeWarning, in project: ComposeProject) -> Bool {
+    intake.containers.contains { container in
+      (project[service: container.service]?.environment ?? []).contains { variable in
+        variable.origin.file == warning.file && variable.origin.line == warning.line
+          && container.variable(variable.name).map { $0 != variable.value } == true
+      }
+    }
   }
 
   /// The file that compose itself would take, with its override; else the first one.

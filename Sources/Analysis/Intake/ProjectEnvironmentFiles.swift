@@ -3,19 +3,21 @@ import Diagnosis
 
 /// The files of `--env-file` that a saved bundle lacks.
 ///
-/// A bundle may come from a stranger, so its labels never open a file. They only say which place a
-/// file takes that the user has named beside the bundle.
+/// A bundle may come from a stranger, so its labels only say which place a file of the input takes.
 enum ProjectEnvironmentFiles {
   static func notice(ofMissing name: String) -> String {
     "\(name), from which compose took its variables, is not in the input; "
       + "add it with --env-file FILE"
   }
 
+  /// The last part of a path, if it shows an env file; any project has a `.env`, so that proves nothing.
+  static func distinctName(of path: String) -> String? {
+    path.lastPathPart.flatMap { $0 != ".env" && $0.contains(".env") ? $0 : nil }
+  }
+
   /// The one env file of the input that has the name of a missing one, such as beside a bundle.
-  ///
-  /// Any project has a `.env`, so that name proves nothing.
   static func namesake(of missing: String, in intake: EvidenceIntake) -> String? {
-    guard let name = missing.lastPathPart, name != ".env", name.contains(".env") else { return nil }
+    guard let name = distinctName(of: missing) else { return nil }
     let found = intake.files.filter { $0.path.lastPathPart == name }
     return found.count == 1 ? found[0].path : nil
   }

@@ -189,6 +189,8 @@ struct AnalyzeCommand: Command {
     }
     do {
       let sources = paths.map(EvidenceSource.path)
+      var analysis = analysis
+      analysis.looksBesideBundle = true
       let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
       let delivery = ReportDelivery(
         options: options, output: output, explained: analysis.explained, paths: paths)

@@ -25,6 +25,8 @@ struct FixSource {
   private let accepted: Set<Remedy.Obstacle.Kind>
   /// The command that diagnoses the same input again.
   let commandLine: String
+  /// Whether an env file that a bundle lacks may be read from beside it.
+  var looksBesideBundle: Bool = true
 
   /// The time for the checks that a repair is planned with; a busy host must not shorten the plan.
   private static let checkSeconds: Double = 20
@@ -87,7 +89,9 @@ struct FixSource {
     _ sources: [EvidenceSource], isRunning: Bool, isReviewed: Bool = false
   ) throws(FixFailure) -> FixDiagnosis {
     do {
-      var reading = try knowledge.analyze(sources, terminal: terminal)
+      var options = AnalysisOptions()
+      options.looksBesideBundle = looksBesideBundle
+      var reading = try knowledge.analyze(sources, options, terminal: terminal)
       if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)

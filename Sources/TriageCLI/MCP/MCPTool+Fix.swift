@@ -93,7 +93,11 @@ extension ToolCall {
     let words =
       options.all("--patterns").flatMap { ["--patterns", $0] } + ["--exec"].filter(options.has)
       + ["--", target.operand]
-    return try FixSource(try CommandWords(words, of: FixCommand.syntax), commandContext.terminal)
+    var source = try FixSource(
+      try CommandWords(words, of: FixCommand.syntax), commandContext.terminal)
+    // The folder around a target need not be one that the server may read.
+    source.looksBesideBundle = false
+    return source
   }
 }
 

@@ -229,6 +229,13 @@ import Testing
     #expect(try Self.ids(project, "findings").contains { $0.contains("/variable-") } == isUnset)
   }
 
+  @Test(arguments: [("TOKEN=k", false), ("TOKEN=", true)])
+  func onlyAVariableThatTheContainerLacksIsWarnedOf(variable: String, isWarned: Bool) throws {
+    let project = try MadeProject("services: {api: {image: 'shop:1', environment: {TOKEN: $KEY}}}")
+    try project.add("api", variables: [variable])
+    #expect(project.run().errors.contains("KEY is not set") == isWarned)
+  }
+
   @Test func aBuildThatSucceedsIsNoFault() throws {
     let output = "Step 1/2 : FROM debian\nStep 2/2 : RUN make shop\nSuccessfully built 1f2e3d"
     #expect(try !Self.report(ofOutput: output).contains("FAULTY"))

@@ -44,6 +44,7 @@ import Testing
   /// A bundle without the env file that its container was made with, and that file beside it.
   private static func saved(
     input: String = "/bundle", copies: [String] = ["prod.env", "env/prod.env"],
+    lines: String = "TOKEN=t0ps3cret\n",
     _ words: (String) -> [String]
   ) throws -> CommandLineProgram.Outcome {
     let folder = try TemporaryFolder()
@@ -70,7 +71,7 @@ import Testing
       "redis.exceptions.ConnectionError: Error 111 connecting to localhost:6379. Connection refused.\n"
     )
     for name in copies {
-      try folder.write(name, "URL=redis://localhost:6379/0\n")
+      try folder.write(name, "URL=redis://localhost:6379/0\n" + lines)
     }
     let terminal = Terminal(environment: [:], outputIsTerminal: false)
     return AnalyzeCommand.run(
@@ -88,8 +89,17 @@ import Testing
     #expect(outcome.output.contains("prod.env:1") == (copies.count == 1), "\(outcome)")
   }
 
-  @Test func theLabelsOfABundleOpenNoFile() throws {
-    let outcome = try Self.saved { _ in [] }
+  @Test(arguments: ["", "\nexport PORT='6379'\r\nEMPTY=\n"])
+  func aFileBesideTheBundleIsUsedIfTheBundleShowsAllItsValues(lines: String) throws {
+    let outcome = try Self.saved(lines: lines) { _ in [] }
+    #expect(outcome.output.contains("env/prod.env:1") && outcome.errors.isEmpty, "\(outcome)")
+  }
+
+  @Test(arguments: [
+    "TOKEN=t0ps3cret\n", "# t0ps3cret\n", "PORT=6379 # t0ps3cret\n", "t0ps3cret=\n",
+  ])
+  func aFileBesideTheBundleWithAnythingElseMustBeNamed(lines: String) throws {
+    let outcome = try Self.saved(lines: lines) { _ in [] }
     #expect(!outcome.output.contains("prod.env:1") && outcome.errors.contains("--env-file FILE"))
   }
 
