@@ -36,8 +36,10 @@ package struct ImageCatalog: Sendable {
   package init(_ products: [ProductFacts]) {
     var claimants: [String: [Int]] = [:]
     for (index, product) in products.enumerated() {
-      for name in product.images.compactMap(\.lastPathPart) + product.imageNames
-      where claimants[name]?.last != index {
+      let listed = product.images.compactMap {
+        $0.utf8.split(separator: UInt8(ascii: "/")).last.flatMap(String.init)
+      }
+      for name in listed + product.imageNames where claimants[name]?.last != index {
         claimants[name, default: []].append(index)
       }
     }

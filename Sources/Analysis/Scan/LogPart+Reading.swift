@@ -108,20 +108,20 @@ extension LogPart {
   ) throws(LogStreamError) {
     let isCombined = name.isCombined
     let paths = files.map(\.path)
-    func path(_ file: Int) -> String { paths[min(file, paths.count - 1)] }
     func receive(_ record: Record) {
-      if takeEnd(record, path: path(record.file)) { return }
+      let path = paths[min(record.file, paths.count - 1)]
+      if takeEnd(record, path: path) { return }
       let container = isCombined ? record.container ?? "unknown" : Self.unnamed
       if let decision = choice?.decision(record, container: container) {
         guard decision == .isAnalysed else {
           leftOut[container, default: 0] += 1
           // Lines that the filter rejects still count toward the distance between two lines.
-          if decision == .hasOtherWords { skipRecord(path(record.file), container: container) }
+          if decision == .hasOtherWords { skipRecord(path, container: container) }
           return
         }
         chosen[container, default: 0] += 1
       }
-      take(record, path: path(record.file), container: container)
+      take(record, path: path, container: container)
     }
     try reader.read(from: source, isLast: isLast, receive)
     if endsRun { reader.flush(receive) }

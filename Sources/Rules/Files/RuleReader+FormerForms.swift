@@ -28,7 +28,9 @@ extension RuleReader {
   ]
 
   static func formerCondition(ofID id: String) -> LoggedCondition? {
-    formerEndings.first { $0.endings.contains(where: id.hasSuffix) }?.condition
+    let end = id.utf8.reversed()
+    return formerEndings.first { $0.endings.contains { end.starts(with: $0.utf8.reversed()) } }?
+      .condition
   }
 
   /// Reads `refuses`, `harmless` and `ready`.

@@ -69,6 +69,7 @@ extension Product {
 
   private static func all(in image: String, atLeast packaging: ImageCatalog.Packaging) -> [Product]
   {
+    guard !image.isEmpty else { return [] }
     let names = ImageCatalog.builtIn.products(in: image, atLeast: packaging).map(\.name)
     return names.isEmpty ? [] : all.filter { $0.products.contains(where: names.contains) }
   }
