@@ -23,6 +23,8 @@ package struct ContainerEvent: Equatable, Sendable {
   package var project: String?
   package var name = ""
   package var image = ""
+  /// The image's id as compose labels it; nil if unknown.
+  package var composeImageID: String?
   /// The network's name, of network events.
   var network = ""
   package var exitCode: Int?
@@ -31,6 +33,8 @@ package struct ContainerEvent: Equatable, Sendable {
   package var line = 0
 
   package init() {}
+
+  package static let imageLabel: String = "com.docker.compose.image"
 
   /// The limit per input; the engine itself keeps only the last 256 events.
   package static let maxEvents = 100_000
@@ -197,6 +201,7 @@ package struct ContainerEvent: Equatable, Sendable {
     service = isOneOff ? name : attributes["com.docker.compose.service"] ?? name
     project = attributes["com.docker.compose.project"]
     image = attributes["image"] ?? ""
+    composeImageID = attributes[Self.imageLabel]
     exitCode = attributes["exitCode"].flatMap(Int.init)
     signal = attributes["signal"].flatMap(Int.init)
   }

@@ -82,7 +82,11 @@ struct RecentChanges {
     let isRenamed =
       !earlier.image.isEmpty && !earlier.image.hasPrefix("sha256:")
       && earlier.image != container.image
-    let isNewImage = isFresh || isRenamed
+    // Without the ids of both images, only a recent build suggests that they differ.
+    let ids = [earlier.composeImageID, container.labels[ContainerEvent.imageLabel]].compactMap {
+      $0
+    }
+    let isNewImage = isRenamed || (ids.count == 2 ? ids[0] != ids[1] : isFresh)
     return RecentChange(
       service: container.service, kind: isNewImage ? .image : .container,
       name: isNewImage

@@ -40,7 +40,7 @@ final class MadeProject {
     try save("compose.yaml", compose + "\n")
   }
 
-  private func time(_ second: Int) -> String { (start + Double(second)).formatted(.iso8601) }
+  func time(_ second: Int) -> String { (start + Double(second)).formatted(.iso8601) }
 
   /// Sets what a command of the engine prints; `refusal` is the error of `compose config`.
   func answer(_ command: String, _ text: String) throws {
@@ -73,6 +73,7 @@ final class MadeProject {
     let labels = [
       ("project", project), ("service", service), ("project.working_dir", folder),
       ("project.config_files", folder + "/compose.yaml"), ("version", "2.20.0"),
+      ("image", "sha256:aa"),
     ].map { ("com.docker.compose." + $0, $1) }
     let status = !error.isEmpty ? "created" : exit == nil ? "running" : "exited"
     let bound = port.map { #""8000/tcp":[{"HostIp":"","HostPort":"\#($0)"}]"# } ?? ""

@@ -33,6 +33,20 @@ import Testing
     #expect(project.report().contains("changed: shop.conf, saved "))
   }
 
+  @Test(arguments: [("sha256:aa", "container"), ("sha256:bb", "image")])
+  func aFreshImageIsNewOnlyIfTheLastContainerHadAnother(before: String, kind: String) throws {
+    let project = try Self.project(isCommitted: false)
+    try project.answer(
+      "events",
+      """
+      {"Type":"container","Action":"destroy","time":"\(project.time(199))","Actor":{"ID":"old",\
+      "Attributes":{"image":"shop:1","name":"shop-api-1","com.docker.compose.image":"\(before)",\
+      "com.docker.compose.project":"shop","com.docker.compose.service":"api"}}}
+
+      """)
+    #expect(try project.json("changes").first?["kind"] as? String == kind)
+  }
+
   @Test func filesOfOneAgeAreNoChange() throws {
     #expect(try Self.project(isCommitted: false).json("changes").isEmpty)
   }
