@@ -19,7 +19,6 @@ rules:
       - 'UNKNOWN_TOPIC_OR_PARTITION'
       - 'NOT_FOUND - no queue ''{name}'' in vhost ''{}'''
       - 'NOT_ALLOWED - vhost {name} not found'
-      - 'The specified bucket does not exist'
       - 'no such index [{name}]'
       - 'no such column: {name}'
       - 'has no column named {name}'
@@ -36,6 +35,11 @@ rules:
       - 'NoDatabaseError'
       - 'index_not_found_exception'
       - 'Failed to open the referenced table'
+  - class: database-not-prepared
+    title: The bucket does not exist
+    match: 'The specified bucket does not exist'
+    meaning: An object store creates no bucket by itself.
+    fix: Create the bucket in the object store, or correct its name in the settings of {service}.
   - class: database-not-prepared
     title: A table, column or index already exists
     match:

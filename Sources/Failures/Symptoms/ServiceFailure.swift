@@ -131,12 +131,19 @@ package struct ServiceFailure: Sendable {
   private func title(_ known: FailureClass) -> String {
     let own = line.knownError.flatMap { $0.title.isEmpty ? nil : $0.title }
     let kind = own ?? analysis.classifier.library.classTitles[known] ?? known.rawValue
-    guard let object = line.objects.first(where: Self.isName) else { return kind }
-    // A version or an address in the line is not the name of a setting.
-    if known == .settingInvalid || known == .settingMissing, !object.contains(where: \.isLetter) {
+    guard let object = line.objects.first(where: Self.isName), Self.fits(object, known) else {
       return kind
     }
     return "\(kind): \(object)"
+  }
+
+  /// Whether an object has the form of what a class is about; lines name other things too.
+  private static func fits(_ object: String, _ failureClass: FailureClass) -> Bool {
+    switch failureClass {
+    case .settingInvalid, .settingMissing: object.contains(where: \.isLetter)
+    case .databaseNotPrepared: !object.contains("/")
+    default: true
+    }
   }
 
   /// Whether an object fits a title: a short name, path or address, and not code such as

@@ -40,6 +40,12 @@ import Testing
     #expect(report.contains("already exists: coins") != isMissing)
   }
 
+  @Test func aMissingBucketIsNotNamedAfterTheUploadedFile() throws {
+    let report = try Self.report(
+      "fatal: cannot upload /tmp/coins.csv: The specified bucket does not exist")
+    #expect(report.contains("the bucket does not exist  "), "\(report)")
+  }
+
   @Test func aFixThatOnlyRepeatsTheHeadlineIsLeftOut() throws {
     let report = try Self.report("panic: runtime error: index out of range [3] with length 3")
     #expect(report.hasPrefix("FAULTY"))
