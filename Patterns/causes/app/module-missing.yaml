@@ -53,8 +53,9 @@ next-check:
 remedy:
   title: 'Install the module in the image'
   steps:
-    - do: 'Add {found.module} to the image''s dependencies'
+    - do: 'Use a variant of {pulled-image} that has {found.module}, or add it in an image that you build from this one'
       otherwise:
+        - do: 'Add {found.module} to the image''s dependencies'
         - do: 'Add the missing module to the image''s dependencies'
     - do: 'Build and start {service}'
       operation: rebuild

@@ -54,6 +54,11 @@ remedy:
       when: [compose/database-set-after-first-start]
       check: '{mariadb.sql} -e "show databases"'
       expect: the old name
+    - do: 'Recreate {mariadb.service}; its volume is kept'
+      when: [compose/database-set-after-first-start]
+      operation: recreate
+      of: mariadb
+      otherwise: []
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

@@ -1,4 +1,5 @@
 import Basics
+import BuiltInPatterns
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -14,11 +15,15 @@ extension StackFacts {
     // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(Product.family(ofImage:)))
-    let products = LoggedProducts.of(findings).filter { !named.contains($0.value) }
+    let logged = LoggedProducts.of(findings)
+    let products = logged.filter { !named.contains($0.value) }
     var stack = KnownStack(
       services: services.map { identity in
         let name = identity.service
         var service = Self.service(name, written[name], containers[name], logged: products[name])
+        if logged[name] != service.product, written[name].map(usesImageAsClient) == true {
+          service.product = nil
+        }
         let storage = ServiceStorage(
           written[name], containers[name],
           check: checks.first { $0.container == containers[name]?.name })
@@ -43,6 +48,14 @@ extension StackFacts {
     stack.scale = labels.scale(in: project)
     stack.names["services"] = services.map(\.service)
     return stack
+  }
+
+  /// Whether a service has the image of one of the stack's servers, and runs only its tools.
+  private func usesImageAsClient(_ service: ComposeService) -> Bool {
+    guard service.product == nil,
+      let own = service.image.flatMap({ Product(image: $0.value, atLeast: .repackaged) })
+    else { return false }
+    return project?.services.contains { $0.product?.kind == own.kind } == true
   }
 
   private static func dependencies(of name: String, in services: [String: ComposeService])
@@ -109,6 +122,7 @@ extension StackFacts {
     }
     service.dataFolder = DataLocation(written, container)?.path
     if let folder = service.dataFolder { service.names["data-path"] = [folder] }
+    service.names["pulled-image"] = service.isBuilt ? nil : written?.image.map { [$0.value] }
     service.names["written-user"] = written?.user.map { [$0.value] }
     if let user = written?.user?.value ?? container?.user, !user.isEmpty {
       service.names["user"] = [user]

@@ -236,6 +236,15 @@ import Testing
     #expect(project.run().errors.contains("KEY is not set") == isWarned)
   }
 
+  @Test(arguments: [
+    ("init: true", "Use a variant of shop:1 that has yaml"), ("build: .", "Add yaml to"),
+  ])
+  func aModuleIsAddedOnlyToAnImageThatIsBuiltHere(setting: String, step: String) throws {
+    let project = try Self.project(setting)
+    try project.add("api", exit: 1, log: "ModuleNotFoundError: No module named 'yaml'")
+    #expect(project.report().contains(step), "\(project.report())")
+  }
+
   @Test func aBuildThatSucceedsIsNoFault() throws {
     let output = "Step 1/2 : FROM debian\nStep 2/2 : RUN make shop\nSuccessfully built 1f2e3d"
     #expect(try !Self.report(ofOutput: output).contains("FAULTY"))

@@ -37,6 +37,27 @@ import Testing
   }
 
   @Test(arguments: [
+    (postgres, "db"),
+    (
+      "2026-01-05 10:00:00.000 UTC [1] LOG:  database system is ready to accept connections\n"
+        + postgres, "api"
+    ),
+  ])
+  func aServiceWithTheServersImageIsAClientUnlessItLogsAsAServer(log: String, server: String) throws
+  {
+    let project = try MadeProject(
+      """
+      services:
+        api: {image: 'postgres:16', command: /start.sh}
+        db: {image: 'postgres:16', environment: {POSTGRES_PASSWORD: x}}
+      """)
+    try project.add("db", image: "postgres:16")
+    try project.add("api", image: "postgres:16", exit: 1, log: log)
+    let report = project.report("--verbose")
+    #expect(report.contains("exec -T \(server) psql"), "\(report)")
+  }
+
+  @Test(arguments: [
     ("ERROR 1049 (42000): Unknown database 'store'", true),
     ("ERROR 1044 (42000): Access denied for user 'shop'@'%' to database 'store'", true),
     ("ERROR 1044 (42000): Access denied for user 'guest'@'%' to database 'store'", false),
