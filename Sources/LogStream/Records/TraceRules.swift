@@ -93,7 +93,7 @@ package enum TraceRules {
     if record.heldLines > 0, record.state == .none || record.state == .pythonEnd { return .starts }
     // A single blank is how pg_ctl, Flask and RabbitMQ start lines of their own.
     if record.state == .none, indent == 1, line.byte(0) == UInt8(ascii: " "), record.lineCount == 1,
-      !rest.hasPrefix("---> "), !(isNativeFrame(line, indent) && isNativeAbort(record))
+      !isArrow(rest), !(isNativeFrame(line, indent) && isNativeAbort(record))
     {
       return .starts
     }
@@ -192,6 +192,11 @@ package enum TraceRules {
     line.hasPrefix("[SQL: ") || line.hasPrefix("[parameters: ")
       || line.hasPrefix("(Background on this error at: ") || line.hasPrefix("DETAIL:")
       || line.hasPrefix("HINT:") || line.hasPrefix("LINE ") || line.hasPrefix("CONTEXT:")
+  }
+
+  /// Whether a line points to more about the one before: .NET's inner exception, rustc's source file.
+  private static func isArrow(_ line: ByteText) -> Bool {
+    line.hasPrefix("---> ") || line.hasPrefix("--> ")
   }
 
   /// Whether a line chains an exception:

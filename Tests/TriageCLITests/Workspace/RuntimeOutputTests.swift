@@ -49,6 +49,12 @@ import Testing
         |
       2 |     println!("{}", w[0]);
         |                    ^
+        |
+      help: a local variable with a similar name exists
+        |
+      2 -     println!("{}", w[0]);
+      2 +     println!("{}", v[0]);
+        |
 
       error: aborting due to 1 previous error
 
