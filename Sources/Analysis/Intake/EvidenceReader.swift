@@ -217,21 +217,26 @@ package struct EvidenceReader {
     for file in intake.files(.environmentFile) { inputs.append(used(file, file.entry.size)) }
     // The missing file may have set any variable.
     let hasVariables = variables?.contains(nil) != true
+    let overridden = linesSetByShell(in: project)
     let warnings = project.warnings.filter {
-      $0.kind != .variable || hasVariables && !isSetByShell($0, in: project)
+      $0.kind != .variable || hasVariables && overridden[$0.file]?.contains($0.line) != true
     }
     problems += warnings.prefix(20).map(\.description)
     return project
   }
 
-  /// Whether a container has another value than the line with an unset variable gives it.
-  private func isSetByShell(_ warning: ComposeWarning, in project: ComposeProject) -> Bool {
-    intake.containers.contains { container in
-      (project[service: container.service]?.environment ?? []).contains { variable in
-        variable.origin.file == warning.file && variable.origin.line == warning.line
-          && container.variable(variable.name).map { $0 != variable.value } == true
+  /// The lines with an unset variable for which a container has another value, by their file.
+  private func linesSetByShell(in project: ComposeProject) -> [String: Set<Int>] {
+    let containers = Dictionary(intake.containers.map { ($0.service, $0) }) { first, _ in first }
+    var lines: [String: Set<Int>] = [:]
+    for service in project.services {
+      let given = Dictionary(containers[service.name]?.assignments ?? []) { $1 }
+      for variable in service.environment where !variable.unsetVariables.isEmpty {
+        guard let value = given[variable.name], value != variable.value else { continue }
+        lines[variable.origin.file, default: []].insert(variable.origin.line)
       }
     }
+    return lines
   }
 
   /// The file that compose itself would take, with its override; else the first one.

@@ -18,6 +18,10 @@ struct IDCatalog {
   private static let families: [(prefix: String, title: String)] = [
     ("container/", "A container's state or history, from docker inspect, events or its log"),
     ("weaviate/api/", "A response of the Weaviate API, or a comparison of the nodes' responses"),
+    ("compose/data-beside-volume", "A volume is mounted beside the folder that holds the data"),
+    (
+      "compose/database-set-after-first-start", "A server lacks the database that its settings name"
+    ),
     ("failure/perhaps/", "A log line that only resembles a known kind of error"),
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
   ]
