@@ -41,8 +41,19 @@ public struct Analyzer: Sendable {
     public let totalBytes: Int
   }
 
-  private let sources: PatternSources
-  private let knowledge: TriageKnowledge
+  /// A class, so that the size of an analyzer does not depend on internal types.
+  ///
+  /// An incremental build does not compile a client again when those change.
+  private final class Patterns: Sendable {
+    let sources: PatternSources
+    let knowledge: TriageKnowledge
+
+    init(_ sources: PatternSources) {
+      (self.sources, knowledge) = (sources, TriageKnowledge(sources))
+    }
+  }
+
+  private let patterns: Patterns
 
   /// Loads the built-in patterns and those of some folders; later folders override earlier ones.
   public init(patterns folders: [String] = []) throws(TriageError) {
@@ -50,11 +61,10 @@ public struct Analyzer: Sendable {
       throw .patternsNotFound("no folder of patterns at \(missing)")
     }
     do {
-      sources = try PatternSources(named: nil, adding: folders)
+      patterns = Patterns(try PatternSources(named: nil, adding: folders))
     } catch {
       throw .patternsNotFound(error.message)
     }
-    knowledge = TriageKnowledge(sources)
   }
 
   /// Analyses the files, folders and archives at some paths as the evidence of one stack.
@@ -88,9 +98,9 @@ public struct Analyzer: Sendable {
     on paths: [String], _ options: Options, _ progress: (@Sendable (Progress) -> Void)?,
     _ cancellation: Cancellation
   ) -> Result<Report, TriageError> {
-    var sources = sources
+    var sources = patterns.sources
     if options.usesProjectRules { sources.addProjectFolders(of: paths) }
-    var knowledge = sources.ofProject.isEmpty ? knowledge : TriageKnowledge(sources)
+    var knowledge = sources.ofProject.isEmpty ? patterns.knowledge : TriageKnowledge(sources)
     knowledge.ignored = options.ignored
     var analysis = AnalysisOptions()
     analysis.temporaryFolder = ProcessInfo.processInfo.environment["TMPDIR"]
