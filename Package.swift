@@ -123,12 +123,24 @@ let package = Package(
         "BuiltInPatterns", "YAML",
       ]),
     module(
-      "Monitoring",
+      "Collecting",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures", "Findings", "Health", "Live", "LogImport", "LogStream",
-        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "StackModel",
-        "Weaviate", "WeaviateTriage",
+        "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Platform", "Redaction",
+        "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
+      ]),
+    module(
+      "Fixing",
+      [
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
+        "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
+      ]),
+    module(
+      "Monitoring",
+      [
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Failures",
+        "Findings", "Health", "Live", "LogImport", "LogStream", "Platform", "Redaction",
+        "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
       "TriageKit",
@@ -139,10 +151,11 @@ let package = Package(
     module(
       "TriageCLI",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures", "Findings", "JSON", "Live", "LogStream", "Matching",
-        "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
-        "StackModel", "Templates", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "YAML",
+        "Analysis", "Basics", "Collecting", "ComposeChecks", "ComposeFile", "ComposePatch",
+        "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing", "JSON", "Live",
+        "LogStream", "Matching", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
+        "ReportModel", "Rules", "StackModel", "Templates", "Weaviate", "WeaviateAdmin",
+        "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
@@ -181,8 +194,8 @@ let package = Package(
     tests(
       "FixTests",
       [
-        "Analysis", "ComposeFile", "Diagnosis", "Docker", "Monitoring", "Redaction", "TriageCLI",
-        "WeaviateTriage",
+        "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Fixing", "Monitoring",
+        "Redaction", "TriageCLI", "WeaviateTriage",
       ]),
     tests(
       "ReportTests", ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
@@ -190,9 +203,10 @@ let package = Package(
     tests(
       "TriageCLITests",
       [
-        "Analysis", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings",
-        "JSON", "Live", "LogStream", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
-        "ReportModel", "Rules", "Templates", "TriageCLI", "Weaviate", "WeaviateTriage", "YAML",
+        "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
+        "Findings", "Fixing", "JSON", "Live", "LogStream", "Monitoring", "Platform", "Redaction",
+        "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "TriageCLI", "Weaviate",
+        "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -1,7 +1,7 @@
 import Analysis
 import Findings
 import LogStream
-import Monitoring
+import Collecting
 import Platform
 
 #if canImport(FoundationEssentials)

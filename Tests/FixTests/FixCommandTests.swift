@@ -1,6 +1,6 @@
 @testable import Diagnosis
 import Docker
-@testable import Monitoring
+@testable import Fixing
 import Redaction
 @testable import TriageCLI
 import Foundation

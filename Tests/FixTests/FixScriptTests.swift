@@ -1,5 +1,5 @@
 @testable import Diagnosis
-@testable import Monitoring
+@testable import Fixing
 import Redaction
 import Testing
 

@@ -1,7 +1,7 @@
 @testable import WeaviateTriage
 @testable import Analysis
 import ComposeFile
-@testable import Monitoring
+@testable import Collecting
 import Foundation
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 @testable import Diagnosis
 import Findings
-@testable import Monitoring
+@testable import Collecting
 @testable import TriageCLI
 import Testing
 

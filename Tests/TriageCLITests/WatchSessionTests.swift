@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Collecting
 @testable import Monitoring
 import Diagnosis
 import Docker

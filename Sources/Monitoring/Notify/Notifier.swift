@@ -1,3 +1,4 @@
+import Collecting
 import Docker
 import Live
 import Platform

@@ -1,3 +1,4 @@
+import Collecting
 import ComposeFile
 import Platform
 import Redaction

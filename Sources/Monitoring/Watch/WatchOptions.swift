@@ -1,3 +1,4 @@
+package import Collecting
 import Analysis
 package import Diagnosis
 package import Findings

@@ -1,3 +1,4 @@
+import Collecting
 import Analysis
 import Basics
 import ComposeFile

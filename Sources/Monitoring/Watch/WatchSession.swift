@@ -1,3 +1,4 @@
+package import Collecting
 package import Analysis
 import Diagnosis
 import Docker

@@ -1,6 +1,6 @@
 import WeaviateTriage
 import Findings
-import Monitoring
+import Collecting
 import Weaviate
 
 /// The arguments that `cluster` and `probe` share: node addresses and the API key.

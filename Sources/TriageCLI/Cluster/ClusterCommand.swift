@@ -1,5 +1,5 @@
 import Findings
-import Monitoring
+import Collecting
 import Weaviate
 import WeaviateTriage
 

@@ -1,4 +1,4 @@
-import Monitoring
+import Collecting
 
 /// The options that choose the API key for Weaviate nodes.
 struct ClusterKeyOptions {

@@ -7,7 +7,7 @@ import Docker
 import EvidenceFiles
 import Findings
 import Live
-import Monitoring
+import Collecting
 import Rules
 import StackModel
 import Weaviate

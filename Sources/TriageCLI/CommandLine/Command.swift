@@ -1,7 +1,7 @@
 import Analysis
 import EvidenceFiles
 import Live
-import Monitoring
+import Fixing
 import Rules
 
 /// A subcommand: its syntax and its implementation.

@@ -1,4 +1,4 @@
-import Monitoring
+import Collecting
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -1,6 +1,6 @@
 import Analysis
 import Live
-import Monitoring
+import Collecting
 
 /// Lets a command that reads logs take the name of a container, a service or a compose project.
 enum StackOperands {

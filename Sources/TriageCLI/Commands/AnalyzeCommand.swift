@@ -2,7 +2,7 @@ import Analysis
 import Diagnosis
 import Findings
 import Live
-import Monitoring
+import Collecting
 import ReportModel
 import Rules
 import Templates

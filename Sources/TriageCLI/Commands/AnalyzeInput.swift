@@ -2,7 +2,7 @@ import Platform
 import Basics
 import Docker
 import Live
-import Monitoring
+import Collecting
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials

@@ -1,6 +1,6 @@
 import EvidenceFiles
 import Live
-import Monitoring
+import Collecting
 import Platform
 
 #if canImport(FoundationEssentials)

@@ -1,5 +1,6 @@
 import Diagnosis
-import Monitoring
+import Collecting
+import Fixing
 
 /// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
 struct FixCommand: Command {

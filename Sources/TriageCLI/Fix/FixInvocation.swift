@@ -1,4 +1,4 @@
-import Monitoring
+import Collecting
 import Diagnosis
 
 /// The `logtriage fix` command line that diagnoses the same input as a report.

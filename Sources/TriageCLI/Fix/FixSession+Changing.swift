@@ -1,7 +1,8 @@
+import Collecting
 import Diagnosis
 import Findings
 import Live
-import Monitoring
+import Fixing
 import Platform
 import Redaction
 import Remedies

@@ -3,7 +3,7 @@ import Basics
 import Diagnosis
 import Findings
 import Live
-import Monitoring
+import Fixing
 import Platform
 import Redaction
 import Remedies

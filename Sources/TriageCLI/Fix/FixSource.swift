@@ -2,7 +2,8 @@ import Analysis
 import Diagnosis
 import Docker
 import Live
-import Monitoring
+import Collecting
+import Fixing
 import Remedies
 import ReportModel
 import Rules

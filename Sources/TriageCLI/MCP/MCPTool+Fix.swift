@@ -1,7 +1,7 @@
 import Analysis
 import Basics
 import Diagnosis
-import Monitoring
+import Fixing
 import Platform
 import Remedies
 

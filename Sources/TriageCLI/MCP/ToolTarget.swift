@@ -1,7 +1,7 @@
 import Analysis
 import Basics
 import Live
-import Monitoring
+import Collecting
 import Platform
 import Redaction
 import ReportModel

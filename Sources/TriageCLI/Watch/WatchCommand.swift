@@ -1,6 +1,7 @@
 import Analysis
 import Diagnosis
 import Live
+import Collecting
 import Monitoring
 import Platform
 import Redaction

@@ -2,6 +2,7 @@ import Analysis
 import Diagnosis
 import Findings
 import Live
+import Collecting
 import Monitoring
 
 extension WatchOptions {

@@ -2,7 +2,7 @@ import Analysis
 import Diagnosis
 import Docker
 import Foundation
-import Monitoring
+import Collecting
 import ReportModel
 import TestSupport
 import Testing

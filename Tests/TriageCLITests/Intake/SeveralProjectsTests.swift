@@ -1,7 +1,7 @@
 @testable import WeaviateTriage
 @testable import Analysis
 import Docker
-@testable import Monitoring
+@testable import Collecting
 @testable import TriageCLI
 import Foundation
 import TestSupport

@@ -3,7 +3,7 @@ import Foundation
 import Live
 import Platform
 import Testing
-@testable import Monitoring
+@testable import Collecting
 
 /// Where Weaviate nodes are asked, and whose machine a bundle describes; nothing here connects.
 struct NodeRoutesTests {

@@ -1,7 +1,7 @@
 @testable import WeaviateTriage
 @testable import Diagnosis
 import Docker
-@testable import Monitoring
+@testable import Collecting
 @testable import Weaviate
 import TestSupport
 import Testing

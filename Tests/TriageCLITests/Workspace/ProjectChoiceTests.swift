@@ -1,4 +1,4 @@
-@testable import Monitoring
+@testable import Collecting
 @testable import TriageCLI
 import Foundation
 import Redaction

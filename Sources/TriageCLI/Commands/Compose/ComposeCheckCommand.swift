@@ -2,7 +2,7 @@ import Basics
 import ComposeChecks
 import ComposeFile
 import Findings
-import Monitoring
+import Collecting
 import StackModel
 import WeaviateTriage
 

@@ -1,4 +1,4 @@
-import Monitoring
+import Collecting
 import Basics
 import ComposeFile
 import EvidenceFiles

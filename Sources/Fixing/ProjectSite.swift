@@ -1,3 +1,4 @@
+import Collecting
 import Analysis
 package import Diagnosis
 package import Docker

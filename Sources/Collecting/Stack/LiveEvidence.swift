@@ -1,18 +1,18 @@
 import Diagnosis
-import Analysis
+package import Analysis
 import Basics
 import ComposeChecks
 import ComposeFile
-import Docker
-import Live
+package import Docker
+package import Live
 import StackModel
-import Weaviate
+package import Weaviate
 import WeaviateTriage
 
 /// Collects a stack's evidence, other than logs, from a running engine and running nodes.
 package struct LiveEvidence {
-  let program: DockerProgram
-  let environment: [String: String]
+  package let program: DockerProgram
+  package let environment: [String: String]
   /// Compose files that the user named; else those that the containers' labels name.
   let composeFiles: [String]
   /// The API key for nodes, if any.
@@ -32,16 +32,16 @@ package struct LiveEvidence {
   }
 
   /// The responses of the engine and the nodes at one time.
-  struct Reading: Sendable {
-    var inspections: [ContainerInspection] = []
-    var responses: [SavedResponse] = []
-    var problems: [String] = []
+  package struct Reading: Sendable {
+    package var inspections: [ContainerInspection] = []
+    package var responses: [SavedResponse] = []
+    package var problems: [String] = []
   }
 
   /// Queries the engine for containers, and Weaviate nodes for their cluster.
   ///
   /// Blocks up to the request timeouts. Failures are recorded as problems, not thrown.
-  func read(_ containers: [String], queriesNodes: Bool) -> Reading {
+  package func read(_ containers: [String], queriesNodes: Bool) -> Reading {
     var reading = Reading()
     if !containers.isEmpty {
       do {
@@ -63,7 +63,7 @@ package struct LiveEvidence {
   }
 
   /// Combines a reading with the local compose files.
-  func evidence(of reading: Reading) -> StackEvidence {
+  package func evidence(of reading: Reading) -> StackEvidence {
     var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.responses))
     evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
     evidence.problems = reading.problems

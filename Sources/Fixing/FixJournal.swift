@@ -1,3 +1,4 @@
+import Collecting
 import Basics
 import Live
 import Platform

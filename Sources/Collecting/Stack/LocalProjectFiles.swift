@@ -1,4 +1,4 @@
-import Analysis
+package import Analysis
 import Basics
 import Diagnosis
 import EvidenceFiles
@@ -11,19 +11,19 @@ import Foundation
 #endif
 
 /// The files of a compose project on this machine, under the names that a bundle gives them.
-struct LocalProjectFiles {
+package struct LocalProjectFiles {
   /// The project folder, with a closing slash; empty for the current folder.
-  let folder: String
-  let composeFiles: [String]
+  package let folder: String
+  package let composeFiles: [String]
   /// Nil for `.env`.
-  let environmentFiles: [String]?
+  package let environmentFiles: [String]?
   /// The real path of each of those files.
   private let paths: [String: String]
   /// The folders outside of which no file is read.
-  var limit = ReadableFolders([:])
+  package var limit = ReadableFolders([:])
 
   /// The files that the containers were made from; nil unless all are on this machine.
-  init?(_ labels: ProjectLabels) {
+  package init?(_ labels: ProjectLabels) {
     guard let invocation = labels.invocation, let first = invocation.files.first,
       invocation.files.allSatisfy({
         FileManager.default.isReadableFile(atPath: invocation.absolute($0))
@@ -37,7 +37,7 @@ struct LocalProjectFiles {
   }
 
   /// The files that the user named; nil for none.
-  init?(named files: [String], _ labels: ProjectLabels) {
+  package init?(named files: [String], _ labels: ProjectLabels) {
     guard let folder = files.first?.folderPrefix else { return nil }
     let labelled = LocalProjectFiles(labels)
     self.folder = folder
@@ -46,7 +46,7 @@ struct LocalProjectFiles {
     paths = labelled?.paths.filter { labelled?.environmentFiles?.contains($0.key) == true } ?? [:]
   }
 
-  func read(_ name: String) -> [UInt8]? {
+  package func read(_ name: String) -> [UInt8]? {
     let path = paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
     guard limit.contains(path) else { return nil }
     return (try? DescriptorSource(path: path).bytes(limit: 4 << 20)).map(PlainText.utf8)
