@@ -26,7 +26,7 @@ package enum FolderProject {
   }
 
   /// The absolute path without links and without a trailing slash.
-  static func resolved(_ path: String) -> String {
+  package static func resolved(_ path: String) -> String {
     var text = URL(filePath: path).absoluteURL.resolvingSymlinksInPath().path(percentEncoded: false)
     while text.count > 1, text.hasSuffix("/") { text.removeLast() }
     return text

@@ -1,3 +1,4 @@
+import Fixing
 import Analysis
 import Basics
 import Live
