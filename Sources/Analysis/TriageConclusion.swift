@@ -116,7 +116,7 @@ package struct TriageConclusion {
       notices: notices.filter { !reported.contains($0) },
       explanation: explained.map { name in
         assessed.explanation(of: name, among: diagnosis.services)
-          ?? Diagnostician(stack.causes).explanation(of: name, in: diagnosis.base)
+          ?? Diagnostician(stack.causes).explanation(of: name, in: diagnosis)
       } ?? [],
       logs: pass.logs, kinds: diagnosis.base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),

@@ -2,90 +2,93 @@ import Basics
 import Findings
 import Health
 
-/// Combines the diagnoses of all incidents into the causes, risks and past faults of the stack.
+/// Turns the choice of the table into the causes, risks and past faults of the stack.
 struct DiagnosisWriter {
   private let library: CauseLibrary
   private let base: EvidenceBase
-  private let diagnoses: [IncidentDiagnosis]
+  private let matches: [MatchedCauses]
   /// The findings of the whole stack.
   private let observations: Observations
 
-  init(library: CauseLibrary, base: EvidenceBase, diagnoses: [IncidentDiagnosis]) {
+  init(library: CauseLibrary, base: EvidenceBase, matches: [MatchedCauses]) {
     self.library = library
     self.base = base
-    self.diagnoses = diagnoses
+    self.matches = matches
     observations = Observations(base)
   }
 
   private var text: PassageText { PassageText(base: base, observations: observations) }
 
-  private func text(of diagnosis: IncidentDiagnosis) -> PassageText {
-    PassageText(base: diagnosis.scope.base, observations: diagnosis.observations)
-  }
-
-  var diagnosis: StackDiagnosis {
-    let entries = diagnoses.flatMap(entries)
-    let proven = entries.map(\.score).filter(\.isAccepted).compactMap { cause in
-      cause.incident.map { ProvenFault(cause.title, of: $0, since: cause.first) }
+  func diagnosis(of choice: CauseChoice) -> StackDiagnosis {
+    var result = StackDiagnosis(base, proving: choice.chosen.map(\.cause).provenFaults)
+    let chosen = Self.ranked(choice.chosen, by: result.incidents)
+    (result.choice, result.entries) = (choice, entries(chosen))
+    result.guesses = matches.flatMap { CauseFileSource(matched: $0).guesses }.filter { guess in
+      !chosen.contains {
+        $0.ground == .causeFile && (guess.incident == nil || $0.cause.incident == guess.incident)
+      }
     }
-    var result = StackDiagnosis(base, proving: proven)
-    result.entries = Self.ranked(entries, by: result.incidents)
-    result.guesses = diagnoses.flatMap { $0.guesses.map($0.located) }
     let accepted = result.causes.filter(\.isAccepted)
-    let past = diagnoses.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
+    let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
     result.recovered = episodes(of: past.withStopsLast, result.services)
-    result.risks = (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
-    result.ruledOut = diagnoses.flatMap(ruledOut).distinct(by: \.id)
+    result.risks =
+      choice.risks + (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
+    result.ruledOut = (chosen.flatMap(confusions) + matches.flatMap(\.refuted)).distinct(by: \.id)
       .filter { other in !result.causes.contains { $0.id == other.id } }
     let timeline = IncidentTimeline(library: library, base: base, observations: observations)
     result.timeline = timeline.entries(
       causes: accepted.isEmpty ? result.causes : accepted, recovered: result.recovered)
     result.onset = timeline.onset(result.timeline)
-    result.checks = diagnoses.flatMap(checks)
+    result.checks = checks(chosen)
     return result
   }
 
-  /// The causes of one incident, each with its service and the plan of its repair.
-  private func entries(of diagnosis: IncidentDiagnosis) -> [DiagnosedCause] {
-    let text = text(of: diagnosis)
-    return diagnosis.causes.map { scored in
-      var cause = diagnosis.located(scored)
-      guard cause.isAccepted else { return DiagnosedCause(score: cause) }
-      let plan = library.cause(cause.id)?.remedy
-      if scored.incident == nil, scored.service == nil {
-        // No symptom shows where it is, so it is where its findings want a setting changed.
-        let wanted = text.findings(plan?.fixesOf ?? []).flatMap(\.fixes).map(\.service)
-        cause.service = wanted.first { !$0.isEmpty } ?? cause.service
+  /// The causes; the first of each incident has the objects and class of the decisive line.
+  private func entries(_ chosen: [Candidate]) -> [DiagnosedCause] {
+    var seen: Set<String?> = []
+    return chosen.map { candidate in
+      var cause = candidate.cause
+      if seen.insert(cause.incident).inserted, candidate.text != nil,
+        let line = cause.incident.flatMap({ base.decisive[$0] })
+      {
+        if cause.objects.isEmpty { cause.objects = line.objects }
+        // One cause may show as a refused connection, a timeout or an unknown name.
+        if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
+          cause.failureClass = line.failureClass
+        }
       }
-      cause.incident = (cause.incident ?? cause.service).map(base.health.root)
       return DiagnosedCause(
-        score: cause, repair: plan.map { .planned($0, scored, text) },
-        isServiceCertain: scored.service != nil)
+        score: cause, repair: candidate.repair, isServiceCertain: candidate.isServiceCertain)
     }
   }
 
-  /// The causes in the order of their incidents, the accepted ones first.
-  private static func ranked(_ entries: [DiagnosedCause], by incidents: [Incident])
-    -> [DiagnosedCause]
-  {
+  /// The candidates in the order of their incidents, the accepted ones first.
+  private static func ranked(_ chosen: [Candidate], by incidents: [Incident]) -> [Candidate] {
     func rank(_ cause: CauseScore) -> (Int, Int) {
       let index = incidents.firstIndex { $0.root == cause.incident }
       return (cause.isAccepted ? 0 : 1, index ?? incidents.count)
     }
-    return entries.sorted { rank($0.score) < rank($1.score) }
+    return chosen.sorted { rank($0.cause) < rank($1.cause) }
   }
 
-  private func checks(of diagnosis: IncidentDiagnosis) -> [CheckCandidate] {
-    let causes = diagnosis.causes.map { scored in
-      var cause = diagnosis.located(scored)
+  /// The checks of the causes and then of their rivals; a cause that facts show needs none.
+  private func checks(_ chosen: [Candidate]) -> [CheckCandidate] {
+    let open = chosen.filter { $0.cause.confidence != .confirmed }
+    return (open.isEmpty ? Array(chosen.prefix(1)) : open).flatMap { own -> [CheckCandidate] in
+      guard own.isOfFile || own.ground == .mismatch, let text = own.text else { return [] }
+      var cause = own.cause
       // A check runs in the service at fault, unless that one is down.
-      if let name = cause.service, base.health.services[name]?.isDown == true {
-        cause.service = nil
+      if base.health.services[cause.service ?? ""]?.isDown == true { cause.service = nil }
+      let ids = [cause.id] + cause.rivals.map(\.id)
+      return ids.compactMap { id in
+        library.cause(id)?.nextCheck.map { check in
+          CheckCandidate(
+            check: check, score: id == cause.id ? cause : nil, separates: ([id] + ids).distinct(),
+            text: text)
+        }
       }
-      return cause
     }
-    return NextCheckChoice(library: library, text: text(of: diagnosis)).ranked(causes)
   }
 
   /// The past faults, beginning with the root of the latest.
@@ -146,24 +149,16 @@ struct DiagnosisWriter {
     }
   }
 
-  private func ruledOut(in diagnosis: IncidentDiagnosis) -> [RuledOutCause] {
-    let accepted = diagnosis.causes.filter(\.isAccepted)
-    let (observations, text) = (diagnosis.observations, text(of: diagnosis))
-    guard !accepted.isEmpty || !observations.current.isEmpty else { return [] }
-    let confusions = accepted.flatMap { score in
-      (library.cause(score.id)?.confusedWith ?? []).filter { text.holds($0.condition) }.map {
-        let evidence = $0.condition.when.flatMap(observations.ids)
-        return RuledOutCause(
-          id: $0.cause, title: $0.title, because: text.filled($0.because),
-          evidence: evidence.isEmpty ? Array(score.supporting.prefix(1)) : evidence,
-          misleadingMessage: $0.message)
-      }
+  /// The diagnoses that are often mistaken for an accepted cause.
+  private func confusions(with candidate: Candidate) -> [RuledOutCause] {
+    let cause = candidate.cause
+    guard cause.isAccepted, let text = candidate.text else { return [] }
+    return (library.cause(cause.id)?.confusedWith ?? []).filter { text.holds($0.condition) }.map {
+      let evidence = $0.condition.when.flatMap(text.observations.ids)
+      return RuledOutCause(
+        id: $0.cause, title: $0.title, because: text.filled($0.because),
+        evidence: evidence.isEmpty ? Array(cause.supporting.prefix(1)) : evidence,
+        misleadingMessage: $0.message)
     }
-    let refuted = diagnosis.sorting.refuted.filter { !$0.because.isEmpty }.map {
-      RuledOutCause(
-        id: $0.cause.id, title: $0.cause.title, because: text.filled($0.because),
-        evidence: $0.evidence)
-    }
-    return confusions + refuted
   }
 }

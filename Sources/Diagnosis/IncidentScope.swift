@@ -32,7 +32,7 @@ struct IncidentScope {
     let refuted = whole.refutedFindings
     base.findings = FindingSet(
       whole.findings.all.filter { finding in
-        guard !refuted.contains(finding) else { return false }
+        guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding) else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
         }
@@ -48,15 +48,23 @@ struct IncidentScope {
     (self.incident, self.base, self.isMain, self.members) = (incident, base, isMain, members)
   }
 
+  /// What connects a cause with a failure; that a service has a risk and also fails does not.
+  func link(_ cause: CauseScore, _ evidence: [Finding]) -> Candidate.Link? {
+    guard evidence.contains(where: \.isSymptom) else { return nil }
+    if isExplained(by: evidence) { return .sameClass }
+    guard provesHiddenFault(cause, evidence) else { return nil }
+    return concernsBlamedPeer(evidence) ? .sameClass : .proof
+  }
+
   /// Whether the evidence of a cause lies in this incident.
   ///
   /// Clients log the same errors whatever stopped a service, so if the root is down only its own
   /// evidence counts. That a root in a crash loop does not run is true only between its runs.
-  func isExplained(by evidence: [Finding]) -> Bool {
+  private func isExplained(by evidence: [Finding]) -> Bool {
     guard let incident else { return false }
     let isRootDown = base.health.services[incident.root]?.isDown == true
     let isRootLooping = base.health.services[incident.root]?.isLooping == true
-    return evidence.contains { finding in
+    return evidence.filter(\.isSymptom).contains { finding in
       guard let name = finding.service else { return isMain }
       guard members.contains(name), finding.severity != .info || finding.kind == .log else {
         return false
@@ -70,13 +78,12 @@ struct IncidentScope {
 
   /// Whether a cause may hold although no service shows a symptom of it.
   ///
-  /// This needs a state from an API or the engine, or a log line about data or a cluster. A wrong
-  /// setting or a single error is not enough.
-  func provesHiddenFault(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
-    guard isMain, !evidence.contains(where: { $0.service.map(members.contains) ?? false }) else {
-      return false
-    }
-    return evidence.contains { finding in
+  /// This needs a finding that is a proof, a log line about data or a cluster, or an error together
+  /// with the setting that causes it.
+  private func provesHiddenFault(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
+    let observed = evidence.filter { $0.role != .setting }.compactMap(\.service)
+    guard isMain, members.isDisjoint(with: observed) else { return false }
+    return evidence.filter(\.isSymptom).contains { finding in
       let state = finding.service.flatMap { base.health.services[$0]?.status.state }
       // Nothing shows that this service works, so all that is known of it counts.
       if state == .unknown || base.health.services.isEmpty { return true }
@@ -88,26 +95,37 @@ struct IncidentScope {
       if base.incidental.contains(finding) {
         return isBackedBySetting && finding.severity >= .warning && cause.isAccepted
       }
-      // A line of every start does not turn a single error into a fault: `Skipping initialization`.
-      if finding.kind == .log, finding.severity == .info, !isBackedBySetting,
-        evidence.contains(where: base.incidental.contains)
-      {
+      // A line of every start is no symptom: `Skipping initialization`.
+      guard finding.role == .proof || finding.kind == .log && finding.severity != .info else {
         return false
       }
-      guard cause.isAccepted else {
-        return isBackedBySetting || finding.kind == .api
-          || finding.kind != .compose && finding.severity == .error
-      }
-      return finding.kind != .compose && (finding.kind != .container || finding.severity != .info)
+      return cause.isAccepted || isBackedBySetting || finding.kind == .api
+        || finding.severity == .error
     }
   }
 
   /// Whether the evidence is about a seemingly healthy service that the root cannot reach.
-  func concernsBlamedPeer(_ evidence: [Finding]) -> Bool {
+  private func concernsBlamedPeer(_ evidence: [Finding]) -> Bool {
     guard let root = incident.flatMap({ base.health.services[$0.root] }), root.blamesPeer else {
       return false
     }
     return evidence.contains { $0.service.map(root.status.dependsOn.contains) ?? false }
+  }
+}
+
+extension EvidenceBase {
+  /// Whether a finding is about variables without a value, none of which an error names.
+  fileprivate func isUnrelatedVariable(_ finding: Finding) -> Bool {
+    guard finding.role == .setting, finding.id.contains("/variable-") else { return false }
+    let names = Set(["variable", "setting"].flatMap { finding.values[$0] ?? [] })
+    let errors = findings.all.filter { $0.isSymptom && $0.severity != .info }
+    let texts =
+      (errors.flatMap(\.samples) + decisive.values.map(\.evidence)).map(\.text)
+      + errors.flatMap { $0.values["variable"] ?? [] }
+    return texts.allSatisfy { text in
+      let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+      return !words.contains { names.contains(String($0)) || names.contains($0.uppercased()) }
+    }
   }
 }
 

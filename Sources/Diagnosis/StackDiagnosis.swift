@@ -24,6 +24,8 @@ package struct StackDiagnosis {
   package var isErrorLocated = false
   /// Sentences on what could not be examined, which end the summary.
   package var caveats: [String] = []
+  /// The choice of the table, which `--explain` prints.
+  var choice = CauseChoice()
 
   init(_ base: EvidenceBase, proving faults: [ProvenFault] = []) {
     let health = base.health.including(faults)
@@ -32,6 +34,9 @@ package struct StackDiagnosis {
 
   package var causes: [CauseScore] { entries.map(\.score) }
 
+  /// The findings on which only a cause rests.
+  package var ownFindings: [Finding] { choice.chosen.compactMap(\.finding) }
+
   package var verdict: Assessment.Verdict { VerdictTable(self).decision.verdict }
 
   /// The command that gathers the most useful missing input, while no cause explains a fault.
@@ -39,39 +44,6 @@ package struct StackDiagnosis {
     let verdict = verdict
     let isOpen = verdict == .unknown || verdict == .faulty && !causes.contains(where: \.isAccepted)
     return isOpen ? WantedEvidence(base: base).check : nil
-  }
-
-  /// The likely and confirmed causes of an incident; nil stands for those outside of any.
-  package func acceptedCauses(of root: String?) -> [CauseScore] {
-    causes.filter { $0.isAccepted && $0.incident == root }
-  }
-
-  /// Refines each incident's first cause with the objects and class of its decisive line.
-  package mutating func refineCauses(by lines: [DecisiveLine]) {
-    var refined: Set<String?> = []
-    for (index, cause) in causes.enumerated() where refined.insert(cause.incident).inserted {
-      guard let line = lines.first(where: { $0.service == cause.incident }) else { continue }
-      if cause.objects.isEmpty { entries[index].score.objects = line.objects }
-      // One cause may show as a refused connection, a timeout or an unknown name.
-      if cause.failureClass?.isAboutPeer == true, line.failureClass?.isAboutPeer == true {
-        entries[index].score.failureClass = line.failureClass
-      }
-    }
-  }
-
-  /// Makes a cause that facts show the first of its incident, and drops those that it replaces.
-  ///
-  /// Such a cause needs no check.
-  package mutating func lead(
-    with cause: CauseScore, _ repair: Repair?, replacing isReplaced: (CauseScore) -> Bool
-  ) {
-    let index = causes.firstIndex { $0.incident == cause.incident || !$0.isAccepted }
-    entries.removeAll {
-      $0.score.incident == cause.incident && (!$0.score.isAccepted || isReplaced($0.score))
-    }
-    entries.insert(
-      DiagnosedCause(score: cause, repair: repair), at: min(index ?? .max, entries.count))
-    checks = []
   }
 }
 

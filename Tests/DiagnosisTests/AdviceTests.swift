@@ -38,18 +38,6 @@ import Testing
     #expect(Self.assessment(diagnosis).causes.map(\.service) == ["app"])
   }
 
-  @Test func aReplacedCauseGetsNoRemedy() {
-    let observed = CauseScore(observed: "c/d", "It was not started", service: "app")
-    for isReplaced in [true, false] {
-      var diagnosis = Self.diagnosis(changing: nil)
-      diagnosis.lead(with: observed, .stated(Remedy(cause: "c/d", title: "Start it"))) { _ in
-        isReplaced
-      }
-      let expected = isReplaced ? ["c/d"] : ["c/d", "a/b"]
-      #expect(Self.assessment(diagnosis).remedies.map(\.cause) == expected)
-    }
-  }
-
   @Test func aCaveatEndsTheSummary() {
     var diagnosis = Self.diagnosis(changing: nil)
     #expect(Assessment(diagnosis).summary == "It is broken.")

@@ -66,9 +66,9 @@ remedy:
       otherwise:
         - do: 'Give it the unused volume {found.spare}, which may still contain its earlier data'
           set: {'volumes.{data-path}': '{found.spare}:{data-path}'}
-        - do: 'Give it its own volume'
+        - do: 'Give it its own volume, in place of {found.volume}'
           set: {'volumes.{data-path}': '{service}-data:{data-path}'}
-        - do: 'Give this service a volume of its own'
+        - do: 'Find the other container that uses this folder, and give one of the two a volume of its own'
     - do: Check that the data of each Weaviate node fits its name
       why: under another name, a node does not serve the collections with factor 1
       command: '{cluster:verify} --names'

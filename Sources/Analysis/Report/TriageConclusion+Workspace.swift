@@ -29,7 +29,10 @@ extension TriageConclusion {
       }), let written = evidence.project?[service: container.service]
     else { return false }
     return (finding.values["setting"] ?? finding.values["variable"] ?? []).allSatisfy { name in
-      container.variable(name).map { $0 != written[environment: name]?.value } ?? false
+      if let value = container.variable(name) { return value != written[environment: name]?.value }
+      if name.hasPrefix("command") { return container.command != written.command?.value }
+      // Of ports, mounts and the image, only what the container has counts.
+      return written.settings.contains { $0.path == name }
     }
   }
 }

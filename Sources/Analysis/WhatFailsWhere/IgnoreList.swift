@@ -44,6 +44,8 @@ struct IgnoreList {
 
   func covers(_ finding: Finding) -> Bool { covers(finding.id, of: finding.service) }
 
+  func covers(_ cause: CauseScore) -> Bool { covers(cause.id, of: cause.service) }
+
   /// Whether the finding that a symptom would give is ignored.
   func covers(_ symptom: Symptom, of service: String) -> Bool {
     let id =

@@ -5,12 +5,9 @@ import Findings
 import StackModel
 
 /// Finds a service without a container that a failing client needs.
-struct AbsentPeer {
+struct AbsentPeer: CauseSource {
   let stack: ObservedStack
   let project: ComposeProject
-
-  /// The classes of failure that follow from a host without a container.
-  private static let ofAbsence: Set<FailureClass?> = [.nameNotResolved, .peerUnreachable]
 
   /// The services that were not started; a bundle may also just leave out an active one.
   private var absent: [ComposeService] {
@@ -19,20 +16,17 @@ struct AbsentPeer {
     }
   }
 
-  func explain(_ explained: inout ExplainedStack) {
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     let absent = absent
-    guard !absent.isEmpty else { return }
-    for client in explained.diagnosis.incidents.prefix(16).map(\.root) {
-      // A product's own cause about that service knows more.
-      guard let (peer, confidence) = needed(by: client, among: absent, explained),
-        explained.diagnosis.acceptedCauses(of: client).allSatisfy({ $0.service != peer.name })
-      else { continue }
+    return incidents.map(\.root).compactMap { client in
+      guard let (peer, link) = needed(by: client, among: absent) else { return nil }
       let profile = peer.isActive ? nil : peer.profiles.first
       let state = profile.map { "whose profile \($0.value) is not active" }
-      var cause = ObservedCause(
+      var cause = Candidate(
         profile == nil ? .notStarted : .profileInactive,
-        "\(client) needs \(peer.name), \(state ?? "which was not started")", service: client,
-        confidence: confidence, failureClass: .nameNotResolved)
+        "\(client) needs \(peer.name), \(state ?? "which was not started")", link: link,
+        service: client,
+        confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
       if let profile {
         cause.mark(
           profile.value, in: stack.line(profile.origin.line, of: profile.origin.file),
@@ -43,31 +37,27 @@ struct AbsentPeer {
         "Start \(peer.name)" + (profile.map { " with the profile \($0.value)" } ?? ""),
         command: stack.compose(options + ["up", "-d", "--no-recreate", peer.name, client]))
       cause.advise([start])
-      explained.lead(with: cause, stack.ignored)
+      (cause.ground, cause.peer) = (.absentPeer, peer.name)
+      return cause
     }
   }
 
   /// The service that the client's error names, or else its settings unless the error points
   /// elsewhere.
-  private func needed(
-    by client: String, among absent: [ComposeService], _ explained: ExplainedStack
-  )
-    -> (ComposeService, Confidence)?
-  {
-    guard stack.container(of: client) != nil else { return nil }
+  private func needed(by client: String, among absent: [ComposeService]) -> (
+    ComposeService, Candidate.Link
+  )? {
+    guard !absent.isEmpty, stack.container(of: client) != nil else { return nil }
     let model = stack.model
     let line = stack.decisive[client]
-    let isAbsence = Self.ofAbsence.contains(line?.failureClass)
+    let isAbsence = line?.failureClass?.followsFromAbsentPeer == true
     let logged = model.directory.services(in: line?.evidence.text ?? "", acceptsBareNames: true)
     if isAbsence, let named = absent.first(where: { logged.contains($0.name) }) {
-      return (named, .confirmed)
+      return (named, .named)
     }
-    // An error that names another host, or a known cause, speaks against the setting.
-    let causes = explained.diagnosis.acceptedCauses(of: client)
-    guard line?.objects.isEmpty != false,
-      causes.allSatisfy({ $0.id == OwnCode.causeID || Self.ofAbsence.contains($0.failureClass) })
-    else { return nil }
+    // An error that names another host speaks against the setting.
+    guard line?.objects.isEmpty != false else { return nil }
     let configured = model.servers(of: client)
-    return absent.first { configured.contains($0.name) }.map { ($0, .likely) }
+    return absent.first { configured.contains($0.name) }.map { ($0, .brokenConnection) }
   }
 }

@@ -34,73 +34,68 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .jobFailed: "A service that others wait for ended with an error"
     }
   }
+
+  /// The row of the table in which the state competes with other causes.
+  fileprivate var ground: CauseGround {
+    switch self {
+    case .fileRefused: .refusedFiles
+    case .notRecreated: .pendingEdit
+    case .imageOutdated: .oldImage
+    case .orphan: .portHolder
+    case .jobFailed: .failedJob
+    default: .noContainer
+    }
+  }
 }
 
-/// A cause that facts show, with the finding that it rests on and its remedy.
-struct ObservedCause {
-  var cause: CauseScore
-  var finding: Finding
-  var remedy: Remedy?
-
+extension Candidate {
+  /// A cause that facts show, with a finding of the same id.
   init(
-    _ id: String, _ title: String, service: String? = nil, confidence: Confidence = .confirmed,
-    failureClass: FailureClass? = nil
+    _ ground: CauseGround, link: Link?, _ id: String, _ title: String, service: String? = nil,
+    confidence: Confidence = .confirmed, failureClass: FailureClass? = nil
   ) {
-    cause = CauseScore(
-      observed: id, title, service: service, confidence: confidence, failureClass: failureClass)
+    self.init(
+      ground, link: link,
+      CauseScore(
+        observed: id, title, service: service, confidence: confidence, failureClass: failureClass))
     cause.supporting = [id]
     finding = Finding(
       id: id, kind: .compose, severity: .error, title: title, subject: service.map(Subject.service))
   }
 
+  /// A state of compose, which is no cause until it has a link.
   init(
-    _ state: ComposeState, _ title: String, service: String? = nil,
+    _ state: ComposeState, _ title: String, link: Link? = nil, service: String? = nil,
     confidence: Confidence = .confirmed, failureClass: FailureClass? = nil
   ) {
     self.init(
-      state.rawValue, title, service: service, confidence: confidence, failureClass: failureClass)
+      state.ground, link: link, state.rawValue, title, service: service, confidence: confidence,
+      failureClass: failureClass)
     cause.explanation = state.summary + "."
     cause.isComposeState = true
   }
 
+  /// A state that causes no failure, with the command that ends it.
+  init(risk state: ComposeState, of service: String?, _ text: String, command: String? = nil) {
+    self.init(state, text, service: service)
+    risk = Risk(pending: state.rawValue, text, command: command)
+  }
+
   /// Marks a part of a line of a project file, with a note on it.
   mutating func mark(_ part: String, in line: Evidence, _ note: String) {
-    (finding.samples, finding.title, finding.values["marked"]) = ([line], note, [part])
+    finding?.samples = [line]
+    finding?.title = note
+    finding?.values["marked"] = [part]
+  }
+
+  /// Rests the cause on a line of a log or of compose's output.
+  mutating func quote(_ line: Evidence?) {
+    finding?.kind = .log
+    finding?.samples = [line].compactMap { $0 }
   }
 
   /// Sets steps that a person takes; the first one is the remedy's title.
   mutating func advise(_ steps: [Remedy.Step], danger: String? = nil) {
     remedy = Remedy(cause: cause.id, title: steps.first?.action ?? "", danger: danger, steps: steps)
-  }
-}
-
-extension ExplainedStack {
-  /// Puts a cause first in the incident of its service, unless the user ignores it.
-  mutating func lead(
-    with observed: ObservedCause, _ ignored: IgnoreList,
-    replacing isReplaced: (CauseScore) -> Bool = { _ in true }
-  ) {
-    guard !ignored.covers(observed.finding) else { return }
-    var cause = observed.cause
-    cause.incident =
-      cause.incident
-      ?? diagnosis.incidents.first { ([$0.root] + $0.affected).contains(cause.service ?? "") }?
-      .root
-    findings.append(observed.finding)
-    diagnosis.lead(with: cause, observed.remedy.map(Repair.stated), replacing: isReplaced)
-  }
-
-  /// Lists a state that causes no failure before the other risks, unless the user ignores it.
-  mutating func note(
-    _ state: ComposeState, of service: String?, _ text: String, command: String?,
-    _ ignored: IgnoreList
-  ) {
-    let finding = Finding(
-      id: state.rawValue, kind: .compose, severity: .warning, title: text,
-      subject: service.map(Subject.service))
-    guard !ignored.covers(finding) else { return }
-    diagnosis.risks.insert(
-      Risk(pending: state.rawValue, text, command: command),
-      at: diagnosis.risks.count(where: \.isPending))
   }
 }

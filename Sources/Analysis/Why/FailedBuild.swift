@@ -56,7 +56,7 @@ struct FailedBuild {
   }
 
   /// The cause; `decisive` is quoted if the step printed it, and else the step's last error.
-  func cause(decisive: DecisiveLine?) -> ObservedCause {
+  func cause(decisive: DecisiveLine?) -> Candidate {
     let words = instruction.split(separator: " ")
     var length = 0
     let kept = words.prefix { word in
@@ -67,13 +67,13 @@ struct FailedBuild {
     let ofService = service.map { " of \($0)" } ?? ""
     // The program that a step lacks is not the container's start command.
     let failureClass = decisive?.failureClass
-    var cause = ObservedCause(
+    var cause = Candidate(
       .buildFailed, "Build step \(position)\(ofService) failed: \(step)",
       failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
     let error =
       output.first { $0.line == decisive?.evidence.line }
       ?? output.last { $0.text.lowercased().contains("error") } ?? output.last
-    (cause.finding.kind, cause.finding.samples) = (.log, [error].compactMap { $0 })
+    cause.quote(error)
     cause.advise([
       Remedy.Step(
         "Correct that step of the Dockerfile, or provide what it lacks in a step before it. Until "

@@ -7,41 +7,27 @@ import Remedies
 import ReportModel
 
 /// Words the failure of what runs once: a job that others wait for, or a database's init script.
-struct FailedJobs {
+struct FailedJobs: CauseSource {
   let stack: ObservedStack
 
   private static let scriptFolder = "/docker-entrypoint-initdb.d/"
 
-  func explain(_ explained: inout ExplainedStack) {
-    for incident in explained.diagnosis.incidents.prefix(16) {
-      let causes = explained.diagnosis.acceptedCauses(of: incident.root)
-      // A cause about a peer or a setting says more than that the job failed.
-      guard causes.allSatisfy(Self.isGeneral), let line = stack.decisive[incident.root] else {
-        continue
-      }
-      let code = explained.code.first { $0.service == incident.root }
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    incidents.compactMap { stack.decisive[$0.root] }.compactMap { line in
+      let code = stack.code(of: line)
       if let code, code.path.hasPrefix(Self.scriptFolder), code.path.hasSuffix(".sql") {
-        halfInitialised(code, causes.first, &explained)
-      } else if let job = job(incident.root, line, code, isExplained: !causes.isEmpty) {
-        explained.lead(with: job, stack.ignored)
+        return halfInitialised(code)
       }
+      return job(line.service, line, code)
     }
   }
 
-  private static func isGeneral(_ cause: CauseScore) -> Bool {
-    ["app/unhandled-error", "failure/program-bug", "failure/database-not-prepared"]
-      .contains(cause.id)
-  }
-
-  private func halfInitialised(
-    _ code: CodeLocation, _ old: CauseScore?, _ explained: inout ExplainedStack
-  ) {
+  private func halfInitialised(_ code: CodeLocation) -> Candidate {
     let (service, script) = (code.service, code.file ?? code.path)
     var cause = CauseScore(
-      observed: old?.id ?? "failure/database-not-prepared",
+      observed: "failure/database-not-prepared",
       "\(service) is half initialised: \(script.lastPathPart ?? script) failed at its first start",
       service: service, failureClass: .databaseNotPrepared)
-    (cause.incident, cause.supporting) = (service, old?.supporting ?? [])
     cause.facts = [
       "The image runs its scripts only on an empty volume, so neither this one nor those after it "
         + "will run again."
@@ -62,28 +48,27 @@ struct FailedJobs {
     steps.append(Remedy.Step("Run it yourself, and any later script", command: command))
     let danger =
       "The statements before line \(code.line) have run. Leave them out, or rows may be added twice."
-    let remedy = Remedy(
-      cause: cause.id, title: steps[0].action, danger: code.line > 1 ? danger : nil, steps: steps)
-    explained.diagnosis.lead(with: cause, .stated(remedy)) { _ in true }
+    var candidate = Candidate(.initScript, link: .named, cause)
+    candidate.advise(steps, danger: code.line > 1 ? danger : nil)
+    return candidate
   }
 
-  private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?, isExplained: Bool)
-    -> ObservedCause?
-  {
+  private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?) -> Candidate? {
     let waiting = (stack.project?.services ?? []).filter { service in
       service.isActive
         && service.dependencies.contains { $0.service == name && $0.condition == .completed }
     }.map(\.name)
     guard !waiting.isEmpty, let state = stack.container(of: name)?.state, state.status == "exited",
-      state.exitCode != 0, code != nil || !isExplained
+      state.exitCode != 0
     else { return nil }
     let place = code.map { " at \($0.location)" } ?? ""
-    var cause = ObservedCause(
+    var cause = Candidate(
       .jobFailed,
       "\(name) failed\(place), and \(waiting.listed(max: 3)) "
-        + (waiting.count == 1 ? "waits" : "wait") + " for it", service: name,
+        + (waiting.count == 1 ? "waits" : "wait") + " for it", link: code == nil ? .proof : .named,
+      service: name,
       failureClass: line.failureClass)
-    (cause.finding.kind, cause.finding.samples) = (.log, [line.evidence])
+    cause.quote(line.evidence)
     let isBuilt = stack.project?[service: name]?.build != nil
     let known = ([name] + waiting).map { stack.known[$0] ?? KnownService($0) }
     let operations =

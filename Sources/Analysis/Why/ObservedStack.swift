@@ -15,13 +15,13 @@ struct ObservedStack {
   /// The stack traces of each service, each with the line of its error.
   let traces: [String: [(error: Evidence, trace: StackTrace)]]
   let decisive: [String: DecisiveLine]
-  let ignored: IgnoreList
+  let findings: FindingSet
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]
 
   init(_ stack: ExaminedStack, _ known: KnownStack, _ assessed: AssessedFindings) {
-    (evidence, model, self.known, ignored) = (stack.evidence, stack.model, known, stack.ignored)
+    (evidence, model, self.known, findings) = (stack.evidence, stack.model, known, assessed.all)
     (traces, decisive) = (assessed.traces, assessed.decisive)
     let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
     containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }

@@ -1,3 +1,4 @@
+import Health
 import Basics
 package import ComposeFile
 import Diagnosis
@@ -7,24 +8,20 @@ import Remedies
 import ReportModel
 
 /// Leads from the stack trace of a failing service to the project's source file.
-struct OwnCode {
+struct OwnCode: CauseSource {
   let stack: ObservedStack
 
-  static let causeID: String = "app/unhandled-error"
+  private static let causeID: String = "app/unhandled-error"
 
-  /// Words the causes that lie in the user's code.
-  func explain(_ lines: [DecisiveLine], in diagnosis: inout StackDiagnosis) {
-    for line in lines where diagnosis.incidents.contains(where: { $0.root == line.service }) {
-      guard let trace = stack.trace(of: line) else { continue }
-      explain(location(of: trace, in: line.service), trace, in: &diagnosis)
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    incidents.compactMap { incident in
+      stack.decisive[incident.root].flatMap(stack.trace).flatMap { candidate($0, in: incident) }
     }
   }
 
   /// The places of the decisive lines' errors, and of the single errors of working services.
   func locations(of lines: [DecisiveLine], _ services: [ServiceStatus]) -> [CodeLocation] {
-    let decisive = lines.compactMap { line in
-      stack.trace(of: line).map { location(of: $0, in: line.service) }
-    }
+    let decisive = lines.compactMap(stack.code)
     let noted = services.compactMap { service -> CodeLocation? in
       guard !decisive.contains(where: { $0.service == service.name }) else { return nil }
       let trace = traces(of: service).first { Self.note(on: $0, in: service) != nil }
@@ -54,7 +51,7 @@ struct OwnCode {
   }
 
   /// The innermost frame that lies in a project file, or else the innermost one.
-  private func location(of trace: StackTrace, in service: String) -> CodeLocation {
+  fileprivate func location(of trace: StackTrace, in service: String) -> CodeLocation {
     let known = stack.workspace?.services[service]
     func source(_ frame: StackFrame) -> Workspace.SourceLine? {
       known?.sources.first { $0.path == frame.path && $0.line == frame.line }
@@ -75,37 +72,37 @@ struct OwnCode {
   }
 
   /// Replaces the advice for somebody else's program, unless the code is known to be that.
-  private func explain(
-    _ code: CodeLocation, _ trace: StackTrace, in diagnosis: inout StackDiagnosis
-  ) {
-    let service = code.service
-    let causes = diagnosis.acceptedCauses(of: service)
+  private func candidate(_ trace: StackTrace, in incident: IncidentSymptoms) -> Candidate? {
+    let service = incident.root
+    let code = location(of: trace, in: service)
     let written = stack.project?[service: service]
     let isOwn = code.file != nil || written?.build != nil
-    guard causes.allSatisfy({ [Self.causeID, "failure/program-bug"].contains($0.id) }) else {
-      return
-    }
-    guard !causes.isEmpty || isOwn && trace.isMistakeInCode,
+    guard incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
       isOwn || written == nil && stack.known[service]?.product == nil
-    else {
-      diagnosis.isErrorLocated = true
-      return
-    }
-    var cause =
-      causes.first
-      ?? CauseScore(observed: Self.causeID, "", service: service, failureClass: .programBug)
-    (cause.incident, cause.title, cause.explanation) = (service, code.error, "")
+    else { return nil }
+    let cause = CauseScore(
+      observed: Self.causeID, code.error, service: service, failureClass: .programBug)
+    var candidate = Candidate(.ownCode, link: .named, cause)
     let advice = CodeRemedy(stack: stack.known, service: service, cause: cause.id)
     let isMounted = written?.projectFile(mountedAt: code.path) != nil
     // An error such as a refused connection is raised in code that may be right.
-    let isMistake = trace.isMistakeInCode || cause.id != Self.causeID
-    let remedy =
+    let isMistake =
+      trace.isMistakeInCode
+      || stack.findings.finding(FailureID.of(.programBug), about: .service(service)) != nil
+    candidate.remedy =
       isOwn
       ? advice.remedy(
         at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
         isBuilt: !isMounted && written?.build != nil)
       : isMistake ? advice.remedy(ofUnknownAuthorAt: code.location) : nil
-    diagnosis.lead(with: cause, remedy.map(Repair.stated)) { _ in true }
+    return candidate
+  }
+}
+
+extension ObservedStack {
+  /// The place in source code where the error of a line was raised.
+  func code(of line: DecisiveLine) -> CodeLocation? {
+    trace(of: line).map { OwnCode(stack: self).location(of: $0, in: line.service) }
   }
 }
 

@@ -9,7 +9,7 @@ import ReportModel
 import StackModel
 
 /// Finds the edits of settings and source files that a service's container has not got yet.
-struct PendingEdits {
+struct PendingEdits: CauseSource {
   private let stack: ObservedStack
   private let service: ComposeService
   private let container: ContainerInspection
@@ -20,11 +20,6 @@ struct PendingEdits {
   private var newerSources: [String] = []
 
   private var name: String { service.name }
-
-  /// The classes of failure that newer source files may end.
-  private static let ofSource: Set<FailureClass?> = [
-    nil, .programBug, .moduleMissing, .startCommandBroken, .fileMissing,
-  ]
 
   /// Nil unless the service has a container that was made from the files.
   init?(of service: ComposeService, in project: ComposeProject, _ stack: ObservedStack) {
@@ -64,88 +59,79 @@ struct PendingEdits {
       && known.files.contains { $0.role == .settings && $0.saved > created }
   }
 
-  /// Makes the edits the cause of the service's failure if they concern it, or else a risk.
-  func explain(_ explained: inout ExplainedStack) {
-    let diagnosis = explained.diagnosis
-    let incident = diagnosis.incidents.first { incident in
-      incident.root == name
-        || diagnosis.acceptedCauses(of: incident.root).contains { $0.service == name }
-    }
-    let causes = incident.map { diagnosis.acceptedCauses(of: $0.root) } ?? []
-    let isStillWrong = causes.contains { Self.restsOnFiles($0, diagnosis.base) }
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    let incident = incidents.first { $0.services.contains(name) }
     let line = incident.flatMap { stack.decisive[name] ?? stack.decisive[$0.root] }
-    if incident != nil, !isStillWrong,
-      let change = changes.first(where: { concerns($0, line, causes) })
-    {
+    let own = incident?.root == name ? incident : nil
+    var all = [
+      settings(incident, line), own.flatMap { _ in unread(named: line) }, image(own, line),
+    ]
+    for index in all.indices { all[index]?.cause.incident = incident?.root }
+    return all.compactMap { $0 }
+  }
+
+  /// The edit that the failure concerns, or else all edits as a risk.
+  private func settings(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
+    if let incident, let change = changes.first(where: { concerns($0, line, incident) }) {
       var cause = notRecreated(change)
-      cause.cause.failureClass = causes.first?.failureClass ?? line?.failureClass
-      return explained.lead(with: cause, stack.ignored)
+      cause.cause.failureClass = incident.classes.first ?? line?.failureClass
+      return cause
     }
-    if isEdited, !changes.isEmpty || known?.hasOtherSettings == true, !isStillWrong {
-      let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
-      explained.note(
-        .notRecreated, of: name,
-        "\(name) has not got your edit of \(list); a restart does not apply it.",
-        command: safeCommand(.recreate(.named)), stack.ignored)
-    }
-    if incident?.root == name, !isStillWrong { noteUnread(named: line, &explained) }
+    guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
+    let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
+    return Candidate(
+      risk: .notRecreated, of: name,
+      "\(name) has not got your edit of \(list); a restart does not apply it.",
+      command: safeCommand(.recreate(.named)))
+  }
+
+  private func image(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
     guard !newerSources.isEmpty || known?.hasNewerImage == true && service.build != nil else {
-      return
+      return nil
     }
     let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
     let title = "\(name) still runs the old \(what)"
-    // Without a cause the class of the line may be a guess, which a stack trace outweighs.
-    let isRaised = explained.code.contains { $0.service == name && $0.isEditedSince }
-    let classes =
-      causes.isEmpty ? [isRaised ? .programBug : line?.failureClass] : causes.map(\.failureClass)
-    guard incident?.root == name, classes.allSatisfy(Self.ofSource.contains) else {
-      return explained.note(
-        .imageOutdated, of: name, title + ".", command: safeCommand(.recreate(.built)),
-        stack.ignored)
-    }
-    var cause = ObservedCause(
-      .imageOutdated, title, service: name, failureClass: classes.first ?? nil)
+    // The class of an unknown line may be a guess, which a stack trace outweighs.
+    let isRaised = line.flatMap(stack.code)?.isEditedSince == true
+    let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
+    let isLinked = incident != nil && failureClass?.mayLieInSource != false
+    var cause = Candidate(
+      .imageOutdated, title, link: isLinked ? .sameClass : nil, service: name,
+      failureClass: failureClass)
     cause.cause.facts = [
       newerSources.isEmpty
         ? "The image was built again after the container was created."
         : "The image was built before that was saved, and neither restart nor up builds it again."
     ]
     cause.remedy = remedy(cause.cause.id, "Build and recreate \(name)", .recreate(.built))
-    explained.lead(with: cause, stack.ignored)
+    cause.risk = Risk(pending: cause.cause.id, title + ".", command: safeCommand(.recreate(.built)))
+    return cause
   }
 
-  /// Whether a cause rests on a wrong value in the files as they are now.
-  private static func restsOnFiles(_ cause: CauseScore, _ base: EvidenceBase) -> Bool {
-    cause.mismatch != nil
-      || cause.supporting.flatMap { base.findings.all($0) }.contains {
-        $0.kind == .compose && $0.severity >= .warning
-      }
-  }
-
-  /// Notes a mounted file that the error names, and that was saved after the last failure.
-  private func noteUnread(named line: DecisiveLine?, _ explained: inout ExplainedStack) {
+  /// A mounted file that the error names, and that was saved after the last failure.
+  private func unread(named line: DecisiveLine?) -> Candidate? {
     guard let failed = stack.lastError(of: name), let started = container.state.started,
-      !explained.code.contains(where: { $0.service == name && $0.isEditedSince })
-    else { return }
+      line.flatMap(stack.code)?.isEditedSince != true
+    else { return nil }
     let paths = (line?.evidence.text ?? "").split { " \"':,()".contains($0) }
     let named = paths.compactMap { service.projectFile(mountedAt: String($0)) }
     let saved = known?.files.first { named.contains($0.path) && $0.saved > max(failed, started) }
-    guard let saved else { return }
-    explained.note(
-      .notRecreated, of: name,
+    guard let saved else { return nil }
+    return Candidate(
+      risk: .notRecreated, of: name,
       "\(saved.path) was saved after that error, and \(name) has not started since.",
-      command: stack.compose("restart", name), stack.ignored)
+      command: stack.compose("restart", name))
   }
 
   /// Whether the failure names the old value or the setting, or is of the setting's kind.
   private func concerns(
-    _ change: PendingChanges.Change, _ line: DecisiveLine?, _ causes: [CauseScore]
+    _ change: PendingChanges.Change, _ line: DecisiveLine?, _ incident: IncidentSymptoms
   ) -> Bool {
-    let text = ([line?.evidence.text ?? "", container.state.error] + causes.flatMap(\.objects))
+    let text = ([line?.evidence.text ?? "", container.state.error] + incident.objects)
       .joined(separator: " ")
     let words = Set(Self.words(text))
     let (old, new) = (Self.words(change.old ?? ""), Self.words(change.new ?? ""))
-    let classes = Set(causes.map(\.failureClass) + [line?.failureClass])
+    let classes = incident.classes + [line?.failureClass].compactMap { $0 }
     let isVariable = Self.path(change).hasPrefix("environment.")
     if isVariable, words.contains(change.setting) { return true }
     if old.contains(where: { $0.count > 1 && !new.contains($0) && words.contains($0) }) {
@@ -160,12 +146,12 @@ struct PendingEdits {
       && Self.shown(change) == nil
   }
 
-  private func notRecreated(_ change: PendingChanges.Change) -> ObservedCause {
+  private func notRecreated(_ change: PendingChanges.Change) -> Candidate {
     let title =
       change.old == nil
       ? "\(name) has not got the new \(Self.label(change))"
       : "\(name) still has the old \(Self.label(change))"
-    var cause = ObservedCause(.notRecreated, title, service: name)
+    var cause = Candidate(.notRecreated, title, link: .named, service: name)
     let path = Self.path(change)
     let setting = service.settings.first { $0.path == path || $0.path.hasPrefix(path + ".") }
     let uses = service[environment: change.setting]?.variables ?? []

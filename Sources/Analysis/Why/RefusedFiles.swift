@@ -1,11 +1,12 @@
 import Basics
 package import ComposeFile
 import Diagnosis
+import Docker
 import Findings
 import ReportModel
 
 /// Finds the line for which compose refuses a project's files.
-struct RefusedFiles {
+struct RefusedFiles: CauseSource {
   private struct Mistake {
     var origin: (file: String, line: Int)
     /// The part of the line that is wrong; empty for its start.
@@ -15,7 +16,7 @@ struct RefusedFiles {
   }
 
   let stack: ObservedStack
-  let findings: [Finding]
+  let inputs: [TriageReport.Input]
 
   /// The findings of the compose checks that make compose refuse the files.
   private static let refusing: Set<String> = [
@@ -24,24 +25,42 @@ struct RefusedFiles {
     "compose/image-unset", "compose/container-name-twice",
   ]
 
+  /// The refusal is the failure where it left no container, and else a risk.
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    guard var refusal = cause else { return [] }
+    let reason = refusal.finding.flatMap { finding in
+      finding.samples.first.map { "\($0.location): \(finding.title)" }
+    }
+    refusal.link = stack.evidence.engine.inspections.isEmpty ? .proof : nil
+    refusal.risk = Risk(
+      pending: refusal.cause.id,
+      "Compose refuses the files, so no edit takes effect: \(reason ?? refusal.cause.facts.joined())",
+      command: nil)
+    return [refusal]
+  }
+
   /// The cause; nil if compose accepts the files, or nothing shows that it does not.
-  var cause: ObservedCause? {
+  var cause: Candidate? {
     let workspace = stack.workspace
-    guard workspace?.isAccepted != true,
+    // Beside saved logs, or in a paste, a compose file may be an excerpt.
+    let isFileAlone = inputs.filter(\.used).allSatisfy { input in
+      ["compose-file", "env-file"].contains(input.format) && !input.path.contains("#")
+    }
+    guard workspace != nil || isFileAlone, workspace?.isAccepted != true,
       let project = stack.evidence.writtenProject ?? stack.project
     else { return workspace?.refusal.map(Self.unlocated) }
     // Only the project's own machine has the variables of the shell and all files.
     let mistake = parserMistake(project) ?? (workspace == nil ? nil : otherMistake(project))
     guard let mistake else { return workspace?.refusal.map(Self.unlocated) }
-    var cause = ObservedCause(.fileRefused, "Compose refuses \(mistake.origin.file)")
+    var cause = Candidate(.fileRefused, "Compose refuses \(mistake.origin.file)")
     let line = stack.line(mistake.origin.line, of: mistake.origin.file)
     cause.mark(mistake.marked, in: line, mistake.message)
     cause.advise([Remedy.Step(String(mistake.correction.trimming { $0 == "." }))])
     return cause
   }
 
-  private static func unlocated(_ refusal: String) -> ObservedCause {
-    var cause = ObservedCause(.fileRefused, "Compose refuses the project's files")
+  private static func unlocated(_ refusal: String) -> Candidate {
+    var cause = Candidate(.fileRefused, "Compose refuses the project's files")
     cause.cause.facts = [refusal]
     return cause
   }
@@ -88,7 +107,7 @@ struct RefusedFiles {
         correction: "Create \(file.path), or correct its name under env_file")
     }
     guard refusal != nil,
-      let finding = findings.first(where: { Self.refusing.contains($0.id) }),
+      let finding = stack.findings.all.first(where: { Self.refusing.contains($0.id) }),
       let sample = finding.samples.first, let line = sample.line
     else { return nil }
     let advice = finding.proves.split(separator: ". ").dropFirst().last.map(String.init)

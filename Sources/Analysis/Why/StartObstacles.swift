@@ -6,10 +6,33 @@ import Findings
 import ReportModel
 
 /// Finds what keeps `docker compose up` from creating the containers that are missing.
-struct StartObstacles {
+struct StartObstacles: CauseSource {
   let stack: ObservedStack
   let project: ComposeProject
   let workspace: Workspace
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    var causes = all
+    if let service = workspace.namedService.flatMap({ project[service: $0] }),
+      stack.container(of: service.name) == nil, !service.isActive || causes.isEmpty
+    {
+      causes = [notStarted(service)]
+    } else if !workspace.isWhole {
+      return []
+    } else if workspace.plan == nil, workspace.namedService == nil {
+      // People start only a part of a file, so a service without a container is no fault by itself.
+      return causes.map(\.cause).map {
+        Candidate(
+          risk: ComposeState(rawValue: $0.id) ?? .notStarted, of: $0.service, $0.title + ".")
+      }
+    }
+    return (causes.isEmpty ? [notStarted] : causes).map { obstacle in
+      var cause = obstacle
+      (cause.ground, cause.link) = (.noContainer, .proof)
+      cause.remedy?.obstacles += [namesake].compactMap { $0 }
+      return cause
+    }
+  }
 
   /// The active services without a container.
   var missing: [ComposeService] {
@@ -19,7 +42,7 @@ struct StartObstacles {
   }
 
   /// The obstacles, in the order in which compose meets them.
-  var all: [ObservedCause] {
+  var all: [Candidate] {
     let services = missing
     let external = [true, false].flatMap { externals(areNetworks: $0, services) }
     let ports = services.compactMap { TakenPort(stack: stack).expected(for: $0) }
@@ -28,9 +51,9 @@ struct StartObstacles {
   }
 
   /// The cause for a project without any container and without an obstacle.
-  var notStarted: ObservedCause {
+  var notStarted: Candidate {
     let name = workspace.plan?.project ?? "the project"
-    var cause = ObservedCause(.notStarted, "Nothing was started: \(name) has no container")
+    var cause = Candidate(.notStarted, "Nothing was started: \(name) has no container")
     let lacking = missing.filter { workspace.services[$0.name]?.lacksImage == true }
     cause.cause.facts = lacking.prefix(3).map { service in
       guard service.build == nil, let image = service.image else {
@@ -56,14 +79,14 @@ struct StartObstacles {
   }
 
   /// The cause for a service that the user asks about, and that has no container.
-  func notStarted(_ service: ComposeService) -> ObservedCause {
+  func notStarted(_ service: ComposeService) -> Candidate {
     let name = service.name
     guard !service.isActive, let profile = service.profiles.first else {
-      var cause = ObservedCause(.notStarted, "\(name) was not started", service: name)
+      var cause = Candidate(.notStarted, "\(name) was not started", service: name)
       cause.advise([Remedy.Step("Start \(name)", command: stack.compose("up", "-d", name))])
       return cause
     }
-    var cause = ObservedCause(
+    var cause = Candidate(
       .profileInactive, "\(name) was not started: its profile is not active", service: name)
     cause.mark(profile.value, in: line(profile.origin), "compose starts it only with this profile")
     let command = stack.compose("--profile", profile.value, "up", "-d", name)
@@ -82,11 +105,11 @@ struct StartObstacles {
     stack.line(origin.line, of: origin.file)
   }
 
-  private func image(_ service: ComposeService) -> ObservedCause? {
+  private func image(_ service: ComposeService) -> Candidate? {
     let (name, known) = (service.name, workspace.services[service.name])
     guard known?.lacksImage == true else { return nil }
     if let file = known?.missingBuildFile, let origin = service.node["build"]?.origin {
-      var cause = ObservedCause(.buildFailed, "\(name) cannot be built", service: name)
+      var cause = Candidate(.buildFailed, "\(name) cannot be built", service: name)
       cause.mark("build", in: line(origin), "\(file) does not exist")
       cause.advise([Remedy.Step("Create \(file), or correct the path under build"), start()])
       return cause
@@ -94,7 +117,7 @@ struct StartObstacles {
     guard service.build == nil, service.node["pull_policy"]?.text == "never",
       let image = service.image
     else { return nil }
-    var cause = ObservedCause(.imageMissing, "\(name) has no image", service: name)
+    var cause = Candidate(.imageMissing, "\(name) has no image", service: name)
     cause.mark(image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
     let action =
       known?.similarImage.map { "Write \($0) there, if that image is meant" }
@@ -103,7 +126,7 @@ struct StartObstacles {
     return cause
   }
 
-  private func externals(areNetworks: Bool, _ services: [ComposeService]) -> [ObservedCause] {
+  private func externals(areNetworks: Bool, _ services: [ComposeService]) -> [Candidate] {
     let absent = areNetworks ? workspace.missingNetworks : workspace.missingVolumes
     let used = services.flatMap { service in
       areNetworks ? service.networks.map(\.name) : service.volumes.compactMap(\.source)
@@ -118,9 +141,9 @@ struct StartObstacles {
   }
 
   /// The cause for an external network or volume that does not exist.
-  static func external(_ name: String, isNetwork: Bool, then start: Remedy.Step?) -> ObservedCause {
+  static func external(_ name: String, isNetwork: Bool, then start: Remedy.Step?) -> Candidate {
     let kind = isNetwork ? "network" : "volume"
-    var cause = ObservedCause(
+    var cause = Candidate(
       .externalMissing, "The external \(kind) \(name) does not exist", failureClass: .engine)
     let create = Remedy.Step(
       "Create the \(kind), or start the project that creates it",
@@ -130,11 +153,11 @@ struct StartObstacles {
     return cause
   }
 
-  private func name(_ service: ComposeService) -> ObservedCause? {
+  private func name(_ service: ComposeService) -> Candidate? {
     guard let name = service.containerName, let holder = workspace.nameHolders[name.value] else {
       return nil
     }
-    var cause = ObservedCause(
+    var cause = Candidate(
       .nameTaken, "\(service.name) cannot be created: its container name is taken",
       service: service.name)
     let owner = holder.project.map { "of the project \($0)" } ?? "outside of compose"

@@ -6,7 +6,7 @@ import Findings
 import StackModel
 
 /// Names the container or program that holds the host port of a service.
-struct TakenPort {
+struct TakenPort: CauseSource {
   let stack: ObservedStack
 
   private static let causeID = "docker/host-port-taken"
@@ -18,29 +18,30 @@ struct TakenPort {
     }.filter(stack.isOfTheseFiles)
   }
 
-  /// Adds the holder to each cause of a taken port.
-  func explain(_ explained: inout ExplainedStack) {
-    for entry in explained.diagnosis.entries where entry.score.id == Self.causeID {
-      let cause = entry.score
-      let failure = explained.findings.first {
-        $0.id == StartFailure.portTaken.id && $0.service == cause.service
-      }
-      guard let name = cause.service, let port = failure?.values["port"]?.first,
+  /// The holder of each port at which a start failed, and the other orphans as risks.
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    var holders: Set<String> = []
+    let causes = stack.findings.all(StartFailure.portTaken.id).compactMap { failure -> Candidate? in
+      guard let name = failure.service,
+        incidents.contains(where: { $0.services.contains(name) && $0.classes.contains(.portTaken) }
+        ),
+        let port = failure.values["port"]?.first,
         let holder = holder(of: port), stack.project?[service: serviceName(holder)] == nil
-      else { continue }
-      var observed = observed(port, of: name, holder)
-      observed.cause.incident = cause.incident
-      if isOrphan(holder) {
-        explained.lead(with: observed, stack.ignored) { $0.id == Self.causeID }
-        continue
-      }
-      // Another port harms no other project, so that remedy stays.
-      var named = cause
-      (named.title, named.confidence) = (observed.cause.title, .confirmed)
-      named.probability = max(cause.probability, observed.cause.probability)
-      named.facts = ["To keep \(port), stop \(holder.name) instead."]
-      explained.diagnosis.lead(with: named, entry.repair) { $0 == cause }
+      else { return nil }
+      holders.insert(holder.name)
+      var cause = observed(port, of: name, holder)
+      guard !isOrphan(holder) else { return cause }
+      // Another port harms no other project, so the remedy of the cause file stays.
+      (cause.repair, cause.cause.facts) = (nil, ["To keep \(port), stop \(holder.name) instead."])
+      return cause
     }
+    return causes
+      + orphans.filter { stack.workspace != nil && !holders.contains($0.name) }.map { orphan in
+        Candidate(
+          risk: .orphan, of: orphan.service,
+          "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
+          command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" })
+      }
   }
 
   /// What a remedy does that removes the host port, where the cause offers to stop its holder.
@@ -52,7 +53,7 @@ struct TakenPort {
   }
 
   /// The cause for a service without a container, whose start would fail at a port.
-  func expected(for service: ComposeService) -> ObservedCause? {
+  func expected(for service: ComposeService) -> Candidate? {
     service.ports.compactMap { $0.published.map { "\($0.lowerBound)" } }.lazy.compactMap { port in
       stack.workspace?.portHolders[port].map { observed(port, of: service.name, $0) }
     }.first
@@ -75,7 +76,7 @@ struct TakenPort {
   }
 
   private func observed(_ port: String, of service: String, _ holder: Workspace.Holder)
-    -> ObservedCause
+    -> Candidate
   {
     let who =
       isOrphan(holder)
@@ -83,8 +84,9 @@ struct TakenPort {
       : holder.isContainer
         ? "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
         : holder.name
-    var cause = ObservedCause(
-      Self.causeID, "\(service) cannot start: \(who) holds port \(port)", service: service,
+    var cause = Candidate(
+      .portHolder, link: .named, Self.causeID, "\(service) cannot start: \(who) holds port \(port)",
+      service: service,
       failureClass: .portTaken)
     let mapping = stack.project?[service: service]?.ports.first {
       $0.published.map { "\($0.lowerBound)" } == port

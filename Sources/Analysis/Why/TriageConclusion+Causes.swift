@@ -1,3 +1,4 @@
+import ComposeFile
 import Diagnosis
 import Findings
 import ReportModel
@@ -14,23 +15,39 @@ struct ExplainedStack {
 }
 
 extension TriageConclusion {
-  /// Decides why each incident happens: by the cause files, and then by facts that say more.
+  /// Decides why each incident happens.
   func causes(
     of stack: ExaminedStack, _ assessed: AssessedFindings, _ observed: ObservedStack,
     _ base: EvidenceBase
   ) -> ExplainedStack {
-    var diagnosis = Diagnostician(stack.causes).diagnose(base)
+    var diagnosis = Diagnostician(stack.causes).diagnose(
+      base, sources: Self.sources(observed, stack.inputs), isIgnored: stack.ignored.covers)
     stack.product.complete(&diagnosis)
+    diagnosis.isErrorLocated = diagnosis.incidents.contains {
+      observed.decisive[$0.root].flatMap(observed.trace) != nil
+    }
     var findings = assessed.all
-    findings.merge(base.unlistedFindings(of: diagnosis.causes))
+    findings.merge(FindingSet(diagnosis.ownFindings))
     let decisive = Self.decisive(assessed, for: diagnosis, stack.model)
-    diagnosis.refineCauses(by: Array(assessed.decisive.values))
-    let ownCode = OwnCode(stack: observed)
-    ownCode.explain(decisive, in: &diagnosis)
-    var explained = ExplainedStack(
+    return ExplainedStack(
       diagnosis: diagnosis, decisive: decisive,
-      code: ownCode.locations(of: decisive, diagnosis.services), findings: findings.all)
-    ComposeStates(stack: observed, inputs: stack.inputs).explain(&explained)
-    return explained
+      code: OwnCode(stack: observed).locations(of: decisive, diagnosis.services),
+      findings: findings.all)
+  }
+
+  /// The sources of causes beside the cause files and the mismatches; their order does not matter.
+  private static func sources(_ stack: ObservedStack, _ inputs: [TriageReport.Input])
+    -> [any CauseSource]
+  {
+    let refused = RefusedFiles(stack: stack, inputs: inputs)
+    var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
+    // Files that compose refuses say nothing about the containers.
+    guard refused.cause == nil else { return sources }
+    sources += [FailedJobs(stack: stack), TakenPort(stack: stack)]
+    guard let project = stack.project else { return sources }
+    sources.append(AbsentPeer(stack: stack, project: project))
+    sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }
+    guard let workspace = stack.workspace else { return sources }
+    return sources + [StartObstacles(stack: stack, project: project, workspace: workspace)]
   }
 }

@@ -18,7 +18,7 @@ struct SharedVolumes: ComposeCheck {
     var firstUser: [String: (service: ComposeService, mount: VolumeMount)] = [:]
     var found: [Finding] = []
     let spare = spare(stack)
-    for service in stack.services {
+    for service in stack.services where !stack.awaitedToEnd.contains(service.name) {
       guard let mount = service.dataMount else { continue }
       if mount.isReadOnly { found.append(readOnly(service, mount)) }
       if let finding = tiny(service, mount, stack) { found.append(finding) }

@@ -132,6 +132,8 @@ package struct Cause: Sendable {
   package var failureClass: FailureClass?
   /// Whether it is a fallback, reported only if no other cause is accepted.
   var isLastResort = false
+  /// Whether it is an unfinished repair, beside which no other cause is reported.
+  var isOpenRepair = false
   /// Whether a client reports it, and its server is the place of the repair.
   var isAtServer = false
   /// The product that the stack must run; nil for any.

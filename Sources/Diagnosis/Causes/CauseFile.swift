@@ -59,7 +59,7 @@ package struct CauseFile {
   private static let keys = [
     "title", "explanation", "prior", "applies-to", "evidence", "requires", "refuted-by",
     "over-when", "risk-when", "leads-to", "explains", "confused-with", "missing", "next-check",
-    "remedy", "source", "last-resort", "at-server", "class", "afterwards",
+    "remedy", "source", "last-resort", "at-server", "class", "afterwards", "open-repair",
   ]
 
   private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
@@ -67,6 +67,7 @@ package struct CauseFile {
       id: id, group: Cause.Group(ofPath: id), prior: try keyword(root["prior"], default: .normal),
       failureClass: try failureClass(root["class"]),
       isLastResort: root["last-resort"]?.text == "true",
+      isOpenRepair: root["open-repair"]?.text == "true",
       isAtServer: root["at-server"]?.text == "true", appliesTo: product,
       evidence: try list(root["evidence"]).map(link),
       requires: groups(root["requires"]),

@@ -10,6 +10,12 @@ package struct CauseLibrary: Sendable {
 
   package func cause(_ id: String) -> Cause? { byID[id] }
 
+  /// Whether one cause follows from another, and not the other way round too.
+  func isConsequence(_ id: String, of other: String) -> Bool {
+    downstream(of: other).contains { $0.cause.id == id }
+      && !downstream(of: id).contains { $0.cause.id == other }
+  }
+
   /// The causes that a cause brings about, with the number of steps between them (1 or 2).
   func downstream(of id: String) -> [(cause: Cause, distance: Int)] {
     var seen: Set<String> = [id]

@@ -1,4 +1,4 @@
-package import Findings
+import Findings
 import StackModel
 
 extension SettingMismatch {
@@ -33,11 +33,5 @@ extension EvidenceBase {
       }
     }
     return FindingSet(refuted.map { $0[0].finding })
-  }
-
-  /// The findings of the mismatches that only became worth listing as causes.
-  package func unlistedFindings(of causes: [CauseScore]) -> FindingSet {
-    let used = causes.compactMap(\.mismatch).map { mismatches[$0].finding }
-    return FindingSet(used.filter { !findings.contains($0) })
   }
 }

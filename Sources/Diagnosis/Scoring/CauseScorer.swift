@@ -72,7 +72,7 @@ struct CauseScorer {
         guard let downstream = library.cause(consequence) else {
           return text.observations.contains(consequence)
         }
-        return CandidateSorting.mayHold(downstream, text.base, text.observations)
+        return MatchedCauses.mayHold(downstream, text.base, text.observations)
       },
       rivals: rivals.prefix(2).map { other, posterior in
         CauseScore.Rival(
@@ -81,24 +81,5 @@ struct CauseScorer {
       }, failureClass: cause.failureClass,
       objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort,
       group: cause.group)
-  }
-
-  /// Keeps the root causes: drops those that an accepted cause leads to.
-  ///
-  /// A last resort is dropped if any other cause is accepted.
-  func withoutConsequences(_ scored: [CauseScore]) -> [CauseScore] {
-    func isLastResort(_ score: CauseScore) -> Bool {
-      library.cause(score.id)?.isLastResort ?? false
-    }
-    let accepted = scored.filter(\.isAccepted)
-    let hasBetter = accepted.contains { !isLastResort($0) }
-    return scored.filter { score in
-      if hasBetter, isLastResort(score) { return false }
-      return !accepted.contains { upstream in
-        upstream.id != score.id
-          && library.downstream(of: upstream.id).contains { $0.cause.id == score.id }
-          && !library.downstream(of: score.id).contains { $0.cause.id == upstream.id }
-      }
-    }
   }
 }

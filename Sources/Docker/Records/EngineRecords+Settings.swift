@@ -96,6 +96,8 @@ extension EngineRecords {
     var users: [String: [(service: String, mount: ContainerMount)]] = [:]
     // A container of `docker compose run` has the volumes of its service by design.
     for container in inspections.values where !container.isOneOff {
+      // A job that has ended, such as one that prepares the folder, no longer uses it.
+      if container.state.status == "exited", container.state.exitCode == 0 { continue }
       for mount in container.mounts where mount.isWritable && mount.type != "tmpfs" {
         users[mount.identity, default: []].append((container.service, mount))
       }

@@ -101,11 +101,29 @@ extension ComposeService {
     guard !programs.isEmpty else { return true }
     let words = commandWords
     guard let first = words.first, !first.hasPrefix("-") else { return true }
-    let names = words.flatMap { $0.split { " \t\n;&|/'\"".contains($0) } }
-    return names.contains { name in
-      name.contains("entrypoint") || programs.contains { $0 == name }
+    return words.joined(separator: " ").split { ";&|\n".contains($0) }.contains { command in
+      let names = command.split { " \t'\"()".contains($0) }
+        .filter { !$0.hasPrefix("-") && !$0.contains("=") }
+        .compactMap { String($0).lastPathPart }.drop(while: Self.shellWords.contains)
+      guard let program = names.first else { return false }
+      // The server's name is also that of its user and database: `chown postgres`, `psql -U postgres`.
+      let isLauncher = Self.launchers.contains(program) || program.hasSuffix(".sh")
+      return (isLauncher ? names : [program]).contains {
+        $0.contains("entrypoint") || programs.contains($0)
+      }
     }
   }
+
+  /// The words that may stand before the program of a shell command.
+  private static let shellWords: Set<String> = [
+    "sh", "bash", "ash", "exec", "env", "nohup", "then", "else", "do", "{",
+  ]
+
+  /// The programs that start another one, which is among their arguments.
+  private static let launchers: Set<String> = [
+    "gosu", "su-exec", "su", "sudo", "runuser", "setpriv", "tini", "dumb-init", "nice", "numactl",
+    "taskset", "dockerize",
+  ]
 }
 
 extension Product {

@@ -1,76 +1,39 @@
 import Findings
 import Health
 
-/// The scored causes of one incident.
-struct IncidentDiagnosis {
-  let scope: IncidentScope
-  let observations: Observations
-  let sorting: CandidateSorting
-  /// The accepted causes, then the likeliest of the possible ones.
-  private(set) var causes: [CauseScore] = []
-  /// Causes that rest on nothing but a similarity to known messages.
-  private(set) var guesses: [CauseScore] = []
-  private(set) var past: [CauseScore] = []
+/// Proposes the causes of rules and cause files, each at the service that is at fault.
+struct CauseFileSource {
+  let matched: MatchedCauses
 
-  private let library: CauseLibrary
+  private var scope: IncidentScope { matched.scope }
+  private var library: CauseLibrary { matched.library }
 
-  private static let maxPossible = 3
+  var candidates: [Candidate] { matched.present.map(candidate) }
 
-  init(_ scope: IncidentScope, _ scorer: CauseScorer) {
-    (self.scope, library) = (scope, scorer.library)
-    observations = Observations(scope.base)
-    sorting = CandidateSorting(
-      library: scorer.library, base: scope.base, observations: observations)
-    let scored = scorer.scores(sorting.present, observations, scope.base)
-    var own: [CauseScore] = []
-    var hidden: [CauseScore] = []
-    for cause in scored {
-      let evidence = evidence(of: cause)
-      if scope.isExplained(by: evidence) {
-        own.append(inIncident(cause))
-      } else if scope.provesHiddenFault(cause, evidence) {
-        if scope.concernsBlamedPeer(evidence) {
-          own.append(inIncident(cause))
-        } else {
-          hidden.append(cause)
-        }
-      }
-    }
-    let all = scorer.withoutConsequences(own) + scorer.withoutConsequences(hidden)
-    guesses = all.filter(isGuess)
-    let worded =
-      withOwnEvidence(all.filter(\.isAccepted)).withStopsLast
-      + all.filter { $0.confidence == .possible && !isGuess($0) }.prefix(Self.maxPossible)
-    causes =
-      MismatchRule(scope: scope, library: library, observations: observations, causes: worded)
-      .result
-    past = scorer.scores(sorting.past, observations.includingEnded, scope.base)
-      .filter(\.isAccepted)
+  var guesses: [CauseScore] {
+    matched.guesses.map(candidate).filter { $0.link != nil }.map(\.cause)
   }
 
-  private func evidence(of cause: CauseScore) -> [Finding] {
-    observations.findings(cause.supporting)
+  private func candidate(_ match: CauseScore) -> Candidate {
+    let (link, file) = (matched.link(of: match), library.cause(match.id))
+    let scored = link == .sameClass ? inIncident(match) : match
+    var candidate = Candidate(.possible, link: link, scored)
+    (candidate.text, candidate.isServiceCertain) = (matched.text, scored.service != nil)
+    candidate.explains = Set(library.downstream(of: scored.id).map(\.cause.id))
+    // Without a failing service, it is where its findings want a setting changed.
+    let fixes = matched.text.findings(link == .proof ? file?.remedy?.fixesOf ?? [] : [])
+    let wanted = fixes.flatMap(\.fixes).map(\.service).first { !$0.isEmpty }
+    let service = scored.service ?? wanted ?? service(of: scored)
+    candidate.cause.service = service
+    guard scored.isAccepted else { return candidate }
+    candidate.ground =
+      file?.isOpenRepair == true ? .openRepair : scored.isLastResort ? .lastResort : .causeFile
+    candidate.cause.incident = (scored.incident ?? service).map(scope.base.health.root)
+    candidate.repair = file?.remedy.map { .planned($0, scored, matched.text) }
+    return candidate
   }
 
-  /// Drops each cause whose lines another one explains.
-  ///
-  /// That a program crashed says nothing beside the reason for which it did.
-  private func withOwnEvidence(_ accepted: [CauseScore]) -> [CauseScore] {
-    let specific = accepted.filter {
-      $0.failureClass != .programBug || library.cause($0.id)?.isLastResort != true
-    }
-    var explained: Set<String> = []
-    return (specific.isEmpty ? accepted : specific).filter { cause in
-      let own = evidence(of: cause).filter { $0.severity >= .warning }
-      defer { explained.formUnion(own.map(\.id)) }
-      return own.isEmpty || own.contains { $0.kind != .log || !explained.contains($0.id) }
-    }
-  }
-
-  /// Whether all its lines are only similar to known messages.
-  private func isGuess(_ cause: CauseScore) -> Bool {
-    evidence(of: cause).allSatisfy { $0.values["guess"] != nil }
-  }
+  private func evidence(of cause: CauseScore) -> [Finding] { matched.evidence(of: cause) }
 
   /// Assigns a cause to the incident.
   ///
@@ -84,7 +47,7 @@ struct IncidentDiagnosis {
     let isStillMisconfigured = evidence(of: cause).contains {
       $0.kind == .compose && $0.severity == .error
     }
-    if state == .recovering, !isStillMisconfigured {
+    if state == .recovering, !isStillMisconfigured, library.cause(cause.id)?.isOpenRepair != true {
       cause.confidence = .possible
       cause.probability = min(cause.probability, Likelihood.maxAfterRestart)
     }
@@ -100,13 +63,6 @@ struct IncidentDiagnosis {
     let named = peers.filter { words.contains($0[...]) }
     let candidates = named.isEmpty ? peers : named
     return candidates.count == 1 ? candidates[0] : nil
-  }
-
-  /// A cause with the service that is at fault.
-  func located(_ cause: CauseScore) -> CauseScore {
-    var located = cause
-    located.service = cause.service ?? service(of: cause)
-    return located
   }
 
   private func service(of cause: CauseScore) -> String? {

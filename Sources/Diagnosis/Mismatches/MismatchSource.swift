@@ -3,16 +3,23 @@ import Findings
 import Health
 import StackModel
 
-/// Decides whether a mismatch of the stack is the cause of an incident, whatever the log's wording.
+/// Proposes the mismatch of the stack that best explains an incident, whatever the log's wording.
 ///
 /// It is the cause where the service that it concerns fails and the lines of that run do not point
 /// elsewhere: likely if they say nothing, confirmed if they show one of its classes.
-struct MismatchRule {
-  let scope: IncidentScope
-  let library: CauseLibrary
-  let observations: Observations
-  /// The causes that the wordings give.
-  let causes: [CauseScore]
+struct MismatchSource {
+  private let matched: MatchedCauses
+  /// What the known errors of the incident mean.
+  private let accepted: [CauseScore]
+
+  init(matched: MatchedCauses) {
+    self.matched = matched
+    let all = matched.present.filter { $0.isAccepted && matched.link(of: $0) != nil }
+    let specific = all.filter { cause in
+      !cause.isLastResort && !all.contains { matched.library.isConsequence(cause.id, of: $0.id) }
+    }
+    accepted = specific.isEmpty ? all : specific
+  }
 
   /// What the lines of an incident say about one mismatch, the weakest first.
   private enum Support: Comparable {
@@ -20,10 +27,11 @@ struct MismatchRule {
   }
 
   private var base: EvidenceBase { scope.base }
-  private var accepted: [CauseScore] { causes.filter(\.isAccepted) }
+  private var scope: IncidentScope { matched.scope }
+  private var library: CauseLibrary { matched.library }
+  private var observations: Observations { matched.text.observations }
 
-  /// The causes, with the mismatch that explains the incident in place of those that it explains.
-  var result: [CauseScore] {
+  var candidates: [Candidate] {
     let supported = base.mismatches.enumerated().compactMap { index, mismatch in
       support(of: mismatch).flatMap { support in
         confidence(of: mismatch, support).map { (index: index, support: support, confidence: $0) }
@@ -33,16 +41,29 @@ struct MismatchRule {
       ($0.confidence, $0.support, base.mismatches[$0.index].certainty, $1.index)
         < ($1.confidence, $1.support, base.mismatches[$1.index].certainty, $0.index)
     }
-    guard let best else { return causes + proven }
-    let mismatch = base.mismatches[best.index]
-    let explained = causes.filter { shows($0, mismatch) || follows($0, from: mismatch) }
-    var cause = cause(best.index, best.confidence, shownBy: accepted.filter { shows($0, mismatch) })
-    cause.incident = scope.incident?.root
-    return [cause] + accepted.filter { !explained.contains($0) }
+    guard let best else { return proven }
+    return [candidate(best.index, best.confidence, in: scope.incident?.root)]
+  }
+
+  private func candidate(_ index: Int, _ confidence: Confidence, in root: String?) -> Candidate {
+    let mismatch = base.mismatches[index]
+    let showing = accepted.filter { shows($0, mismatch) }
+    var cause = cause(index, confidence, shownBy: showing)
+    cause.incident = root ?? base.health.root(of: mismatch.service)
+    var candidate = Candidate(
+      .mismatch, link: root == nil ? .proof : showing.isEmpty ? .brokenConnection : .sameClass,
+      cause)
+    (candidate.text, candidate.isServiceCertain) = (matched.text, true)
+    candidate.explains = Set(
+      matched.present.filter { shows($0, mismatch) || follows($0, from: mismatch) }.map(\.id))
+    candidate.repair = library.cause(cause.id)?.remedy.map { .planned($0, cause, matched.text) }
+    // A doubtful mismatch is listed only as a cause.
+    if !base.findings.contains(mismatch.finding) { candidate.finding = mismatch.finding }
+    return candidate
   }
 
   /// The first mismatch that the kernel proves in a service of which no log complains.
-  private var proven: [CauseScore] {
+  private var proven: [Candidate] {
     let index = base.mismatches.firstIndex { mismatch in
       mismatch.certainty == .proven && !base.clusterNodes.contains(mismatch.client)
         && base.findings.contains(mismatch.finding)
@@ -52,7 +73,7 @@ struct MismatchRule {
     }
     guard scope.isMain, let index, !accepted.contains(where: { shows($0, base.mismatches[index]) })
     else { return [] }
-    return [cause(index, .confirmed, shownBy: [])]
+    return [candidate(index, .confirmed, in: nil)]
   }
 
   // MARK: Weighing
@@ -66,7 +87,6 @@ struct MismatchRule {
     let hasOtherClass = line.map { !isOfItsClass && statesFault($0) } ?? false
     // A server's own line on a refused login counts, whatever its client makes of the refusal.
     if hasOtherClass, showing.isEmpty || mismatch.kind.isOfAddress { return nil }
-    if showing.isEmpty, !accepted.allSatisfy({ follows($0, from: mismatch) }) { return nil }
     // A cause that has a wrong setting of its own needs no other.
     guard !showing.contains(where: { restsOnOtherSetting($0, than: mismatch) }) else { return nil }
     let texts =

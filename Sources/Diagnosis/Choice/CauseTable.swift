@@ -1,0 +1,164 @@
+package import Findings
+import StackModel
+
+/// The kinds of candidates in the order of the table; the raw value names the row in `--explain`.
+package enum CauseGround: String, CaseIterable, Sendable {
+  /// A repair of a cluster has begun and not ended.
+  case openRepair = "open-repair"
+  /// Compose refuses the files.
+  case refusedFiles = "refused-files"
+  /// The project, or the service that the user names, has no container.
+  case noContainer = "no-container"
+  /// The container lacks an edit of its settings.
+  case pendingEdit = "pending-edit"
+  /// The image is older than its source files.
+  case oldImage = "old-image"
+  /// A client needs a service that has no container.
+  case absentPeer = "absent-peer"
+  /// A known container or program holds a host port.
+  case portHolder = "port-holder"
+  /// Compose's output shows the step at which a build failed.
+  case failedBuild = "failed-build"
+  /// Compose's output names a missing image, network or volume.
+  case composeOutput = "compose-output"
+  /// Two settings that must agree do not.
+  case mismatch
+  /// A rule or a cause file has enough evidence.
+  case causeFile = "cause-file"
+  /// An init script of a database failed.
+  case initScript = "init-script"
+  /// A job that others wait for failed.
+  case failedJob = "failed-job"
+  /// A stack trace ends in the user's code.
+  case ownCode = "own-code"
+  /// Only the class of the failure is known.
+  case lastResort = "last-resort"
+  /// A cause file has too little evidence.
+  case possible
+}
+
+/// How a candidate of one ground relates to the candidates below it in the same incident.
+struct CauseRow {
+  typealias Relation = (_ own: Candidate, _ lower: Candidate) -> Bool
+
+  /// Whether it gives way to an accepted candidate.
+  var yields: Relation = { _, _ in false }
+  /// Whether it makes the other needless; if not, that stays as a further cause.
+  var replaces: Relation = { _, _ in true }
+  /// Takes over what the first accepted candidate that it replaces knows.
+  var inherit: (inout Candidate, _ replaced: Candidate) -> Void = { _, _ in }
+  /// Whether its risk is listed although it gives way.
+  var staysRisk: Bool = true
+}
+
+/// The one place that decides which candidates are the causes.
+enum CauseTable {
+  static func row(_ ground: CauseGround) -> CauseRow {
+    switch ground {
+    case .openRepair, .refusedFiles: CauseRow()
+    // Every obstacle has to go before a start succeeds.
+    case .noContainer: CauseRow(replaces: { $1.ground != .noContainer })
+    // If the files are still wrong, a new container repairs nothing.
+    case .pendingEdit: CauseRow(yields: { $1.restsOnFiles }, staysRisk: false)
+    case .oldImage: CauseRow(yields: { $1.cause.failureClass?.mayLieInSource == false })
+    // A cause about that peer knows more, and an error of another class outweighs a mere setting.
+    case .absentPeer:
+      CauseRow(yields: { own, lower in
+        lower.cause.service == own.peer
+          || own.link == .brokenConnection && !lower.isMereCrash
+            && lower.cause.failureClass?.followsFromAbsentPeer != true
+      })
+    case .portHolder:
+      CauseRow(
+        replaces: { $0.cause.id == $1.cause.id || $1.ground == .possible },
+        inherit: { own, replaced in
+          guard own.repair == nil else { return }
+          own.takeEvidence(of: replaced)
+          own.repair = replaced.repair
+        })
+    case .failedBuild: CauseRow(replaces: { $1.saysLessThanCompose })
+    case .composeOutput: CauseRow(yields: { !$1.saysLessThanCompose })
+    // A known error of another kind outweighs a mismatch on which the lines are silent.
+    case .mismatch:
+      CauseRow(
+        yields: { own, lower in
+          own.link == .brokenConnection && lower.isOfFile && !own.explains.contains(lower.cause.id)
+        }, replaces: { $1.ground != .causeFile || $0.explains.contains($1.cause.id) })
+    case .causeFile:
+      CauseRow(
+        yields: { $1.leads(to: $0) },
+        replaces: { !$1.isOfFile || $1.cause.isLastResort || $0.accounts(for: $1) })
+    case .initScript:
+      CauseRow(yields: { !$1.saysOnlyThatJobFailed }, inherit: { $0.takeEvidence(of: $1) })
+    // Without a place in its code, that the job failed says less than any cause.
+    case .failedJob: CauseRow(yields: { $0.link != .named || !$1.saysOnlyThatJobFailed })
+    case .ownCode:
+      CauseRow(
+        yields: { !$1.isMereCrash },
+        inherit: { own, replaced in
+          own.takeEvidence(of: replaced)
+          own.cause.confidence = replaced.cause.confidence
+        })
+    case .lastResort:
+      CauseRow(
+        yields: { $1.leads(to: $0) || $0.isMereCrash && !$1.isMereCrash },
+        replaces: { $0.accounts(for: $1) || $1.isMereCrash && !$0.isMereCrash })
+    case .possible: CauseRow(replaces: { _, _ in false })
+    }
+  }
+}
+
+/// The conditions of the table.
+extension Candidate {
+  var isOfFile: Bool { [.causeFile, .lastResort, .possible].contains(ground) }
+
+  /// Whether it rests on a wrong value in the files as they are now.
+  fileprivate var restsOnFiles: Bool {
+    ground == .mismatch || complaints.contains { $0.kind == .compose }
+  }
+
+  /// Whether it says no more than that the program raised an error.
+  fileprivate var isMereCrash: Bool {
+    ground == .ownCode || ground == .lastResort && cause.failureClass == .programBug
+  }
+
+  fileprivate var saysOnlyThatJobFailed: Bool {
+    isMereCrash || ground == .lastResort && cause.failureClass == .databaseNotPrepared
+  }
+
+  fileprivate var saysLessThanCompose: Bool {
+    !cause.isAccepted || cause.group == .failureClass || cause.failureClass == .startCommandBroken
+  }
+
+  fileprivate func leads(to other: Candidate) -> Bool {
+    explains.contains(other.cause.id) && !other.explains.contains(cause.id)
+  }
+
+  /// Whether the other follows from it, or has nothing but the same log lines.
+  fileprivate func accounts(for other: Candidate) -> Bool {
+    let lines = other.complaints
+    return leads(to: other)
+      || other.cause.isAccepted && !lines.isEmpty
+        && lines.allSatisfy { $0.kind == .log && cause.supporting.contains($0.id) }
+  }
+
+  /// Becomes the better wording of another candidate, under that one's id.
+  fileprivate mutating func takeEvidence(of other: Candidate) {
+    let own = cause
+    (cause, text, finding) = (other.cause, other.text, nil)
+    (cause.title, cause.facts, cause.explanation) = (own.title, own.facts, own.explanation)
+    (cause.confidence, cause.service) = (own.confidence, own.service)
+    cause.failureClass = own.failureClass
+    remedy?.cause = other.cause.id
+  }
+}
+
+extension FailureClass {
+  /// Whether newer source files may end a failure of this class.
+  package var mayLieInSource: Bool {
+    [.programBug, .moduleMissing, .startCommandBroken, .fileMissing].contains(self)
+  }
+
+  /// Whether a client fails in this way when its server has no container.
+  package var followsFromAbsentPeer: Bool { self == .nameNotResolved || self == .peerUnreachable }
+}

@@ -1,0 +1,62 @@
+import Findings
+
+/// What the findings of one incident mean according to the cause files.
+struct MatchedCauses {
+  let scope: IncidentScope
+  let library: CauseLibrary
+  let text: PassageText
+  /// The causes whose evidence is current, the best first.
+  let present: [CauseScore]
+  /// Those that rest on nothing but a similarity to known messages.
+  let guesses: [CauseScore]
+  /// The accepted causes whose symptoms have ended.
+  let past: [CauseScore]
+  /// The causes with evidence that a finding excludes.
+  let refuted: [RuledOutCause]
+
+  init(_ scope: IncidentScope, _ library: CauseLibrary) {
+    let (base, now) = (scope.base, Observations(scope.base))
+    let (ever, text) = (now.includingEnded, PassageText(base: base, observations: now))
+    var (current, ended, refuted) = ([Cause](), [Cause](), [RuledOutCause]())
+    for cause in library.causes where Self.isSupported(cause, ever) && base.runsProduct(of: cause) {
+      let refutations = cause.refutedBy.filter { now.contains($0.finding) }
+      if let first = refutations.first {
+        refuted.append(
+          RuledOutCause(
+            id: cause.id, title: cause.title, because: text.filled(first.because),
+            evidence: refutations.map(\.finding)))
+      } else if cause.overWhen.contains(where: now.contains) || !Self.isSupported(cause, now) {
+        ended.append(cause)
+      } else {
+        current.append(cause)
+      }
+    }
+    func isGuess(_ cause: CauseScore) -> Bool {
+      now.findings(cause.supporting).allSatisfy { $0.values["guess"] != nil }
+    }
+    let scorer = CauseScorer(library: library)
+    let scored = scorer.scores(current, now, base)
+    (present, guesses) = (scored.filter { !isGuess($0) }.withStopsLast, scored.filter(isGuess))
+    past = scorer.scores(ended, ever, base).filter {
+      $0.isAccepted && ever.findings($0.supporting).contains(where: \.isSymptom)
+    }
+    (self.scope, self.library, self.text) = (scope, library, text)
+    self.refuted = refuted.filter { !$0.because.isEmpty }
+  }
+
+  func evidence(of cause: CauseScore) -> [Finding] { text.findings(cause.supporting) }
+
+  func link(of cause: CauseScore) -> Candidate.Link? { scope.link(cause, evidence(of: cause)) }
+
+  /// Whether a cause is supported, applies to the stack, and is not refuted.
+  static func mayHold(_ cause: Cause, _ base: EvidenceBase, _ observations: Observations) -> Bool {
+    isSupported(cause, observations) && base.runsProduct(of: cause)
+      && !cause.refutedBy.contains { observations.contains($0.finding) }
+  }
+
+  /// Whether some of its evidence is present, and a finding of each group that it requires.
+  private static func isSupported(_ cause: Cause, _ observations: Observations) -> Bool {
+    cause.evidence.contains { observations.contains($0.finding) }
+      && cause.requires.allSatisfy(observations.containsAny)
+  }
+}
