@@ -105,7 +105,7 @@ let package = Package(
       ]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
-      "Rendering", ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
+      "Rendering", ["Basics", "ComposePatch", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
     module(
       "Analysis",
@@ -132,7 +132,7 @@ let package = Package(
     module(
       "Fixing",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
         "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
       ]),
     module(

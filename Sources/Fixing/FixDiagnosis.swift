@@ -22,6 +22,10 @@ package struct FixDiagnosis {
   /// The kinds of obstacles that the user has accepted.
   package var accepted: Set<Remedy.Obstacle.Kind> = []
 
+  /// The project's settings files by their paths, from which an edit may copy a hidden value.
+  var projectFiles: [String: [UInt8]] = [:]
+  var redacts = true
+
   package var isBroken: Bool { assessment.isBroken }
 
   /// The services that publish a TCP port and were seen without any listening socket.
@@ -103,6 +107,10 @@ extension FixDiagnosis {
     assessment = report.assessment
     shown = redacts ? report.redacted(by: &redactor).assessment : assessment
     problems = reading.outcome.problems
+    self.redacts = redacts
+    for (file, bytes) in reading.intake.projectTexts where !file.isSecret {
+      projectFiles[file.name] = bytes
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 import Analysis
 import Basics
 import Diagnosis
+import Redaction
 import ReportModel
 
 /// The remedies of a diagnosis as a commented shell script.
@@ -10,7 +11,7 @@ package struct FixScript {
   private let diagnosis: FixDiagnosis
   /// The command line that gave the script.
   private let fixCommand: String
-  private static let width = 96
+  private static let width = 80
   /// Applies a diff unless it is applied already, for scripts of `logtriage cluster` commands, which
   /// can be run again from their first line.
   private static let patchOnce =
@@ -29,13 +30,15 @@ package struct FixScript {
       let start =
         diagnosis.isBroken ? "No repair is known. " : isClean ? "There is nothing to repair. " : ""
       let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
-      return Self.joined(([start + assessment.summary] + risks).flatMap { Self.comment($0) })
+      let comments = ([start + assessment.summary] + risks).flatMap { Self.comment($0) }
+      return Self.joined(comments + (diagnosis.isBroken ? Self.failure("No repair is known.") : []))
     }
     let chosen = diagnosis.leadingRemedies.first { hindrance(toRemedy: $0) == nil }
     var parts: [[String]] = []
     if let chosen {
       let folder = ShellWord.quoted(ProjectLabels(diagnosis.containers).folder)
       parts.append([
+        "{   # read as a whole, so that no command takes the script for its input",
         folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file.",
         "set -e   # each step relies on the one before it",
       ])
@@ -49,6 +52,12 @@ package struct FixScript {
         : hindrance(toRemedy: index) ?? ""
       parts.append(lines(ofRemedy: index, isRun: false) + (note.isEmpty ? [] : Self.comment(note)))
     }
+    if chosen != nil {
+      parts.append(["}"])
+    } else if diagnosis.isBroken {
+      let reason = diagnosis.leadingRemedies.first.flatMap(hindrance) ?? ""
+      parts.append(Self.failure(reason.isEmpty ? "Not run: follow the steps by hand." : reason))
+    }
     return Self.joined(Array(parts.joined(separator: [""])))
   }
 
@@ -59,7 +68,7 @@ package struct FixScript {
 
   /// Why a script cannot run all steps of a remedy; nil if it can, and empty if none has a command.
   private func hindrance(toRemedy index: Int) -> String? {
-    let remedy = diagnosis.shown.remedies[index]
+    let remedy = shownRemedy(index)
     let steps = remedy.steps.filter { $0.kind != .optional }
     // Sentences after the last command hold nothing up.
     guard let last = steps.lastIndex(where: { $0.command != nil || $0.appliesEdits }) else {
@@ -68,24 +77,36 @@ package struct FixScript {
     if diagnosis.untrusted.contains(remedy.cause) {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
-    let hasPatch = Self.printablePatch(of: remedy) != nil
-    if !hasPatch, !diagnosis.assessment.remedies[index].files.isEmpty {
-      return
-        "Not run: the edit cannot be printed as a diff. If it holds a secret, --no-redact prints it."
-    }
-    let isWhole = steps[...last].allSatisfy {
-      $0.appliesEdits ? hasPatch : $0.command != nil || $0.kind == .edit
-    }
-    guard isWhole else {
-      return "Not run: a step has no command. Follow all steps by hand, in this order."
-    }
     let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
     if !kinds.isEmpty {
       let options = diagnosis.accepted.union(kinds).map(\.option).sorted().joined(separator: " ")
       return "Not run. " + kinds.map { $0.decision + ". " }.joined()
         + "To go on: \(fixCommand) \(options)"
     }
-    return nil
+    let edit = editCommand(ofRemedy: index)
+    guard edit.isExact else {
+      return "Not run: the edit needs a secret that no file has in that form. In the project's "
+        + "folder, logtriage fix --no-redact prints it."
+    }
+    let isWhole = steps[...last].allSatisfy { step in
+      step.appliesEdits ? !edit.lines.isEmpty : step.command.map(Placeholder.occurs) == false
+    }
+    return isWhole
+      ? nil : "Not run: a step has no command. Follow all steps by hand, in this order."
+  }
+
+  /// A remedy without its secrets, whose steps keep their edits even if the diff is left out.
+  private func shownRemedy(_ index: Int) -> Remedy {
+    var remedy = diagnosis.shown.remedies[index]
+    for (number, step) in zip(remedy.steps.indices, diagnosis.assessment.remedies[index].steps) {
+      remedy.steps[number].diff = step.diff
+    }
+    return remedy
+  }
+
+  /// The end of a script that runs nothing, so that `logtriage fix | sh` does not pass for a repair.
+  private static func failure(_ reason: String) -> [String] {
+    ["echo \(ShellWord.quoted(reason) ?? "'Not run.'") >&2; exit 1"]
   }
 
   /// The command that shows whether the repair has worked, unless the remedy ends with its own.
@@ -98,12 +119,12 @@ package struct FixScript {
   }
 
   private func lines(ofRemedy index: Int, isRun: Bool) -> [String] {
-    let remedy = diagnosis.shown.remedies[index]
+    let remedy = shownRemedy(index)
     let title = diagnosis.shown.causes.first { $0.id == remedy.cause }?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
-    var edits = editLines(of: remedy)
-    if !isRun, Self.printablePatch(of: remedy) != nil { edits = edits.map { "#    \($0)" } }
+    var edits = editCommand(ofRemedy: index).lines
+    if !isRun { edits = edits.map { "#    \($0)" } }
     // Where no step names the diff, all steps rely on it.
     if !remedy.steps.contains(where: \.appliesEdits) { lines += edits }
     for (index, step) in remedy.steps.enumerated() {
@@ -123,30 +144,25 @@ package struct FixScript {
     return lines
   }
 
-  /// The diff, unless printing it would change it.
-  private static func printablePatch(of remedy: Remedy) -> String? {
-    remedy.patch.flatMap { SanitizedText.lines($0) == $0 && !$0.contains("\u{fffd}") ? $0 : nil }
-  }
-
-  /// The diff as input of `patch`, or the changed lines as comments where it cannot be printed.
-  private func editLines(of remedy: Remedy) -> [String] {
-    if let patch = Self.printablePatch(of: remedy) {
-      // Every line of a diff begins with a mark, so none can end the here-document.
+  /// The command that edits the files: `patch` if the whole diff can be printed as it is.
+  ///
+  /// Every line of its input begins with a mark, so none can end the here-document.
+  private func editCommand(ofRemedy index: Int) -> (lines: [String], isExact: Bool) {
+    let remedy = diagnosis.assessment.remedies[index]
+    if let patch = remedy.patch, patch == diagnosis.shown.remedies[index].patch,
+      SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}"),
+      !Placeholder.occurs(in: patch)
+    {
       let start =
         remedy.steps.contains(where: \.isResumable) ? Self.patchOnce : "patch -p1 --forward"
-      return ["\(start) <<'DIFF'"] + Self.split(patch) + ["DIFF"]
+      return (["\(start) <<'DIFF'"] + Self.split(patch) + ["DIFF"], true)
     }
-    guard !remedy.edits.isEmpty else { return [] }
-    let lines = remedy.edits.flatMap { edit -> [String] in
-      let location =
-        "#    \(edit.file):\(edit.line)" + (edit.note.isEmpty ? "" : "  (\(edit.note))")
-      guard let replacement = edit.replacement else { return [location, "#    + \(edit.new)"] }
-      guard replacement != edit.text else { return [location] }
-      return [location, "#    - \(edit.text)", "#    + \(replacement)"]
-    }
-    let way =
-      remedy.isAutomatic ? "logtriage fix --apply makes this edit" : "Make this edit by hand"
-    return (lines + ["#    \(way); it cannot be printed as a diff."]).map(SanitizedText.line)
+    guard !remedy.files.isEmpty else { return ([], true) }
+    let writer = EditListWriter(
+      remedy.files, project: diagnosis.projectFiles,
+      redactor: diagnosis.redacts ? diagnosis.redactor : nil)
+    let command = ["logtriage edit <<'EDIT'"] + writer.list.lines + ["EDIT"]
+    return (writer.copies.flatMap { Self.comment($0, indent: "   ") } + command, writer.isExact)
   }
 
   private static func split(_ text: String?) -> [String] {

@@ -20,13 +20,15 @@ struct KnownSecrets: Sendable {
 
   /// Remembers a secret and its encodings.
   mutating func add(_ secret: [UInt8]) {
-    var all: Set<[UInt8]> = [secret, Self.percentEncoded(secret), Self.jsonEscaped(secret)]
+    var all: Set<[UInt8]> = [secret, Self.jsonEscaped(secret)]
     // Compose writes a dollar sign twice.
     let text = String(decoding: secret, as: UTF8.self)
     all.formUnion(
-      [text.replacing("$$", with: "$"), text.replacing("$", with: "$$")].map { Array($0.utf8) })
+      [text.replacing("$$", with: "$"), text.replacing("$", with: "$$"), text.percentEncoded].map {
+        Array($0.utf8)
+      })
     if let plain = SecretScanner.unescaped(secret) { all.insert(plain) }
-    all.insert(Self.htmlSafeJSON(secret))
+    all.formUnion([Self.htmlSafeJSON(secret), secret.percentDecoded])
     for core in Base64.cores(of: secret) where core.count >= 8 {
       all.insert(core)
       all.insert(Base64.urlSafe(core))
@@ -114,14 +116,6 @@ struct KnownSecrets: Sendable {
   }
 
   private static func slot(_ key: UInt32) -> Int { Int((key &* 0x9E37_79B1) >> 20) }
-
-  private static func percentEncoded(_ bytes: [UInt8]) -> [UInt8] {
-    let digits = Array("0123456789ABCDEF".utf8)
-    return bytes.flatMap { byte -> [UInt8] in
-      let isPlain = byte.isTokenByte || byte.isOne(of: ".~")
-      return isPlain ? [byte] : [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
-    }
-  }
 
   /// The text as Go's JSON encoder, and so Docker's `json-file` driver, escapes it.
   private static func htmlSafeJSON(_ bytes: [UInt8]) -> [UInt8] {

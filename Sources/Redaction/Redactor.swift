@@ -15,10 +15,16 @@ package struct Redactor: Sendable {
   private let isNumbered: Bool
   /// The kind of every secret that was recognised, whether it was hidden yet or not.
   private var kinds: [[UInt8]: SecretKind] = [:]
-  /// The pseudonyms of the secrets that were hidden, given in the order of first use.
-  private var pseudonyms: [[UInt8]: String] = [:]
+  /// The secrets that were hidden and their pseudonyms, by `identity`.
+  private var pseudonyms: [[UInt8]: (secret: [UInt8], name: String)] = [:]
   /// How many different secrets of each kind were hidden.
   package private(set) var counts: [String: Int] = [:]
+  /// The highest number of each kind that was given, or that a learned text had.
+  private var lastNumbers: [SecretKind: Int] = [:]
+  /// Whether a learned text had been redacted before.
+  package private(set) var hasSeenPlaceholders = false
+  /// Names each new secret, for redactors that must agree; it gets the first free number.
+  package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
   /// A cache of scan results by text; a report is scanned twice and repeats many texts.
@@ -55,43 +61,43 @@ package struct Redactor: Sendable {
     }
   }
 
-  /// Continues the numbering after the pseudonyms in a text, so that no number is reused.
-  package mutating func continueNumbering(after text: String) {
-    for part in text.split(separator: "<").dropFirst() {
-      guard let end = part.firstIndex(of: ">"), let dash = part[..<end].lastIndex(of: "-"),
-        let number = Int(part[part.index(after: dash)..<end]),
-        let kind = SecretKind(rawValue: String(part[..<dash]))
-      else { continue }
-      counts[kind.rawValue] = max(counts[kind.rawValue] ?? 0, min(number, 1 << 20))
-    }
-  }
-
   /// The secret for each pseudonym, to reverse a redaction.
   ///
   /// Write it only to a file that its owner alone can read. Invalid UTF-8 is replaced by U+FFFD. An
   /// encoded form maps back to what it encodes.
   package var originals: [String: String] {
     var originals: [String: String] = [:]
-    for (secret, name) in pseudonyms { originals[name] = String(decoding: secret, as: UTF8.self) }
+    for (secret, name) in pseudonyms.values {
+      originals[name] = String(decoding: secret, as: UTF8.self)
+    }
     return originals
   }
 
   /// Remembers the secrets of a text, such as a compose file, to find them in other texts.
   package mutating func learn(_ text: String) { learn(Array(text.utf8)) }
 
-  /// Remembers the secrets of a piece of a text.
-  package mutating func learn(_ bytes: [UInt8]) {
-    for span in spans(in: bytes) { remember(bytes[span.range], span.kind) }
+  /// Remembers the secrets of a piece of a text, and the numbers that its placeholders have taken.
+  package mutating func learn(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) {
+    for placeholder in Placeholder.all(in: bytes) {
+      lastNumbers[placeholder.kind] = max(lastNumbers[placeholder.kind] ?? 0, placeholder.number)
+      hasSeenPlaceholders = true
+    }
+    func scan(_ text: [UInt8]) -> [Match] {
+      spans(in: text).map { ($0.range, text[$0.range], $0.kind) }
+    }
+    for match in scalars?.matches(in: bytes, scan: scan) ?? scan(bytes) {
+      remember(match.secret, match.kind)
+    }
   }
 
   /// Remembers a text that is a secret as a whole, such as the content of a password file.
   package mutating func learn(secret text: String) {
-    remember(Array(text.utf8)[...], .secret)
+    if !Placeholder.occurs(in: text) { remember(Array(text.utf8)[...], .secret) }
   }
 
   /// Returns a pseudonym for each line of a text that holds nothing but secrets.
   package mutating func hide(lines text: String) -> String {
-    text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+    text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map { line in
       let bytes = Array(line.utf8)
       let isBlank = bytes.allSatisfy(\.isSpace)
       return isBlank ? String(line) : pseudonym(of: bytes[...], .secret)
@@ -101,42 +107,62 @@ package struct Redactor: Sendable {
   /// Returns the text with every secret replaced by its pseudonym.
   package mutating func redact(_ text: String) -> String {
     let bytes = Array(text.utf8)
-    return replaced(bytes, spans(in: bytes, of: text)).map { String(decoding: $0, as: UTF8.self) }
-      ?? text
+    let found = spans(in: bytes, of: text)
+    let matches = matches(in: bytes, found)
+    return matches.isEmpty ? text : String(decoding: replacing(matches, in: bytes), as: UTF8.self)
+  }
+
+  /// Returns a value that may be a secret by its name alone, without its secrets.
+  package mutating func redact(_ value: String, named name: String) -> String {
+    let own = redact(value)
+    guard own == value else { return own }
+    let text = redact("\(name)=\(value)")
+    return text.hasPrefix(name + "=") ? String(text.dropFirst(name.count + 1)) : own
   }
 
   /// Returns a piece of a text with every secret replaced; all other bytes stay what they are.
-  package mutating func redact(_ bytes: [UInt8]) -> [UInt8] {
-    replaced(bytes, spans(in: bytes)) ?? bytes
+  package mutating func redact(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) -> [UInt8] {
+    replacing(matches(in: bytes, within: scalars), in: bytes)
   }
 
-  /// Replaces the given spans and known secrets with pseudonyms; nil if there are none.
-  private mutating func replaced(_ bytes: [UInt8], _ found: [SecretSpan]) -> [UInt8]? {
-    let replacements = matches(in: bytes, found).map { match in
-      (match.range, pseudonym(of: match.secret, match.kind))
-    }
-    guard !replacements.isEmpty else { return nil }
-    var result: [UInt8] = []
-    result.reserveCapacity(bytes.count)
-    var copied = 0
-    for (range, name) in replacements {
-      result += bytes[copied..<range.lowerBound]
-      result += Self.isBareMember(range.lowerBound, of: bytes) ? "\"\(name)\"".utf8 : name.utf8
-      copied = range.upperBound
-    }
-    result += bytes[copied...]
-    return result
+  /// The ranges that `redact` would replace and those of placeholders, in order.
+  package func hiddenRanges(in bytes: [UInt8], within scalars: ScalarRanges? = nil) -> [Range<Int>]
+  {
+    let earlier = Placeholder.all(in: bytes).map { ($0.range, bytes[$0.range], $0.kind) as Match }
+    return Self.merged(matches(in: bytes, within: scalars) + earlier).map(\.range)
+  }
+
+  /// Whether the text has a secret, or a placeholder for one.
+  package func holdsSecret(_ text: String) -> Bool { !hiddenRanges(in: Array(text.utf8)).isEmpty }
+
+  private mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
+    bytes.replacing(
+      ranges: matches.map { match in
+        let name = pseudonym(of: match.secret, match.kind)
+        return (
+          match.range, Self.isBareMember(match.range.lowerBound, of: bytes) ? "\"\(name)\"" : name
+        )
+      })
   }
 
   /// A range to replace, and its secret.
-  private typealias Match = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
+  typealias Match = (range: Range<Int>, secret: ArraySlice<UInt8>, kind: SecretKind)
 
-  /// The spans that were found and the known secrets, in order; those that overlap become one.
+  private func matches(in bytes: [UInt8], within scalars: ScalarRanges?) -> [Match] {
+    guard let scalars else { return matches(in: bytes, spans(in: bytes)) }
+    return Self.merged(scalars.matches(in: bytes) { matches(in: $0, spans(in: $0)) })
+  }
+
+  /// The spans that were found and the known secrets, in order.
   private func matches(in bytes: [UInt8], _ found: [SecretSpan]) -> [Match] {
     let repeated = (known.occurrences(in: bytes) + fragments.occurrences(in: bytes)).map {
       (range, secret) -> Match in (range, secret[...], kinds[secret] ?? .secret)
     }
-    let all = found.map { span -> Match in (span.range, bytes[span.range], span.kind) } + repeated
+    return Self.merged(found.map { ($0.range, bytes[$0.range], $0.kind) as Match } + repeated)
+  }
+
+  /// Sorts matches; those that overlap become one.
+  private static func merged(_ all: [Match]) -> [Match] {
     var matches: [Match] = []
     for match in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
       guard var last = matches.last, match.range.lowerBound < last.range.upperBound else {
@@ -144,7 +170,8 @@ package struct Redactor: Sendable {
         continue
       }
       // A long random word may be the encoded form of a known secret, which then names it.
-      if last.kind == .secret || match.range.count > last.range.count {
+      let isEncoded = last.kind == .secret && match.range.count > match.secret.count
+      if isEncoded || match.range.count > last.range.count {
         (last.secret, last.kind) = (match.secret, match.kind)
       }
       last.range = last.range.lowerBound..<max(last.range.upperBound, match.range.upperBound)
@@ -154,19 +181,13 @@ package struct Redactor: Sendable {
   }
 
   /// Whether a value is an unquoted JSON member, such as a number, whose pseudonym needs quotes.
-  private static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
+  static func isBareMember(_ start: Int, of bytes: [UInt8]) -> Bool {
     let before = bytes[..<start].suffix(64)
     guard let colon = before.lastIndex(where: { !$0.isBlank }), bytes[colon] == UInt8(ascii: ":"),
       let quote = before[..<colon].lastIndex(where: { !$0.isBlank })
     else { return false }
     // Inside a JSON string, where quotes are escaped, a new quote would end that string.
     return bytes[quote] == UInt8(ascii: "\"") && quote > 0 && bytes[quote - 1] != UInt8(ascii: "\\")
-  }
-
-  /// Whether `redact` would change the text.
-  package func holdsSecret(_ text: String) -> Bool {
-    let bytes = Array(text.utf8)
-    return !matches(in: bytes, spans(in: bytes)).isEmpty
   }
 
   /// Scans a text through the cache.
@@ -199,13 +220,25 @@ package struct Redactor: Sendable {
   private mutating func pseudonym(of secret: ArraySlice<UInt8>, _ kind: SecretKind) -> String {
     remember(secret, kind)
     // An encoded form has the pseudonym of what it encodes.
-    let key = known.secret(of: Array(secret)) ?? Array(secret)
-    if let name = pseudonyms[key] { return name }
-    let kind = (kinds[key] ?? kind).rawValue
-    if isNumbered { counts[kind, default: 0] += 1 }
-    let name = isNumbered ? "<\(kind)-\(counts[kind, default: 0])>" : "<\(kind)>"
-    pseudonyms[key] = name
+    let plain = known.secret(of: Array(secret)) ?? Array(secret)
+    let (key, kind) = (Self.identity(of: plain), kinds[plain] ?? kind)
+    if let name = pseudonyms[key]?.name { return name }
+    let number = (lastNumbers[kind] ?? 0) + 1
+    if naming == nil { lastNumbers[kind] = number }
+    if isNumbered { counts[kind.rawValue, default: 0] += 1 }
+    let name = naming?(key, kind, number) ?? "<\(kind.rawValue)\(isNumbered ? "-\(number)" : "")>"
+    pseudonyms[key] = (plain, name)
     return name
+  }
+
+  /// What the spellings of a secret in JSON, YAML, a compose file and a URL have in common.
+  private static func identity(of secret: [UInt8]) -> [UInt8] {
+    var result: [UInt8] = []
+    for byte in (SecretScanner.unescaped(secret) ?? secret).percentDecoded
+    where !byte.isBackslash && !(byte.isOne(of: "$'") && byte == result.last) {
+      result.append(byte)
+    }
+    return result
   }
 
   private mutating func remember(_ secret: ArraySlice<UInt8>, _ kind: SecretKind) {
@@ -214,7 +247,7 @@ package struct Redactor: Sendable {
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
     guard kind != .user, kind != .email, kind != .address else { return }
-    fragments.add(key)
+    if ![.privateKey, .cookie, .webhook].contains(kind) { fragments.add(key, keeping: names) }
     if isDistinct(secret) { known.add(key) }
     // Where a value without quotes ends is a guess; its first word may be all of the secret.
     let word = secret.prefix { !$0.isSpace }

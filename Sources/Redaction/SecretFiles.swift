@@ -26,12 +26,3 @@ package enum SecretFiles {
     "key", "p12", "pfx", "jks", "keytab", "htpasswd",
   ]
 }
-
-extension Redactor {
-  /// Remembers the secrets of a settings file; of one that is a secret as a whole, every line.
-  package mutating func learn(file path: String, _ text: String) {
-    learn(text)
-    guard SecretFiles.isSecret(path) else { return }
-    for line in text.split(whereSeparator: \.isNewline) { learn(secret: String(line)) }
-  }
-}

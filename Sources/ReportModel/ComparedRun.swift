@@ -29,6 +29,10 @@ package struct ComparedRun: Sendable {
   package var runningSettings: [Setting]?
   /// The kinds of evidence that were there: `logs`, `api`, `compose`, `inspect`, `events`.
   package var kinds: Set<String>
+  /// The texts of the mounted configuration files, by their paths in the project.
+  package var files: [String: String] = [:]
+  /// Whether one placeholder may mean another secret on the other side.
+  package var hasOwnNumbering = false
 
   package init(
     name: String, report: TriageReport, logs: [ServiceLog] = [],

@@ -1,3 +1,5 @@
+package import Diagnosis
+
 /// A unified diff whose context shows no secret and that still applies.
 package struct PatchContext {
   /// The diff, its hunks cut so that no context line holds a secret.
@@ -38,6 +40,22 @@ package struct PatchContext {
     }
     patch += whole.parts { $0.isContext && holdsSecret(String($0.dropFirst())) }.map(\.text)
       .joined()
+  }
+}
+
+extension Remedy {
+  /// Cuts the diff's context around hidden lines; if a changed line is one, the diff is left out.
+  ///
+  /// - Returns: The note on a diff that was left out.
+  package mutating func cutPatch(around isHidden: @escaping (String) -> Bool) -> [String] {
+    guard let context = patch.map({ PatchContext($0, holdsSecret: isHidden) }) else { return [] }
+    patch = context.exposed == 0 ? context.patch : nil
+    guard patch == nil else { return [] }
+    replaceDiff()
+    return [
+      "The diff of \(file ?? "the compose file") is left out: it changes a line with a secret. "
+        + "The script of logtriage fix makes the edit."
+    ]
   }
 }
 

@@ -83,7 +83,7 @@ private final class ReportRedaction {
       coverage.state = .notObservable(why: redactor.redact(why))
     }
     for index in report.assessment.remedies.indices {
-      redactPatch(of: &report.assessment.remedies[index], notes: &report.diffNotes)
+      report.diffNotes += report.assessment.remedies[index].cutPatch(around: redactor.holdsSecret)
     }
     return report
   }
@@ -137,14 +137,7 @@ private final class ReportRedaction {
 
   /// Redacts a value that only its name would mark as a secret.
   private func hide(_ value: inout String, named name: String) {
-    let own = redactor.redact(value)
-    guard own == value else {
-      value = own
-      return
-    }
-    let mark = name + "="
-    let text = redactor.redact(mark + value)
-    value = text.hasPrefix(mark) ? String(text.dropFirst(mark.count)) : own
+    value = redactor.redact(value, named: name)
   }
 
   private func redact(_ finding: inout Finding) {
@@ -233,7 +226,7 @@ private final class ReportRedaction {
 
   /// Whether redaction would change a command: with a pseudonym in it, it would do something else.
   private func holdsHiddenValue(_ command: String?) -> Bool {
-    command.map { redactor.redact($0) != $0 } ?? false
+    command.map { redactor.redact($0) != $0 || Placeholder.occurs(in: $0) } ?? false
   }
 
   /// Compares the redacted lines anew, since a part of a secret alone is not recognised as one.
@@ -245,20 +238,6 @@ private final class ReportRedaction {
     edit = Remedy.Edit(
       file: edit.file, line: edit.line, text: edit.text, replacement: redactor.redact(replacement),
       note: edit.note)
-  }
-
-  private func redactPatch(of remedy: inout Remedy, notes: inout [String]) {
-    guard let patch = remedy.patch else { return }
-    let context = PatchContext(patch, holdsSecret: redactor.holdsSecret)
-    guard context.exposed > 0 else {
-      remedy.patch = context.patch
-      return
-    }
-    remedy.patch = nil
-    remedy.replaceDiff()
-    notes.append(
-      "The diff of \(remedy.file ?? "the compose file") is left out: "
-        + "it changes a line with a secret. --no-redact prints it.")
   }
 }
 

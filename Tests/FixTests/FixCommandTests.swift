@@ -25,10 +25,10 @@ import Testing
     #expect(outcome.output.contains("patch -p1") && outcome.output.contains("timeout 600s;"))
   }
 
-  @Test func aPasswordIsShownAsItsPseudonymAndNoCommandRunsBeforeTheEdit() {
+  @Test func aPasswordIsCopiedWithoutBeingShown() {
     let output = Self.fix([Self.sample("postgres-wrong-password")]).output
-    #expect(output.contains("DB_PASSWORD: <password-"))
-    #expect(output.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
+    #expect(output.contains("\nlogtriage edit <<") && output.contains("DB_PASSWORD: {{1}}"))
+    #expect(!Placeholder.occurs(in: output))
   }
 
   @Test func savedInputIsNotApplied() {
@@ -41,7 +41,8 @@ import Testing
     let assessment = Assessment(verdict: .faulty, summary: "", remedies: [remedy])
     let script = FixScript(
       FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor()))
-    #expect(script.text.split(separator: "\n").allSatisfy { $0.hasPrefix("#") })
+    #expect(script.text.split(separator: "\n").dropLast().allSatisfy { $0.hasPrefix("#") })
+    #expect(script.text.hasSuffix("by hand.' >&2; exit 1\n"))
   }
 
   @Test(arguments: [true, false])

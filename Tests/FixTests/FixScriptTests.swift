@@ -23,8 +23,8 @@ import Testing
     let assessment = Assessment(verdict: .faulty, summary: "", causes: causes, remedies: remedies)
     let diagnosis = FixDiagnosis(
       assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted)
-    return FixScript(diagnosis).text.split(separator: "\n").filter {
-      !$0.hasPrefix("#") && !$0.hasPrefix("set -e")
+    return FixScript(diagnosis).text.split(separator: "\n").filter { line in
+      !["#", "set -e", "{", "}", "echo "].contains(where: line.hasPrefix)
     }
   }
 

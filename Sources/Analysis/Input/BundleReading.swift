@@ -22,11 +22,16 @@ extension EvidenceIntake {
   /// Adds the secrets of all settings and password files to a redactor.
   func learn(into redactor: inout Redactor) {
     let settings = [EvidenceKind.composeFile, .environmentFile, .inspect].flatMap(files)
-    let secret = files.filter { $0.entry.size <= 64 << 10 && SecretFiles.isSecret($0.path) }
-    for file in settings + secret {
-      if let bytes = try? file.contents(limit: 8 << 20).bytes {
-        redactor.learn(file: file.path, String(decoding: bytes, as: UTF8.self))
-      }
+    func isSecret(_ file: EvidenceFile) -> Bool {
+      file.projectFile?.isSecret ?? SecretFiles.isSecret(file.path)
+    }
+    let others = files.filter {
+      $0.entry.size <= 64 << 10 && ($0.projectFile != nil || isSecret($0))
+    }
+    for file in settings + others.filter({ $0.kind != .composeFile && $0.kind != .environmentFile })
+    {
+      guard let bytes = try? file.contents(limit: 8 << 20).bytes else { continue }
+      redactor.learn(file: file.path, bytes, isSecret: isSecret(file))
     }
   }
 }

@@ -1,4 +1,5 @@
 import JSON
+import Redaction
 
 /// Transforms the strings of a JSON document and keeps it valid.
 package enum JSONTexts {
@@ -7,37 +8,28 @@ package enum JSONTexts {
     output.first == "{" || output.first == "["
   }
 
+  /// The strings of a document with their quotes, keys included, in order.
+  static func literals(in json: [UInt8]) -> [Range<Int>] {
+    var (ranges, index): ([Range<Int>], Int) = ([], 0)
+    while let start = json[index...].firstIndex(of: UInt8(ascii: "\"")) {
+      index = start + 1
+      while index < json.count, json[index] != UInt8(ascii: "\"") {
+        index += json[index] == UInt8(ascii: "\\") ? 2 : 1
+      }
+      index = min(index + 1, json.count)
+      ranges.append(start..<index)
+    }
+    return ranges
+  }
+
   /// Returns the document with each string transformed and all other bytes unchanged.
   package static func changed(_ document: String, _ change: (String) -> String) -> String {
-    let bytes = Array(document.utf8)
-    var result: [UInt8] = []
-    result.reserveCapacity(bytes.count)
-    var index = 0
-    while index < bytes.count {
-      guard bytes[index] == UInt8(ascii: "\"") else {
-        result.append(bytes[index])
-        index += 1
-        continue
-      }
-      let end = min(closingQuote(in: bytes, from: index + 1) + 1, bytes.count)
-      result += changed(Array(bytes[index..<end]), change)
-      index = end
+    let json = Array(document.utf8)
+    let changes = literals(in: json).compactMap { range -> (Range<Int>, String)? in
+      guard let text = JSONValue(json[range])?.string, case let new = change(text), new != text
+      else { return nil }
+      return (range, JSONValue.string(new).line)
     }
-    return String(decoding: result, as: UTF8.self)
-  }
-
-  /// The index of the quote that ends a string, or the end of the document.
-  static func closingQuote(in json: [UInt8], from start: Int) -> Int {
-    var index = start
-    while index < json.count, json[index] != UInt8(ascii: "\"") {
-      index += json[index] == UInt8(ascii: "\\") ? 2 : 1
-    }
-    return min(index, json.count)
-  }
-
-  private static func changed(_ literal: [UInt8], _ change: (String) -> String) -> [UInt8] {
-    guard let text = JSONValue(literal)?.string else { return literal }
-    let new = change(text)
-    return new == text ? literal : JSONValue.string(new).bytes
+    return String(decoding: json.replacing(ranges: changes), as: UTF8.self)
   }
 }

@@ -1,3 +1,4 @@
+import Diagnosis
 import Redaction
 package import ReportModel
 
@@ -26,6 +27,9 @@ package struct OutputRedaction {
     guard isOn else {
       var report = report
       report.isRedacted = false
+      for index in report.assessment.remedies.indices {
+        report.diffNotes += report.assessment.remedies[index].cutPatch(around: Placeholder.occurs)
+      }
       return report
     }
     return report.redacted(by: &redactor)
@@ -35,7 +39,12 @@ package struct OutputRedaction {
   package mutating func redacted(_ run: ComparedRun) -> ComparedRun {
     var run = run
     run.report = redacted(run.report)
+    run.hasOwnNumbering = redactor.hasSeenPlaceholders
     guard isOn else { return run }
+    for (name, text) in run.files.sorted(by: <) {
+      run.files[name] = String(
+        decoding: redactor.redact(file: name, Array(text.utf8)), as: UTF8.self)
+    }
     run.name = redactor.redact(run.name)
     run.composeSettings = run.composeSettings?.map { hidden($0) }
     run.runningSettings = run.runningSettings?.map { hidden($0) }

@@ -1,4 +1,5 @@
 import Basics
+import JSON
 import Redaction
 
 /// Redacts every string in a part file's JSON, except the names and paths used for merging.
@@ -13,8 +14,16 @@ package struct PartRedaction {
 
   /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
   mutating func redacted(_ json: [UInt8]) -> [UInt8] {
-    _ = hidden(json)
-    return hidden(json)
+    let texts = Self.texts(in: json).filter { !Self.kept.contains($0.key) }
+    for text in texts { _ = redactor.redact(text.value, named: text.name) }
+    return json.replacing(
+      ranges: texts.compactMap { text in
+        let shown = redactor.redact(text.value, named: text.name)
+        guard shown != text.value else { return nil }
+        let value: JSONValue =
+          text.isBytes ? .array(shown.utf8.map { .number(Double($0)) }) : .string(shown)
+        return (text.range, value.line)
+      })
   }
 
   /// Keys whose values are names, paths and words of the program.
@@ -24,75 +33,38 @@ package struct PartRedaction {
     "versions",
   ]
 
-  private mutating func hidden(_ json: [UInt8]) -> [UInt8] {
-    var result: [UInt8] = []
-    result.reserveCapacity(json.count)
-    // The last key is that of a value, also of each text of a list.
-    var key = ""
-    // The name of the capture whose value comes next.
-    var name = ""
-    var index = 0
-    while index < json.count {
-      guard json[index] == UInt8(ascii: "\"") else {
-        let isBytes = json[index] == UInt8(ascii: "[") && (key == "text" || key == "sample")
-        let end = isBytes ? Self.endOfNumbers(json, index + 1) : nil
-        if let end {
-          result += hidden(numbers: json[(index + 1)..<end])
-          index = end + 1
-        } else {
-          result.append(json[index])
-          index += 1
-        }
+  /// Keys of texts that are stored as bytes (`[99,97,110]`), because a cut may split a character.
+  private static let keysOfBytes: Set<String> = ["text", "sample"]
+
+  /// A stored text.
+  private struct Text {
+    let range: Range<Int>
+    let value: String
+    /// The key of the text, or of its list.
+    let key: String
+    /// What may mark it as a secret: the key, or the `name` before a `value`.
+    let name: String
+    var isBytes = false
+  }
+
+  /// The texts of a compact document, in order.
+  private static func texts(in json: [UInt8]) -> [Text] {
+    var (texts, key): ([Text], String) = ([], "")
+    for range in JSONTexts.literals(in: json) {
+      let string = JSONValue(json[range])?.string ?? ""
+      guard json.has(":", at: range.upperBound) else {
+        let label = key == "value" && texts.last?.key == "name" ? texts.last?.value : nil
+        texts.append(Text(range: range, value: string, key: key, name: label ?? key))
         continue
       }
-      let end = JSONTexts.closingQuote(in: json, from: index + 1)
-      let raw = json[(index + 1)..<end]
-      index = min(end + 1, json.count)
-      if index < json.count, json[index] == UInt8(ascii: ":") {
-        key = String(decoding: raw, as: UTF8.self)
-        result += [UInt8(ascii: "\"")] + raw + [UInt8(ascii: "\"")]
-        continue
-      }
-      if key == "name" { name = String(decoding: raw, as: UTF8.self) }
-      let isKept = Self.kept.contains(key) || raw.isEmpty
-      let text = isKept ? Array(raw) : hidden(raw, named: key == "value" ? name : key)
-      result += [UInt8(ascii: "\"")] + text + [UInt8(ascii: "\"")]
+      key = string
+      guard keysOfBytes.contains(key), json.has(":[", at: range.upperBound) else { continue }
+      let end = json.run(from: range.upperBound + 2) { $0.isDigit || $0 == UInt8(ascii: ",") }
+      let list = (range.upperBound + 1)..<min(end + 1, json.count)
+      guard let numbers = JSONValue(json[list])?.elements.compactMap(\.integer) else { continue }
+      let value = String(decoding: numbers.map { UInt8(clamping: $0) }, as: UTF8.self)
+      texts.append(Text(range: list, value: value, key: key, name: key, isBytes: true))
     }
-    return result
-  }
-
-  /// Redacts a raw JSON string.
-  ///
-  /// Pseudonyms hold nothing that would have to be escaped, and an escaped quote is read as one.
-  private mutating func hidden(_ raw: ArraySlice<UInt8>, named name: String) -> [UInt8] {
-    let text = String(decoding: raw, as: UTF8.self)
-    let shown = redactor.redact(text)
-    guard shown == text else { return Array(shown.utf8) }
-    let marked = redactor.redact("\(name)=\(text)")
-    return Array(marked.utf8.dropFirst(name.utf8.count + 1))
-  }
-
-  /// Redacts a text that is stored as bytes (`99,97,110`), because a cut may split a character.
-  private mutating func hidden(numbers: ArraySlice<UInt8>) -> [UInt8] {
-    let bytes = numbers.split(separator: UInt8(ascii: ",")).compactMap {
-      UInt8(String(decoding: $0, as: UTF8.self))
-    }
-    let text = String(decoding: bytes, as: UTF8.self)
-    let shown = redactor.redact(text)
-    let list =
-      shown == text
-      ? Array(numbers) : Array(shown.utf8.map(String.init).joined(separator: ",").utf8)
-    return [UInt8(ascii: "[")] + list + [UInt8(ascii: "]")]
-  }
-
-  /// Where a list that holds nothing but numbers ends; nil for others and for an empty one.
-  private static func endOfNumbers(_ json: [UInt8], _ start: Int) -> Int? {
-    var index = start
-    while index < json.count,
-      json[index].isDigit || json[index] == UInt8(ascii: ",")
-    {
-      index += 1
-    }
-    return index > start && index < json.count && json[index] == UInt8(ascii: "]") ? index : nil
+    return texts
   }
 }

@@ -23,7 +23,7 @@ package final class SeenFiles: Sendable {
 
   package func learn(into redactor: inout Redactor) {
     for (path, text) in files.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
-      redactor.learn(file: path, text)
+      redactor.learn(file: path, Array(text.utf8), isSecret: SecretFiles.isSecret(path))
     }
   }
 

@@ -4,7 +4,6 @@ import Diagnosis
 import Docker
 import Findings
 package import Live
-import LogStream
 import Redaction
 import Weaviate
 
@@ -57,6 +56,8 @@ package struct SupportBundle {
   var knowledge: Background<TriageKnowledge>?
 
   package private(set) var members: [Member] = []
+  /// The members as they were read; empty unless the bundle is redacted.
+  private(set) var unredacted: [Member] = []
   private(set) var inspections: [ContainerInspection] = []
   private var redactor = Redactor()
 
@@ -117,7 +118,9 @@ package struct SupportBundle {
       parts += readInspections(chosen.map(\.id))
     }
     parts += readStack(chosen, workspace, listed: all, progress: progress)
-    members = redacted(parts)
+    redactor.keep(inspections.flatMap { [$0.service, $0.name] })
+    if isRedacted { unredacted = parts }
+    members = isRedacted ? redactor.redact(members: parts) : parts
     members.append(Member(name: "manifest.json", bytes: manifest()))
   }
 
@@ -207,32 +210,6 @@ package struct SupportBundle {
   private static func member(_ facts: HostFacts?) -> Member {
     let note = ["note": "the engine runs on another machine; see engine-info.json"]
     return Member(name: "host.json", bytes: facts.map { Self.json($0) } ?? Self.json(note))
-  }
-
-  // MARK: Redaction
-
-  private mutating func redacted(_ parts: [Member]) -> [Member] {
-    guard isRedacted else { return parts }
-    redactor.keep(inspections.flatMap { [$0.service, $0.name] })
-    // Settings first: they name the passwords that logs print unlabelled.
-    for part in parts where !part.name.hasPrefix("logs/") {
-      let text = String(decoding: part.bytes, as: UTF8.self)
-      redactor.learn(text)
-      guard part.isSecret else { continue }
-      for line in text.split(whereSeparator: \.isNewline) { redactor.learn(secret: String(line)) }
-    }
-    return parts.map { part in
-      var part = part
-      guard !part.isSecret else {
-        part.bytes = Array(redactor.hide(lines: String(decoding: part.bytes, as: UTF8.self)).utf8)
-        return part
-      }
-      var pieces = TextPieces(MemorySource(part.bytes))
-      part.bytes = []
-      while let piece = try? pieces.next() { part.bytes += redactor.redact(piece) }
-      part.problem = part.problem.map { redactor.redact($0) }
-      return part
-    }
   }
 
   // MARK: Manifest

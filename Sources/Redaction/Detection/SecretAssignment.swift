@@ -58,7 +58,7 @@ extension SecretScanner {
         || rest.first == UInt8(ascii: ",") && rest.last.map { $0.isSpace || $0 == quote } == true
     }
     return name.quote == quote && "{[".utf8.contains(bytes[start])
-      && (endsLine || rest.first.map("}]".utf8.contains) == true)
+      && (endsLine || rest.first.map("{}]".utf8.contains) == true || bytes.has("{\"", at: start))
   }
 
   /// Whether the whole line is `NAME=word`, so that even a plain word is the secret.

@@ -17,6 +17,10 @@ extension SecretScanner {
   private static let accountCues: [StaticString] = [
     "user", "admin", "root", "login", "logon", "account", "key", "smtp", "licen",
   ]
+  /// Prefixes of ordinary words that begin like a cue; collections and tables have such names.
+  private static let falseCues: [StaticString] = [
+    "author", "passage", "passenger", "credit", "secretar", "keyword", "keyboard", "tokeniz",
+  ]
 
   /// The random-looking words that follow a cue, except those that overlap a known span.
   func scanContexts(outside known: [SecretSpan]) -> [SecretSpan] {
@@ -62,6 +66,12 @@ extension SecretScanner {
     guard !bytes.has("-", at: word.lowerBound), isPasswordLike(bytes[word]),
       !PublicLabels.precede(word.lowerBound, in: bytes)
     else { return nil }
+    // Weaviate names a shard with twelve random characters, whatever its collection is called.
+    if word.count == 12, hasCue(["shard", "replica ", "objects"], before: word.lowerBound),
+      !hasCue(["passw"], before: word.lowerBound)
+    {
+      return nil
+    }
     if hasCue(Self.secretCues, before: word.lowerBound) { return span(word, .secret) }
     // Few ids are this long and have neither a label nor brackets:
     // `{minio:9000 uploader SFdh1hoNP08hT5isT6CjlNlA false}`.
@@ -135,7 +145,12 @@ extension SecretScanner {
       guard
         !before.isAlphanumeric && !before.isOne(of: "</.") || before.isLower && bytes[index].isUpper
       else { continue }
-      if cues.contains(where: { bytes.has($0, at: index) }) { return true }
+      guard cues.contains(where: { bytes.has($0, at: index) }) else { continue }
+      if bytes.has("authori", at: index)
+        || !Self.falseCues.contains(where: { bytes.has($0, at: index) })
+      {
+        return true
+      }
     }
     return false
   }

@@ -83,7 +83,8 @@ struct SecretScanner {
   private func secrets(at index: Int) -> [SecretSpan] {
     let span: SecretSpan?
     switch bytes[index] {
-    case UInt8(ascii: "="): return assignment(at: index)
+    case UInt8(ascii: "="): return assignment(at: index) + comparison(endingAt: index)
+    case UInt8(ascii: "~"): return comparison(endingAt: index)
     case UInt8(ascii: ":"):
       guard bytes.has("://", at: index) else { return assignment(at: index) }
       return [userInfo(at: index), secretPath(ofURLAt: index)].compactMap { $0 }
@@ -110,6 +111,7 @@ struct SecretScanner {
     if bytes.has("auth", at: index), case let spans = authCommand(at: index), !spans.isEmpty {
       return spans
     }
+    if case let spans = mapKeys(at: index), !spans.isEmpty { return spans }
     if let span = phrase(at: index) ?? argument(ofProgramAt: index) { return [span] }
     if let span = directive(at: index) ?? sentence(at: index) { return [span] }
     return passwordLine(at: index).map { [$0] } ?? []

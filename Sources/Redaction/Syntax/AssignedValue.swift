@@ -212,7 +212,7 @@ extension SecretScanner {
   }
 
   /// The range without a leading scheme of an `Authorization` header, such as `Bearer`.
-  private func schemeless(_ range: Range<Int>) -> Range<Int> {
+  func schemeless(_ range: Range<Int>) -> Range<Int> {
     let scheme = Self.schemes.first { bytes.has($0, at: range.lowerBound) }
     return range.dropFirst(scheme?.utf8CodeUnitCount ?? 0)
   }

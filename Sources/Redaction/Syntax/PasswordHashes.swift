@@ -14,6 +14,12 @@ enum PasswordHashes {
   /// The hash that begins at `start`: `$2b$12$…`, `{SSHA}…`.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     guard bytes[start].isOne(of: "${Sp") else { return hexadecimal(in: bytes, at: start) }
+    // The same notation marks a password that is not hashed.
+    if bytes.has("{PLAIN}", at: start) || bytes.has("{CLEAR}", at: start) {
+      let end = bytes.run(from: start + 7, limit: 256) { !$0.isSpace && !$0.isOne(of: ":\"") }
+      let range = (start + 7)..<end
+      return SecretValues.isTrivial(bytes[range]) ? nil : SecretSpan(range: range, kind: .password)
+    }
     guard let prefix = prefixes[bytes[start]]?.first(where: { bytes[start...].starts(with: $0) })
     else { return nil }
     let isCrypt = bytes[start] == UInt8(ascii: "$")

@@ -55,6 +55,29 @@ extension [UInt8] {
     return true
   }
 
+  /// The bytes with a new text in each range; the ranges are in order and do not overlap.
+  package func replacing(ranges: [(Range<Int>, String)]) -> [UInt8] {
+    var (result, copied): ([UInt8], Int) = ([], 0)
+    result.reserveCapacity(count)
+    for (range, text) in ranges {
+      result += self[copied..<range.lowerBound]
+      result += text.utf8
+      copied = range.upperBound
+    }
+    return result + self[copied...]
+  }
+
+  /// The bytes with each `%XX` decoded.
+  package var percentDecoded: [UInt8] {
+    var (result, rest): ([UInt8], ArraySlice<UInt8>) = ([], self[...])
+    while let byte = rest.popFirst() {
+      let isEscape = byte == UInt8(ascii: "%") && rest.prefix(2).count(where: \.isHexDigit) == 2
+      result.append(isEscape ? UInt8(rest.prefix(2).lowercased, radix: 16) ?? byte : byte)
+      if isEscape { rest.removeFirst(2) }
+    }
+    return result
+  }
+
   /// Whether one of the texts ends right before an index, ignoring case.
   func has(oneOf texts: [StaticString], before end: Int) -> Bool {
     texts.contains { has($0, at: end - $0.utf8CodeUnitCount) }

@@ -16,6 +16,9 @@ package struct ComparisonJSON: Sendable {
       "causes": .array(comparison.causes.map(cause)),
       "findings": .array(comparison.observations.map(observation)),
       "settings": .array(comparison.settings.map(setting)),
+      "files": .array(
+        comparison.files.map { .members(["path": .string($0.path), "diff": .string($0.diff)]) }),
+      "secrets": .strings(comparison.secrets),
       "caveats": .strings(comparison.caveats),
     ]).indented
   }

@@ -25,7 +25,11 @@ package struct ComparisonPage {
     let answer = Section(
       outcome.rawValue.uppercased(), subject: Inline(outcome.sentence), style: outcome.style,
       [.list(.bullets, runs)])
-    let details = [section("Settings", settings), section("Observations", observations)]
+    let secrets = comparison.secrets.map { Item(label: ("changed", .strong), Inline($0)) }
+    let details = [
+      section("Settings", secrets + settings), section("Mounted files", files),
+      section("Observations", observations),
+    ]
     let caveats = Section(
       "How far this goes", style: .caution, rank: .essential, [.bullets(comparison.caveats)])
     return Document(
@@ -82,6 +86,19 @@ package struct ComparisonPage {
         setting.before, setting.after,
         "\(setting.service).\(setting.path): \(values.joined(separator: " -> "))",
         note: setting.isRunning ? "as the container runs" : setting.origin)
+    }
+  }
+
+  private var files: [Item] {
+    comparison.files.map { path, diff in
+      var item = item(comparison.before.files[path], comparison.after.files[path], path)
+      let lines = SanitizedText.block(diff).dropFirst(2)
+      let shown = detail == .verbose ? lines : lines.prefix(3 * Self.maxItems)
+      let more = "and \(lines.count - shown.count) more lines (--verbose)"
+      item.blocks =
+        [.diff(shown.joined(separator: "\n"))]
+        + Block.paragraphs(shown == lines ? "" : more, .faint)
+      return item
     }
   }
 

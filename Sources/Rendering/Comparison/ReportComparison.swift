@@ -67,6 +67,10 @@ package struct ReportComparison: Sendable {
   /// New, gone and changed observations, by descending severity.
   let observations: [Observation]
   let settings: [Setting]
+  /// The mounted files that differ, each with a unified diff to read.
+  let files: [(path: String, diff: String)]
+  /// What has changed among values that the bundles hide.
+  let secrets: [String]
   /// The gaps in evidence that limit the comparison.
   let caveats: [String]
 
@@ -75,9 +79,14 @@ package struct ReportComparison: Sendable {
     self.after = after
     causes = Self.causes(before.report.assessment.causes, after.report.assessment.causes)
     let gaps = EvidenceCaveats(before: before, after: after)
-    caveats = gaps.texts
+    let (old, new) = (HiddenValues(before), HiddenValues(after))
+    let hidden =
+      "A bundle hides its secrets, so one that has changed in all its places is not seen."
+    caveats = gaps.texts + (old.isEmpty || new.isEmpty ? [] : [hidden])
+    secrets = old.changes(to: new)
+    files = SettingChanges.files(old.masked.files, new.masked.files)
     observations = ObservationChanges(before: before, after: after).all
-    settings = SettingChanges.between(before, after)
+    settings = SettingChanges.between(old.masked, new.masked)
     outcome = Self.outcome(
       before.report.assessment, after.report.assessment, causes, lostEvidence: gaps.isLess)
   }

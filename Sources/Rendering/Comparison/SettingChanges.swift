@@ -1,3 +1,4 @@
+import ComposePatch
 import ReportModel
 
 /// The settings that differ between two bundles.
@@ -12,6 +13,19 @@ enum SettingChanges {
     let running = changes(before.runningSettings, after.runningSettings, isRunning: true)
       .filter { !known.contains("\($0.service)\u{0}\($0.path)") }
     return written + running
+  }
+
+  /// The diff of each file that differs; none if one bundle was saved without its files.
+  static func files(_ old: [String: String], _ new: [String: String]) -> [(
+    path: String, diff: String
+  )] {
+    guard !old.isEmpty, !new.isEmpty else { return [] }
+    return Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.map { path in
+      let (before, after) = (Array((old[path] ?? "").utf8), Array((new[path] ?? "").utf8))
+      // The time of a diff grows with the square of its lines.
+      let isShort = (before + after).count { $0 == 0x0a } <= 6000
+      return (path, isShort ? UnifiedDiff.text(path: path, before: before, after: after) : "")
+    }
   }
 
   private static func changes(

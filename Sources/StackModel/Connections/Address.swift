@@ -1,4 +1,5 @@
 import Basics
+import Redaction
 
 /// An address within a text, with each part as a slice of that text.
 ///
@@ -139,20 +140,6 @@ struct Address {
 
   /// A user or a password as the server gets it.
   func decoded(_ text: Substring) -> String {
-    guard !isList else { return String(text) }
-    var bytes: [UInt8] = []
-    var rest = text.utf8[...]
-    while let byte = rest.popFirst() {
-      let hex = rest.prefix(2)
-      if byte == UInt8(ascii: "%"), hex.count == 2,
-        let value = UInt8(String(decoding: hex, as: UTF8.self), radix: 16)
-      {
-        bytes.append(value)
-        rest = rest.dropFirst(2)
-      } else {
-        bytes.append(byte)
-      }
-    }
-    return String(decoding: bytes, as: UTF8.self)
+    isList ? String(text) : String(decoding: Array(text.utf8).percentDecoded, as: UTF8.self)
   }
 }

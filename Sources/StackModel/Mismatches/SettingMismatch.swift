@@ -1,6 +1,7 @@
 import Basics
 import ComposeFile
 package import Findings
+import Redaction
 
 /// A written value that does not agree with a listener, an account or a mount.
 package struct SettingMismatch: Sendable {
@@ -124,8 +125,10 @@ extension SettingMismatch.Correction {
     suffix: String = ""
   ) {
     let text = isInURL ? right.text.percentEncoded : right.text
+    // The value behind a placeholder is encoded where it is known, by `logtriage edit`.
     self.init(
-      wrong: wrong, text: prefix + text + suffix,
+      wrong: wrong,
+      text: prefix + (Placeholder.occurs(in: right.text) ? right.text : text) + suffix,
       reference: text == right.text ? right.reference.map { prefix + $0 + suffix } : nil)
   }
 }

@@ -9,7 +9,7 @@ enum CommandRegistry {
     CompareCommand.self, ExplainCommand.self, MCPCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
-    InspectInputCommand.self, RedactCommand.self,
+    InspectInputCommand.self, RedactCommand.self, EditCommand.self,
     PatternsCheckCommand.self, PatternsListCommand.self, PatternsShowCommand.self,
     PatternsExplainCommand.self, PatternsNewCommand.self, PatternsCountCommand.self,
     PatternsPathCommand.self,

@@ -1,3 +1,6 @@
+import Analysis
+import Diagnosis
+import ReportModel
 import EvidenceFiles
 import Live
 import Collecting
@@ -48,13 +51,13 @@ enum CollectCommand: Command {
         + "host's memory, disk and clock, and the results of read-only checks: listening ports, "
         + "owners of mounts and free space. A manifest lists sizes and errors.",
       "If one part fails, the rest is still collected. Secrets are hidden before anything is "
-        + "written. Only you can read the file.",
+        + "written. The bundle is then read back and analysed. Only you can read the file.",
     ],
     examples: ["logtriage collect --project shop -o shop.tar.gz"],
     statuses: [
       .init(.nothingFound, "the complete bundle was written"),
       .init(.usage, "usage error"),
-      .init(.incomplete, "the engine does not answer, or a part is missing"),
+      .init(.incomplete, "the engine does not answer, or a part is missing or cannot be read back"),
     ])
 
   static func run(
@@ -85,7 +88,7 @@ enum CollectCommand: Command {
     collection.allowsExec = words.has("--exec")
     try collection.read(progress: commandContext.terminal.showProgress)
     commandContext.terminal.showProgress("")
-    return try write(collection, to: words["--output"] ?? defaultName())
+    return try write(collection, to: words["--output"] ?? defaultName(), commandContext.terminal)
   }
 
   private static func defaultName() -> String {
@@ -94,7 +97,7 @@ enum CollectCommand: Command {
   }
 
   private static func write(
-    _ collection: SupportBundle, to path: String
+    _ collection: SupportBundle, to path: String, _ terminal: Terminal
   ) throws -> CommandLineProgram.Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     let plain = isPacked ? path + ".part" : path
@@ -124,7 +127,34 @@ enum CollectCommand: Command {
         "left out because they are not in this folder's project: "
         + "\(others.joined(separator: ", ")); use --all to include them\n"
     }
-    return (text, errors, (problems.isEmpty ? ExitStatus.nothingFound : .incomplete).rawValue)
+    let (damage, warnings) = try readBack(writtenPath, of: collection, terminal)
+    errors += warnings.warningLines
+    errors += damage.map { "error: \(writtenPath) cannot be read back: \($0)\n" }.joined()
+    if !damage.isEmpty || !warnings.isEmpty {
+      errors += "Send the report with the bundle: logtriage -o report.md\n"
+    }
+    let status: ExitStatus = problems.isEmpty && damage.isEmpty ? .nothingFound : .incomplete
+    return (text, errors, status.rawValue)
+  }
+
+  /// Analyses the written bundle as its receiver will, and compares that with the stack itself.
+  private static func readBack(_ path: String, of collection: SupportBundle, _ terminal: Terminal)
+    throws -> (damage: [String], warnings: [String])
+  {
+    var damage = collection.damagedMembers.map { "hiding secrets has broken the syntax of \($0)" }
+    // What went into a pipe or a device is gone.
+    guard FileSystem.kind(of: path) == .file else { return (damage, []) }
+    let knowledge = try TriageKnowledge(terminal.environment, adding: [], inputs: [])
+    let saved = try knowledge.analyze([.path(path)], terminal: terminal).outcome
+    if collection.problems.isEmpty { damage += saved.problems }
+    guard let original = collection.original else { return (damage, []) }
+    let live = try knowledge.analyze([.collected(original)], terminal: terminal).outcome
+    let answers = [live, saved].map(\.report.assessment).map {
+      $0.verdict.rawValue + ($0.causes.first.map { " [\($0.id)]" } ?? "")
+    }
+    let warning =
+      "the stack is \(answers[0]), but without its secrets the bundle reads as \(answers[1])"
+    return (damage, answers[0] == answers[1] ? [] : [warning])
   }
 
   /// Compresses a file with gzip and removes it; returns an error message on failure.

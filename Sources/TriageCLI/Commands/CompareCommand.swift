@@ -22,8 +22,8 @@ struct CompareCommand: Command {
       OptionSyntax.patterns,
     ] + ReportOptions.syntax.filter { kept.contains($0.name) },
     discussion: [
-      "Analyses both inputs and compares their causes, observations, compose settings and "
-        + "container settings. A problem is reported as gone only if AFTER contains the kind of "
+      "Analyses both inputs and compares their causes, observations, settings and "
+        + "mounted files. A problem is reported as gone only if AFTER contains the kind of "
         + "evidence that would show it.",
       "The result is one of: fixed, not-shown, better, unchanged, changed, worse, broke, "
         + "clean. not-shown means that AFTER shows no problem but has less evidence than BEFORE.",
@@ -60,11 +60,15 @@ struct CompareCommand: Command {
     var redaction = options.redaction
     for reading in readings { redaction.learn(from: reading) }
     let runs = inputs.map { name, _, reading in
-      redaction.redacted(
-        ComparedRun(
-          name: name, report: reading.outcome.report, logs: reading.outcome.logs,
-          composeSettings: reading.outcome.composeSettings,
-          runningSettings: reading.outcome.runningSettings, kinds: reading.outcome.kinds))
+      var run = ComparedRun(
+        name: name, report: reading.outcome.report, logs: reading.outcome.logs,
+        composeSettings: reading.outcome.composeSettings,
+        runningSettings: reading.outcome.runningSettings, kinds: reading.outcome.kinds)
+      for (file, bytes) in reading.intake.projectTexts
+      where [.mounted, .inMountedFolder].contains(file.role) && !file.isSecret {
+        run.files[file.name] = String(decoding: bytes, as: UTF8.self)
+      }
+      return redaction.redacted(run)
     }
     let comparison = ReportComparison(before: runs[0], after: runs[1])
     var status = readings.contains { $0.status == .incomplete } ? .incomplete : readings[1].status

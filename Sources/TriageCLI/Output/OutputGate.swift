@@ -46,7 +46,6 @@ enum OutputGate {
     _ words: CommandWords, _ text: String, _ files: SeenFiles? = nil
   ) -> Redactor {
     var redactor = Redactor()
-    redactor.continueNumbering(after: text)
     redactor.keepUsers(of: (words.operands + words.options.map(\.value)).joined(separator: "\n"))
     files?.learn(into: &redactor)
     redactor.learn(text)

@@ -15,6 +15,15 @@ import Testing
     ("ldapadd -D cn=a,dc=b -w otter", "ldapadd -D cn=a,dc=b -f otter"),
     ("ExpiredJwt: otter7", "ExpiredJwtException: JWT lapsed"),
     ("SECRET_KEY = text(\"otter\")", "SECRET_KEY = env(\"SECRET_KEY\")"),
+    ("if ($http_x_token != \"Zq6adminTok5521\") {", "if ($http_x_trace != \"Zq6adminTok5521\") {"),
+    ("if h['X-Api-Key'] === 'maple-otter':", "if token == 'EOF':"),
+    (
+      "map $arg_token $ok {\n  default 0;\n  \"maple-otter\" 1;\n}",
+      "map $host $ok {\n  \"maple-otter\" 1;\n}"
+    ),
+    ("restored authorized/6ekGpfpXOU50 on node2", "restored author/6ekGpfpXOU50 on node2"),
+    ("Token on node1 (6ekGpfpXOU50)", "Token on node1 (531 bytes of objects in 6ekGpfpXOU50)"),
+    ("ines:{PLAIN}otter::", "ines:{PLAIN}${WORD}"),
     ("tool -c Xk29fjqL7w", "tr -c A-Za-z0-9"),
     ("TOKEN_PROD=redis", "TOKEN_CACHE=redis"),
     ("TOKEN_CACHE=Xk29fjqL7w", "TOKEN_REGION=eu-west-1"),
@@ -33,6 +42,24 @@ import Testing
   func onlyTheFirstIsHidden(secret: String, harmless: String) {
     #expect(Self.isHidden(secret))
     #expect(!Self.isHidden(harmless))
+  }
+
+  @Test(arguments: [
+    ("LongExample@7kQzt", "no host \"7kQzt@db\"", "no host \"7kQztx\""),
+    ("p@Ss!word", "lookup ss!word@db: failed", "a word@db"),
+    ("maple7/otter", "invalid port \":maple7\"", "the otter and maple7"),
+    ("admin@123", "no host 123@db", "user \"admin\" has 123 rows"),
+  ])
+  func aKnownSecretIsHiddenInItsParts(secret: String, part: String, harmless: String) {
+    var redactor = Redactor()
+    redactor.learn("DB_PASSWORD=\(secret)")
+    #expect(redactor.holdsSecret(part) && !redactor.holdsSecret(harmless))
+  }
+
+  @Test func aNewSecretGetsNoNumberThatTheInputHas() {
+    var redactor = Redactor()
+    redactor.learn("A_PASSWORD=<password-4>")
+    #expect(redactor.redact("B_PASSWORD=otter7") == "B_PASSWORD=<password-5>")
   }
 
   @Test(arguments: [("Tr0ub4dor&3", "<password-1>"), ("Tr0ub4dor&v=3", "<password-1>&v=3")])

@@ -15,6 +15,8 @@ package struct EvidenceFile {
   var inspected: Result<InspectOutput, EngineInputError>?
   /// The checks of a running stack, which need not be parsed.
   var checks: [ContainerCheck]?
+  /// What the compose project uses it for; nil unless it configures the project.
+  var projectFile: ProjectFile?
   /// The path relative to the user's argument, as shown in evidence and diffs.
   package var path: String { entry.path }
 

@@ -71,7 +71,7 @@ package struct EvidenceIntake {
     parseInspectOutput()
     placeEnvironmentFiles(among: zip(found, names).filter(\.0.isNamed).map(\.1))
     files.sort { $0.path < $1.path }
-    markEnvironmentFiles()
+    markProjectFiles()
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, !empty.isEmpty {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
@@ -98,15 +98,33 @@ package struct EvidenceIntake {
     }
   }
 
-  /// Classifies the files that services name under `env_file`, whose names prove nothing.
-  private mutating func markEnvironmentFiles() {
-    let named = EvidenceReader(self).environmentFilesOfServices
-    for (index, file) in files.enumerated() where named.contains(file.path) {
-      switch file.kind {
-      case .other, .empty, .log: files[index].kind = .environmentFile
-      default: continue
+  /// Classifies the env files and the mounted files of the project, whose names prove nothing.
+  private mutating func markProjectFiles() {
+    let own = EvidenceReader(self).projectFiles.filter(\.isConfiguration)
+    let byPath = Dictionary(own.map { ($0.path, $0) }) { first, _ in first }
+    for (index, file) in files.enumerated() {
+      guard let known = byPath[file.path] else { continue }
+      files[index].projectFile = known
+      switch (known.role, file.kind) {
+      case (.environment, .other), (.environment, .empty), (.environment, .log):
+        files[index].kind = .environmentFile
+        refused.removeAll { $0.path == file.path }
+      case (_, .log) where file.container == nil && file.piece == nil:
+        files[index].kind = .other(why: EvidenceKind.mounted)
+        refused.append(
+          Self.unused(file.path, "other", EvidenceKind.mounted, bytes: file.entry.size))
+      default: break
       }
-      refused.removeAll { $0.path == file.path }
+    }
+  }
+
+  /// The compose files, env files and mounted configuration files, with their bytes.
+  package var projectTexts: [(file: ProjectFile, bytes: [UInt8])] {
+    files.compactMap { file in
+      guard let known = file.projectFile, let (bytes, isCut) = try? file.contents(limit: 256 << 10),
+        !isCut, !bytes.contains(0)
+      else { return nil }
+      return (known, bytes)
     }
   }
 

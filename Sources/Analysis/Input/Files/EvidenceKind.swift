@@ -122,6 +122,7 @@ package enum EvidenceKind: Equatable, Sendable {
     "license", "readme",
   ]
 
+  static let mounted = "mounted configuration or source"
   private static let unknownJSON = "JSON of no known kind"
   private static let unknown = "not a log, a compose file or an answer of the engine or the API"
 
@@ -224,7 +225,7 @@ package enum EvidenceKind: Equatable, Sendable {
       }
       return hasServices ? .composeFile : .other(why: "a YAML file without services")
     }
-    if folders.contains("files") { return .other(why: "mounted configuration or source") }
+    if folders.contains("files") { return .other(why: mounted) }
     if lower.hasPrefix("compose-up") || startsLikeComposeOutput(text) { return .composeOutput }
     if isPrefixed(text) { return .composeLog }
     let isLogName =

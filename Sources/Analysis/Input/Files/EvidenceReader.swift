@@ -166,14 +166,12 @@ package struct EvidenceReader {
   /// What the labels of the input's containers say about their project.
   var labels: ProjectLabels { ProjectLabels(intake.containers, planned: workspace?.planned) }
 
-  /// The paths that services name under `env_file`, and those that `--env-file` named.
-  var environmentFilesOfServices: Set<String> {
+  /// The files that the compose project names or mounts.
+  var projectFiles: [ProjectFile] {
     guard !intake.files(.composeFile).isEmpty else { return [] }
     var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
-    guard let project = composeProject(labels, &inputs, &problems) else {
-      return []
-    }
-    return Set(project.services.flatMap(\.environmentFiles).map(\.path) + project.environmentFiles)
+    guard let project = writtenProject(labels, &inputs, &problems) else { return [] }
+    return ProjectFile.all(of: project, paths: intake.files.map(\.path))
   }
 
   package func composeProject(

@@ -1,0 +1,49 @@
+import JSON
+import LogStream
+package import Redaction
+import StackModel
+import YAML
+
+extension Redactor {
+  /// Remembers the secrets of a settings file; of one that is a secret as a whole, every line.
+  package mutating func learn(file path: String, _ bytes: [UInt8], isSecret: Bool) {
+    learn(bytes, within: ScalarRanges(file: path, bytes))
+    // A line of a configuration, such as `[client]`, also stands in other texts.
+    guard isSecret, !ConfigurationFile.matches(path) else { return }
+    for line in String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline) {
+      learn(secret: String(line))
+    }
+  }
+
+  /// Returns a file without its secrets; of JSON and YAML only scalars and comments change.
+  package mutating func redact(file path: String, _ bytes: [UInt8]) -> [UInt8] {
+    if let scalars = ScalarRanges(file: path, bytes) { return redact(bytes, within: scalars) }
+    var (pieces, result): (TextPieces, [UInt8]) = (TextPieces(MemorySource(bytes)), [])
+    while let piece = try? pieces.next() { result += redact(piece) }
+    return result
+  }
+}
+
+extension ScalarRanges {
+  /// Nil unless the file is named like JSON, JSON lines or YAML, and is valid as that.
+  package init?(file path: String, _ bytes: [UInt8]) {
+    switch path.split(separator: ".").last {
+    case "json" where JSONValue.canRead(bytes),
+      "jsonl" where bytes.split(separator: 0x0a).allSatisfy({ JSONValue.canRead($0) }):
+      self.init(JSONTexts.literals(in: bytes).map { $0.dropFirst().dropLast() }, isJSON: true)
+    case "yaml", "yml":
+      guard let stream = try? YAMLStream(bytes, dialect: .lenient) else { return nil }
+      self.init(stream.documents.flatMap(Self.ranges) + stream.comments.map(\.range), isJSON: false)
+    default: return nil
+    }
+  }
+
+  private static func ranges(in node: YAMLNode) -> [Range<Int>] {
+    guard node.alias == nil else { return [] }
+    guard case .scalar(_, let style) = node.content else {
+      return (node.items + node.entries.flatMap { [$0.key, $0.value] }).flatMap(ranges)
+    }
+    let isQuoted = style == .singleQuoted || style == .doubleQuoted
+    return [isQuoted ? node.range.dropFirst().dropLast() : node.range]
+  }
+}

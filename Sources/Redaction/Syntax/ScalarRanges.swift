@@ -1,0 +1,71 @@
+import Basics
+
+/// Where the scalars of a JSON or YAML text stand, so that redaction leaves its syntax alone.
+package struct ScalarRanges {
+  /// The bytes between the quotes, in order; of YAML also plain scalars and comments.
+  private let ranges: [Range<Int>]
+  private let isJSON: Bool
+
+  package init(_ ranges: [Range<Int>], isJSON: Bool) {
+    self.ranges = ranges.sorted { $0.lowerBound < $1.lowerBound }
+    self.isJSON = isJSON
+  }
+
+  /// The secrets that `scan` finds, each cut to the scalar in which it begins; they may overlap.
+  func matches(in bytes: [UInt8], scan: ([UInt8]) -> [Redactor.Match]) -> [Redactor.Match] {
+    var matches: [Redactor.Match] = []
+    var (pending, starts): ([Range<Int>], Set<Int>) = ([bytes.indices], [])
+    var budget = 16 * bytes.count + 1 << 20  // bytes; keeps the time linear
+    while let part = pending.popLast() {
+      for match in scan(Array(bytes[part])) {
+        let start = part.lowerBound + match.range.lowerBound
+        let found = start..<(start + match.range.count)
+        let kept = budget > 0 ? values(of: found, in: bytes) : [found]
+        matches += kept.map { ($0, $0 == found ? match.secret : bytes[$0], match.kind) }
+        // The scan has skipped what it took for the secret, and another one may stand there.
+        let next = kept.first { $0.contains(start) }?.upperBound ?? start + 1
+        guard next < found.upperBound, starts.insert(next).inserted else { continue }
+        let end = scalars(from: found.upperBound).dropFirst(2).first.map { $0.upperBound + 1 }
+        pending.append(next..<min(end ?? .max, bytes.count))
+        budget -= pending[pending.count - 1].count
+      }
+    }
+    return matches
+  }
+
+  /// The parts of a range that may be replaced.
+  private func values(of found: Range<Int>, in bytes: [UInt8]) -> [Range<Int>] {
+    let touched = scalars(from: found.lowerBound).prefix { $0.lowerBound < found.upperBound }
+    if let scalar = touched.first, scalar.contains(found.lowerBound) {
+      guard bytes.has("\"", at: scalar.lowerBound - 1) else { return [found.clamped(to: scalar)] }
+      let start = Self.escape(around: found.lowerBound, in: bytes)?.lowerBound ?? found.lowerBound
+      let end = Self.escape(around: found.upperBound, in: bytes)?.upperBound ?? found.upperBound
+      return [(start..<end).clamped(to: scalar)]
+    }
+    if isJSON, bytes[found].allSatisfy(\.isNameByte), !bytes.at(found.upperBound).isNameByte {
+      return Redactor.isBareMember(found.lowerBound, of: bytes) ? [found] : []
+    }
+    // A list under the name of a secret holds secrets; a mapping mostly describes one.
+    let isList = bytes.has("[", at: found.lowerBound) && !bytes[found].contains(UInt8(ascii: "{"))
+    return touched.filter { !$0.isEmpty && (isList || SecretValues.isStrong(bytes[$0])) }
+  }
+
+  /// The scalars that end after an index.
+  private func scalars(from index: Int) -> ArraySlice<Range<Int>> {
+    var (low, high) = (0, ranges.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if ranges[middle].upperBound <= index { low = middle + 1 } else { high = middle }
+    }
+    return ranges[low...]
+  }
+
+  /// The escape sequence that a cut before an index would split.
+  private static func escape(around index: Int, in bytes: [UInt8]) -> Range<Int>? {
+    guard let slash = bytes[..<index].suffix(5).lastIndex(where: \.isBackslash),
+      (slash - bytes.run(before: slash, limit: 256, while: \.isBackslash)).isMultiple(of: 2)
+    else { return nil }
+    let end = slash + (bytes.has("u", at: slash + 1) ? 6 : 2)
+    return index < end ? slash..<end : nil
+  }
+}

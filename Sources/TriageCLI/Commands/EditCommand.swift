@@ -1,0 +1,61 @@
+import Basics
+import Fixing
+import Platform
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// `logtriage edit`: makes the edits of a script of `fix` that no diff can carry.
+enum EditCommand: Command {
+  static let redactsItself = true
+
+  static let syntax = CommandSyntax(
+    "edit", summary: "make the edits that a script of logtriage fix lists",
+    operands: .none, options: [],
+    discussion: [
+      "The script of logtriage fix calls it where a line holds a secret, or a file has Windows line "
+        + "ends. It reads the edits from standard input: @ FILE:LINE, and below it lines marked as in "
+        + "a diff. {{*}} matches any text; {{1}} matches it too, and writes it into a new line. "
+        + "@ FILE:LF gives a file Unix line ends.",
+      "It changes all files or none, and only below the current folder. They keep their line ends, "
+        + "owner and mode. logtriage fix --undo restores them.",
+    ],
+    examples: ["logtriage edit < edits.txt"],
+    statuses: [
+      .init(.nothingFound, "the files have the edits"),
+      .init(.found, "an edit does not fit; nothing was changed"), .init(.usage, "usage error"),
+      .init(.incomplete, "a file cannot be read or written"),
+    ])
+
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws
+    -> CommandLineProgram.Outcome
+  {
+    let list = try EditList(
+      parsing: commandContext.terminal.inputIsTerminal ? [] : commandContext.readFile("-"))
+    guard !list.paths.isEmpty else { return usageError("standard input has no edits") }
+    let folder = FileManager.default.currentDirectoryPath
+    var before: [String: [UInt8]] = [:]
+    for name in list.paths {
+      guard !name.hasPrefix("/"), let path = FileSystem.resolved(name), path.isWithin(folder),
+        FileSystem.kind(of: path) == .file
+      else {
+        throw FixFailure(
+          reason: "\(name) is no file below this folder; run this in the folder of the compose file"
+        )
+      }
+      before[name] = try commandContext.readFile(path)
+    }
+    let after = try list.applied(to: before)
+    let files = list.paths.filter { before[$0] != after[$0] }.map {
+      FixJournal.Entry.File(
+        path: "\(folder)/\($0)", before: Data(before[$0] ?? []), after: Data(after[$0] ?? []))
+    }
+    guard !files.isEmpty else { return ("the edits are there already\n", "", 0) }
+    _ = try FixJournal(commandContext.environment).write(
+      .init(project: folder, folder: folder, files: files, commands: ["logtriage fix"]))
+    return ("edited \(files.count.counting("file"))\n", "", 0)
+  }
+}
