@@ -12,7 +12,7 @@ package struct Placeholder {
   package static func all(in bytes: [UInt8]) -> [Placeholder] {
     bytes.indices.lazy.filter { bytes[$0] == UInt8(ascii: "<") }.compactMap { start in
       let digits = bytes.run(from: start + 1, limit: 24) { $0.isLower || $0 == UInt8(ascii: "-") }
-      let end = bytes.run(from: digits, limit: 7, while: \.isDigit)
+      let end = bytes.run(from: digits, limit: 15, while: \.isDigit)
       guard bytes.has("-", at: digits - 1), bytes.has(">", at: end),
         let kind = SecretKind(rawValue: bytes[(start + 1)..<(digits - 1)].lowercased),
         let number = Int(String(decoding: bytes[digits..<end], as: UTF8.self))

@@ -23,7 +23,7 @@ package struct Redactor: Sendable {
   private var lastNumbers: [SecretKind: Int] = [:]
   /// Whether a learned text had been redacted before.
   package private(set) var hasSeenPlaceholders = false
-  /// Names each new secret, for redactors that must agree; it gets the first free number.
+  /// Names each new secret, for redactors that must agree; it gets the first number that is free here.
   package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
@@ -78,10 +78,7 @@ package struct Redactor: Sendable {
 
   /// Remembers the secrets of a piece of a text, and the numbers that its placeholders have taken.
   package mutating func learn(_ bytes: [UInt8], within scalars: ScalarRanges? = nil) {
-    for placeholder in Placeholder.all(in: bytes) {
-      lastNumbers[placeholder.kind] = max(lastNumbers[placeholder.kind] ?? 0, placeholder.number)
-      hasSeenPlaceholders = true
-    }
+    if reserveNumbers(in: bytes) { hasSeenPlaceholders = true }
     func scan(_ text: [UInt8]) -> [Match] {
       spans(in: text).map { ($0.range, text[$0.range], $0.kind) }
     }
@@ -224,11 +221,19 @@ package struct Redactor: Sendable {
     let (key, kind) = (Self.identity(of: plain), kinds[plain] ?? kind)
     if let name = pseudonyms[key]?.name { return name }
     let number = (lastNumbers[kind] ?? 0) + 1
-    if naming == nil { lastNumbers[kind] = number }
     if isNumbered { counts[kind.rawValue, default: 0] += 1 }
     let name = naming?(key, kind, number) ?? "<\(kind.rawValue)\(isNumbered ? "-\(number)" : "")>"
     pseudonyms[key] = (plain, name)
+    reserveNumbers(in: Array(name.utf8))
     return name
+  }
+
+  /// Keeps the numbers of a text's placeholders from new secrets; returns whether it has any.
+  @discardableResult
+  private mutating func reserveNumbers(in bytes: [UInt8]) -> Bool {
+    let all = Placeholder.all(in: bytes)
+    for each in all { lastNumbers[each.kind] = max(lastNumbers[each.kind] ?? 0, each.number) }
+    return !all.isEmpty
   }
 
   /// What the spellings of a secret in JSON, YAML, a compose file and a URL have in common.

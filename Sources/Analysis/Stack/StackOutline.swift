@@ -1,5 +1,6 @@
+import Basics
 import ComposeFile
-import Docker
+package import Docker
 import Findings
 import StackModel
 
@@ -13,10 +14,21 @@ package struct StackOutline {
     package init(services: [String], text: String) { (self.services, self.text) = (services, text) }
   }
 
+  /// What a compose file mounts into a service.
+  package struct Mount {
+    package let service: String
+    /// The path within the input; nil for a volume, and for a path outside of the project.
+    package let source: String?
+    package let target: String
+  }
+
   /// The image, ports, networks and dependencies, by service.
   package private(set) var services: [String: [String]] = [:]
   package private(set) var connections: [Line] = []
   package private(set) var mounts: [Line] = []
+  package private(set) var writtenMounts: [Mount] = []
+  /// The files that the project names, and those of its mounts that the input has.
+  package let files: [ProjectFile]
   /// Whether a compose file was read; connections are known only from one.
   package let hasProject: Bool
 
@@ -24,25 +36,35 @@ package struct StackOutline {
   package init(_ reading: BundleReading, product: any ProductAnalyzer) {
     let evidence = EvidenceReader(reading.intake).evidence(product: product).0
     hasProject = evidence.project != nil
+    files = evidence.writtenProject.map { ProjectFile.all(of: $0, paths: evidence.paths) } ?? []
     for container in evidence.engine.inspections.values where services[container.service] == nil {
-      add(container)
+      add(container, evidence.engine.checks.values.first { $0.container == container.name })
     }
     let stack = evidence.model(logged: FindingSet(), logs: [])
     for service in stack.services {
       if services[service.name] == nil { add(service) }
       services[service.name]? += Self.list("depends on", service.dependencies.map(\.service))
+      writtenMounts += service.volumes.map {
+        Mount(service: service.name, source: $0.projectSource, target: $0.target)
+      }
       connections += stack.connections(of: service).map { Self.line($0, in: stack) }
     }
   }
 
-  private mutating func add(_ container: ContainerInspection) {
+  private mutating func add(_ container: ContainerInspection, _ check: ContainerCheck?) {
     let ports = container.publishedPorts.map { "\($0.hostPort):\($0.containerPort)" }
     services[container.service] =
       ["image \(container.image)"] + Self.list("publishes", ports)
       + Self.list("networks", container.networks.map(\.name))
+    let sockets = check?.listeners?.map { ($0.isLoopback ? "localhost:" : "") + String($0.port) }
+    let users = ([check?.user].compactMap { $0 } + (check?.workers ?? [])).map { String($0.uid) }
+    services[container.service]? += Self.list(
+      "listens on", sockets == [] ? ["no TCP port"] : sockets?.distinct() ?? [])
+    services[container.service]? += Self.list("runs as uid", users.distinct())
     for mount in container.mounts {
+      let status = check?.paths[mount.destination]?.status.map { ", " + $0.ownerAndMode } ?? ""
       addMount(
-        of: container.service, "\(mount.type) \(mount.identity)", at: mount.destination,
+        of: container.service, "\(mount.type) \(mount.identity)\(status)", at: mount.destination,
         isReadOnly: !mount.isWritable)
     }
   }
@@ -78,14 +100,23 @@ package struct StackOutline {
     let address =
       (endpoint.scheme.map { $0 + "://" } ?? "") + endpoint.host
       + (endpoint.port.map { ":\($0)" } ?? "")
+    // The path of a web address names no database.
+    let isWeb = ["http", "ws", "h2c"].contains { endpoint.scheme?.hasPrefix($0) == true }
     let login = [
       connection.user.map { ", user \($0.text)" },
-      connection.database.map { ", database \($0.text)" },
+      connection.database.map { isWeb ? ", path /\($0.text)" : ", database \($0.text)" },
     ]
     let server = stack.server(of: connection)?.name
     return Line(
       services: [connection.client, server].compactMap { $0 },
       text: "\(connection.client) -> \(address)\(login.compactMap { $0 }.joined())"
         + "  # \(place.source)\(place.line.map { ":\($0)" } ?? "")")
+  }
+}
+
+extension FileStatus {
+  /// `owner 999:999, mode 750`.
+  package var ownerAndMode: String {
+    "owner \(uid):\(gid), mode \(mode.zeroPadded(to: 3, radix: 8))"
   }
 }

@@ -20,8 +20,8 @@ enum MCPCommand: Command {
     ],
     discussion: [
       "A server of the Model Context Protocol on standard input and output; the assistant starts "
-        + "it. Its tools are diagnose, log_lines, stack, explain and plan_fix. An answer has about "
-        + "2,000 tokens at most, and passwords and keys are always hidden.",
+        + "it. Its tools are diagnose, log_lines, stack, file, explain and plan_fix. An answer has "
+        + "about 3,000 tokens at most, and passwords and keys are always hidden.",
       "It reads files only below the FOLDERs (default: the current folder). It reads the logs and "
         + "settings of any container. It changes nothing without --allow-fix.",
     ],
@@ -50,6 +50,7 @@ enum MCPCommand: Command {
     command += words.all("--patterns").flatMap { ["--patterns", ReadableFolders.resolved($0)] }
     var environment = commandContext.environment
     environment[ReadableFolders.variable] = folders.joined(separator: "\n")
+    environment[PlaceholderTable.saltVariable] = UUID().uuidString
     if commandContext.terminal.inputIsTerminal {
       CommandLineProgram.writeError("waiting for an MCP client; press Ctrl-D to finish\n")
     }

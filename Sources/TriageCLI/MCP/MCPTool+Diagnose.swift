@@ -1,5 +1,7 @@
 import Analysis
+import Basics
 import Diagnosis
+import Docker
 import Findings
 import Redaction
 import Rendering
@@ -10,22 +12,24 @@ extension MCPTool {
   static let diagnose = MCPTool(
     name: "diagnose",
     description: "Says what is broken in a Docker stack, why, and what repairs it. The first word "
-      + "is FAULTY, RECOVERED, HEALTHY or UNKNOWN. Where no cause is confirmed, it adds the end of "
-      + "the failing run, the service's settings and what changed. Call this first.",
+      + "is FAULTY, RECOVERED, HEALTHY or UNKNOWN. It has the lines of the project's files that the "
+      + "error names, and what changed since the stack last worked. Where no cause is confirmed, it "
+      + "adds the failing run and the settings of the service and its peer. Call this first.",
     parameters: [target]
   ) { call in
     try ToolTarget(call["target"], call).read { reading in
-      var answer = ToolAnswer(sections: [report(reading)])
+      var answer = ToolAnswer(sections: [report(reading)], budget: 2800)
       if let service = unexplainedService(in: reading.report.assessment) {
-        answer.sections += [
-          endOfRun(of: service, &reading),
-          settings(of: service, &reading, more: "call stack with `service`"),
-        ]
+        answer.sections += [endOfRun(of: service, &reading)] + setUp(of: service, &reading)
+      }
+      if let cause = reading.report.assessment.causes.first, cause.confidence != .confirmed {
+        answer.sections[0].title = "Not confirmed; compare it with the evidence"
+        answer.sections.insert(symptoms(in: reading.report), at: 0)
       }
       answer.sections.append(
         .init(title: "Limits of this answer", items: reading.warnings, more: "logtriage prints all")
       )
-      answer.notes = ["More: log_lines and stack show a service; explain takes an ID in brackets."]
+      answer.notes = ["More: log_lines, stack and file; explain takes an ID in brackets."]
       if !reading.report.assessment.remedies.isEmpty {
         answer.notes.append("Call plan_fix before any repair: it has all steps and dangers.")
       }
@@ -44,7 +48,7 @@ extension MCPTool {
     let patterns = call.options.all("--patterns").flatMap { ["--patterns", $0] }
     let words = try CommandWords(patterns + ["--", call["id"] ?? ""], of: ExplainCommand.syntax)
     let outcome = try ExplainCommand.run(words, call.commandContext)
-    var redactor = Redactor()
+    var redactor = Redactor(isNumbered: false)
     let text = outcome.status == 0 ? outcome.output : redactor.redact(outcome.errors)
     return ToolAnswer(
       sections: [.init(text: text, more: "the command logtriage explain prints all")],
@@ -67,6 +71,43 @@ extension MCPTool {
     return ToolAnswer.Section(items: faults, more: "call diagnose with one container as target")
   }
 
+  /// The verdict with what was observed, and no cause.
+  private static func symptoms(in report: TriageReport) -> ToolAnswer.Section {
+    let troubled = report.assessment.incidents.flatMap { [$0.root] + $0.affected }
+    let states = report.assessment.services.filter { troubled.contains($0.name) }.map {
+      "\($0.name) " + ($0.faultTitle == nil ? $0.reason : "is \($0.state.rawValue)")
+    }
+    let headline =
+      report.assessment.verdict.rawValue.uppercased() + "  " + states.joined(separator: "; ")
+    return .init(
+      items: [headline] + report.decisive.map { "\($0.service) | \($0.evidence.text)" },
+      more: "call log_lines")
+  }
+
+  /// How a service is set up, and the peers that its error names.
+  private static func setUp(of service: String, _ reading: inout ToolTarget.Reading) -> [ToolAnswer
+    .Section]
+  {
+    let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
+    let assessment = reading.report.assessment
+    let error = reading.report.decisive.first { $0.service == service }?.evidence.text ?? ""
+    let words = Set(error.split { !$0.isAlphanumeric(or: "_-") }.map(String.init))
+    let named = outline.services.keys.sorted().filter { $0 != service && words.contains($0) }
+    // An error often has only an IP address, and a server's fault shows in its client.
+    let needed = assessment.services.first { $0.name == service }?.dependsOn ?? []
+    let clients = assessment.incidents.first { $0.root == service }?.affected ?? []
+    let names = [service] + (named.isEmpty ? needed + clients : named).prefix(2)
+    var facts = names.compactMap { name in
+      outline.services[name].map { "\(name): " + $0.joined(separator: "; ") }
+    }
+    facts += (outline.connections + outline.mounts).filter { $0.services.contains(service) }.map(
+      \.text)
+    let running = ToolAnswer.Section(
+      title: "Containers, connections and mounts", items: facts.map { reading.redactor.redact($0) },
+      more: "call stack")
+    return [running] + names.map { settings(of: $0, &reading, more: "call stack with `service`") }
+  }
+
   /// The root of the first incident that has no confirmed cause with a ready repair.
   private static func unexplainedService(in assessment: Assessment) -> String? {
     let repairable = assessment.remedies.filter { $0.isApplicable || !$0.edits.isEmpty }
@@ -78,13 +119,14 @@ extension MCPTool {
     }
   }
 
-  /// The records around the line that decides, or else the last ones.
+  /// The records around the line that decides, or else the last ones of the run that failed.
   private static func endOfRun(of service: String, _ reading: inout ToolTarget.Reading)
     -> ToolAnswer.Section
   {
     let decisive = reading.bundle.outcome.report.decisive.first { $0.service == service }?.evidence
     var place = ServiceLines.Place()
     (place.line, place.path) = (decisive?.line, decisive?.line == nil ? nil : decisive?.source)
+    if place.line == nil { place.end = reading.endOfFailedRun(of: service) }
     let excerpt = ServiceLines(reading.bundle, product: WeaviateAnalyzer())
       .excerpt(of: service, at: place, &reading.redactor)
     return ToolAnswer.Section(
@@ -110,5 +152,18 @@ extension MCPTool {
     }
     return ToolAnswer.Section(
       title: "Settings of \(service)", items: items, more: more)
+  }
+}
+
+extension ToolTarget.Reading {
+  /// When the last run of a crash loop ended, in nanoseconds; nil unless another has begun since.
+  func endOfFailedRun(of service: String) -> Int64? {
+    guard
+      report.assessment.services.contains(where: { $0.name == service && $0.basis == .crashLoop }),
+      let state = bundle.outcome.containers.first(where: { $0.service == service })?.state,
+      let finished = state.finished, let started = state.started, finished < started
+    else { return nil }
+    // The engine may stamp a last line after the exit, and waits at least 100 ms before a restart.
+    return min(finished.nanoseconds, .max - 50_000_000) + 50_000_000
   }
 }

@@ -3,6 +3,7 @@ import Basics
 import Diagnosis
 import Fixing
 import Platform
+import Redaction
 import Remedies
 
 #if canImport(FoundationEssentials)
@@ -23,7 +24,8 @@ extension MCPTool {
     let diagnosis = try source.diagnose(isReviewed: true)
     let index = diagnosis.containers.isEmpty ? nil : FixSession.next(in: diagnosis, after: [])
     let script = FixScript(diagnosis, fixCommand: source.commandLine)
-    let text = index.map(script.plan) ?? script.text
+    // `fix` numbers its placeholders by itself.
+    let text = Placeholder.masking(index.map(script.plan) ?? script.text).text
     var answer = ToolAnswer(sections: [
       .init(text: text, more: "the command logtriage fix prints all")
     ])
@@ -72,7 +74,9 @@ extension MCPTool {
     }
     let outcome = session.apply(try source.diagnose(isReviewed: true))
     var answer = ToolAnswer(sections: [
-      .init(text: outcome.output + outcome.errors, keeps: .last, more: "plan_fix showed them")
+      .init(
+        text: Placeholder.masking(outcome.output + outcome.errors).text, keeps: .last,
+        more: "plan_fix showed them")
     ])
     answer.isError = outcome.status != 0 && questions < 2
     if questions > 1 {

@@ -9,7 +9,8 @@ extension MCPTool {
   static let logLines = MCPTool(
     name: "log_lines",
     description: "Shows the log of one service around a time, a line number or a text, and "
-      + "otherwise its end. Repeats are folded and secrets hidden. Use it instead of docker logs.",
+      + "otherwise its end; in a crash loop, that of the last run that failed. "
+      + "Repeats are folded and secrets hidden. Use it instead of docker logs.",
     parameters: [
       target,
       Parameter(name: "service", description: "The service; not needed where there is one log."),
@@ -43,6 +44,9 @@ extension MCPTool {
           known.isEmpty
             ? "the target has no log" : "`service` must be one with a log: \(known.listed(max: 40))"
         )
+      }
+      if place.text == nil, place.line == nil, place.time == nil {
+        place.end = reading.endOfFailedRun(of: service)
       }
       let folds = call.arguments["fold"]?.bool ?? true
       let excerpt = logs.excerpt(of: service, at: place, folds: folds, &reading.redactor)

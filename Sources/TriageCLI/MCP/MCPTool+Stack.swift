@@ -20,7 +20,11 @@ extension MCPTool {
     try ToolTarget(call["target"], call).read { reading in
       let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
       let statuses = reading.bundle.outcome.report.assessment.services
-      let names = Set(statuses.map(\.name)).union(outline.services.keys).sorted()
+      // Beside a compose file, any other text in the folder may have been read as a log.
+      let logged = statuses.filter {
+        !outline.hasProject || [.failing, .suspect].contains($0.state)
+      }
+      let names = Set(logged.map(\.name)).union(outline.services.keys).sorted()
       let wanted = call["service"]
       guard wanted.map(names.contains) ?? true else {
         throw ToolCall.Failure("`service` must be one of: \(names.listed(max: 40))")
@@ -33,7 +37,8 @@ extension MCPTool {
       }
       let services = names.map { name in
         let state = statuses.first { $0.name == name }?.state ?? .unknown
-        let facts = [state.rawValue] + (outline.services[name] ?? [])
+        let facts =
+          [state.rawValue] + (outline.services[name] ?? ["known only as the name of a log"])
         return StackOutline.Line(
           services: [name], text: "\(name): " + facts.joined(separator: "; "))
       }

@@ -28,7 +28,7 @@ struct MCPTool: Sendable {
   let run: @Sendable (ToolCall) throws -> ToolAnswer
 
   static func all(allowingFix: Bool) -> [MCPTool] {
-    [diagnose, logLines, stack, explain, planFix] + (allowingFix ? [applyFix] : [])
+    [diagnose, logLines, stack, file, explain, planFix] + (allowingFix ? [applyFix] : [])
   }
 
   /// The parameter of all tools that read a stack.

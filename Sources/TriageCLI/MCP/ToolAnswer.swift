@@ -22,14 +22,14 @@ struct ToolAnswer {
   /// Whether the sections hold text of the stack, which is then marked as data.
   var isData = true
   var isError = false
+  /// The tokens of all sections; titles, marks and notes take up to 200 more.
+  var budget = 1800
 
   static let tag = "stack-data"
-  /// The tokens of all sections; titles, marks and notes take up to 200 more.
-  static let budget = 1800
   private static let maxLineLength = 500
 
   var text: String {
-    var lines = zip(sections, Self.shares(of: sections.map(\.tokens))).filter {
+    var lines = zip(sections, shares(of: sections.map(\.tokens))).filter {
       !$0.0.items.isEmpty
     }.map { $0.lines(within: $1) }.joined(separator: [""]).map { $0 }
     if isData, !lines.isEmpty {
@@ -42,7 +42,7 @@ struct ToolAnswer {
 
   /// Whether nothing has to be left out.
   var isWhole: Bool {
-    sections.map(\.tokens).reduce(0, +) <= Self.budget
+    sections.map(\.tokens).reduce(0, +) <= budget
       && sections.allSatisfy { section in
         section.items.allSatisfy {
           Self.lines(of: $0).allSatisfy { $0.count <= Self.maxLineLength }
@@ -51,7 +51,7 @@ struct ToolAnswer {
   }
 
   /// Divides the budget evenly; what a short section does not need goes to the others.
-  private static func shares(of needs: [Int]) -> [Int] {
+  private func shares(of needs: [Int]) -> [Int] {
     var (shares, rest) = (needs, budget)
     for (done, index) in needs.indices.sorted(by: { needs[$0] < needs[$1] }).enumerated() {
       shares[index] = min(needs[index], rest / (needs.count - done))

@@ -46,7 +46,7 @@ struct ToolCall {
       try tool.check(arguments)
       answer = try tool.run(call)
     } catch {
-      var redactor = Redactor()
+      var redactor = Redactor(isNumbered: false)
       let reason = (error as? Failure).map { "error: \($0.reason)" }
       let text = redactor.redact(reason ?? MCPCommand.outcome(of: error).errors)
       answer = ToolAnswer(sections: [.init(text: text, more: "correct these first")], isError: true)

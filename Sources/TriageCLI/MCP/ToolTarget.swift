@@ -18,8 +18,9 @@ struct ToolTarget {
     let report: TriageReport
     /// What limits the analysis, without secrets.
     let warnings: [String]
-    let isRunning: Bool
-    /// It has redacted the report first, so that all tools number the placeholders alike.
+    /// The folder that has the input's files; nil for an archive, and outside of the server's folders.
+    let folder: String?
+    /// It knows the secrets of the settings, and the placeholders of the server's other calls.
     var redactor: Redactor
   }
 
@@ -89,12 +90,19 @@ struct ToolTarget {
       }
       bundle.outcome.report.noteFolder()
       var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames)
+      if let salt = terminal.environment[PlaceholderTable.saltVariable] {
+        redactor.naming = PlaceholderTable(folder: call.folder.folderPrefix, salt: salt).name
+      }
       bundle.learn(into: &redactor)
       let report = bundle.outcome.report.redacted(by: &redactor)
       let all = warnings + (live?.problems ?? []) + bundle.outcome.problems + bundle.outcome.notices
       let shown = all.map { redactor.redact($0) }
+      let folder = (live == nil ? operand : bundle.outcome.report.folder).flatMap {
+        FileSystem.kind(of: $0) == .folder && ReadableFolders(terminal.environment).contains($0)
+          ? FileSystem.resolved($0) : nil
+      }
       var reading = Reading(
-        bundle: bundle, report: report, warnings: shown, isRunning: live != nil, redactor: redactor)
+        bundle: bundle, report: report, warnings: shown, folder: folder, redactor: redactor)
       return try body(&reading)
     }
     let project =

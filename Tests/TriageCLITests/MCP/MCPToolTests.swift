@@ -94,7 +94,8 @@ import Testing
       var arguments: [String: JSONValue] = ["target": .string(sample)]
       if tool == "log_lines" { arguments["service"] = .string("weaviate-node1") }
       let (text, isError) = call(tool, arguments)
-      #expect(!isError && ToolAnswer.tokens(of: text) <= 2050, "\(text)")
+      #expect(
+        !isError && ToolAnswer.tokens(of: text) <= (tool == "diagnose" ? 3100 : 2050), "\(text)")
     }
   }
 
@@ -153,6 +154,63 @@ import Testing
     let (text, isError) = call("log_lines", ["target": .string(target)])
     #expect(isError && !text.contains("ERROR outside"))
     #expect(!call("diagnose", [:]).text.contains("ERROR outside"))
+  }
+
+  /// The answer of `file` in a project with settings, a key, data and links.
+  private func file(_ path: String) throws -> String {
+    try write(
+      "open/compose.yaml",
+      [
+        "services:", "  web:", "    image: a",
+        "    volumes: [./conf:/etc/web, ./rows:/data, db:/db]",
+      ])
+    try write("open/conf/a.conf", ["port 80", "password = Kx93-first-Pw"])
+    for name in ["open/conf/tls.key", "open/rows/a.yml", "open/notes.conf", "closed/a.conf"] {
+      try write(name, ["Kx93"])
+    }
+    for (link, target) in ["out": "../../closed/a.conf", "in": "../notes.conf", "k": "tls.key"] {
+      try FileManager.default.createSymbolicLink(
+        atPath: "\(root.path())/open/conf/\(link).conf", withDestinationPath: target)
+    }
+    return call("file", ["path": .string(path)]).text
+  }
+
+  @Test(arguments: [
+    ("conf/a.conf", "1 | port 80\n2 | password = <password-1>"), ("/etc/web/a.conf", "1 | port 80"),
+    ("conf", "a.conf: file, owner "), ("compose.yaml", "3 |     image: a"),
+    ("conf/tls.key", "holds a key"), ("conf/k.conf", "holds a key"),
+    ("rows/a.yml", "may hold data"),
+    ("/db/a.conf", "data volume"), ("notes.conf", "neither mounts"),
+    ("conf/in.conf", "neither mounts"),
+    ("conf/out.conf", "leads outside"), ("/etc/web/../../closed/a.conf", "not below"),
+  ])
+  func aFileIsShownOrRefusedWithTheReason(path: String, words: String) throws {
+    let text = try file(path)
+    #expect(text.contains(words) && !text.contains("Kx93"), "\(text)")
+  }
+
+  @Test func aPlaceholderMeansOneValueInAllCalls() throws {
+    environment[PlaceholderTable.saltVariable] = "salt"
+    for (value, number) in [("first", 1), ("second", 2), ("first", 1)] {
+      #expect(try lines(["password=Kx93-\(value)"]).contains("password=<password-\(number)>"))
+    }
+  }
+
+  @Test func neitherAFileIsAServiceNorAPathADatabase() throws {
+    try write(
+      "open/compose.yaml",
+      ["services:", "  web: {image: a}", "  api: {image: a, environment: [WEB_URL=http://web/v1]}"])
+    try write("open/NOTES", ["hello"])
+    let text = call("stack", [:]).text
+    #expect(
+      text.contains("api -> http://web") && !text.contains("database") && !text.contains("NOTES"),
+      "\(text)")
+  }
+
+  @Test func evidenceStandsBeforeACauseThatIsNotConfirmed() throws {
+    let text = call("diagnose", ["target": .string("postgres-wrong-password/logs")]).text
+    let guess = try #require(text.firstRange(of: "Not confirmed"), "\(text)")
+    #expect(text[..<guess.lowerBound].contains("authentication failed"))
   }
 
   @Test func aContainerIsATarget() throws {

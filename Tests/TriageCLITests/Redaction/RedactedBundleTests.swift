@@ -39,7 +39,7 @@ import Testing
   private static let knowledge = try? TriageKnowledge([:], adding: [], inputs: [])
 
   /// The files of a stack with the ends of its logs, and with further secrets in its settings.
-  private static func members(of folder: String) -> [SupportBundle.Member] {
+  private static func members(of folder: String) -> [Collecting.SupportBundle.Member] {
     let paths = (FileManager.default.subpaths(atPath: folder) ?? []).sorted()
     var random = SeededGenerator(seed: folder.utf8.suffix(12).reduce(0) { $0 + Int($1) })
     let (name, value) = (names[random.below(names.count)], values[random.below(values.count)])
@@ -56,11 +56,11 @@ import Testing
       } else if path.contains("compose.y") {
         content += "\nx-more: [{\(name): \(text)}, {\(name): &a {file: ./f}}, {\(name): *a}]\n"
       }
-      return SupportBundle.Member(name: path, bytes: Array(content.utf8))
+      return Collecting.SupportBundle.Member(name: path, bytes: Array(content.utf8))
     }
   }
 
-  private static func answer(_ members: [SupportBundle.Member]) throws -> [String] {
+  private static func answer(_ members: [Collecting.SupportBundle.Member]) throws -> [String] {
     let stack = CollectedStack(
       name: "s", members: members.map { .init(path: $0.name, bytes: $0.bytes, content: .unknown) },
       problems: [])

@@ -100,7 +100,13 @@ package struct EvidenceIntake {
 
   /// Classifies the env files and the mounted files of the project, whose names prove nothing.
   private mutating func markProjectFiles() {
-    let own = EvidenceReader(self).projectFiles.filter(\.isConfiguration)
+    // Of a mounted folder, `collect` takes nothing but configuration.
+    let isCollected = !files(.workspace).isEmpty
+    let own = EvidenceReader(self).projectFiles.filter { file in
+      let isEvidence =
+        !file.name.contains("/") || ["logs", "api"].contains(where: file.name.isWithin)
+      return file.isConfiguration || isCollected && file.role == .inMountedFolder && !isEvidence
+    }
     let byPath = Dictionary(own.map { ($0.path, $0) }) { first, _ in first }
     for (index, file) in files.enumerated() {
       guard let known = byPath[file.path] else { continue }

@@ -10,6 +10,8 @@ package struct ServiceLines {
   package struct Place {
     /// The record is not later than this.
     package var time: TimeBound?
+    /// The same to the nanosecond.
+    package var end: Int64?
     /// The record does not begin below this line.
     package var line: Int?
     /// The file of that line, for a log of several.
@@ -73,6 +75,7 @@ package struct ServiceLines {
     readTexts(service) { number, record, path, text in
       // A time in whole seconds includes that second.
       guard (record.time ?? .min) / 1_000_000_000 <= until / 1_000_000_000,
+        record.time ?? .min <= place.end ?? .max,
         record.line <= place.line ?? .max, path == place.path ?? path
       else { return }
       if let word {

@@ -1,0 +1,45 @@
+import Analysis
+import JSON
+import Redaction
+import WeaviateTriage
+
+extension MCPTool {
+  static let file = MCPTool(
+    name: "file",
+    description: "Shows a file that the project mounts or names: its text without secrets, its "
+      + "owner and mode, and a certificate's dates. Of key files and data only owner and mode.",
+    parameters: [
+      target,
+      Parameter(
+        name: "path", isRequired: true,
+        description: "From the project's folder, or the absolute path in a container."),
+      Parameter(name: "service", description: "The service whose container has that path."),
+      Parameter(name: "line", kind: .integer, description: "The first line to show."),
+    ]
+  ) { call in
+    try ToolTarget(call["target"], call).read { reading in
+      let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
+      let path = try MountedPath(call["path"] ?? "", of: call["service"], outline, reading)
+      let first = max(1, call.arguments["line"]?.integer ?? 1)
+      let lines = numberedLines(of: path, &reading).dropFirst(first - 1)
+      var answer = ToolAnswer(sections: [
+        .init(
+          title: path.name, items: path.facts.map { reading.redactor.redact($0) },
+          more: "name one of them"),
+        .init(items: Array(lines), more: "call again with `line`"),
+      ])
+      if let refusal = path.refusal { answer.notes = ["The content is refused: \(refusal)."] }
+      return answer
+    }
+  }
+
+  /// The lines of a file without secrets, each behind its number.
+  static func numberedLines(of path: MountedPath, _ reading: inout ToolTarget.Reading) -> [String] {
+    reading.redactor.learn(file: path.name, path.bytes, isSecret: false)
+    let bytes = reading.redactor.redact(file: path.name, path.bytes)
+    let lines = bytes.split(separator: 0x0a, omittingEmptySubsequences: false)
+    return lines.dropLast(lines.last?.isEmpty == true ? 1 : 0).enumerated().map {
+      "\($0.offset + 1) | \(String(decoding: $0.element, as: UTF8.self))"
+    }
+  }
+}
