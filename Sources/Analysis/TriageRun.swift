@@ -70,7 +70,12 @@ package struct TriageRun {
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
-    outcome.report.markIncomplete(by: outcome.problems)
+    let missing = MissingAnswers(in: evidence)
+    outcome.report.notes += missing.notes.prefix(4)
+    // A fault that was found keeps its exit status.
+    let isFound = outcome.report.assessment.isBroken
+    outcome.report.markIncomplete(by: outcome.problems + missing.problems)
+    if !isFound { outcome.problems += missing.problems }
     intake.noteSkippedText(in: &outcome.report.inputs)
     if options.linesAround > 0 {
       SurroundingLines(files: intake.files, count: options.linesAround).add(to: &outcome.report)

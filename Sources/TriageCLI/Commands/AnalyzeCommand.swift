@@ -172,7 +172,6 @@ struct AnalyzeCommand: Command {
   private func run(_ stack: CollectedStack, _ terminal: Terminal) -> CommandLineProgram.Outcome {
     do {
       var reading = try knowledge.analyze([.collected(stack)], analysis, terminal: terminal)
-      reading.outcome.report.markIncomplete(by: stack.lostLogs)
       reading.reviewRemedies(terminal.environment, isStrict: false)
       if options.format == .terminal { reading.outcome.report.noteFolder() }
       let delivery = ReportDelivery(options: options, output: output, explained: analysis.explained)

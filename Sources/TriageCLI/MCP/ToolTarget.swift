@@ -84,9 +84,8 @@ struct ToolTarget {
     func answer(_ live: CollectedStack?) throws -> ToolAnswer {
       let source = live.map(EvidenceSource.collected) ?? .path(operand)
       var bundle = try knowledge.analyze([source], terminal: terminal)
-      if let live {
-        bundle.outcome.report.markIncomplete(by: live.lostLogs)
-        if isInsideFolders { bundle.reviewRemedies(terminal.environment, isStrict: false) }
+      if live != nil, isInsideFolders {
+        bundle.reviewRemedies(terminal.environment, isStrict: false)
       }
       bundle.outcome.report.noteFolder()
       var redactor = Redactor(keeping: bundle.outcome.report.meaningfulNames)

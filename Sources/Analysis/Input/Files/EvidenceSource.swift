@@ -59,9 +59,6 @@ package struct CollectedStack: Sendable {
   package init(name: String, members: [Member], problems: [String]) {
     (self.name, self.members, self.problems) = (name, members, problems)
   }
-
-  /// The problems of the logs, which make a report incomplete.
-  package var lostLogs: [String] { problems.filter { $0.hasPrefix("logs/") } }
 }
 
 extension CollectedStack.Content {
