@@ -12,6 +12,9 @@
 - id: unmarked-error
   match:
     - '^service "{}" didn''t complete successfully'
+    - '^service "{}" pre_start{}exited with code'
+    - '^{name:host} hook exited with status'
+    - '^environment variable "{}" required by {} is not set'
     - '^external volume "{} not found$'
     - '^failed to resolve reference "'
 - id: unset-variable
@@ -20,6 +23,7 @@
 # Where an error names its service or container.
 - id: subject
   match:
+    - '^{name:host} hook exited with status'
     - 'Cannot start service {name:host}'
     - 'Cannot create container for service {name:host}'
     - 'ERROR: for {name:host}'

@@ -1,11 +1,21 @@
-# Why the engine (20.10 to 28) or compose (v1 and v2) could not start a container: the findings `container/ID`.
+# Why the engine (Docker from 20.10, Podman) or compose could not start a container: the findings `container/ID`.
 # The first row that matches wins, so what is more exact stands first.
+- id: start-hook-failed
+  title: A hook that compose runs at its start has failed
+  match:
+    - 'pre_start{}exited with code'
+    - 'hook exited with status'
+- id: start-secret-unset
+  title: The variable that holds one of its secrets or configs is not set
+  match:
+    - 'environment variable {} required by {} is not set'
 - id: start-port-taken
   title: The host port that it publishes is already in use
   match:
     - 'port is already allocated'
     - 'bind: address already in use'
     - 'failed to bind host port{}address already in use'
+    - 'port {}Address already in use'
     - 'Ports are not available'
     - 'ports are not available'
 - id: start-mount-not-directory
@@ -21,6 +31,7 @@
   title: Its command is not in the image
   match:
     - 'executable file not found in $PATH'
+    - 'executable file {} not found in $PATH'
 - id: start-exec-format
   title: Its program is built for another processor, or is no program
   match:

@@ -197,7 +197,9 @@ package struct ContainerEvent: Equatable, Sendable {
       container = attributes["container"] ?? ""
     }
     // A container of `docker compose run` does not belong to the service.
-    let isOneOff = attributes["com.docker.compose.oneoff"]?.lowercased() == "true"
+    let isOneOff =
+      attributes["com.docker.compose.oneoff"]?.lowercased() == "true"
+      || attributes["com.docker.compose.hook"] != nil
     service = isOneOff ? name : attributes["com.docker.compose.service"] ?? name
     project = attributes["com.docker.compose.project"]
     image = attributes["image"] ?? ""

@@ -18,7 +18,15 @@ extension ContainerInspection {
     case .object: objects = [document]
     default: throw .unexpectedShape
     }
-    return objects.prefix(maxContainers).compactMap(ContainerInspection.init(json:))
+    var list = objects.prefix(maxContainers).compactMap(ContainerInspection.init(json:))
+    // A failed hook keeps its service from starting, of which the engine knows nothing.
+    for hook in list where hook.hookOf != nil && hook.state.exitCode != 0 {
+      for (index, own) in list.enumerated()
+      where own.service == hook.hookOf && own.project == hook.project && !own.state.isRunning {
+        list[index].state.error = "pre_start hook exited with code \(hook.state.exitCode)"
+      }
+    }
+    return list
   }
 
   /// Reads one object; nil when it describes no container.
@@ -31,12 +39,17 @@ extension ContainerInspection {
     name = fullName.hasPrefix("/") ? String(fullName.dropFirst()) : fullName
     guard !(id.isEmpty && name.isEmpty) else { return nil }
     labels = config["Labels"].members.compactMapValues(\.text)
-    isOneOff = labels["com.docker.compose.oneoff"]?.lowercased() == "true"
+    hookOf = labels["com.docker.compose.hook"] == nil ? nil : labels["com.docker.compose.service"]
+    isOneOff = labels["com.docker.compose.oneoff"]?.lowercased() == "true" || hookOf != nil
     // A one-off container must not affect the health of its service.
     service = isOneOff ? name : labels["com.docker.compose.service"] ?? name
     project = labels["com.docker.compose.project"]
     image = config["Image"].text ?? ""
     imageID = json["Image"].text ?? ""
+    let manifest = json["ImageManifestDescriptor"]
+    manifestDigest = manifest["digest"].text
+    platform = ["os", "architecture", "variant"].compactMap { manifest["platform"][$0].text }
+      .joined(separator: "/")
     created = Self.time(json["Created"])
     environment = config["Env"].texts
     entrypoint = config["Entrypoint"].texts

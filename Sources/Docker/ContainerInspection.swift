@@ -10,14 +10,19 @@ package struct ContainerInspection: Equatable, Sendable {
   package var name = ""
   /// The compose service, or the container's name without that label.
   package var service = ""
-  /// Whether `docker compose run` made it, beside the service's own containers.
+  /// Whether `docker compose run` or a hook made it, beside the service's own containers.
   package var isOneOff = false
+  /// The service whose `pre_start` hook it ran; compose keeps such a container if it fails.
+  package var hookOf: String?
   /// The compose project; nil without labels.
   package var project: String?
   /// The configured image (`postgres:15`).
   package var image = ""
   /// The id of the image that it was made from.
   package var imageID = ""
+  /// The manifest of that image for its platform (`linux/amd64`); only the containerd store has one.
+  package var manifestDigest: String?
+  package var platform: String = ""
   package var created: Timestamp?
   /// `NAME=value`, in the order of the engine.
   package var environment: [String] = []
@@ -62,6 +67,13 @@ package struct ContainerInspection: Equatable, Sendable {
     guard let project else { return image }
     let built = ["-", "_"].map { (project + $0 + service).lowercased() }
     return built.contains { image == $0 || image == $0 + ":latest" } ? service : image
+  }
+
+  /// Whether the compose that prints this for `version --short` made it.
+  package func isMade(byCompose version: String) -> Bool {
+    // The label has only the numbers of `v2.40.1-desktop.1`.
+    let numbers = version.trimmingPrefix("v").prefix { $0.isNumber || $0 == "." }
+    return labels["com.docker.compose.version"] == String(numbers)
   }
 
   /// The TCP ports of the engine's machine that lead to the container, each with one number.

@@ -11,6 +11,7 @@ struct ContainerRun: Equatable {
   /// Signals that the engine was asked to send, in order.
   var signals: [Int] = []
   var wasOutOfMemory = false
+  var lastOutOfMemory: Timestamp?
   /// Whether the engine reported a stop after a signal; an image may choose any signal for that.
   var hasStopEvent = false
   /// Whether `docker stop`, `restart`, `kill` or `rm -f` ended it, rather than a crash.
@@ -80,7 +81,7 @@ struct ContainerHistory {
       change { run in
         // Podman omits the signal; its `kill` defaults to KILL.
         if event.action == "kill" { run.signals.append(event.signal ?? 9) }
-        if event.action == "oom" { run.wasOutOfMemory = true }
+        if event.action == "oom" { (run.wasOutOfMemory, run.lastOutOfMemory) = (true, event.time) }
         guard event.action == "die" else { return }
         run.end = event.time
         run.exitCode = event.exitCode

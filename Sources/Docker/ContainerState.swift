@@ -7,7 +7,9 @@ package struct ContainerState: Equatable, Sendable {
   package var isRunning = false
   package var isPaused = false
   package var isRestarting = false
-  /// A process of the container was killed for its memory limit, now or before its last restart.
+  /// A process of the container was killed for its memory limit, at any time of this run.
+  ///
+  /// Engines before 24 set it when a run ends, and keep it after a restart.
   package var wasOutOfMemory = false
   /// The pid of its main process on the engine's host; nil while there is none.
   package var processID: Int?

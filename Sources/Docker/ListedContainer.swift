@@ -112,7 +112,7 @@ package struct ListedContainer: Equatable, Sendable {
     project = json["Project"].text ?? Self.label("project", in: labels)
     folder = Self.label("project.working_dir", in: labels)
     ports = json["Ports"].text ?? ""
-    isOneOff = Self.isOneOff(name)
+    isOneOff = Self.isOneOff(name) || Self.label("hook", in: labels) != nil
     text = json["Status"].text ?? json["State"].text ?? ""
     self.line = line
     take(status: text)

@@ -21,6 +21,8 @@ package enum StartFailure: String, Sendable {
   case environmentFileMissing = "start-env-file-missing"
   case dependencyUnhealthy = "start-dependency-unhealthy"
   case dependencyFailed = "start-dependency-failed"
+  case hookFailed = "start-hook-failed"
+  case secretUnset = "start-secret-unset"
   case other = "start-failed"
 
   /// The id of its finding.
@@ -51,6 +53,10 @@ package enum StartFailure: String, Sendable {
         .split(separator: ":", omittingEmptySubsequences: false).dropFirst()
         .compactMap { UInt16($0.prefix { $0 != "/" }) }
     }
-    return ports.first.map { ["port": ["\($0)"]] } ?? [:]
+    // Podman's pasta writes `Failed to bind port 80 (`, or `TCP port */80:`.
+    let named = text.split(separator: " port ").dropFirst().compactMap { rest in
+      rest.prefix { $0 != " " }.split { !$0.isNumber }.last.flatMap { UInt16($0) }
+    }
+    return (ports + named).first.map { ["port": ["\($0)"]] } ?? [:]
   }
 }

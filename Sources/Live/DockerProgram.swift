@@ -79,10 +79,10 @@ package struct DockerProgram: Sendable {
     }
   }
 
-  /// The last line that a failed program printed.
+  /// The last line that a failed program printed, apart from its pointer to `--help`.
   static func errorMessage(_ output: [UInt8], _ name: String) -> String {
     let text = String(decoding: output.suffix(2000), as: UTF8.self)
-    let line = text.split(separator: "\n").last.map(String.init) ?? ""
+    let line = text.split(separator: "\n").last { !$0.contains(" --help'") }.map(String.init) ?? ""
     return line.isEmpty ? "\(name) failed and said nothing" : "\(name): \(line.prefix(300))"
   }
 }

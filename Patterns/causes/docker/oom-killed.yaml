@@ -35,6 +35,8 @@ requires:
   - container/memory-limit-reached
   - docker/kernel-oom
 risk-when:
+  - finding: container/memory-limit-once-reached
+    explanation: 'a process was killed at the memory limit at some time since the container started'
   - finding: compose/heap-above-memory-limit
     explanation: "the heap limit of the runtime is higher than the container's memory limit"
   - finding: compose/redis-limit-without-maxmemory

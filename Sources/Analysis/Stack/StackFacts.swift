@@ -51,7 +51,7 @@ package struct StackFacts {
   ) -> [String: String] {
     var names = Dictionary(inspections.map { ($0.name, $0.service) }) { first, _ in first }
     for container in inspections {
-      names[container.service] = container.service
+      names[container.service] = container.hookOf ?? container.service
       // As a bundle of several projects names its files.
       if let project = container.project {
         let own = container.service.lastPathPart ?? ""

@@ -13,7 +13,8 @@ struct EngineImages {
     let (program, environment) = (source.program, source.environment)
     @Sendable func lines(_ arguments: [String]) -> [String]? {
       let result = program.run(arguments, environment: environment, seconds: 10, joinsErrors: false)
-      return result.status == 0
+      // `image inspect` fails if one image is gone, and still describes the others.
+      return result.status == 0 || result.status != nil && !result.output.isEmpty
         ? result.output.split(separator: UInt8(ascii: "\n")).map {
           String(decoding: $0, as: UTF8.self)
         } : nil
@@ -23,9 +24,10 @@ struct EngineImages {
     }
     let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
       .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
+    let names = containers.filter { $0.manifestDigest != nil }.map(\.image).distinct()
     let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
     details = Background {
-      ids.isEmpty ? nil : lines(["image", "inspect", "--format", format] + ids)
+      ids.isEmpty ? nil : lines(["image", "inspect", "--format", format, "--"] + ids + names)
     }
   }
 

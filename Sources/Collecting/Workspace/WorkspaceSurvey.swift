@@ -124,9 +124,10 @@ struct WorkspaceSurvey {
         continue
       }
       let id = EngineImages.bareID(container.imageID[...])
-      workspace.services[service.name]?.imageTime = times[id]
-      workspace.services[service.name]?.hasNewerImage =
-        images[EngineImages.fullName(container.image[...])].map { $0 != id } ?? false
+      let named = images[EngineImages.fullName(container.image[...])] ?? id
+      let isSame = named == id || source.program.hasSameImage(as: container, seconds: 10)
+      workspace.services[service.name]?.imageTime = times[isSame ? named : id]
+      workspace.services[service.name]?.hasNewerImage = !isSame
     }
   }
 
@@ -192,12 +193,17 @@ struct WorkspaceSurvey {
     workspace.isAccepted = true
     let hashes =
       containers.isEmpty ? nil : lines(["compose"] + options + ["config", "--hash", "*"])
+    let hasProvider = project.services.contains { $0.node["provider"] != nil }
+    let version = hashes == nil ? nil : lines(["compose", "version", "--short"])?.first
     for words in (hashes ?? []).map({ $0.split(separator: " ").map(String.init) })
     where words.count == 2 {
       let label = container(of: words[0])?.labels["com.docker.compose.config-hash"]
       let isSame = label == words[1]
-      // The printed hash also differs for a shared namespace, env files and variables of the shell.
-      let isReliable = project[service: words[0]].map(Self.hasStableHash) ?? false
+      // The printed hash also differs for a shared namespace, env files, variables of the shell,
+      // and between releases of compose.
+      let isReliable =
+        !hasProvider && project[service: words[0]].map(Self.hasStableHash) == true
+        && version.flatMap { container(of: words[0])?.isMade(byCompose: String($0)) } != false
       workspace.services[words[0]]?.hasOtherSettings = isSame ? false : isReliable ? true : nil
     }
   }
@@ -206,7 +212,9 @@ struct WorkspaceSurvey {
     var uses: [VariableUse] = []
     service.node.collect(&uses)
     return service.environmentFiles.isEmpty && service.unsetPassThroughs.isEmpty
-      && ["network_mode", "pid", "ipc", "volumes_from"].allSatisfy { service.node[$0] == nil }
+      && ["network_mode", "pid", "ipc", "volumes_from", "models"].allSatisfy {
+        service.node[$0] == nil
+      }
       && uses.allSatisfy { if case .set = $0.outcome { true } else { false } }
   }
 }

@@ -118,6 +118,9 @@ struct ContainerFindings {
 
   // MARK: Kills
 
+  /// The time for which a killed process counts as a fault of a container that runs on.
+  private static let recentKillSeconds = 3600.0
+
   private func memory() -> [Finding] {
     guard state.wasOutOfMemory || runs.contains(where: \.wasOutOfMemory) else { return [] }
     let limit = container.limits.memory.map { "\($0 >> 20)m" }
@@ -126,6 +129,14 @@ struct ContainerFindings {
       runs.contains { $0.wasOutOfMemory && $0.exitCode == 137 }
       || (state.wasOutOfMemory && (state.exitCode == 137 || container.restartCount > 0))
     let text = "OOMKilled \(state.wasOutOfMemory), memory limit \(limit ?? "none")"
+    // The flag has no time, and stays for as long as the container runs.
+    let latest = (runs.map(\.lastOutOfMemory) + [state.started]).compactMap { $0 }.max()
+    if state.status == "running", !runs.contains(where: { $0.wasOutOfMemory && $0.end != nil }),
+      let latest, let now, now.seconds(since: latest) > Self.recentKillSeconds
+    {
+      let title = "The kernel has killed a process in it at some time, and it runs on"
+      return [finding("memory-limit-once-reached", .warning, title, values: values, text: text)]
+    }
     let (id, victim) = killed ? ("oom-killed", "it") : ("memory-limit-reached", "a process in it")
     let title = "The kernel killed \(victim) for its memory limit"
     return [finding(id, .error, title, values: values, text: text)]

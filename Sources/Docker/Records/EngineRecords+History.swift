@@ -45,9 +45,7 @@ extension EngineRecords {
     if oldImage != event.image {
       list.append(change("image-changed", .info, "Its image was changed"))
     }
-    if let old = ImageVersion(oldImage), let new = ImageVersion(event.image), old.name == new.name,
-      new < old
-    {
+    if ImageChange(from: oldImage, to: event.image) == .older {
       list.append(
         change(
           "image-downgraded", .warning, "Its image was changed to an older version",
@@ -221,22 +219,4 @@ extension EngineRecords {
 extension Timestamp {
   fileprivate static let distantFuture = Timestamp(nanoseconds: .max)
   fileprivate static let distantPast = Timestamp(nanoseconds: .min)
-}
-
-/// The version in the tag of an image, as far as it is one (`postgres:15.2-alpine`).
-private struct ImageVersion: Comparable {
-  var name: String
-  var numbers: [Int]
-
-  init?(_ image: String) {
-    guard let colon = image.lastIndex(of: ":"), !image[colon...].contains("/") else { return nil }
-    name = String(image[..<colon])
-    let tag = image[image.index(after: colon)...].drop { $0 == "v" }
-    numbers = tag.prefix { $0.isNumber || $0 == "." }.split(separator: ".").compactMap { Int($0) }
-    if numbers.isEmpty { return nil }
-  }
-
-  static func < (left: ImageVersion, right: ImageVersion) -> Bool {
-    left.numbers.lexicographicallyPrecedes(right.numbers)
-  }
 }

@@ -37,6 +37,28 @@ extension EngineRecords {
 
   /// Corrects the findings about restarted containers, where their logs show more than the engine.
   package func revised(_ findings: [Finding], by services: [ServiceTimeline]) -> [Finding] {
+    revisedRestarts(findings, by: services).flatMap { finding -> [Finding] in
+      guard finding.id == "container/restart-loop-exit-zero",
+        let service = services.first(where: { $0.name == finding.subject?.name }),
+        !mayBeFinishedJob(service, among: services)
+      else { return [finding] }
+      var (loop, crash) = (finding, finding)
+      (loop.id, crash.id) = ("container/restart-loop", "container/crashes")
+      return [loop, crash]
+    }
+  }
+
+  /// Whether status 0 may mean that the work is done; many servers end with it when they give up.
+  private func mayBeFinishedJob(_ service: ServiceTimeline, among services: [ServiceTimeline])
+    -> Bool
+  {
+    let isCalled = services.flatMap(\.symptoms).contains { $0.peers.contains(service.name) }
+    let hasFailed = service.symptoms.contains { $0.level >= .error || $0.failureClass != nil }
+    return !service.isServer && !isCalled && !hasFailed
+      && container(of: service.name)?.state.health == nil
+  }
+
+  private func revisedRestarts(_ findings: [Finding], by services: [ServiceTimeline]) -> [Finding] {
     let restarted = services.filter { service in
       service.container.map { $0.phase == .running && $0.restarts + $0.crashes.count > 0 } ?? false
     }

@@ -1,17 +1,19 @@
 import Docker
 
 /// The first entry of the tar archive that `docker cp` writes, read from its first bytes.
-struct ArchiveHead {
+package struct ArchiveHead {
   let status: FileStatus
   /// As much of a file's content as the bytes hold.
-  let content: ArraySlice<UInt8>
+  package let content: ArraySlice<UInt8>
+  /// When it was last written, in seconds since 1970.
+  package let modified: Int?
   /// Whether it is a folder with which the archive ends.
   let isEmptyFolder: Bool
 
   private static let blockSize = 512
 
   /// Returns nil for bytes that are no archive, and for links and devices.
-  init?(_ bytes: [UInt8]) {
+  package init?(_ bytes: [UInt8]) {
     var start = 0
     while start + Self.blockSize <= bytes.count {
       let block = Array(bytes[start..<start + Self.blockSize])
@@ -25,6 +27,7 @@ struct ArchiveHead {
         status = FileStatus(
           isFolder: block[156] == UInt8(ascii: "5"), uid: uid, gid: gid, mode: mode)
         content = body
+        modified = Self.number(block[136..<148])
         let next = bytes[(start + Self.blockSize)...].prefix(Self.blockSize)
         isEmptyFolder =
           status.isFolder && next.count == Self.blockSize && next.allSatisfy { $0 == 0 }

@@ -75,6 +75,7 @@ struct CauseVocabulary {
     compose/container-not-recreated compose/data-path-not-on-volume container/log-unreadable
     container/volume-handed-over weaviate/api/counts-equal weaviate/api/unauthorized
     weaviate/other-cluster container/start-dependency-failed failure/unexplained
+    container/start-hook-failed container/start-secret-unset
     """)
 
   private static let otherNames =
