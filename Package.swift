@@ -105,7 +105,8 @@ let package = Package(
       ]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
-      "Rendering", ["Basics", "ComposePatch", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
+      "Rendering",
+      ["Basics", "ComposePatch", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
     module(
       "Analysis",
@@ -132,8 +133,9 @@ let package = Package(
     module(
       "Fixing",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
-        "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Findings",
+        "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
       ]),
     module(
       "Monitoring",

@@ -1,4 +1,5 @@
 package import Analysis
+import Basics
 package import Diagnosis
 package import Docker
 package import Redaction
@@ -16,6 +17,8 @@ package struct FixDiagnosis {
   package var containers: [ContainerInspection] = []
   package var problems: [String] = []
   var checks: [ContainerCheck] = []
+  /// When each service last wrote to its log.
+  var lastRecords: [String: Timestamp] = [:]
 
   /// The causes whose steps come from a `.logtriage` folder.
   package var untrusted: Set<String> = []
@@ -58,9 +61,41 @@ package struct FixDiagnosis {
       }.keys)
   }
 
-  /// The services with a container that has ended with an error, and does not run again yet.
+  /// The services with a container that has ended and does not run again yet, apart from finished jobs.
   package var crashed: Set<String> {
-    Set(containers.filter { $0.state.status != "running" && $0.state.exitCode != 0 }.map(\.service))
+    let ended = containers.filter { container in
+      !container.isOneOff && container.state.status != "running"
+        && (container.state.exitCode != 0 || !isFinishedJob(container.service))
+    }
+    return Set(ended.map(\.service))
+  }
+
+  private func isFinishedJob(_ service: String) -> Bool {
+    assessment.services.contains { $0.name == service && $0.state == .completed }
+  }
+
+  /// The services that fail, or wait for one that does.
+  package var troubled: Set<String> {
+    Set(
+      assessment.services.filter { ![.healthy, .recovered, .completed].contains($0.state) }.map(
+        \.name))
+  }
+
+  /// A sentence on how a service without a fault shows that it works; nil if it is merely silent.
+  package func work(of service: String) -> String? {
+    guard let container = containers.first(where: { $0.service == service }) else { return nil }
+    // The engine notes a start when the program has already written.
+    let hasLogged =
+      container.state.started.flatMap { lastRecords[service]?.seconds(since: $0) } ?? -.infinity
+      > -2
+    if isFinishedJob(service) { return "\(service) has run to its end, with status 0." }
+    guard container.state.status == "running" else { return nil }
+    if container.state.health?.status == "healthy" { return "\(service) passes its health check." }
+    if checks.contains(where: { $0.container == container.name && $0.listeners?.isEmpty == false })
+    {
+      return "\(service) accepts connections."
+    }
+    return hasLogged ? "\(service) runs, and its new log lines show no fault." : nil
   }
 
   /// The uptime after which a container that has been restarted counts as running.
@@ -88,6 +123,14 @@ package struct FixDiagnosis {
     shown.remedies[index].obstacles.filter { !accepted.contains($0.kind) }
   }
 
+  /// What to decide about the obstacles to a remedy, and the command that goes on; empty without any.
+  package func wayOn(toRemedy index: Int, by command: String) -> [String] {
+    let kinds = obstacles(toRemedy: index).map(\.kind).distinct()
+    let options = Set(accepted.union(kinds).map(\.option)).subtracting([""]).sorted()
+    let line = (["To go on:", command] + options).joined(separator: " ")
+    return kinds.isEmpty ? [] : kinds.map { $0.decision + "." } + [line]
+  }
+
   /// Whether `fix --apply` may carry out a remedy.
   package func canApply(remedy index: Int) -> Bool {
     assessment.remedies[index].isApplicable && obstacles(toRemedy: index).isEmpty
@@ -99,6 +142,7 @@ extension FixDiagnosis {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
     checks = reading.outcome.checks
+    for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)
     // The script is run on this machine, so the path of its folder has to stay whole.
@@ -121,20 +165,31 @@ extension BundleReading {
     guard remedies.contains(where: { !$0.operations.isEmpty }),
       let site = try? ProjectSite(outcome.containers, environment)
     else { return }
-    outcome.report.assessment.remedies = RepairReview(site, isStrict: isStrict).reviewed(remedies)
+    let review = RepairReview(site, isStrict: isStrict).review(remedies)
+    outcome.report.assessment.remedies = review.remedies
+    outcome.report.notes += review.unanswered.map {
+      $0 + " logtriage fix asks again, and waits longer."
+    }
   }
 }
 
 extension Remedy.Obstacle.Kind {
-  /// The option of `fix` that accepts it.
+  /// The option of `fix` that accepts it; empty if there is none.
   package var option: String {
-    self == .otherChanges ? "--with-other-changes" : "--discard-unsaved"
+    switch self {
+    case .otherChanges, .olderImage: "--with-other-changes"
+    case .unsavedData: "--discard-unsaved"
+    case .unsetVariable: ""
+    }
   }
 
   /// What the user has to decide.
   package var decision: String {
-    self == .otherChanges
-      ? "Take those changes back, or decide to deploy them too"
-      : "Save that data (docker cp), or decide that it may be lost"
+    switch self {
+    case .otherChanges: "Take those changes back, or decide to deploy them too"
+    case .olderImage: "Keep the newer image, or back up its data"
+    case .unsavedData: "Move that data to a volume, or decide that the service can do without it"
+    case .unsetVariable: "Set that variable as it was at the start"
+    }
   }
 }

@@ -36,6 +36,9 @@ package struct FixJournal {
     /// The same for all repairs of one command; older entries have none.
     package var session: String?
 
+    /// Whether an edit may name another image, whose program may have converted the data.
+    package var changesImage: Bool?
+
     package init(project: String, folder: String, files: [File], commands: [String]) {
       self.project = project
       self.folder = folder
@@ -45,6 +48,10 @@ package struct FixJournal {
   }
 
   private let folder: String?
+
+  package static let imageDanger: String =
+    "DANGER: The earlier image may refuse or damage data that the present one wrote.\n"
+    + "Back up the volumes before you go back to it."
 
   package init(_ environment: [String: String]) {
     folder = StateFolder.path(environment).map { $0 + "/undo" }
@@ -67,6 +74,14 @@ package struct FixJournal {
       throw FixFailure(reason: "\(file.path) cannot be written; \(state)")
     }
     return path
+  }
+
+  /// Makes a private folder for the files that one command saves from containers.
+  package func savedFolder(of session: String) -> String? {
+    guard let path = folder.map({ "\($0)/\(session.prefix(8).lowercased())" }) else { return nil }
+    let made: Void? = try? FileManager.default.createDirectory(
+      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    return made.map { path }
   }
 
   /// Writes the old texts back, and deletes the copies if that worked.
@@ -108,7 +123,8 @@ package struct FixJournal {
     guard undone.allSatisfy({ restore($0.entry, at: $0.path) }) else {
       throw FixFailure(reason: "the files cannot be written")
     }
-    return texts.keys.sorted().map { "restored \($0)" }
+    let danger = undone.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
+    return texts.keys.sorted().map { "restored \($0)" } + danger
       + ["The containers still run with the edit. To take it back there too:"]
       + undone.flatMap(\.entry.commands).distinct().map { "  " + $0 }
   }

@@ -12,8 +12,8 @@ package struct ProjectSite {
   package let folder: String
   let containers: [ContainerInspection]
   private let invocation: ComposeInvocation
-  private let program: DockerProgram
-  private let environment: [String: String]
+  let program: DockerProgram
+  let environment: [String: String]
 
   /// Long enough for a build, or for a dependency to become healthy.
   private static let commandSeconds = 600.0
@@ -55,10 +55,19 @@ package struct ProjectSite {
   }
 
   /// The standard output of `docker` alone; nil if it fails.
-  func output(of arguments: [String], seconds: Double) -> [UInt8]? {
+  func text(of arguments: [String], seconds: Double) -> String? {
     let result = program.run(
       arguments, environment: environment, seconds: seconds, joinsErrors: false)
-    return result.status == 0 ? result.output : nil
+    return result.status == 0 ? String(decoding: result.output, as: UTF8.self) : nil
+  }
+
+  /// The start of the archive of a path in a container.
+  func archive(of path: String, in container: ContainerInspection, limit: Int)
+    -> DockerProgram.Result
+  {
+    program.run(
+      ["cp", "\(container.id):\(path)", "-"], environment: environment, seconds: 30, limit: limit,
+      joinsErrors: false)
   }
 
   /// Why compose refuses the files that some operations need; nil if it accepts them.

@@ -5,6 +5,7 @@ import Basics
 /// Each is data unless it is known to be disposable, wherever it lies.
 package struct ContainerChanges {
   private let paths: [String]
+  private let added: Set<Substring>
 
   /// What the engine, an entrypoint or a runtime writes again at each start.
   private static let disposablePaths = [
@@ -23,7 +24,20 @@ package struct ContainerChanges {
   ]
   private static let disposableEndings = [".pid", ".pyc", ".sock", ".lock", "/autosave.json"]
 
+  /// The endings of settings and code, which start scripts generate.
+  private static let generatedEndings: Set<Substring> = [
+    "conf", "cfg", "cnf", "ini", "toml", "yaml", "yml", "properties", "env", "sh", "py", "php",
+    "js",
+    "css", "html",
+  ]
+  /// Words in the path of what users store, or of what a new container would generate differently.
+  private static let dataWords: Set<Substring> = [
+    "upload", "uploads", "data", "media", "db", "sqlite", "sqlite3", "key", "keys", "pem", "secret",
+    "secrets",
+  ]
+
   package init(_ text: String) {
+    added = Set(text.split(separator: "\n").filter { $0.hasPrefix("A /") }.map { $0.dropFirst(2) })
     paths = text.split(separator: "\n").filter { $0.hasPrefix("A /") || $0.hasPrefix("C /") }
       .map { String($0.dropFirst(2)) }
   }
@@ -40,6 +54,25 @@ package struct ContainerChanges {
       !parents.contains(path[...]) && !kept.contains { path.isWithin($0) || $0.isWithin(path) }
         && (dataFolder.map(path.isWithin) == true || !Self.isDisposable(path))
     }
+  }
+
+  /// The outermost added folder around a path that holds no mount, or else the path itself.
+  package func root(of path: String, beside kept: [String]) -> String {
+    let folders = path.indices.filter { path[$0] == "/" }.map { path[..<$0] }.filter(added.contains)
+    return folders.map(String.init).first { folder in !kept.contains { $0.isWithin(folder) } }
+      ?? path
+  }
+
+  /// Whether a new container can be expected to write a file again: a cache, or generated settings.
+  ///
+  /// The time alone does not tell, since a database is written at the start too.
+  package static func isWrittenAgain(_ path: String, isOfStart: Bool) -> Bool {
+    let words = path.lowercased().split { !$0.isLetter && !$0.isNumber }
+    guard dataWords.isDisjoint(with: words) else { return false }
+    let isSetting =
+      words.contains { ["etc", "conf", "config", "settings"].contains($0) }
+      || words.last.map(generatedEndings.contains) == true
+    return words.contains { $0.hasSuffix("cache") } || isSetting && isOfStart
   }
 
   private static func isDisposable(_ path: String) -> Bool {

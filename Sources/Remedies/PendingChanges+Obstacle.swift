@@ -7,8 +7,15 @@ extension PendingChanges {
   private static let maxListed = 6
   private static let maxValueCharacters = 200
 
-  /// The changes as an obstacle to a repair; nil if there are none.
-  package var obstacle: Remedy.Obstacle? {
+  /// The changes as obstacles to a repair; an older image is one also where it is intended.
+  package var obstacles: [Remedy.Obstacle] {
+    let older = downgrade.map {
+      Remedy.Obstacle(.olderImage, service: service, $0, isDestructive: true)
+    }
+    return [older, obstacle].compactMap { $0 }
+  }
+
+  private var obstacle: Remedy.Obstacle? {
     guard !changes.isEmpty else { return nil }
     func text(_ value: String?) -> String {
       guard let value else { return "none" }
@@ -18,10 +25,9 @@ extension PendingChanges {
     let list = changes.map { change in
       SecretName.isSecret(change.setting)
         ? "\(change.setting) (not shown)"
-        : "\(change.setting) (now \(text(change.old)), then \(text(change.new)))"
+        : "\(change.setting) (from \(text(change.old)) to \(text(change.new)))"
     }
-    return Remedy.Obstacle(
-      .otherChanges, service: service,
-      "A new container of \(service) would also differ in \(list.listed(max: Self.maxListed)).")
+    let warning = "Recreating \(service) would also change its \(list.listed(max: Self.maxListed))."
+    return Remedy.Obstacle(.otherChanges, service: service, warning)
   }
 }

@@ -21,10 +21,13 @@ struct RecreationRisk {
       let warning = edited[service: name].flatMap { service in
         inMemory(service) ?? (recreated.contains(name) ? inContainer(service) : nil)
       }
-      return warning.map { Remedy.Obstacle(.unsavedData, service: name, $0) }
+      return warning.map { Remedy.Obstacle(.unsavedData, service: name, $0, isDestructive: true) }
     }
     let renewed = operations.filter { $0.recreates || $0.action == .update }.map(\.service)
-    return losses + renewed.distinct(by: \.service).compactMap(otherChanges)
+      .distinct(by: \.service)
+    let downgrades = renewed.compactMap { evidence.containers(of: $0.service).first }
+      .flatMap { PendingChanges(of: $0, in: edited).obstacles }.filter { $0.kind == .olderImage }
+    return downgrades + losses + renewed.compactMap(otherChanges)
   }
 
   /// A warning if the data is on a tmpfs, or in a Redis that is started with `--save ""`.
@@ -65,6 +68,6 @@ struct RecreationRisk {
     else {
       return nil
     }
-    return PendingChanges(of: container, in: project).obstacle
+    return PendingChanges(of: container, in: project).obstacles.first { $0.kind == .otherChanges }
   }
 }

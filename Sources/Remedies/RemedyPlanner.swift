@@ -89,6 +89,11 @@ package struct RemedyPlanner {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])
       }
+      // The warning of such a cause is about changing the server's password.
+      let changesServer = text.servicesChanged(by: files).contains {
+        evidence.stack[$0]?.dataFolder != nil
+      }
+      if fault.cause.failureClass == .wrongCredentials, !changesServer { remedy.caution = nil }
       if let danger = proposal.danger {
         remedy.caution = remedy.caution.map { danger + " " + $0 } ?? danger
       }
@@ -176,6 +181,11 @@ package struct RemedyPlanner {
     }
     remedy.obstacles = RecreationRisk(project: text.project, evidence: evidence)
       .obstacles(to: remedy.operations, edited: edited)
+    // The version that a program names as that of its data is safe, though it may be older.
+    remedy.obstacles.removeAll {
+      $0.kind == .olderImage && cause.failureClass == .dataVersion && cause.group != .weaviate
+        && !hasSameImage($0.service, in: edited)
+    }
     remedy.isApplicable =
       isComplete && cause.confidence >= .likely && cause.group != .weaviate
       && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }

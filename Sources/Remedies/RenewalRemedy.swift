@@ -38,7 +38,7 @@ package struct RenewalRemedy {
       RecreationRisk(project: project, evidence: evidence).obstacles(
         to: operations, edited: project
       )
-      .filter { $0.kind != .otherChanges } + [others.obstacle].compactMap { $0 }
+      .filter { $0.kind != .otherChanges } + others.obstacles.filter { $0.kind == .otherChanges }
     remedy.appliesUsersEdits = intended != nil
     return remedy
   }

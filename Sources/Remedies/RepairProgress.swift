@@ -56,12 +56,14 @@ package struct RepairProgress {
   /// Takes the next analysis, nil for one that failed, and returns the outcome once it is known.
   package mutating func observe(
     _ assessment: Assessment?, isStarting: Bool = false, hasCrashed: Bool = false,
+    showsWork: Bool = true,
     after seconds: Double
   )
     -> Outcome?
   {
     let isHealthy =
-      !isStarting && !hasCrashed && [.healthy, .recovered].contains(assessment?.verdict)
+      showsWork && !isStarting && !hasCrashed
+      && [.healthy, .recovered].contains(assessment?.verdict)
     // A service may crash before the command that started it has ended.
     let isFailing = hasCrashed || assessment.map(isFailing) ?? false
     if isStarting { startedAfter = seconds }

@@ -49,7 +49,7 @@ import Testing
       $0.containers[0].command = command.split(separator: " ").map(String.init)
     }
     #expect(remedy.isAutomatic == isAutomatic)
-    #expect(isAutomatic || remedy.danger?.contains("now 'serve --old', then 'serve --host") == true)
+    #expect(isAutomatic || remedy.danger?.contains("from 'serve --old' to 'serve --host") == true)
   }
 
   @Test(arguments: [([], true), (["127.0.0.1:80:80/tcp"], false)])
@@ -148,5 +148,28 @@ import Testing
 
   @Test func oldErrorsAloneShowNothing() {
     #expect(Self.outcome([.faulty], lastError: 0) == .notShownYet)
+  }
+
+  @Test(arguments: [("api:2.1", true), ("api:latest", true), ("api:1.9", false)])
+  func anOlderImageIsADanger(running: String, isDanger: Bool) {
+    let remedy = Self.remedy(image: "'api:2.0'") { $0.containers[0].image = running }
+    #expect(remedy.isDestructive == isDanger)
+    #expect(remedy.danger?.contains("older than \(running)") == isDanger)
+  }
+
+  @Test func anOlderImageWithoutDataIsNoDanger() {
+    let remedy = Self.remedy(image: "'api:1'") {
+      $0.containers[0].image = "api:2"
+      $0.containers[0].mounts = []
+    }
+    #expect(!remedy.isDestructive)
+  }
+
+  @Test(arguments: [(true, RepairProgress.Outcome.repaired), (false, .notShownYet)])
+  func silenceProvesNoRepair(showsWork: Bool, outcome: RepairProgress.Outcome) {
+    var progress = Self.progress(timeout: 60)
+    let well = Assessment(verdict: .healthy, summary: "")
+    #expect(
+      [0.0, 60].map { progress.observe(well, showsWork: showsWork, after: $0) } == [nil, outcome])
   }
 }

@@ -22,4 +22,20 @@ import Testing
     let changes = ContainerChanges("A /var/cache/store/write.log")
     #expect(changes.possibleData(beside: [], dataFolder: "/var/cache/store").count == 1)
   }
+
+  @Test(arguments: [
+    ("/etc/server.conf.py", true, true), ("/etc/server.conf.py", false, false),
+    ("/tmp/view-cache/1f3a", false, true), ("/app/cache/uploads.zip", true, false),
+    ("/app/orders.json", true, false), ("/etc/ssh/ssh_host_rsa_key", true, false),
+  ])
+  func onlyCachesAndSettingsOfTheStartAreWrittenAgain(path: String, isOfStart: Bool, isAgain: Bool)
+  {
+    #expect(ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart) == isAgain)
+  }
+
+  @Test(arguments: [([], "/app/files"), (["/app/files/big"], "/app/files/a")])
+  func aCopyTakesTheAddedFolderButNoMount(mounts: [String], root: String) {
+    let changes = ContainerChanges("C /app\nA /app/files\nA /app/files/a")
+    #expect(changes.root(of: "/app/files/a", beside: mounts) == root)
+  }
 }

@@ -117,4 +117,31 @@ import Testing
       "title: t\nevidence: [{finding: a/b, strength: always}]\nremedy: {title: t, steps: [{do: d, \(keys)}]}"
     return try CauseFile.read(Array(text.utf8), id: "a/b", path: "a.yaml").remedy?.steps ?? []
   }
+
+  @Test(arguments: [("shop_api_1", true), ("shop-api-1", false)])
+  func namesWithUnderscoresAreKept(name: String, isKept: Bool) {
+    let labels = [
+      "com.docker.compose.project": "shop", "com.docker.compose.service": "api",
+      "com.docker.compose.container-number": "1",
+    ]
+    #expect(
+      ComposeInvocation(labels: labels, container: name)?.options()?.contains("--compatibility")
+        == isKept)
+  }
+
+  @Test(arguments: [([], "start api"), (["seed"], "--no-deps api db")])
+  func aStartRunsNoFinishedJobAgain(finished: [String], ending: String) {
+    var api = KnownService("api")
+    (api.dependencies, api.finishedJobs) = (["db", "seed"], Set(finished))
+    let start = ContainerOperation(action: .start, service: api, invocation: Self.invocation([:]))
+    #expect(ContainerOperation.command(of: [start])?.hasSuffix(ending) == true)
+  }
+
+  @Test func aServiceIsRecreatedWithItsProvider() {
+    var api = KnownService("api")
+    api.providers = ["cloud"]
+    let up = ContainerOperation(
+      action: .recreate(.same), service: api, invocation: Self.invocation([:]))
+    #expect(ContainerOperation.command(of: [up])?.hasSuffix(" api cloud") == true)
+  }
 }

@@ -17,6 +17,10 @@ extension StackFacts {
     let named = Set(images.compactMap(Product.family(ofImage:)))
     let logged = LoggedProducts.of(findings)
     let products = logged.filter { !named.contains($0.value) }
+    let jobs = written.values.flatMap(\.dependencies).filter { job in
+      let state = containers[job.service]?.state
+      return job.condition == .completed && state?.status == "exited" && state?.exitCode == 0
+    }.map(\.service)
     var stack = KnownStack(
       services: services.map { identity in
         let name = identity.service
@@ -34,6 +38,10 @@ extension StackFacts {
         service.keepsDataInMemory =
           written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
         service.dependencies = Self.dependencies(of: name, in: written)
+          .filter { written[$0]?.isActive != false || written[name]?.isActive == false }
+        service.finishedJobs = service.dependencies.intersection(jobs)
+        service.providers = (written[name]?.dependencies.map(\.service) ?? [])
+          .filter { written[$0]?.node["provider"] != nil }
         service.names["sized-mount"] = written[name].flatMap(sizedMount).map { [$0] }
         service.names["open-files"] = openFiles(written[name], containers[name]).map { ["\($0)"] }
         service.names["node"] = identity.node.map { [$0] }

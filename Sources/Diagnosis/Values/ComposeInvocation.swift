@@ -25,6 +25,8 @@ package struct ComposeInvocation: Hashable, Sendable {
   /// The number of containers of each service that has more than its file says.
   package var scale: [String: Int] = [:]
   package var program: Program = .compose
+  /// Whether names are joined with `_`, as with `--compatibility`; no label says so.
+  package var hasOldNames: Bool = false
 
   package init(project: String? = nil, files: [String] = []) {
     self.project = project
@@ -32,7 +34,7 @@ package struct ComposeInvocation: Hashable, Sendable {
   }
 
   /// Reads the labels of one container; nil if compose did not make it.
-  package init?(labels: [String: String]) {
+  package init?(labels: [String: String], container: String = "") {
     let key = "com.docker.compose.project"
     guard let name = labels[key] else { return nil }
     project = name
@@ -44,7 +46,10 @@ package struct ComposeInvocation: Hashable, Sendable {
     if labels.keys.contains(where: { $0.hasPrefix("io.podman.compose.") }) {
       program = .podman
     } else if labels["com.docker.compose.version"]?.hasPrefix("1.") == true {
-      program = .composeV1
+      (program, hasOldNames) = (.composeV1, true)
+    } else {
+      let parts = ["service", "container-number"].map { labels["com.docker.compose." + $0] ?? "" }
+      hasOldNames = container == ([name] + parts).joined(separator: "_")
     }
   }
 
@@ -81,7 +86,7 @@ package struct ComposeInvocation: Hashable, Sendable {
     pairs += (environmentFiles ?? []).map { ("--env-file", path($0)) }
     pairs += profiles.map { ("--profile", $0) }
     guard pairs.allSatisfy({ ShellWord.isSafe($0.value) }) else { return nil }
-    return (program == .composeV1 ? ["--compatibility"] : [])
+    return (hasOldNames ? ["--compatibility"] : [])
       + pairs.flatMap { [$0.option, $0.value] }
   }
 

@@ -27,6 +27,8 @@ package struct ContainerOperation: Equatable, Sendable {
     case run([String])
     /// Saves a path as a tar file and compares the two.
     case copyOut(path: String, archive: String)
+    /// Keeps a copy of a path, or of all files as a tar file; a new container does not get it.
+    case keepCopy(path: String?, target: String)
     /// Copies a volume to the one that the edited file mounts at the path, compares, and recreates.
     case moveVolume(String, path: String)
     /// Part of a command that works on the service's volumes from another container.
@@ -53,6 +55,8 @@ package struct ContainerOperation: Equatable, Sendable {
 
   /// Whether the service runs afterwards, started anew.
   package var starts: Bool { recreates || [.create, .start, .restart].contains(action) }
+
+  package var keepsCopy: Bool { if case .keepCopy = action { true } else { false } }
 
   /// Whether the repair takes care of the service's data itself.
   package var savesData: Bool {

@@ -17,6 +17,10 @@ package struct KnownService: Equatable, Sendable {
   package var invocation: ComposeInvocation?
   /// The services that compose starts before it, directly or not.
   package var dependencies: Set<String> = []
+  /// Those of them that are jobs, and have ended with status 0.
+  package var finishedJobs: Set<String> = []
+  /// The `provider` services that give it variables.
+  package var providers: [String] = []
   /// Whether the compose file can build its image, and whether it says when to pull it.
   package var isBuilt = false
   package var hasPullPolicy = false

@@ -64,15 +64,22 @@ package struct Remedy: Equatable, Sendable {
     package enum Kind: Sendable {
       /// A new container would also differ in other settings, or in its image.
       case otherChanges
+      /// A new container would run an older version on the same data.
+      case olderImage
       /// Data is only in the container or in its memory.
       case unsavedData
+      /// A new container could not start, since a secret comes from a variable that is not set.
+      case unsetVariable
     }
 
     package var kind: Kind
     package var service: String
     package var warning: String
+    /// Whether the commands may destroy data of which no step keeps a copy.
+    package var isDestructive: Bool
 
-    package init(_ kind: Kind, service: String, _ warning: String) {
+    package init(_ kind: Kind, service: String, _ warning: String, isDestructive: Bool = false) {
+      self.isDestructive = isDestructive
       (self.kind, self.service, self.warning) = (kind, service, warning)
     }
   }
@@ -117,6 +124,9 @@ package struct Remedy: Equatable, Sendable {
     get { isApplicable && obstacles.isEmpty }
     set { isApplicable = newValue }
   }
+
+  /// Whether its commands are unsafe to paste, so that a short report leaves them out.
+  package var isDestructive: Bool { obstacles.contains(where: \.isDestructive) }
 
   /// The warnings of the obstacles, and then the caution; nil if there is none.
   package var danger: String? {

@@ -49,15 +49,27 @@ extension ContainerOperation {
         (isForced ? ["--force-recreate"] : []) + invocation.options(for: image, [service])
       let words =
         prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: [name])
-      return Call(words: words, targets: [name])
-    case .create:
+      // Compose adds a provider's variables only if the command names the provider too.
+      return Call(words: words, targets: [name] + service.providers.filter(ShellWord.isSafe))
+    case .start where service.finishedJobs.isEmpty:
+      return Call(words: prefix + ["start"], targets: [name])
+    case .create, .start:
       guard let invocation else { return nil }
       // Compose scales the dependencies too, whatever it is told about recreating.
-      let options =
-        invocation.options(for: .named, [])
-        + invocation.scaleOptions(of: service.dependencies.union([name]))
-      return Call(words: prefix + ["up", "-d", "--no-recreate"] + options, targets: [name])
-    case .start: return Call(words: prefix + ["start"], targets: [name])
+      let needed = service.dependencies.subtracting(service.finishedJobs)
+      let words =
+        prefix + ["up", "-d", "--no-recreate"] + invocation.options(for: .named, [])
+        + invocation.scaleOptions(of: needed.union([name]))
+      guard !service.finishedJobs.isEmpty else { return Call(words: words, targets: [name]) }
+      // It would also run a finished migration or seed again.
+      return Call(
+        words: words + ["--no-deps"], targets: [name] + needed.sorted().filter(ShellWord.isSafe))
+    case .keepCopy(let path, let target):
+      guard let container = service.container, ShellWord.isSafe(container) else { return nil }
+      return Call(
+        words: path.map { ["cp", "\(container):\($0)", target] } ?? [
+          "export", "-o", target, container,
+        ])
     case .restart: return Call(words: prefix + ["restart"], targets: [name])
     case .stop: return Call(words: prefix + ["stop"], targets: [name])
     case .unpause: return Call(words: prefix + ["unpause"], targets: [name])

@@ -45,7 +45,7 @@ struct FixOutline {
     showsCommands =
       isShort && isDiffShort && commands.count <= Self.maxCommandLines
       && needed.count { $0.command != nil } <= Self.maxCommands
-      && commands.allSatisfy(ShellText.isPlain)
+      && commands.allSatisfy(ShellText.isPlain) && !remedy.isDestructive
     danger = remedy.danger.flatMap { text in
       text.isEmpty ? nil : isShort ? text : Prose.sentences(text, fitting: 210)
     }

@@ -1,4 +1,5 @@
 package import ComposeFile
+import Docker
 
 /// The settings in which a new container would differ from the present one before any repair.
 package struct PendingChanges: Sendable {
@@ -18,6 +19,8 @@ package struct PendingChanges: Sendable {
 
   package let service: String
   package var changes: [Change] = []
+  /// A warning if the new container would run an older image on the data of the present one.
+  package private(set) var downgrade: String?
 
   /// Compares a container with the project that compose would make it from.
   package init(of container: RunningContainer, in project: ComposeProject) {
@@ -42,6 +45,16 @@ package struct PendingChanges: Sendable {
     }
     changes += Self.variables(written, container) + Self.process(written, container)
     changes += Self.removedMounts(written, container) + Self.ports(written, container)
+    downgrade = written.image.flatMap { Self.downgrade(of: container, to: $0.value) }
+  }
+
+  private static func downgrade(of container: RunningContainer, to image: String) -> String? {
+    let change = ImageChange(from: container.image, to: image)
+    let hasData = container.mounts?.contains { !$0.isReadOnly && $0.kind != "tmpfs" } ?? true
+    guard change != .other, hasData else { return nil }
+    return "\(image) \(change == .older ? "is" : "may be") older than \(container.image), and may "
+      + "refuse or damage data that the newer version wrote. Back up the volumes first, or keep "
+      + "the present image."
   }
 
   private static func variables(_ written: ComposeService, _ container: RunningContainer)

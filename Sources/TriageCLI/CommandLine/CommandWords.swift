@@ -71,8 +71,11 @@ package struct CommandWords: Sendable {
     if let implied = option.impliedValue, parts.count == 1, rest.first?.first?.isNumber != true {
       return options.append((option.name, implied))
     }
-    guard let value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {
+    guard var value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {
       throw UsageError("\(name) needs a value")
+    }
+    if case .seconds = kind, value.last?.isLetter == true {
+      value = WaitTime.seconds(value)?.description ?? value
     }
     if let problem = kind.problem(of: value, for: name) { throw UsageError(problem) }
     options.append((option.name, value))

@@ -17,7 +17,8 @@ struct FixCommand: Command {
       OptionSyntax(
         "--with-other-changes",
         summary: "go on although a new container gets other edits or another image too"),
-      OptionSyntax("--discard-unsaved", summary: "go on although data outside of volumes is lost"),
+      OptionSyntax(
+        "--discard-unsaved", summary: "go on although the service loses data outside of volumes"),
       OptionSyntax("--undo", summary: "restore the files that the last --apply edited"),
       OptionSyntax(
         "--timeout", .seconds(1...3600),

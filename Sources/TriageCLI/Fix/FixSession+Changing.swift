@@ -23,6 +23,7 @@ extension FixSession {
       project: site.name, folder: site.folder, files: files,
       commands: calls.compactMap { ShellWord.line(["docker"] + $0) })
     entry.session = id
+    entry.changesImage = remedy.changes.contains { $0.path == "image" }
     let copies = try journal.write(entry)
     if let refusal = site.refusal(of: remedy.operations) {
       let state = journal.restore(entry, at: copies) ? "were restored" : "are saved in \(copies)"
@@ -42,6 +43,15 @@ extension FixSession {
 
   /// Runs operations until one fails or Ctrl-C comes, and returns the message of a failure.
   mutating func run(_ operations: [ContainerOperation], _ site: ProjectSite) -> String? {
+    // Copies come first, so that nothing is recreated if one fails.
+    for copy in operations where copy.keepsCopy {
+      guard let failure = save(copy, site) else { continue }
+      guard source.accepted.contains(.unsavedData) else {
+        return failure + "; no container was changed"
+      }
+      printLine(failure)
+    }
+    let operations = operations.filter { !$0.keepsCopy }
     guard let calls = ContainerOperation.calls(of: operations, isAbsolute: true),
       let shown = ContainerOperation.calls(of: operations)
     else { return "a step cannot be run without a shell" }
@@ -56,10 +66,29 @@ extension FixSession {
     return nil
   }
 
+  /// Makes a copy outside of the project, where no commit or build picks it up; returns its failure.
+  private mutating func save(_ copy: ContainerOperation, _ site: ProjectSite) -> String? {
+    guard case .keepCopy(let path, let name) = copy.action,
+      let folder = FixJournal(commandContext.environment).savedFolder(of: id)
+    else { return "no folder for saved files can be made" }
+    var copy = copy
+    copy.action = .keepCopy(path: path, target: "\(folder)/\(name)")
+    let what = redactor.redact("\(path ?? "all files") of \(copy.service.service)")
+    let result = ContainerOperation.calls(of: [copy])?.first.map { site.run($0) }
+    guard result?.status == 0 else {
+      return "\(what) cannot be saved (\(redactor.redact(result?.lastLine ?? "")))"
+    }
+    let line = "saved \(what) as \(folder)/\(name)"
+    done.append(line)
+    printLine(line)
+    return nil
+  }
+
   /// Restores the files and containers of a remedy after which services no longer run.
   mutating func goBack(from remedy: Remedy, stopped: [String], _ site: ProjectSite) {
     let problem = "\(stopped.joined(separator: ", ")) ran before the repair, and does not now."
     guard !remedy.files.isEmpty, let last = journalled.last else { return printLine(problem) }
+    if last.entry.changesImage == true { return printLine("\(problem)\n\(FixJournal.imageDanger)") }
     printLine("\(problem) Going back.")
     guard last.entry.files.allSatisfy({ FixJournal.contents($0.path) == $0.after }),
       FixJournal(commandContext.environment).restore(last.entry, at: last.path)
@@ -73,13 +102,16 @@ extension FixSession {
   }
 
   /// Analyses the stack until the result is known; nil after Ctrl-C.
-  mutating func wait(for remedy: Remedy, _ cause: RepairedCause)
+  mutating func wait(for remedy: Remedy, _ cause: RepairedCause, after before: FixDiagnosis)
     -> (outcome: RepairProgress.Outcome, summary: String)?
   {
     let start = ContinuousClock.now
     var progress = RepairProgress(
       of: cause, since: .systemTime, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
     let started = Set(remedy.operations.filter(\.starts).map(\.service.service))
+    // Where only their clients failed, the services that were started have to show their work.
+    let failed = started.intersection(before.troubled)
+    let judged = (failed.isEmpty ? started : failed).sorted()
     var summary = "The engine does not answer."
     var lastLine = 0.0
     printLine("waiting for the result")
@@ -93,11 +125,17 @@ extension FixSession {
       // A server that is still starting logs no error, and has not shown that it works.
       let starting = diagnosis.flatMap { $0.starting.intersection(started).min() }
       if let starting { summary = "\(starting) is still starting." }
+      let silent = judged.first { diagnosis?.work(of: $0) == nil }
+      if let silent, starting == nil, diagnosis?.isBroken == false {
+        summary = "\(silent) logs no error, and shows no sign of work."
+      }
       if let outcome = progress.observe(
         diagnosis?.assessment, isStarting: starting != nil,
-        hasCrashed: diagnosis?.crashed.isDisjoint(with: started) == false, after: seconds)
+        hasCrashed: diagnosis?.crashed.isDisjoint(with: started) == false,
+        showsWork: silent == nil, after: seconds)
       {
-        return (outcome, summary)
+        let proof = ["No fault is left."] + judged.compactMap { diagnosis?.work(of: $0) }
+        return (outcome, outcome == .repaired ? proof.joined(separator: "\n          ") : summary)
       }
       if seconds - lastLine >= Self.silentSeconds {
         printLine("  after \(Int(seconds)) s: \(summary)")

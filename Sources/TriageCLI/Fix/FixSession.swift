@@ -79,7 +79,7 @@ struct FixSession {
       tried.append(cause)
       let failure = run(remedy.operations, site)
       guard !Interruption.isRequested else { return interrupted(failure == nil ? nil : remedy) }
-      let result = failure == nil ? wait(for: remedy, cause) : nil
+      let result = failure == nil ? wait(for: remedy, cause, after: diagnosis) : nil
       guard !Interruption.isRequested else { return interrupted() }
       if let result, result.outcome == .repaired {
         printLine("REPAIRED  \(result.summary)")
@@ -104,7 +104,11 @@ struct FixSession {
       printLine("NOT REPAIRED  \(failure ?? result?.summary ?? "")")
       let started = remedy.operations.filter(\.starts).map(\.service.service)
       let stopped = diagnosis.running.intersection(started).subtracting(fresh?.running ?? [])
-      if fresh != nil, !stopped.isEmpty { goBack(from: remedy, stopped: stopped.sorted(), site) }
+      if fresh != nil, !stopped.isEmpty {
+        goBack(from: remedy, stopped: stopped.sorted(), site)
+      } else if let next = fresh?.shown.remedies.first, next.cause != remedy.cause {
+        printLine("Next: \(next.title). \(source.commandLine) prints the steps.")
+      }
       printUndoHint()
       return .found
     }
@@ -127,12 +131,10 @@ struct FixSession {
     }
     for index in diagnosis.leadingRemedies {
       let remedy = diagnosis.shown.remedies[index]
-      let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
       printLine("\nnot applied: \(remedy.cause)")
       if remedy.isApplicable {
-        for kind in kinds { printLine("  \(kind.decision).") }
-        let options = diagnosis.accepted.union(kinds).map(\.option).sorted()
-        printLine("  To go on: \(source.commandLine) --apply \(options.joined(separator: " "))")
+        let lines = diagnosis.wayOn(toRemedy: index, by: source.commandLine + " --apply")
+        for line in lines { printLine("  " + line) }
       } else {
         let step = remedy.steps.firstIndex { $0.kind == .manual }.map { $0 + 1 }
         printLine(

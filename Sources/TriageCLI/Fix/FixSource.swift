@@ -23,7 +23,7 @@ struct FixSource {
   private let terminal: Terminal
   private let redacts: Bool
   private let allowsExec: Bool
-  private let accepted: Set<Remedy.Obstacle.Kind>
+  let accepted: Set<Remedy.Obstacle.Kind>
   /// The command that diagnoses the same input again.
   let commandLine: String
   /// Whether an env file that a bundle lacks may be read from beside it.
@@ -36,7 +36,7 @@ struct FixSource {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
-    accepted = Set([.otherChanges, .unsavedData].filter { words.has($0.option) })
+    accepted = Set([.otherChanges, .olderImage, .unsavedData].filter { words.has($0.option) })
     let options = ProjectChoice.Options(words)
     commandLine =
       FixInvocation(operands: words.operands, patterns: words.all("--patterns"), options)?

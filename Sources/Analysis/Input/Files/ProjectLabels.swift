@@ -6,7 +6,7 @@ package import Docker
 
 extension ContainerInspection {
   /// How compose made the container; nil if it did not.
-  package var invocation: ComposeInvocation? { ComposeInvocation(labels: labels) }
+  package var invocation: ComposeInvocation? { ComposeInvocation(labels: labels, container: name) }
 }
 
 /// What the labels of some containers say about their compose project.

@@ -1,0 +1,80 @@
+import Basics
+import Diagnosis
+import Docker
+import Findings
+import Live
+import Remedies
+
+/// The files that a container has written on no volume, apart from disposable and empty ones.
+struct UnsavedFiles {
+  private let container: ContainerInspection
+  /// The first of those that a new container is not expected to write again.
+  private var data: [String] = []
+  /// The files and folders that hold all of them.
+  private var roots: Set<String> = []
+
+  private static let maxCheckedFiles = 48
+  private static let maxListedFiles = 3
+  /// With more places than this, one export of the container is simpler.
+  private static let maxCopies = 16
+  /// When a start script writes; the engine notes a start when the program already runs.
+  private static let startSeconds = -5.0...30
+  /// The archive of an empty file or folder is one header and the closing blocks.
+  private static let emptyArchiveBytes = 1536
+
+  /// Nil if the engine does not list them; `renewed` are paths that compose fills in each container.
+  init?(
+    in container: ContainerInspection, beside renewed: [String], dataFolder: String?,
+    _ site: ProjectSite, seconds: Double
+  ) {
+    guard let diff = site.text(of: ["diff", container.id], seconds: seconds) else { return nil }
+    self.container = container
+    let (changes, kept) = (ContainerChanges(diff), container.mounts.map(\.destination) + renewed)
+    var checked = 0
+    for path in changes.possibleData(beside: kept, dataFolder: dataFolder) {
+      func isData(isOfStart: Bool) -> Bool {
+        dataFolder.map(path.isWithin) == true
+          || !ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart)
+      }
+      if data.count < Self.maxListedFiles, isData(isOfStart: false) {
+        checked += 1
+        let archive =
+          checked > Self.maxCheckedFiles ? nil : site.archive(of: path, in: container, limit: 4096)
+        if let archive, archive.status == 0, archive.output.count <= Self.emptyArchiveBytes {
+          continue
+        }
+        if isData(isOfStart: isOfStart(ArchiveHead(archive?.output ?? []))) { data.append(path) }
+      }
+      roots.insert(changes.root(of: path, beside: kept))
+    }
+  }
+
+  private func isOfStart(_ file: ArchiveHead?) -> Bool {
+    guard let modified = file?.modified, let started = container.state.started else { return false }
+    return Self.startSeconds.contains(Double(modified) - Double(started.nanoseconds) / 1e9)
+  }
+
+  /// Nil where nothing of it may be data.
+  var obstacle: Remedy.Obstacle? {
+    guard !data.isEmpty else { return nil }
+    return Remedy.Obstacle(
+      .unsavedData, service: container.service,
+      "\(container.name) holds files on no volume, which a new container would not have: "
+        + data.joined(separator: ", ") + ".")
+  }
+
+  /// The operations that save them; with the container's id in its name, a copy replaces no other.
+  func copies(before recreation: ContainerOperation) -> [ContainerOperation] {
+    let isFew = roots.count <= Self.maxCopies && roots.allSatisfy(ShellWord.isSafe)
+    let paths: [String?] = isFew ? roots.sorted() : [nil]
+    return paths.enumerated().map { index, path in
+      let name = (path?.lastPathPart ?? "all.tar").filter { $0.isAlphanumeric(or: "._-") }.suffix(
+        80)
+      var copy = recreation
+      copy.service.container = container.name
+      copy.action = .keepCopy(
+        path: path, target: "saved-\(container.id.prefix(6))-\(index + 1)-\(name)")
+      return copy
+    }
+  }
+}
