@@ -63,6 +63,12 @@ struct ObservedStack {
     )
   }
 
+  /// The words that start a service without a container; they replace none of its dependencies.
+  func starting(_ service: String) -> [String] {
+    let isAlone = containers.isEmpty || project?[service: service]?.dependencies.isEmpty == true
+    return ["up", "-d"] + (isAlone ? [] : ["--no-recreate"]) + [service]
+  }
+
   /// `docker compose` with the project's options and some more; nil if a word is unsafe.
   func compose(_ words: String...) -> String? { compose(words) }
 

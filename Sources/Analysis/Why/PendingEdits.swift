@@ -79,9 +79,11 @@ struct PendingEdits: CauseSource {
     }
     guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
     let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
+    let older = remedy("", "", .recreate(.named))?.obstacles.first { $0.kind == .olderImage }
     return Candidate(
       risk: .notRecreated, of: name,
-      "\(name) has not got your edit of \(list); a restart does not apply it.",
+      "\(name) has not got your edit of \(list)"
+        + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it."),
       command: safeCommand(.recreate(.named)))
   }
 
@@ -130,11 +132,11 @@ struct PendingEdits: CauseSource {
     let text = ([line?.evidence.text ?? "", container.state.error] + incident.objects)
       .joined(separator: " ")
     let words = Set(Self.words(text))
-    let (old, new) = (Self.words(change.old ?? ""), Self.words(change.new ?? ""))
+    let gone = Self.words(of: change.old ?? "", notIn: change.new ?? "")
     let classes = incident.classes + [line?.failureClass].compactMap { $0 }
     let isVariable = Self.path(change).hasPrefix("environment.")
     if isVariable, words.contains(change.setting) { return true }
-    if old.contains(where: { $0.count > 1 && !new.contains($0) && words.contains($0) }) {
+    if gone.contains(where: { $0.count > 1 && words.contains($0) }) {
       return true
     }
     guard isVariable else {
@@ -182,7 +184,7 @@ struct PendingEdits: CauseSource {
   /// The command for a risk, which has no room for a danger; nil if data could be lost by it.
   private func safeCommand(_ action: ContainerOperation.Action) -> String? {
     guard let remedy = remedy("", "", action), !changes.contains(where: \.isOfVolume),
-      !remedy.obstacles.contains(where: { $0.kind == .unsavedData })
+      !remedy.isDestructive
     else { return nil }
     return remedy.steps.first?.command
   }
@@ -208,10 +210,19 @@ struct PendingEdits: CauseSource {
       String(redactor.redact(mark + (value ?? "")).trimmingPrefix(mark))
     }
     guard values[0] != values[1], !values[0].hasPrefix("<") else { return nil }
-    let (old, new) = (words(values[0]), words(values[1]))
-    let (gone, added) = (old.filter { !new.contains($0) }, new.filter { !old.contains($0) })
+    let gone = words(of: values[0], notIn: values[1])
+    let added = words(of: values[1], notIn: values[0])
     if gone.count == 1, added.count == 1 { return (gone[0], added[0]) }
     return (values[0].count > 60 || values[0].isEmpty ? "another value" : values[0], values[1])
+  }
+
+  /// The words that one text has more often: in `postgres://postgres/shop` the host repeats the scheme.
+  private static func words(of text: String, notIn other: String) -> [String] {
+    var counts = Dictionary(words(other).map { ($0, 1) }, uniquingKeysWith: +)
+    return words(text).filter { word in
+      counts[word, default: 0] -= 1
+      return counts[word, default: 0] < 0
+    }
   }
 
   private static func words(_ text: String) -> [String] {

@@ -83,13 +83,13 @@ struct StartObstacles: CauseSource {
     let name = service.name
     guard !service.isActive, let profile = service.profiles.first else {
       var cause = Candidate(.notStarted, "\(name) was not started", service: name)
-      cause.advise([Remedy.Step("Start \(name)", command: stack.compose("up", "-d", name))])
+      cause.advise([Remedy.Step("Start \(name)", command: stack.compose(stack.starting(name)))])
       return cause
     }
     var cause = Candidate(
       .profileInactive, "\(name) was not started: its profile is not active", service: name)
     cause.mark(profile.value, in: line(profile.origin), "compose starts it only with this profile")
-    let command = stack.compose("--profile", profile.value, "up", "-d", name)
+    let command = stack.compose(["--profile", profile.value] + stack.starting(name))
     cause.advise([Remedy.Step("Start \(name) with the profile \(profile.value)", command: command)])
     return cause
   }

@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Remedies
 import StackModel
 
 /// Names the container or program that holds the host port of a service.
@@ -31,8 +32,11 @@ struct TakenPort: CauseSource {
       holders.insert(holder.name)
       var cause = observed(port, of: name, holder)
       guard !isOrphan(holder) else { return cause }
+      let then = needsNewContainer(name) ? ", and start \(name) with --force-recreate" : ""
       // Another port harms no other project, so the remedy of the cause file stays.
-      (cause.repair, cause.cause.facts) = (nil, ["To keep \(port), stop \(holder.name) instead."])
+      (cause.repair, cause.cause.facts) = (
+        nil, ["To keep \(port), stop \(holder.name) instead\(then)."]
+      )
       return cause
     }
     return causes
@@ -67,6 +71,13 @@ struct TakenPort: CauseSource {
       ?? container.map { Workspace.Holder(name: $0.name, isContainer: true, project: $0.project) }
   }
 
+  /// Whether a failed start has taken a container's networks, as Engine 29 does, or may have.
+  ///
+  /// Compose would start it again without them. One that never ran has no files to lose.
+  private func needsNewContainer(_ service: String) -> Bool {
+    stack.container(of: service).map { $0.networks.isEmpty || $0.state.started == nil } ?? false
+  }
+
   private func serviceName(_ holder: Workspace.Holder) -> String {
     stack.evidence.engine.inspections.values.first { $0.name == holder.name }?.service ?? ""
   }
@@ -97,17 +108,25 @@ struct TakenPort: CauseSource {
     guard isOrphan(holder) else {
       cause.advise([
         Remedy.Step("Write another host port there, or stop \(holder.name)"),
-        Remedy.Step("Start \(service)", command: stack.compose("up", "-d", service)),
+        Remedy.Step("Start \(service)", command: stack.compose(stack.starting(service))),
       ])
       return cause
     }
     cause.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
-    let command = stack.compose("up", "-d", "--remove-orphans", service)
+    let isNew = needsNewContainer(service)
+    let options = isNew ? ["--force-recreate", "--no-deps"] : ["--no-recreate"]
+    let command = stack.compose(["up", "-d", "--remove-orphans"] + options + [service])
     cause.advise([Remedy.Step("Remove the orphan and start \(service)", command: command)])
     let warning =
       "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with the files "
       + "that they hold outside of volumes."
     cause.remedy?.obstacles = [Remedy.Obstacle(.unsavedData, service: serviceName(holder), warning)]
+    if isNew, let project = stack.project, let container = stack.container(of: service) {
+      let running = RunningContainer(container, written: project[service: service])
+      cause.remedy?.obstacles +=
+        RenewalRemedy(of: running, in: project, stack.known)
+        .remedy("", "", .recreate(.named), intended: nil).obstacles
+    }
     return cause
   }
 }

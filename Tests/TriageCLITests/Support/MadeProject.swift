@@ -65,7 +65,7 @@ final class MadeProject {
   /// Adds a container that runs, or has ended at 210 with a status; its log is from 205.
   func add(
     _ service: String, project: String = "shop", image: String = "shop:1", exit: Int? = nil,
-    error: String = "",
+    error: String = "", mount: String = "",
     variables: [String] = [], port: Int? = nil, log: String = "listening on :8000"
   ) throws {
     let id = project + service
@@ -91,7 +91,7 @@ final class MadeProject {
       {"Id":"\(id)","Name":"/shop-\(service)-1","Created":"\(time(200))","Image":"sha256:aa",
       "RestartCount":0,"HostConfig":{"RestartPolicy":{"Name":"no"},"PortBindings":{\(bound)}},
       "Config":{"Image":"\(image)","WorkingDir":"/app","Env":\(["PATH=/bin"] + variables),
-      "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[],
+      "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[\(mount)],
       "NetworkSettings":{"Networks":{},"Ports":{\(status == "running" ? bound : "")}},
       "State":{"Status":"\(status)","Running":\(status == "running"),"ExitCode":\(exit ?? 0),
       "Error":"\(error)","StartedAt":"\(time(201))"\(exit == nil ? "" : ",\"FinishedAt\":\"\(time(210))\"")}}

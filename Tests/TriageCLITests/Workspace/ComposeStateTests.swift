@@ -82,7 +82,7 @@ import Testing
       port: 18_431, log: "")
     let report = project.report()
     #expect(report.contains("the orphan shop-old-1 holds port 18431"), "\(report)")
-    #expect(report.contains("--remove-orphans") && report.contains("danger:"))
+    #expect(report.contains("--remove-orphans --force-recreate") && report.contains("danger:"))
     let script = FixCommand.run(
       arguments: ["-f", project.path + "/compose.yaml"], terminal: project.terminal)
     #expect(script.output.contains("#    docker compose"), "\(script)")
@@ -140,6 +140,30 @@ import Testing
       at: 300)
     try project.add("api", exit: exit, variables: ["MODE=fats"], log: log)
     return project
+  }
+
+  @Test func anOldHostIsFoundAlthoughTheSchemeHasItsName() throws {
+    let project = try Self.project()
+    let file =
+      "services:\n  api:\n    image: shop:1\n    environment:\n      URL: redis://cache.test\n"
+    try project.save("compose.yaml", file, at: 300)
+    try project.add(
+      "api", exit: 1, variables: ["URL=redis://redis"],
+      log: "FATAL: dial tcp: lookup redis: no such host")
+    #expect(try Self.ids(project) == ["compose/not-recreated"])
+  }
+
+  @Test(arguments: [("shop:1", true), ("shop:3", false)])
+  func anEditToAnOlderImageGetsItsDangerAndNoCommand(image: String, isOlder: Bool) throws {
+    let project = try Self.project()
+    try project.save(
+      "compose.yaml", "services:\n  api: {image: '\(image)', volumes: ['/srv/shop:/data']}\n",
+      at: 300)
+    try project.add(
+      "api", image: "shop:2", mount: #"{"Type":"bind","Source":"/srv/shop","Destination":"/data"}"#)
+    let report = project.report()
+    #expect(report.contains("older than shop:2") == isOlder, "\(report)")
+    #expect(report.contains(" up -d ") != isOlder, "\(report)")
   }
 
   @Test func anOldValueThatTheErrorNamesIsTheCause() throws {
