@@ -124,9 +124,10 @@ package struct FixJournal {
       throw FixFailure(reason: "the files cannot be written")
     }
     let danger = undone.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
+    let commands = undone.flatMap(\.entry.commands).distinct().map { "  " + $0 }
+    let heading = "The containers still run with the edit. To take it back there too:"
     return texts.keys.sorted().map { "restored \($0)" } + danger
-      + ["The containers still run with the edit. To take it back there too:"]
-      + undone.flatMap(\.entry.commands).distinct().map { "  " + $0 }
+      + (commands.isEmpty ? [] : [heading] + commands)
   }
 
   package static func contents(_ path: String) -> Data? {

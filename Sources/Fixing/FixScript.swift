@@ -26,12 +26,8 @@ package struct FixScript {
   package var text: String {
     let assessment = diagnosis.shown
     guard !assessment.remedies.isEmpty else {
-      let isClean = !diagnosis.isBroken && assessment.risks.isEmpty
-      let start =
-        diagnosis.isBroken ? "No repair is known. " : isClean ? "There is nothing to repair. " : ""
-      let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
-      let comments = ([start + assessment.summary] + risks).flatMap { Self.comment($0) }
-      return Self.joined(comments + (diagnosis.isBroken ? Self.failure("No repair is known.") : []))
+      return Self.joined(
+        withoutRemedy + (diagnosis.isBroken ? Self.failure("No repair is known.") : []))
     }
     let chosen = diagnosis.leadingRemedies.first { hindrance(toRemedy: $0) == nil }
     var parts: [[String]] = []
@@ -66,6 +62,21 @@ package struct FixScript {
     Self.joined(lines(ofRemedy: index, isRun: true))
   }
 
+  /// All remedies as comments, for `fix --apply` when it refuses and gives its own reasons.
+  package var outline: String {
+    let all = diagnosis.shown.remedies.indices.map { lines(ofRemedy: $0, isRun: false) }
+    return Self.joined(all.isEmpty ? withoutRemedy : Array(all.joined(separator: [""])))
+  }
+
+  private var withoutRemedy: [String] {
+    let assessment = diagnosis.shown
+    let isClean = !diagnosis.isBroken && assessment.risks.isEmpty
+    let start =
+      diagnosis.isBroken ? "No repair is known. " : isClean ? "There is nothing to repair. " : ""
+    let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
+    return ([start + assessment.summary] + risks).flatMap { Self.comment($0) }
+  }
+
   /// Why a script cannot run all steps of a remedy; nil if it can, and empty if none has a command.
   private func hindrance(toRemedy index: Int) -> String? {
     let remedy = shownRemedy(index)
@@ -77,12 +88,8 @@ package struct FixScript {
     if diagnosis.untrusted.contains(remedy.cause) {
       return "Not run: these steps come from the project's own rules. Read them first."
     }
-    let kinds = diagnosis.obstacles(toRemedy: index).map(\.kind).distinct()
-    if !kinds.isEmpty {
-      let options = diagnosis.accepted.union(kinds).map(\.option).sorted().joined(separator: " ")
-      return "Not run. " + kinds.map { $0.decision + ". " }.joined()
-        + "To go on: \(fixCommand) \(options)"
-    }
+    let wayOn = diagnosis.wayOn(toRemedy: index, by: fixCommand)
+    guard wayOn.isEmpty else { return (["Not run."] + wayOn).joined(separator: " ") }
     let edit = editCommand(ofRemedy: index)
     guard edit.isExact else {
       return "Not run: the edit needs a secret that no file has in that form. In the project's "

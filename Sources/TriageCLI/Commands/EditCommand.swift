@@ -55,7 +55,7 @@ enum EditCommand: Command {
     }
     guard !files.isEmpty else { return ("the edits are there already\n", "", 0) }
     _ = try FixJournal(commandContext.environment).write(
-      .init(project: folder, folder: folder, files: files, commands: ["logtriage fix"]))
+      .init(project: folder, folder: folder, files: files, commands: []))
     return ("edited \(files.count.counting("file"))\n", "", 0)
   }
 }

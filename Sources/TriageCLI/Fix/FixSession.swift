@@ -56,7 +56,7 @@ struct FixSession {
       redactor = diagnosis.redactor
       let site = try ProjectSite(diagnosis.containers, commandContext.environment)
       guard let index = Self.next(in: diagnosis, after: tried) else {
-        printLine(FixScript(diagnosis, fixCommand: source.commandLine).text)
+        printLine(FixScript(diagnosis).outline)
         return refuse(diagnosis)
       }
       let remedy = diagnosis.assessment.remedies[index]
