@@ -1,11 +1,27 @@
 /// Decides when an incident is worth a message: once it has settled, once for each further cause,
 /// and once when it is over.
 ///
-/// Times are seconds from any fixed moment.
+/// Times are seconds from a moment that all watches share.
 struct IncidentTracker {
   enum Event: Equatable {
     case trouble(StackCondition.Trouble)
-    case recovery(service: String, project: String)
+    case recovery(Recovery)
+  }
+
+  /// What an announced incident is about, and since when.
+  struct Opening: Codable, Equatable {
+    var summary: String
+    var since: Double
+  }
+
+  /// The end of the trouble of some services of one project.
+  struct Recovery: Equatable {
+    var project: String
+    var services: [String]
+    /// The summaries of what has ended.
+    var ended: [String]
+    /// How long it lasted; nil if its beginning is not known.
+    var seconds: Double?
   }
 
   /// What is remembered of a service that has been in trouble.
@@ -15,7 +31,10 @@ struct IncidentTracker {
     /// The trouble as it was seen last, and since when it has had its cause.
     var latest: (trouble: StackCondition.Trouble, since: Double)?
     var failingSince: Double?
+    var lastFailure: Double?
     var wellSince: Double?
+    /// The causes of its last incident that is over.
+    var pastCauses: [String] = []
     /// The last time at which its project was being deployed.
     var lastChange = -Double.infinity
     /// The beginnings of its last failures outside of deployments.
@@ -26,6 +45,7 @@ struct IncidentTracker {
 
   /// The causes that have had their message, by service; a recovery removes the service.
   private(set) var announced: [String: [String]]
+  private(set) var openings: [String: Opening]
   private var histories: [String: History]
   /// How long a fault has to last.
   private let settleTime: Double
@@ -42,8 +62,8 @@ struct IncidentTracker {
   private var memory: Double { max(3600, 2 * patience) }
 
   /// Goes on from the incidents that an earlier watch has announced.
-  init(settleTime: Double, announced: [String: [String]] = [:], now: Double = 0) {
-    (self.settleTime, self.announced) = (settleTime, announced)
+  init(settleTime: Double, announced: [String: [String]] = [:], openings: [String: Opening] = [:], now: Double = 0) {
+    (self.settleTime, self.announced, self.openings) = (settleTime, announced, openings)
     histories = announced.mapValues { _ in History(lastSeen: now) }
   }
 
@@ -56,11 +76,8 @@ struct IncidentTracker {
       }
       update(&history, service, now)
       if let trouble = dueTrouble(history, announced[name], now) {
-        announced[name, default: []].append(trouble.cause)
+        announce(trouble, of: name, &history, now)
         events.append(.trouble(trouble))
-      } else if announced[name] != nil, hasRecovered(history, now) {
-        (announced[name], history.latest, history.outbreaks) = (nil, nil, [])
-        events.append(.recovery(service: name, project: service.project))
       }
       let isForgotten = announced[name] == nil && now - (history.wellSince ?? now) > memory
       histories[name] = isForgotten ? nil : history
@@ -70,7 +87,48 @@ struct IncidentTracker {
       histories[name]?.wellSince = nil
       if now - history.lastSeen > memory { (histories[name], announced[name]) = (nil, nil) }
     }
+    let open = announced.keys.sorted().filter { condition.services[$0] != nil }
+    let projects = Dictionary(grouping: open) { condition.services[$0]?.project ?? "" }
+    for (project, names) in projects.sorted(by: { $0.key < $1.key }) {
+      let ended = recovered(among: names, now)
+      if !ended.isEmpty { events.append(.recovery(close(ended, in: project))) }
+    }
+    openings = openings.filter { announced[$0.key] != nil }
     return events
+  }
+
+  private mutating func announce(
+    _ trouble: StackCondition.Trouble, of name: String, _ history: inout History, _ now: Double
+  ) {
+    // Another fault is no relapse.
+    if announced[name] == nil, !history.pastCauses.isEmpty, !history.pastCauses.contains(trouble.cause)
+    {
+      history.longestPause = 0
+    }
+    announced[name, default: []].append(trouble.cause)
+    guard openings[name] == nil || !trouble.cause.isEmpty else { return }
+    let since = openings[name]?.since ?? history.failingSince ?? history.outbreaks.first ?? now
+    openings[name] = Opening(summary: trouble.summary, since: since)
+  }
+
+  /// The services that have recovered; they wait a while for others that no longer fail either.
+  private func recovered(among names: [String], _ now: Double) -> [String] {
+    let mending = names.filter { histories[$0]?.failingSince == nil }
+    let ended = mending.filter { hasRecovered($0, now) }
+    return ended == mending || ended.contains { hasRecovered($0, now - patience) } ? ended : []
+  }
+
+  private mutating func close(_ names: [String], in project: String) -> Recovery {
+    let known = names.compactMap { openings[$0] }
+    let end = names.compactMap { histories[$0]?.lastFailure ?? histories[$0]?.wellSince }.max()
+    for name in names {
+      histories[name]?.pastCauses = announced.removeValue(forKey: name) ?? []
+      histories[name]?.latest = nil
+      histories[name]?.outbreaks = []
+    }
+    return Recovery(
+      project: project, services: names, ended: known.map(\.summary),
+      seconds: known.map(\.since).min().map { (end ?? $0) - $0 })
   }
 
   private func update(_ history: inout History, _ service: StackCondition.Service, _ now: Double) {
@@ -98,6 +156,7 @@ struct IncidentTracker {
         history.outbreaks = (recent + [now]).suffix(Self.maxOutbreaks)
       }
     }
+    history.lastFailure = now
     let isSame = history.latest?.trouble.cause == trouble.cause
     history.latest = (trouble, isSame ? history.latest?.since ?? now : now)
     (history.failingSince, history.wellSince) = (history.failingSince ?? now, nil)
@@ -121,8 +180,8 @@ struct IncidentTracker {
   }
 
   /// A service that has relapsed before has to stay well for longer than it did then.
-  private func hasRecovered(_ history: History, _ now: Double) -> Bool {
-    guard let wellSince = history.wellSince else { return false }
+  private func hasRecovered(_ name: String, _ now: Double) -> Bool {
+    guard let history = histories[name], let wellSince = history.wellSince else { return false }
     return now - wellSince >= max(2 * settleTime, min(1.5 * history.longestPause, memory))
   }
 }

@@ -2,6 +2,7 @@ import Basics
 import Diagnosis
 import Findings
 import Redaction
+import Rendering
 import ReportModel
 
 /// Writes the messages of `watch --notify`: a few short lines without secrets, the verdict first.
@@ -27,10 +28,11 @@ struct NotificationText {
     var lines = [headline(word, project, status.name + reason)]
     if !affected.isEmpty { lines.append("also fails: \(affected.listed(max: 5))") }
     let decisive = report.decisive.first { $0.service == status.name }?.evidence
-    lines += explanation(cause, line: decisive, report)
+    lines += explanation(cause, line: decisive, places: report.placeLines(of: status.name), report)
     let name = ShellWord.quoted(project.isEmpty ? status.name : project)
     lines.append("report: logtriage \(name ?? "")")
-    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines))
+    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines),
+ summary: summary(cause, or: status.name + reason))
   }
 
   /// A fault that no single service has.
@@ -38,23 +40,39 @@ struct NotificationText {
     let cause = report.assessment.causes.first { $0.confidence > .possible }
     let lines =
       [headline("FAULTY", "", report.assessment.summary)] + explanation(cause, line: nil, report)
-    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines))
+    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines),
+ summary: summary(cause, or: report.assessment.summary))
   }
 
   func trouble(ofStopped status: ServiceStatus, in project: String) -> StackCondition.Trouble {
-    let line = headline("STOPPED", project, "\(status.name) \(status.reason)")
-    return StackCondition.Trouble(cause: "stopped", message: message([line]), isStop: true)
+    let text = "\(status.name) \(status.reason)"
+    return StackCondition.Trouble(cause: "stopped", message: message([headline("STOPPED", project, text)]), summary: message([text]), isStop: true)
   }
 
   func trouble(ofEngine reason: String) -> StackCondition.Trouble {
-    let line = headline("UNKNOWN", "", "\(StackCondition.engine) does not answer")
-    return StackCondition.Trouble(message: message([line, "line: \(reason)"]))
+    let text = "\(StackCondition.engine) does not answer"
+    return StackCondition.Trouble(message: message([headline("UNKNOWN", "", text), "line: \(reason)"]), summary: text)
   }
 
-  /// The end of an incident; `remaining` are the services whose incidents go on.
-  func recovery(of service: String, in project: String, remaining: [String]) -> String {
-    let rest = remaining.isEmpty ? [] : ["not well yet: \(remaining.listed(max: 5))"]
-    return message([headline("RECOVERED", project, "\(service) is well again")] + rest)
+  /// The end of an incident: what it was, how long it lasted, and what still fails.
+  func recovery(_ recovery: IncidentTracker.Recovery, in condition: StackCondition) -> String {
+    let failing = condition.services.filter { $1.isFailing || $1.trouble != nil }
+      .filter { $1.project == recovery.project || recovery.project.isEmpty }.keys.sorted()
+    let verb = recovery.services.count == 1 ? "is" : "are"
+    // A push message may show only its first line.
+    let rest = failing.isEmpty ? "" : "; still failing: \(failing.listed(max: 5))"
+    let text = "\(Phrase.list(recovery.services, max: 5)) \(verb) well again\(rest)"
+    var lines = [headline("RECOVERED", recovery.project, text)]
+    lines += recovery.ended.distinct().prefix(5).map { "ended: \($0)" }
+    if let seconds = recovery.seconds.flatMap({ Int(exactly: $0.rounded()) }), seconds >= 0 {
+      let (size, unit) = seconds < 120 ? (1, "s") : seconds < 3 * 3600 ? (60, "min") : (3600, "h")
+      lines.append("lasted: about \(seconds / size) \(unit)")
+    }
+    return message(lines)
+  }
+
+  private func summary(_ cause: CauseScore?, or state: String) -> String {
+    message([cause.map { "\($0.title) [\($0.id)]" } ?? state])
   }
 
   /// The message of `--notify-test`.
@@ -66,19 +84,16 @@ struct NotificationText {
     "\(word)  \(project.isEmpty ? "" : project + " on ")\(host): \(text)"
   }
 
-  private func explanation(_ cause: CauseScore?, line: Evidence?, _ report: TriageReport)
+  private func explanation(_ cause: CauseScore?, line: Evidence?, places: [String] = [], _ report: TriageReport)
     -> [String]
   {
     let supporting = report.findings.first {
       $0.kind == .log && cause?.supporting.contains($0.id) == true
     }
     let quote = (line ?? supporting?.samples.first).map { ["line: \($0.text)"] } ?? []
-    guard let cause else { return ["cause: not known"] + quote }
-    var lines = ["cause (\(cause.confidence.rawValue)): \(cause.title) [\(cause.id)]"] + quote
-    let assessment = report.assessment
-    // Two incidents may have causes of one id; remedies are in the order of the causes.
-    let earlier = assessment.causes.prefix { $0 != cause }.count { $0.id == cause.id }
-    if let remedy = assessment.remedies.filter({ $0.cause == cause.id }).dropFirst(earlier).first {
+    guard let cause else { return ["cause: not known"] + quote + places }
+    var lines = ["cause (\(cause.confidence.rawValue)): \(cause.title) [\(cause.id)]"] + quote + places
+    if let remedy = report.assessment.remedy(of: cause) {
       // The text of a danger does not fit, and a part of it would mislead.
       let warning = remedy.danger?.isEmpty == false ? "(danger: read the report first) " : ""
       lines.append("fix: \(warning)\(remedy.title)")

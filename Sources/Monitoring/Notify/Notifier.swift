@@ -1,5 +1,6 @@
 import Collecting
 import Docker
+import Findings
 import Live
 import Platform
 import Redaction
@@ -13,6 +14,7 @@ final class Notifier {
   /// Reports a delivery, or a problem with one.
   private let note: (String) -> Void
   private let began = ContinuousClock.now
+  private let startTime = Double(Timestamp.systemTime.nanoseconds) / 1e9
   private let delivery = BackgroundReading<String?>()
   private var tracker: IncidentTracker
   private var outbox: Outbox
@@ -33,11 +35,12 @@ final class Notifier {
     path = NotifierState.path(options, source.environment)
     self.note = note
     let state = NotifierState.read(path)
-    tracker = IncidentTracker(settleTime: options.settleTime, announced: state.announced)
+    tracker = IncidentTracker(settleTime: options.settleTime, announced: state.announced, openings: state.openings ?? [:], now: startTime)
     outbox = Outbox(state.unsent, pause: options.settleTime / 3)
   }
 
-  private var now: Double { (ContinuousClock.now - began) / .seconds(1) }
+  /// Seconds since 1970, which do not jump when the clock is set.
+  private var now: Double { startTime + (ContinuousClock.now - began) / .seconds(1) }
 
   // MARK: Input
 
@@ -46,9 +49,13 @@ final class Notifier {
   func take(_ report: TriageReport, containers: [ContainerInspection], _ redactor: Redactor?) {
     guard !isEngineLost else { return }
     deployments = deployments.filter { now - $0.value <= Self.deploymentSeconds }
+    // A line of a file is hidden as in any report.
+    var redactor = redactor ?? Redactor()
+    redactor.keep(report.meaningfulNames)
+    let report = report.redacted(by: &redactor)
     condition = StackCondition(
       report, containers: containers, deployed: Set(deployments.keys),
-      NotificationText(host: host, redactor: redactor ?? Redactor()))
+      NotificationText(host: host, redactor: redactor))
   }
 
   func engineIsLost(_ reason: String) {
@@ -86,11 +93,7 @@ final class Notifier {
   private func message(of event: IncidentTracker.Event) -> String {
     switch event {
     case .trouble(let trouble): trouble.message
-    case .recovery(let service, let project):
-      NotificationText(host: host).recovery(
-        of: service, in: project,
-        remaining: tracker.announced.keys.filter { condition.services[$0]?.isWell == false }
-          .sorted())
+    case .recovery(let recovery): NotificationText(host: host).recovery(recovery, in: condition)
     }
   }
 
@@ -103,7 +106,7 @@ final class Notifier {
   }
 
   private func save() {
-    let state = NotifierState(announced: tracker.announced, unsent: outbox.messages)
+    let state = NotifierState(announced: tracker.announced, unsent: outbox.messages, openings: tracker.openings)
     guard state != saved else { return }
     saved = state
     guard let problem = state.write(to: path), !hasReportedState else { return }

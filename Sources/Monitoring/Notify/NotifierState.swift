@@ -15,6 +15,8 @@ struct NotifierState: Codable, Equatable {
   var announced: [String: [String]] = [:]
   /// The messages that are not delivered yet, the oldest first.
   var unsent: [String] = []
+  /// What those incidents are about; nil in the file of an earlier release.
+  var openings: [String: IncidentTracker.Opening]?
 
   private static let maxBytes = 1 << 20
 

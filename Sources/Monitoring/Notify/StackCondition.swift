@@ -11,6 +11,8 @@ struct StackCondition {
     /// The id of the cause; empty where none is known.
     var cause = ""
     var message: String
+    /// The fault in one redacted line, for the message of its end.
+    var summary = ""
     /// Whether the service was only stopped, which is a part of every deployment.
     var isStop = false
   }
@@ -21,6 +23,8 @@ struct StackCondition {
     /// The ids of its containers; they change when it is deployed.
     var containers: [String] = []
     var isWell = false
+    /// Whether it fails, by a fault of its own or of another service.
+    var isFailing = false
     /// Whether its project is being deployed or is still starting.
     var isChanging = false
     /// The incident that begins in this service.
@@ -52,6 +56,7 @@ extension StackCondition {
       var service = Service(
         project: project(status.name), containers: (byService[status.name] ?? []).map(\.id))
       service.isWell = [.healthy, .recovered, .completed].contains(status.state)
+      service.isFailing = status.state.isTrouble && status.state != .recovering
       service.isChanging = changing.contains(service.project)
       let isNeeded = assessment.incidents.contains { incident in
         incident.root == status.name

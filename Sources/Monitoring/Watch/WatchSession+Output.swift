@@ -85,7 +85,9 @@ extension WatchSession {
     if isNew { next.since = beginning(of: next, diagnosis) }
     let before = shown
     shown = next
-    if next.isFault, !diagnosis.isRecovering || worst == nil { worst = next }
+    // While a fault fades, its cause may go before its last errors do.
+    let isFading = diagnosis.isRecovering || next.causes.isEmpty && worst?.causes.isEmpty == false
+    if next.isFault, !isFading || worst == nil { worst = next }
     let isFirst = shownFingerprint.isEmpty
     // A partial recovery was already reported.
     let isLess =
