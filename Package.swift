@@ -140,7 +140,8 @@ let package = Package(
     module(
       "Monitoring",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Failures",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker",
+        "EvidenceFiles", "Failures",
         "Findings", "Health", "Live", "LogImport", "LogStream", "Platform", "Redaction",
         "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),

@@ -1,3 +1,4 @@
+package import EvidenceFiles
 package import Templates
 
 /// The options of one analysis.
@@ -13,6 +14,8 @@ package struct AnalysisOptions {
   /// The number of context lines around each quoted line.
   package var linesAround: Int = 0
   package var temporaryFolder: String?
+  /// What `-` reads.
+  package var input: PipeSource = PipeSource()
   /// Whether an env file that a single bundle lacks is looked for beside it.
   package var looksBesideBundle: Bool = false
   /// Is called from the reading threads after each block of a log.

@@ -1,6 +1,7 @@
 import Diagnosis
 import EvidenceFiles
 import LogStream
+import ReportModel
 import Rules
 import YAML
 
@@ -17,11 +18,12 @@ extension TriageKnowledge {
     _ sources: [EvidenceSource], _ options: AnalysisOptions, product: any ProductAnalyzer
   ) throws(AnalysisError) -> BundleReading {
     let paths = sources.map(\.name)
-    var input: ReplayedText?
+    var input: EvidenceTree? = EvidenceTree(standardInput: options.input)
     // Both ends of the log, and lines of it once more, are read beside the analysis.
     if paths.contains("-"), options.selection?.hasTimes == true || options.linesAround > 0 {
       do throws(LogStreamError) {
-        input = try ReplayedText(path: "-", folder: options.temporaryFolder ?? "/tmp")
+        let folder = options.temporaryFolder ?? "/tmp"
+        input = try ReplayedText(path: "-", folder: folder, input: options.input).tree
       } catch {
         throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
@@ -33,16 +35,30 @@ extension TriageKnowledge {
         intake.problems.isEmpty
           ? ["\(list): nothing in it is a log, a compose file or a saved answer"] : intake.problems)
     }
-    let outcome = TriageRun(intake, self, options, product: product).run()
+    var outcome = TriageRun(intake, self, options, product: product).run()
+    outcome.noteInterruption(at: options.input.pace)
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }
     return BundleReading(intake: intake, outcome: outcome)
   }
 }
 
+extension TriageRun.Outcome {
+  /// An interruption is the usual end of a followed log; of any other, it loses the rest.
+  fileprivate mutating func noteInterruption(at pace: PipeSource.Pace) {
+    guard pace.wasInterrupted else { return }
+    guard !pace.isCaughtUp else {
+      return report.notes.append("Reading was interrupted; the report has the lines until then.")
+    }
+    let problem = EvidenceIntake.damaged("standard input", "interrupted before its end")
+    problems.append(problem)
+    report.markIncomplete(by: [problem])
+  }
+}
+
 extension EvidenceIntake {
   /// Lists the sources, and the env files beside a bundle if the options allow that.
-  fileprivate init(_ sources: [EvidenceSource], input: ReplayedText?, _ options: AnalysisOptions) {
+  fileprivate init(_ sources: [EvidenceSource], input: EvidenceTree?, _ options: AnalysisOptions) {
     self.init(sources, input: input, temporaryFolder: options.temporaryFolder)
     guard options.looksBesideBundle, sources.count == 1, case .path(let bundle) = sources[0],
       bundle != "-", !files.contains(where: \.entry.isPipe)

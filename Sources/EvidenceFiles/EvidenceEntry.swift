@@ -1,6 +1,5 @@
 package import LogImport
 import LogStream
-import Platform
 
 /// One file of the evidence, or a member of an archive.
 package struct EvidenceEntry: Sendable, Equatable {
@@ -72,7 +71,7 @@ package struct EvidenceEntry: Sendable, Equatable {
   indirect enum Location: Sendable, Equatable {
     case file(String)
     /// Standard input, or a pipe that the user named.
-    case pipe(FileDescriptor)
+    case pipe(PipeSource)
     /// A small member of a packed archive, or a file that was never written.
     case memory([UInt8])
     /// A large member of a compressed archive: its cached first bytes, and the location of the
@@ -117,7 +116,7 @@ extension EvidenceEntry.Location {
   func open(path: String) throws(LogStreamError) -> any ByteSource {
     switch self {
     case .file(let name): return try DescriptorSource(path: name)
-    case .pipe(let pipe): return DescriptorSource(pipe, path: path)
+    case .pipe(let pipe): return pipe
     case .copy(let copy): return copy.source()
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)

@@ -32,7 +32,7 @@ package struct EvidenceTree: Sendable {
   package init(path: String, limits: Limits = Limits()) throws(LogStreamError) {
     self.limits = limits
     if path == "-" {
-      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(.standardInput))]
+      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(PipeSource()))]
       return
     }
     let status = try LogStreamError.reading(path) { () throws(SystemError) in
@@ -67,6 +67,12 @@ package struct EvidenceTree: Sendable {
       }
     }
     entries.sort { $0.path < $1.path }
+  }
+
+  /// Standard input that is not read yet.
+  package init(standardInput pipe: PipeSource) {
+    limits = Limits()
+    entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(pipe))]
   }
 
   /// Standard input that was read already, and can be read again.
@@ -126,7 +132,7 @@ package struct EvidenceTree: Sendable {
     } else if isNamed, status.kind == .pipe || status.kind == .socket {
       do {
         // Opened once and left open: its writer would end if the last reader closed it.
-        let pipe = try FileDescriptor(reading: path)
+        let pipe = PipeSource(try FileDescriptor(reading: path), path: relative)
         entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
       } catch {
         skip(relative, error.reason)

@@ -2,7 +2,7 @@ import Analysis
 import Basics
 package import ComposeFile
 import Diagnosis
-import Docker
+package import Docker
 import EvidenceFiles
 import Live
 import LogStream
@@ -124,7 +124,7 @@ package struct ProjectChoice: Equatable, Sendable {
   }
 
   /// The project among the engine's containers; nil if it has none.
-  func name(among listed: [ListedContainer], _ environment: [String: String]) -> String? {
+  package func name(among listed: [ListedContainer], _ environment: [String: String]) -> String? {
     if let name { return listed.contains { $0.project == name } ? name : nil }
     let own = listed.filter { $0.folder.map(FolderProject.resolved) == folder && !$0.isOneOff }
     // Several projects may have been started from one folder.

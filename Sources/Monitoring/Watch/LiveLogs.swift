@@ -23,6 +23,8 @@ struct LiveLogs {
   private var namesContainers = false
   /// When each container last wrote, to flush records that wait for a next line.
   private var lastWrites: [String: ContinuousClock.Instant] = [:]
+  /// Whether a piped record without a time gets that of its arrival.
+  var stampsArrivals = true
   /// Records so far.
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
@@ -199,9 +201,8 @@ struct LiveLogs {
       recent[service, default: RecentLines()].add(line: text)
       bytes[service, default: 0] += text.count
     }
-    // A record without a timestamp gets the current time.
     var record = record
-    record.time = record.time ?? Timestamp.systemTime.nanoseconds
+    if stampsArrivals { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
     accept(record, service)
   }
 

@@ -68,12 +68,13 @@ package final class WatchSession {
 
   private let began = ContinuousClock.now
   private var lastFindingsCheck = ContinuousClock.now
-  private var concluded = ContinuousClock.now
+  private(set) var concluded = ContinuousClock.now
   /// The record count at the last diagnosis: requests may fail without any error line.
   private var concludedRecords = 0
   private var reportedErrors = -1
   private var isStale = true
   private var inputEnded = false
+  private var nextCopy = ContinuousClock.now
 
   /// The minimum interval between checks for findings, which are reported within a second.
   private static let findingsEvery = Duration.milliseconds(200)
@@ -96,6 +97,7 @@ package final class WatchSession {
     notifier = Notifier(options, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
+    logs.stampsArrivals = options.copiedInput == nil
   }
 
   /// The engine's time.
@@ -126,15 +128,16 @@ package final class WatchSession {
   private func loop(
     _ follower: StackFollower, _ takeReportRequest: () -> Bool, _ isEnded: () -> Bool
   ) {
-    let input = options.readsInput ? [FileDescriptor.standardInput] : []
+    let input = options.readsInput && options.copiedInput == nil ? [FileDescriptor.standardInput] : []
     while !isEnded(), !display.isExitRequested, !isOver {
       let ready = follower.poll(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
-      if options.readsInput, ready.contains(.standardInput) { readInput() }
+      if ready.contains(.standardInput) { readInput() }
+      if let copy = options.copiedInput { read(copy) }
       if let keys = display.keys, ready.contains(keys), display.readKeys() {
         writeRequestedReport()
       }
       logs.flushIdle()
-      if options.readsInput { takeRunsOfInput() }
+      if !input.isEmpty { takeRunsOfInput() }
       update()
       if takeReportRequest() { writeReport() }
       if inputEnded { return }
@@ -163,6 +166,15 @@ package final class WatchSession {
     }
   }
 
+  /// Takes a copy at intervals, which bounds the work on a fast log.
+  private func read(_ copy: () -> [UInt8]) {
+    guard ContinuousClock.now >= nextCopy, case let bytes = copy(), !bytes.isEmpty else { return }
+    bytes.withUnsafeBytes { logs.takeCombined($0) }
+    _ = logs.takeEnds()
+    nextCopy = .now + Self.findingsEvery
+    markStale()
+  }
+
   private func update() {
     let now = ContinuousClock.now
     readEngine(now)
@@ -182,7 +194,8 @@ package final class WatchSession {
   private var pauseToDiagnosis: Duration? {
     // The engine reports an exit before the last lines of the run, which name its cause.
     if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
-    if isStale { return Self.diagnosisEvery }
+    if present == nil, options.copiedInput != nil { return Self.lastLinesWithin }
+    if isStale || options.copiedInput != nil && logs.records != concludedRecords { return Self.diagnosisEvery }
     return present?.assessment.verdict == .healthy && logs.records == concludedRecords
       ? nil : Self.againEvery
   }
@@ -194,7 +207,7 @@ package final class WatchSession {
     (concluded, concludedRecords) = (.now, logs.records)
     (isStale, undiagnosedExit) = (false, nil)
     evidence.engine.events = .init(events, source: "docker events")
-    evidence.now = now
+    evidence.now = logs.stampsArrivals ? now : nil
     if !options.readsInput {
       evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
     } else if !logs.composeOutput.isEmpty {

@@ -8,6 +8,14 @@ import Glibc
 package enum Interruption {
   nonisolated(unsafe) private static var wasReportRequested: sig_atomic_t = 0
   nonisolated(unsafe) private static var wasInterrupted: sig_atomic_t = 0
+  nonisolated(unsafe) private static var firstTime = 0.0
+
+  /// A clock that a signal handler may read.
+  private static var seconds: Double {
+    var time = timespec()
+    clock_gettime(CLOCK_MONOTONIC, &time)
+    return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
+  }
 
   /// Records ctrl-C from now on, instead of ending the program.
   package static func hold() { holdOnce(SIGINT) }
@@ -15,7 +23,11 @@ package enum Interruption {
   private static func holdOnce(_ number: Int32) {
     signal(number) { number in
       Interruption.wasInterrupted = 1
-      signal(number) { TemporaryFiles.endProcess(by: $0) }
+      Interruption.firstTime = Interruption.seconds
+      signal(number) {
+        // `timeout` sends one request twice: to the program, and to its group.
+        if Interruption.seconds - Interruption.firstTime > 0.1 { TemporaryFiles.endProcess(by: $0) }
+      }
     }
   }
 

@@ -1,20 +1,26 @@
 import Analysis
 import Diagnosis
+import EvidenceFiles
 import ReportModel
 import Templates
 import WeaviateTriage
 
 extension TriageKnowledge {
   /// Analyses some sources, with a line of progress where standard error is a terminal.
+  ///
+  /// With `yieldsToAnswers`, the line ends once standard input is followed.
   func analyze(
-    _ sources: [EvidenceSource], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal
+    _ sources: [EvidenceSource], _ options: AnalysisOptions = AnalysisOptions(), terminal: Terminal,
+    yieldsToAnswers: Bool = false
   ) throws(AnalysisError) -> BundleReading {
     var options = options
     options.temporaryFolder = terminal.environment["TMPDIR"]
     let line = ProgressLine(columns: terminal.width, show: CommandLineProgram.writeError)
     defer { line.finish() }
     if terminal.errorsAreTerminal, terminal.environment["TERM"] != "dumb" {
-      options.progress = line.update
+      options.progress = { [input = options.input] in
+        if !yieldsToAnswers || !input.pace.isFollowed { line.update($0) }
+      }
     }
     return try analyze(sources, options, product: WeaviateAnalyzer())
   }

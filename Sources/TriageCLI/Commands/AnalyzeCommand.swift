@@ -36,6 +36,9 @@ struct AnalyzeCommand: Command {
           + "report"),
       OptionSyntax.exec,
       OptionSyntax(
+        "--no-project",
+        summary: "analyse piped lines alone, even if they are those of this folder's project"),
+      OptionSyntax(
         "--wait", .text("TIME"), impliedValue: "2m",
         summary: "wait until the running stack is well (status 0), has failed for good, or TIME is "
           + "over (status 1); default 2m"),
@@ -53,12 +56,16 @@ struct AnalyzeCommand: Command {
         + "project that docker compose would find: in the current folder or above it, or by -p and "
         + "-f. A service wins over a folder of its name; write NAME/ for the folder. You can omit "
         + "the word analyze.",
+      "While a pipe stays open, a terminal shows the answer whenever it changes, and Ctrl-C ends "
+        + "with the report. If the lines prove to be the present logs of this folder's project, "
+        + "that project is analysed, with its files and state.",
       "--since, --until, --service and --grep filter log lines. They do not apply to the "
         + "compose file, container states or saved API responses. A filtered report says what was "
         + "left out and never calls the stack healthy. Times are in UTC. A duration such as 10m "
         + "counts back from the newest line in any log, or from now for running containers.",
     ],
     examples: [
+      "docker compose logs -f | logtriage analyze",
       "docker logs -t db 2>&1 | logtriage analyze", "logtriage analyze shop-db-1",
       "logtriage analyze samples/async-replication-disabled",
       "logtriage analyze logs/ docker-compose.yaml --format json",
@@ -71,12 +78,12 @@ struct AnalyzeCommand: Command {
     ])
 
   private let paths: [String]
-  private var options: ReportOptions
-  private let output: String?
-  private var analysis = AnalysisOptions()
+  var options: ReportOptions
+  var output: String?
+  var analysis = AnalysisOptions()
   /// The patterns are loaded while the engine is asked.
-  private let loading: Background<TriageKnowledge>
-  private var knowledge: TriageKnowledge { loading.value }
+  let loading: Background<TriageKnowledge>
+  var knowledge: TriageKnowledge { loading.value }
   private let input: AnalyzeInput
   /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
@@ -110,7 +117,7 @@ struct AnalyzeCommand: Command {
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
     if analysis.selection == nil, ignored.isEmpty {
-      options.fix = FixInvocation(operands: paths, patterns: patterns, ProjectChoice.Options(words))
+      options.fix = FixInvocation(operands: paths == ["-"] ? [] : paths, patterns: patterns, ProjectChoice.Options(words))
     }
   }
 
@@ -120,12 +127,18 @@ struct AnalyzeCommand: Command {
     let terminal = commandContext.terminal
     let keys = try ClusterKeyOptions(words, commandContext)
     let command = try AnalyzeCommand(words, terminal)
+    let allowsExec = words.has("--exec")
+    @Sendable func configured(_ stack: RunningStack) -> RunningStack {
+      var stack = stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys)
+      stack.allowsExec = allowsExec
+      return stack
+    }
     switch command.input {
+    case .paths(let paths) where paths.contains("-") && terminal.inputIsPiped:
+      return try PipeAnalysis(command, paths, words, commandContext, configured).run()
     case .paths(let paths): return command.run(paths: paths, terminal)
-    case .running(var stack, let file):
-      stack.allowsExec = words.has("--exec")
-      stack = stack.using(key: keys.key, usesContainerKeys: keys.usesContainerKeys)
-      return command.waitAndRun(stack, orElse: file, terminal)
+    case .running(let stack, let file):
+      return command.waitAndRun(configured(stack), orElse: file, terminal)
     }
   }
 
@@ -148,20 +161,10 @@ struct AnalyzeCommand: Command {
   private func run(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
-    let canStream = analysis.selection == nil && analysis.baseline == nil
     do {
-      let collected = try stack.collect(
-        analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
-      terminal.showProgress("")
-      var command = self
-      command.options.fix?.isRunningStack = true
-      // For a running stack, relative times count from now.
-      command.analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
-      var outcome = command.run(collected, terminal)
-      outcome.errors += collected.problems.warningLines
-      return outcome
+      return deliver(try reading(of: stack, terminal), terminal)
     } catch {
-      guard let composeFile else { return Self.outcome(of: error) }
+      guard let composeFile, let error = error as? DockerProgram.Failure else { return Self.outcome(of: error) }
       var outcome = run(paths: [composeFile], terminal)
       outcome.errors += "warning: only \(composeFile) was read: \(error.reason)\n"
       outcome.status = ExitStatus.incomplete.rawValue
@@ -169,21 +172,23 @@ struct AnalyzeCommand: Command {
     }
   }
 
-  private func run(_ stack: CollectedStack, _ terminal: Terminal) -> CommandLineProgram.Outcome {
-    do {
-      var reading = try knowledge.analyze([.collected(stack)], analysis, terminal: terminal)
-      reading.reviewRemedies(terminal.environment, isStrict: false)
-      if options.format == .terminal { reading.outcome.report.noteFolder() }
-      let delivery = ReportDelivery(options: options, output: output, explained: analysis.explained)
-      return delivery.outcome(reading, knowledge, terminal)
-    } catch {
-      return error.outcome
-    }
+  /// Collects and analyses running containers.
+  func reading(of stack: RunningStack, _ terminal: Terminal) throws -> BundleReading {
+    let canStream = analysis.selection == nil && analysis.baseline == nil
+    let collected = try stack.collect(
+      analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
+    terminal.showProgress("")
+    var analysis = analysis
+    // For a running stack, relative times count from now.
+    analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
+    var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    reading.outcome.notices += collected.problems
+    reading.reviewRemedies(terminal.environment, isStrict: false)
+    if options.format == .terminal { reading.outcome.report.noteFolder() }
+    return reading
   }
 
   private func run(paths: [String], _ terminal: Terminal) -> CommandLineProgram.Outcome {
-    var options = options
-    if paths.contains("-") { options.fix = nil }
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
@@ -192,16 +197,21 @@ struct AnalyzeCommand: Command {
       var analysis = analysis
       analysis.looksBesideBundle = true
       let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
-      let delivery = ReportDelivery(
-        options: options, output: output, explained: analysis.explained, paths: paths)
-      var outcome = delivery.outcome(reading, knowledge, terminal)
-      if paths == ["-"], !reading.outcome.report.assessment.isFaultSeen {
-        outcome.errors +=
-          "note: most errors are missing without 2>&1; use: docker logs NAME 2>&1 | logtriage\n"
-      }
-      return outcome
+      return deliver(reading, of: paths, terminal)
     } catch {
       return error.outcome
     }
+  }
+
+  /// Writes the report of some paths; without any, that of running containers.
+  func deliver(_ reading: BundleReading, of paths: [String] = [], _ terminal: Terminal)
+    -> CommandLineProgram.Outcome
+  {
+    var options = options
+    options.fix?.isRunningStack = paths.isEmpty
+    if paths.contains("-") { options.fix = nil }
+    let delivery = ReportDelivery(
+      options: options, output: output, explained: analysis.explained, paths: paths)
+    return delivery.outcome(reading, knowledge, terminal)
   }
 }

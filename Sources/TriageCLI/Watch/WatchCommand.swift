@@ -77,7 +77,7 @@ enum WatchCommand: Command {
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
-        ? ObjectDisplay(writeOutput: { _ in }) : display(options, commandContext.terminal),
+        ? SilentDisplay() : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
     if let problem = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)

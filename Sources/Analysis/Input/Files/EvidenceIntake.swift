@@ -1,6 +1,6 @@
 import Basics
 import Docker
-import EvidenceFiles
+package import EvidenceFiles
 import LogImport
 import LogStream
 package import ReportModel
@@ -16,7 +16,7 @@ package struct EvidenceIntake {
   private(set) var skippedBytes: [String: Int] = [:]
   /// The logs that were analysed while they arrived; they are not read again.
   private(set) var streamedLogs: [LogPart] = []
-  private let input: ReplayedText?
+  private let input: EvidenceTree?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
 
@@ -27,10 +27,9 @@ package struct EvidenceIntake {
 
   /// Lists and classifies the files of each source.
   ///
-  /// Names are relative to `root`; without one each path is its own. `input` is standard input where it
-  /// is read more than once.
+  /// Names are relative to `root`; without one each path is its own. `input` stands for `-`.
   package init(
-    _ sources: [EvidenceSource], root: String? = nil, input: ReplayedText? = nil,
+    _ sources: [EvidenceSource], root: String? = nil, input: EvidenceTree? = nil,
     temporaryFolder: String? = nil, takesPastesApart: Bool = true
   ) {
     self.input = input
@@ -138,7 +137,7 @@ package struct EvidenceIntake {
     let path = source.name
     let tree: EvidenceTree
     do {
-      if path == "-", let kept = input?.tree {
+      if path == "-", let kept = input {
         tree = kept
       } else {
         tree = try source.tree(limits: limits)

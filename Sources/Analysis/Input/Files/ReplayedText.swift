@@ -12,13 +12,12 @@ package enum ReplayedText {
   private static let maxHeld = 32 << 20  // bytes
 
   /// Opens a file, or `-`; long standard input is kept in `folder`.
-  package init(path: String, folder: String) throws(LogStreamError) {
+  package init(path: String, folder: String, input: PipeSource = PipeSource()) throws(LogStreamError) {
     if path != "-", FileSystem.kind(of: path) == .file {
       self = .file(path)
       return
     }
-    let source =
-      path == "-" ? DescriptorSource(.standardInput, path: "-") : try DescriptorSource(path: path)
+    let source: any ByteSource = path == "-" ? input : try DescriptorSource(path: path)
     var start = try source.bytes(limit: Self.maxHeld)
     guard start.count >= Self.maxHeld else {
       self = .held(start)

@@ -1,0 +1,70 @@
+package import LogStream
+package import Platform
+import Synchronization
+
+/// A pipe that may never end: an interruption ends it, and an observer sees its bytes.
+package final class PipeSource: ByteSource, Sendable, Equatable {
+  /// How far the reader keeps up with the writer.
+  package struct Pace: Sendable {
+    /// How long the reader has waited for the writer, in all.
+    private var waited = Duration.zero
+    /// The bytes that came lately; each microsecond of waiting takes one away.
+    private var recentBytes = Self.maxRecentBytes
+    package fileprivate(set) var wasInterrupted: Bool = false
+
+    private static let maxRecentBytes = 400_000
+
+    /// Whether the reader has waited so long that the user may wait for an end in vain.
+    package var isFollowed: Bool { waited >= .milliseconds(600) }
+
+    /// Whether lines come as a program logs them; those of a stored log come much faster.
+    package var isCaughtUp: Bool { recentBytes < Self.maxRecentBytes / 2 }
+
+    mutating func add(bytes: Int, after wait: Duration) {
+      waited += wait
+      let left = max(0, recentBytes - Int(wait / .microseconds(1)))
+      recentBytes = min(Self.maxRecentBytes, left + bytes)
+    }
+  }
+
+  /// Receives each block, and an empty one ten times a second while the writer is silent.
+  package typealias Observer = @Sendable (UnsafeRawBufferPointer, Pace) -> Void
+
+  private let file: FileDescriptor
+  private let path: String
+  private let isInterrupted: @Sendable () -> Bool
+  private let observer: Observer
+  private let state = Mutex(Pace())
+
+  package init(
+    _ file: FileDescriptor = .standardInput, path: String = "-",
+    isInterrupted: @escaping @Sendable () -> Bool = { false },
+    observer: @escaping Observer = { _, _ in }
+  ) {
+    (self.file, self.path) = (file, path)
+    self.isInterrupted = isInterrupted
+    self.observer = observer
+  }
+
+  package static func == (left: PipeSource, right: PipeSource) -> Bool { left === right }
+
+  package var pace: Pace { state.withLock { $0 } }
+
+  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    while !pace.wasInterrupted {
+      let start = ContinuousClock.now
+      let isReady = !Poller.wait(reading: [file], timeout: .milliseconds(100)).isEmpty
+      let wait = ContinuousClock.now - start
+      let count = isReady ? try DescriptorSource(file, path: path).read(into: buffer) : 0
+      state.withLock {
+        $0.add(bytes: count, after: wait)
+        // Ctrl-C ends the writer too, so the end of the pipe may be an interruption.
+        $0.wasInterrupted = isInterrupted()
+      }
+      if isReady, count == 0 { break }
+      observer(UnsafeRawBufferPointer(rebasing: buffer[..<count]), pace)
+      if isReady { return count }
+    }
+    return 0
+  }
+}

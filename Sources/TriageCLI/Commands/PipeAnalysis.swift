@@ -1,0 +1,107 @@
+import Analysis
+import Collecting
+import Diagnosis
+import EvidenceFiles
+import Findings
+import Monitoring
+import Platform
+import Rendering
+import ReportModel
+
+/// `analyze` of standard input, which may never end, and may come from this folder's project.
+struct PipeAnalysis: Sendable {
+  private let command: AnalyzeCommand
+  private let paths: [String]
+  private let context: CommandContext
+  private let origin: PipeOrigin?
+  private let stack: RunningStack?
+  /// Whether a person reads standard output, and so gets answers before the report.
+  private let showsAnswers: Bool
+
+  /// Prepares the analysis; `configured` applies the command's options to a running stack.
+  init(
+    _ command: AnalyzeCommand, _ paths: [String], _ words: CommandWords, _ context: CommandContext,
+    _ configured: (RunningStack) -> RunningStack
+  ) {
+    (self.command, self.paths, self.context) = (command, paths, context)
+    // Other files, a filter or a baseline ask about exactly this input.
+    let isPlainPipe =
+      paths == ["-"] && command.analysis.selection == nil && command.analysis.baseline == nil
+      && FileDescriptor.standardInput.metadata?.kind == .pipe
+    let project =
+      isPlainPipe && !words.has("--no-project") ? ProjectChoice(from: ".", context.environment) : nil
+    origin = project.map { PipeOrigin($0, context.environment) }
+    stack = project.map { configured(RunningStack($0, context.environment)) }
+    showsAnswers =
+      isPlainPipe && context.terminal.outputIsTerminal && !words.has("--quiet")
+      && (command.options.format == .terminal || (command.output ?? "-") != "-")
+  }
+
+  func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
+    let piped = try read()
+    if let project = project(context.terminal) { return command.deliver(project, context.terminal) }
+    var outcome = command.deliver(piped, of: paths, context.terminal)
+    if paths == ["-"], piped.outcome.mayLackStandardError {
+      outcome.errors += "note: if this is docker logs without 2>&1, its errors are missing\n"
+    }
+    return outcome
+  }
+
+  /// Analyses the input up to its end, or up to an interruption.
+  private func read() throws(AnalysisError) -> BundleReading {
+    let terminal = context.terminal
+    let watch = showsAnswers ? makeWatch() : nil
+    var analysis = command.analysis
+    analysis.input = PipeSource(isInterrupted: context.isInterrupted) { bytes, pace in
+      origin?.take(bytes)
+      watch?.take(bytes, pace)
+    }
+    Interruption.holdAll()
+    defer {
+      watch?.stop()
+      if showsAnswers, analysis.input.pace.isFollowed { writeHeading("the report") }
+    }
+    return try command.knowledge.analyze(
+      paths.map(EvidenceSource.path), analysis, terminal: terminal, yieldsToAnswers: showsAnswers)
+  }
+
+  /// The analysis of the folder's project; nil unless the pipe is proven to come from it.
+  private func project(_ terminal: Terminal) -> BundleReading? {
+    guard let stack, let name = origin?.provenName(),
+      var reading = try? command.reading(of: stack, terminal)
+    else { return nil }
+    reading.outcome.report.notes.append(
+      "Used the files and state of project \(name) too (off: --no-project).")
+    return reading
+  }
+
+  private func makeWatch() -> PipeWatch {
+    var (command, terminal) = (command, context.terminal)
+    (command.output, command.analysis.explained) = (nil, nil)
+    (command.options.format, command.options.redactionMap) = (.terminal, nil)
+    terminal.errorsAreTerminal = false
+    return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
+      project(terminal)
+    } show: { [command, terminal] reading in
+      // Ctrl-C also ends the commands that were asking the engine.
+      guard !context.isInterrupted() else { return }
+      writeHeading("so far; Ctrl-C ends with the report")
+      let paths = reading.outcome.containers.isEmpty ? paths : []
+      CommandLineProgram.writeOutput(command.deliver(reading, of: paths, terminal).output)
+    }
+  }
+
+  private func writeHeading(_ text: String) {
+    context.terminal.showProgress("")
+    CommandLineProgram.writeError("\n-- \(WatchPage.clock(.systemTime)) UTC: \(text)\n")
+  }
+}
+
+extension TriageRun.Outcome {
+  /// Whether a log decides nothing and has no sign of standard error; compose joins both streams.
+  var mayLackStandardError: Bool {
+    report.assessment.verdict == .unknown && !report.assessment.isFaultSeen && problems.isEmpty
+      && !report.inputs.contains { $0.format.contains("compose") }
+      && logs.allSatisfy { Set($0.levels.keys).isDisjoint(with: ["warning", "error", "fatal"]) }
+  }
+}
