@@ -96,6 +96,7 @@ package struct TriageConclusion {
     }
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
+    report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)
     report.cluster = stack.product.clusterMap
     return report
   }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 import Diagnosis
 package import Docker
@@ -60,6 +61,14 @@ package struct TriageRun {
   /// Reads the logs and diagnoses; if `parts` are given, they replace the logs of the intake.
   package func run(_ parts: [LogPart]? = nil) -> Outcome {
     var (evidence, folders) = EvidenceReader(intake).evidence(product: product)
+    // A file of no known kind is used once the analysis asks for it, as for a mounted one.
+    var asked: Set<String> = []
+    evidence.readFile = { [read = evidence.readFile] path in
+      asked.insert(path)
+      return read(path)
+    }
+    let infos = evidence.paths.filter { $0.lastPathPart == "engine-info.json" }
+    if infos.count == 1 { evidence.engineInfo = evidence.readFile(infos[0]).map(EngineInfo.init) }
     let inspections = evidence.engine.inspections.values
     let (pass, chosen) = logs(parts, inspections, evidence.project, folders)
     let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
@@ -76,6 +85,10 @@ package struct TriageRun {
     let isFound = outcome.report.assessment.isBroken
     outcome.report.markIncomplete(by: outcome.problems + missing.problems)
     if !isFound { outcome.problems += missing.problems }
+    for (index, input) in outcome.report.inputs.enumerated()
+    where input.format == "other" && asked.contains(input.path) {
+      (outcome.report.inputs[index].used, outcome.report.inputs[index].note) = (true, nil)
+    }
     intake.noteSkippedText(in: &outcome.report.inputs)
     if options.linesAround > 0 {
       SurroundingLines(files: intake.files, count: options.linesAround).add(to: &outcome.report)

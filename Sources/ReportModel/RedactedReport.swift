@@ -64,6 +64,8 @@ private final class ReportRedaction {
       update(&change.lines) { hide(&$0.text) }
     }
     hide(&report.folder)
+    hide(&report.identity.host)
+    for service in report.identity.images.keys.sorted() { hide(&report.identity.images[service]) }
     update(&report.unexplained) { line in
       hide(&line.template)
       hide(&line.sample)

@@ -148,6 +148,7 @@ package struct TriageReport: Sendable {
   package var selection: Selection?
   /// Nil without a baseline.
   package var novelty: Novelty?
+  package var identity: StackIdentity = StackIdentity()
   package var topology: [ServiceIdentity]
   package var coverage: [Coverage]
   package var inputs: [Input]

@@ -33,7 +33,7 @@ import FoundationXML
 
   @Test func theHeadNamesTheServiceItsLineAndTheFix() throws {
     let head = try #require(HTMLRenderer().render(.twoIncidents).split(separator: "<main").first)
-    for part in ["<h1>api: ", "logs/api.log:23", "&lt;password-2&gt;", "<a href=\"#fix\">Give"] {
+    for part in ["<h1>api: ", "logs/api.log:23", "&lt;password-2&gt;", "<a href=\"#fix\">Fix"] {
       #expect(head.contains(part), "\(part)")
     }
   }

@@ -29,7 +29,7 @@ import TestSupport
   }
 
   @Test(arguments: reports.indices, [2_000, 2_500, 4_000, 10_000, 32_767, 58_000, 65_536])
-  func budgetIsKeptAndVerdictCauseAndDiffStay(index: Int, budget: Int) throws {
+  func budgetIsKeptAndVerdictAndCauseStay(index: Int, budget: Int) throws {
     let report = Self.reports[index]
     let text = MarkdownRenderer(budget: budget).render(report)
     #expect(text.utf8.count <= budget)
@@ -37,8 +37,8 @@ import TestSupport
     if let cause = report.assessment.causes.first, cause.confidence > .possible {
       #expect(text.contains("`\(cause.id)`"))
     }
-    let hasDiff = report.assessment.remedies.contains { $0.patch != nil }
-    #expect(!hasDiff || text.contains("diff\n--- a/"))
+    let hasSteps = report.assessment.remedies.contains { !$0.steps.isEmpty }
+    #expect(!hasSteps || !text.contains("--- a/") || text.contains("\n1. "), "a diff without steps")
     #expect(Self.problems(text) == [])
   }
 

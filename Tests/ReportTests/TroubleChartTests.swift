@@ -66,7 +66,9 @@ import Testing
   }
 
   @Test func aTicketHasTheSameBars() {
-    #expect(MarkdownRenderer().render(Self.report).contains("<summary>Errors over time</summary>"))
-    #expect(!MarkdownRenderer().render(.splitCluster).contains("Errors over time"))
+    #expect(
+      MarkdownRenderer(isVerbose: true).render(Self.report).contains(
+        "<summary>Errors over time</summary>"))
+    #expect(!MarkdownRenderer(isVerbose: true).render(.splitCluster).contains("Errors over time"))
   }
 }

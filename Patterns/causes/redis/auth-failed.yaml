@@ -30,8 +30,8 @@ leads-to:
   - app/unhandled-error
 explains: [a-stopped-service]
 next-check:
-  command: '{redis.redis-cli} ping'
-  why: 'PONG means that the server accepts the password it was started with'
+  command: '{redis.redis-cli} info errorstats'
+  why: 'WRONGPASS counts logins with a wrong password, NOAUTH requests without any'
 remedy:
   title: 'Give the client the password of the server'
   steps:

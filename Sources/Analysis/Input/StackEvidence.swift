@@ -11,6 +11,7 @@ package struct StackEvidence {
   /// Informational messages that do not affect the result.
   package var notices: [String] = []
   package var engine = EngineRecords()
+  package var engineInfo: EngineInfo?
   package var project: ComposeProject?
   /// The project as it was read, also if no service of it could be.
   package var writtenProject: ComposeProject?

@@ -62,7 +62,10 @@ struct IncidentTracker {
   private var memory: Double { max(3600, 2 * patience) }
 
   /// Goes on from the incidents that an earlier watch has announced.
-  init(settleTime: Double, announced: [String: [String]] = [:], openings: [String: Opening] = [:], now: Double = 0) {
+  init(
+    settleTime: Double, announced: [String: [String]] = [:], openings: [String: Opening] = [:],
+    now: Double = 0
+  ) {
     (self.settleTime, self.announced, self.openings) = (settleTime, announced, openings)
     histories = announced.mapValues { _ in History(lastSeen: now) }
   }
@@ -101,7 +104,8 @@ struct IncidentTracker {
     _ trouble: StackCondition.Trouble, of name: String, _ history: inout History, _ now: Double
   ) {
     // Another fault is no relapse.
-    if announced[name] == nil, !history.pastCauses.isEmpty, !history.pastCauses.contains(trouble.cause)
+    if announced[name] == nil, !history.pastCauses.isEmpty,
+      !history.pastCauses.contains(trouble.cause)
     {
       history.longestPause = 0
     }

@@ -31,8 +31,9 @@ struct NotificationText {
     lines += explanation(cause, line: decisive, places: report.placeLines(of: status.name), report)
     let name = ShellWord.quoted(project.isEmpty ? status.name : project)
     lines.append("report: logtriage \(name ?? "")")
-    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines),
- summary: summary(cause, or: status.name + reason))
+    return StackCondition.Trouble(
+      cause: cause?.id ?? "", message: message(lines),
+      summary: summary(cause, or: status.name + reason))
   }
 
   /// A fault that no single service has.
@@ -40,18 +41,22 @@ struct NotificationText {
     let cause = report.assessment.causes.first { $0.confidence > .possible }
     let lines =
       [headline("FAULTY", "", report.assessment.summary)] + explanation(cause, line: nil, report)
-    return StackCondition.Trouble(cause: cause?.id ?? "", message: message(lines),
- summary: summary(cause, or: report.assessment.summary))
+    return StackCondition.Trouble(
+      cause: cause?.id ?? "", message: message(lines),
+      summary: summary(cause, or: report.assessment.summary))
   }
 
   func trouble(ofStopped status: ServiceStatus, in project: String) -> StackCondition.Trouble {
     let text = "\(status.name) \(status.reason)"
-    return StackCondition.Trouble(cause: "stopped", message: message([headline("STOPPED", project, text)]), summary: message([text]), isStop: true)
+    return StackCondition.Trouble(
+      cause: "stopped", message: message([headline("STOPPED", project, text)]),
+      summary: message([text]), isStop: true)
   }
 
   func trouble(ofEngine reason: String) -> StackCondition.Trouble {
     let text = "\(StackCondition.engine) does not answer"
-    return StackCondition.Trouble(message: message([headline("UNKNOWN", "", text), "line: \(reason)"]), summary: text)
+    return StackCondition.Trouble(
+      message: message([headline("UNKNOWN", "", text), "line: \(reason)"]), summary: text)
   }
 
   /// The end of an incident: what it was, how long it lasted, and what still fails.
@@ -84,7 +89,9 @@ struct NotificationText {
     "\(word)  \(project.isEmpty ? "" : project + " on ")\(host): \(text)"
   }
 
-  private func explanation(_ cause: CauseScore?, line: Evidence?, places: [String] = [], _ report: TriageReport)
+  private func explanation(
+    _ cause: CauseScore?, line: Evidence?, places: [String] = [], _ report: TriageReport
+  )
     -> [String]
   {
     let supporting = report.findings.first {
@@ -92,7 +99,8 @@ struct NotificationText {
     }
     let quote = (line ?? supporting?.samples.first).map { ["line: \($0.text)"] } ?? []
     guard let cause else { return ["cause: not known"] + quote + places }
-    var lines = ["cause (\(cause.confidence.rawValue)): \(cause.title) [\(cause.id)]"] + quote + places
+    var lines =
+      ["cause (\(cause.confidence.rawValue)): \(cause.title) [\(cause.id)]"] + quote + places
     if let remedy = report.assessment.remedy(of: cause) {
       // The text of a danger does not fit, and a part of it would mislead.
       let warning = remedy.danger?.isEmpty == false ? "(danger: read the report first) " : ""

@@ -35,7 +35,9 @@ final class Notifier {
     path = NotifierState.path(options, source.environment)
     self.note = note
     let state = NotifierState.read(path)
-    tracker = IncidentTracker(settleTime: options.settleTime, announced: state.announced, openings: state.openings ?? [:], now: startTime)
+    tracker = IncidentTracker(
+      settleTime: options.settleTime, announced: state.announced, openings: state.openings ?? [:],
+      now: startTime)
     outbox = Outbox(state.unsent, pause: options.settleTime / 3)
   }
 
@@ -106,7 +108,8 @@ final class Notifier {
   }
 
   private func save() {
-    let state = NotifierState(announced: tracker.announced, unsent: outbox.messages, openings: tracker.openings)
+    let state = NotifierState(
+      announced: tracker.announced, unsent: outbox.messages, openings: tracker.openings)
     guard state != saved else { return }
     saved = state
     guard let problem = state.write(to: path), !hasReportedState else { return }
@@ -116,9 +119,8 @@ final class Notifier {
 }
 
 extension LiveEvidence {
+  var engineInfo: EngineInfo? { (try? program.query(.info, seconds: 5)).map(EngineInfo.init) }
+
   /// The name of the engine's machine, which inside a container is not that of this one.
-  var hostName: String {
-    (try? program.query(.info, seconds: 5)).flatMap { EngineInfo(json: $0).hostName }
-      ?? Machine.hostName
-  }
+  var hostName: String { engineInfo?.hostName ?? Machine.hostName }
 }

@@ -183,6 +183,7 @@ extension WatchSession {
   func writeReport() { if let path = options.report { writeReport(to: path) } }
 
   private func writeReport(to path: String) {
+    if !options.readsInput { evidence.engineInfo = source.engineInfo }
     conclude()
     guard let report = present?.outcome.report else { return }
     do {

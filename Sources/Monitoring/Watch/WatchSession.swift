@@ -128,7 +128,8 @@ package final class WatchSession {
   private func loop(
     _ follower: StackFollower, _ takeReportRequest: () -> Bool, _ isEnded: () -> Bool
   ) {
-    let input = options.readsInput && options.copiedInput == nil ? [FileDescriptor.standardInput] : []
+    let input =
+      options.readsInput && options.copiedInput == nil ? [FileDescriptor.standardInput] : []
     while !isEnded(), !display.isExitRequested, !isOver {
       let ready = follower.poll(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
       if ready.contains(.standardInput) { readInput() }
@@ -195,7 +196,9 @@ package final class WatchSession {
     // The engine reports an exit before the last lines of the run, which name its cause.
     if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
     if present == nil, options.copiedInput != nil { return Self.lastLinesWithin }
-    if isStale || options.copiedInput != nil && logs.records != concludedRecords { return Self.diagnosisEvery }
+    if isStale || options.copiedInput != nil && logs.records != concludedRecords {
+      return Self.diagnosisEvery
+    }
     return present?.assessment.verdict == .healthy && logs.records == concludedRecords
       ? nil : Self.againEvery
   }

@@ -32,14 +32,22 @@ extension ServiceCommands {
   }
 
   var redis: String? {
-    guard service.command.contains("--requirepass"), let container,
-      let start = exec(["redis-cli"])
-    else { return exec(["redis-cli"]) }
-    let arguments =
-      "docker inspect --format '{{range .Config.Cmd}}{{println .}}{{end}}' \(container)"
-    let password = "\"$(\(arguments) | grep -A 1 '^--requirepass$' | tail -1)\""
+    guard let password = redisPassword else { return exec(["redis-cli"]) }
     let verb = service.isComposed ? "exec -T" : "exec"
-    return start.replacing(
-      verb + " ", with: "\(verb) -e REDISCLI_AUTH=\(password) ", maxReplacements: 1)
+    return exec(["redis-cli"])?.replacing(
+      verb + " ", with: "\(verb) -e REDISCLI_AUTH\(password) ", maxReplacements: 1)
+  }
+
+  /// Shell text for `=PASSWORD`; it gives nothing if the server's file has no password.
+  private var redisPassword: String? {
+    if service.command.contains("--requirepass"), let container {
+      let arguments =
+        "docker inspect --format '{{range .Config.Cmd}}{{println .}}{{end}}' \(container)"
+      return "=\"$(\(arguments) | grep -A 1 '^--requirepass$' | tail -1)\""
+    }
+    let file = service.command.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") }
+    return file.flatMap { exec(["grep", "^requirepass ", $0]) }.map {
+      "\"$(\($0) | tail -1 | grep -o ' [^ ]*$' | tr ' ' = | tr -d '\\42\\47\\r')\""
+    }
   }
 }

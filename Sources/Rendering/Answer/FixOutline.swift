@@ -1,16 +1,22 @@
+import Basics
 import Diagnosis
 import ReportModel
 
 /// The part of a remedy that fits into a short report and is safe to follow.
 struct FixOutline {
-  /// The steps that the repair needs; empty where they are too long to list.
-  let steps: [Remedy.Step]
-  /// Whether the steps come with their commands: all of them or none, so that no backup is skipped.
-  let showsCommands: Bool
-  /// The file names and changed lines of the diff; empty where it is long or no steps are listed.
-  let diff: [String]
-  /// The danger text; complete whenever steps are listed.
-  let danger: String?
+  /// Where the reader sees what the remedy edits.
+  private enum Edits: Equatable {
+    /// In the marked lines above the fix.
+    case marked
+    /// In these rows below a step; empty for a remedy without a diff.
+    case listed([String])
+    case tooLong
+  }
+
+  private let remedy: Remedy
+  private let edits: Edits
+  /// The steps that the repair needs; nil where they are too long to list.
+  private let needed: [Remedy.Step]?
 
   private static let maxSteps = 4
   private static let maxActionCharacters = 360
@@ -20,35 +26,69 @@ struct FixOutline {
   private static let maxDiffLines = 5
 
   init(_ remedy: Remedy) {
-    let needed = remedy.steps.filter { $0.kind != .optional }
-    let isShort =
-      needed.count <= Self.maxSteps
-      && needed.map(\.action.count).reduce(0, +) <= Self.maxActionCharacters
-    let commands = needed.compactMap(\.command).flatMap(SanitizedText.block)
-    let isMarked = FileExcerpt.showsAllEdits(of: remedy)
-    let changes = isMarked ? [] : Self.changes(in: remedy.patch ?? "")
-    let isDiffShort = changes.count <= Self.maxDiffLines
-    diff = isShort && isDiffShort ? changes : []
-    steps = (isShort ? needed : []).map { step in
+    self.remedy = remedy
+    let steps = remedy.steps.filter { $0.kind != .optional }
+    let characters = steps.map(\.action.count).reduce(0, +)
+    needed = steps.count <= Self.maxSteps && characters <= Self.maxActionCharacters ? steps : nil
+    let rows = Self.changes(in: remedy.patch ?? "")
+    if FileExcerpt.showsAllEdits(of: remedy) {
+      edits = .marked
+    } else {
+      edits = rows.count <= Self.maxDiffLines ? .listed(rows) : .tooLong
+    }
+  }
+
+  /// The listed steps, each pointing to where this report has its edit.
+  var steps: [Remedy.Step] {
+    (needed ?? []).map { step in
       guard step.diff == .below else { return step }
       var step = step
       step.diff = nil
-      if isMarked {
+      if edits == .marked {
         // The first sentence says what is changed, and any other one why.
-        let end = step.task.firstRange(of: ". ")?.lowerBound ?? step.task.endIndex
-        step.task.insert(contentsOf: ", as marked", at: end)
-      } else if !isDiffShort || changes.isEmpty || step.kind != .edit {
+        let parts = step.task.split(separator: ". ", maxSplits: 1).map(String.init)
+        step.task = (parts.prefix(1).map { $0 + ", as marked" } + parts.dropFirst()).joined(
+          separator: ". ")
+      } else if diff.isEmpty || step.kind != .edit {
         step.task += ": apply the diff"
       }
       return step
     }
-    showsCommands =
-      isShort && isDiffShort && commands.count <= Self.maxCommandLines
-      && needed.count { $0.command != nil } <= Self.maxCommands
-      && commands.allSatisfy(ShellText.isPlain) && !remedy.isDestructive
-    danger = remedy.danger.flatMap { text in
-      text.isEmpty ? nil : isShort ? text : Prose.sentences(text, fitting: 210)
-    }
+  }
+
+  /// The file names and changed lines of the diff; empty where it is long or no steps are listed.
+  var diff: [String] {
+    guard needed != nil, case .listed(let rows) = edits else { return [] }
+    return rows
+  }
+
+  /// Whether the steps come with their commands: all of them or none, so that no backup is skipped.
+  var showsCommands: Bool {
+    guard let commands = needed?.compactMap(\.command), edits != .tooLong else { return false }
+    let lines = commands.flatMap(SanitizedText.block)
+    return commands.count <= Self.maxCommands && lines.count <= Self.maxCommandLines
+      && lines.allSatisfy(ShellText.isPlain) && !remedy.isDestructive
+  }
+
+  /// The danger text; complete whenever steps are listed.
+  var danger: String? {
+    guard let text = remedy.danger, !text.isEmpty else { return nil }
+    return needed == nil ? Prose.sentences(text, fitting: 210) : text
+  }
+
+  /// In place of a long diff, the few settings that it gives to each of some services.
+  var settings: (sentence: String, rows: [String])? {
+    let services = remedy.changes.map(\.service).distinct()
+    let rows = remedy.changes.map {
+      "\($0.path.trimmingPrefix("environment.")): \($0.value ?? "(removed)")"
+    }.distinct()
+    guard edits != .marked, diff.isEmpty, (1...Self.maxDiffLines).contains(rows.count),
+      remedy.changes.count == rows.count * services.count,
+      let index = remedy.steps.firstIndex(where: \.appliesEdits)
+    else { return nil }
+    let when = index == 0 ? "Set" : "In step \(index + 1), not before, set"
+    let names = services.count > 2 ? "\(services.count) services" : Phrase.list(services)
+    return ("\(when) for \(names):", rows)
   }
 
   /// Whether the steps are one change, and the starts of containers that bring it into effect.
@@ -59,7 +99,8 @@ struct FixOutline {
 
   /// The diff for the first step that edits, or else for the last step; empty for any other.
   func diff(below step: Remedy.Step) -> [String] {
-    step == steps.first { $0.kind == .edit } ?? steps.last ? diff : []
+    let editing = steps.first { $0.kind == .edit } ?? steps.last
+    return step == editing ? diff : []
   }
 
   /// Whether a diff or a command is shown below a step.

@@ -6,17 +6,20 @@ package import ReportModel
 package struct MarkdownRenderer: Sendable {
   /// The maximum size of the text, in bytes of UTF-8.
   private let budget: Int
+  private let isVerbose: Bool
 
   /// Below GitHub's 65,536 characters with room for what people write around it.
   package static let defaultBudget = 58_000
-  /// The minimum size for a verdict, a cause and a small diff.
+  /// The minimum size for a verdict, a cause and a danger.
   private static let minBudget = 2_000
 
-  package init(budget: Int = defaultBudget) { self.budget = max(Self.minBudget, budget) }
+  package init(budget: Int = defaultBudget, isVerbose: Bool = false) {
+    (self.budget, self.isVerbose) = (max(Self.minBudget, budget), isVerbose)
+  }
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    ReportPage(report, listsAllFindings: false).document.markdown(budget: budget)
+    ReportPage(report, isWhole: isVerbose).document.markdown(budget: budget)
   }
 }
 
@@ -25,7 +28,8 @@ extension Document {
 
   /// Returns the document as Markdown, shortened from its end until it fits into `budget` bytes.
   ///
-  /// The first answer and the first essential section keep their heading, notice and diff.
+  /// The first answer and the first essential section keep their heading and danger. Steps go
+  /// together with their diff, and before their danger is cut.
   package func markdown(budget: Int) -> String {
     let answers = answers.prefix(Self.maxMarkdownAnswers)
     let all: [Section] = Array(answers) + sections + [Section("", Block.paragraphs(footer))]
@@ -37,19 +41,15 @@ extension Document {
     var kept = Array(answers.indices)
     kept.insert(contentsOf: essential, at: min(1, kept.count))
     let shorter = [MarkdownWriter(maxEntries: 60), MarkdownWriter(maxEntries: 6, isTerse: true)]
-    func outline(width: Int, diff: Int) -> MarkdownWriter {
-      MarkdownWriter(isOutline: true, maxWidth: width, maxDiffBytes: diff)
-    }
     var cuts: [(index: Int, writer: MarkdownWriter?)] = []
     for index in later.reversed() where !essential.contains(index) {
       cuts += shorter.map { (index, $0) } + [(index, nil)]
     }
     for index in kept.reversed() {
-      cuts += (shorter + [outline(width: .max, diff: .max)]).map { (index, $0) }
+      let last = [MarkdownWriter(maxEntries: 6, omitsDiffs: true), MarkdownWriter(isOutline: true)]
+      cuts += (shorter + last).map { (index, $0) }
     }
-    for bytes in [budget / 2, budget / 4, min(600, budget / 4)] {
-      cuts += kept.reversed().map { ($0, outline(width: 400, diff: bytes)) }
-    }
+    cuts += kept.reversed().map { ($0, MarkdownWriter(isOutline: true, maxWidth: 400)) }
     cuts += kept.reversed().filter { $0 != 0 && $0 != essential.first }.map { ($0, nil) }
 
     var texts = all.indices.map { text($0, MarkdownWriter()) }

@@ -7,11 +7,11 @@ struct MarkdownWriter {
   var maxEntries = Int.max
   /// Whether the items of lists lose their blocks; steps and places keep them.
   var isTerse = false
-  /// Whether only the heading, the first notice and the diff are written.
+  /// Whether only the heading and one notice, a danger if any, are written.
   var isOutline = false
   /// The cells to which a notice is cut; a heading gets a quarter of them.
   var maxWidth = Int.max
-  var maxDiffBytes = Int.max
+  var omitsDiffs = false
 
   /// Code blocks do not wrap, and a ticket shows about this many cells.
   private static let codeWidth = 84
@@ -26,8 +26,9 @@ struct MarkdownWriter {
   }
 
   private static func outline(of blocks: [Block]) -> [Block] {
-    blocks.filter { if case .notice = $0 { true } else { false } }.prefix(1)
-      + blocks.filter { if case .diff = $0 { true } else { false } }
+    let dangers = blocks.filter { if case .notice(_, .bad, _) = $0 { true } else { false } }
+    return Array(
+      (dangers + blocks.filter { if case .notice = $0 { true } else { false } }).prefix(1))
   }
 
   private func text(_ blocks: [Block]) -> String {
@@ -55,7 +56,9 @@ struct MarkdownWriter {
     case .command(let text):
       return MarkdownText.fence(text, language: "sh")
     case .diff(let patch):
-      return diff(patch)
+      return omitsDiffs
+        ? "_The diff is in the JSON or HTML report._\n"
+        : fence(SanitizedText.block(patch), language: "diff")
     case .quote(let text, let evidence):
       return fence(
         evidence.around == nil
@@ -92,20 +95,6 @@ struct MarkdownWriter {
       if span.style == .strong { return "**\(MarkdownText.inline(words))**" }
       return index == 0 ? MarkdownText.prose(words) : MarkdownText.inline(words)
     }.joined()
-  }
-
-  /// The diff's first hunks, as many as fit; a hunk is never cut inside.
-  private func diff(_ patch: String) -> String {
-    let lines = SanitizedText.block(patch)
-    var (end, size) = (0, 0)
-    for (index, line) in lines.enumerated() where size <= maxDiffBytes {
-      if line.hasPrefix("@@") || line.hasPrefix("--- ") { end = index }
-      size += line.utf8.count + 1
-    }
-    guard size > maxDiffBytes else { return fence(lines, language: "diff") }
-    let left = Phrase.count(lines[end...].count { $0.hasPrefix("@@") }, "more hunk")
-    return fence(Array(lines[..<end]), language: "diff")
-      + "\n_\(left) of the diff in the JSON or HTML report._\n"
   }
 
   private func fence(_ lines: [String], language: String = "text") -> String {

@@ -12,7 +12,10 @@ struct FindingIndex {
 
   init(_ report: TriageReport) {
     let cited = report.citedFindings
-    let sorted = report.groups.sorted { $0.severity > $1.severity }
+    let sorted = report.groups
+      // A line that only resembles a kind of error is evidence for a cause, and no statement.
+      .filter { cited.contains($0.id) || !$0.id.hasPrefix("failure/perhaps/") }
+      .sorted { $0.severity > $1.severity }
     all = sorted.filter { cited.contains($0.id) } + sorted.filter { !cited.contains($0.id) }
     self.cited = cited
     byID = all.byID
@@ -36,10 +39,12 @@ struct FindingIndex {
   }
 
   /// The title, the locations, and up to two lines that differ in more than their numbers.
-  func citation(_ group: FindingGroup) -> Item {
+  ///
+  /// A line whose location is among the `quoted` ones stands on the page already.
+  func citation(_ group: FindingGroup, quoted: inout Set<String>) -> Item {
     let lines = group.samples.filter { !$0.text.isEmpty && $0.line != nil }
       .distinct { Prose.letters($0.text) }
-    let quotes = lines.prefix(2).map {
+    let quotes = lines.prefix(2).filter { quoted.insert($0.location).inserted }.map {
       Item(Inline(code: $0.location), [.quote(LogExcerpt.of($0.text), of: $0)])
     }
     // Two lines each need their location to be told apart.

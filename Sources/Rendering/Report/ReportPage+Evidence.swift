@@ -5,18 +5,25 @@ import ReportModel
 /// The folded sections: why the answer holds, and what was read.
 extension ReportPage {
   var causes: Section {
+    var quoted = quotedLocations
+    let facts = answer.faults.flatMap(\.facts)
     let items = assessment.causes.map { cause in
+      let told = facts.first(where: cause.explanation.hasPrefix) ?? ""
       let supporting = findings.groups(cause.supporting)
-      let facts = [
+      let measures = [
         Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
         Phrase.names(cause.subjects, maxCount: 12), Phrase.period(cause.first, cause.last) ?? "",
       ]
       let details = Inline(
-        facts.map { Inline($0, .faint) } + [Inline(id: cause.id)], separator: "; ")
-      let evidence = supporting.map(findings.citation) + reservations(about: cause).map { Item($0) }
+        measures.map { Inline($0, .faint) } + [Inline(id: cause.id)], separator: "; ")
+      let evidence =
+        supporting.map { findings.citation($0, quoted: &quoted) }
+        + reservations(about: cause).map { Item($0) }
       return Item(
         label: (cause.confidence.rawValue, cause.confidence.style), Inline(cause.title),
-        Block.paragraphs(cause.explanation) + [.paragraph(details), .list(.bullets, evidence)])
+        Block.paragraphs(String(cause.explanation.dropFirst(told.count).drop { $0 == " " })) + [
+          .paragraph(details), .list(.bullets, evidence),
+        ])
     }
     return Section("Causes and evidence", rank: .folded, anchor: "causes", [.list(.cards, items)])
   }
@@ -37,20 +44,27 @@ extension ReportPage {
   }
 
   var ruledOut: Section {
+    let facts = answer.faults.flatMap(\.facts).joined(separator: " ")
     let items = assessment.ruledOut.map { cause in
-      Item(
-        "\(Inline(cause.title + ":", .strong)) \(cause.because)",
+      let untold = Prose.sentences(cause.because).filter { !facts.contains($0) }
+      return Item(
+        "\(Inline(cause.title + ":", .strong)) \(untold.joined(separator: " "))",
         at: findings.locations(ofFirst: cause.evidence))
     }
     return Section("Ruled out", rank: .folded, anchor: "ruled-out", [.list(.bullets, items)])
   }
 
   var pastFaults: Section {
+    var quoted = quotedLocations
     let items = assessment.recovered.map { episode in
       let when = Inline(Phrase.period(episode.first, episode.last) ?? "")
       return Item(
         Inline([when, Inline(episode.explanation)], separator: ": "), at: [Inline(id: episode.id)],
-        [.list(.bullets, findings.groups(episode.evidence).map(findings.citation))])
+        [
+          .list(
+            .bullets,
+            findings.groups(episode.evidence).map { findings.citation($0, quoted: &quoted) })
+        ])
     }
     return Section("Past faults", rank: .folded, anchor: "recovered", [.list(.bullets, items)])
   }
@@ -85,11 +99,13 @@ extension ReportPage {
 
   var findingList: Section {
     let listed = findings.all.filter {
-      listsAllFindings || !findings.cited.contains($0.id) && $0.severity >= .warning
+      isWhole || !findings.cited.contains($0.id) && $0.severity >= .warning
     }
+    var quoted = quotedLocations
+    let items = listed.map { isWhole ? findings.entry($0) : findings.citation($0, quoted: &quoted) }
     return Section(
-      listsAllFindings ? "All findings" : "Other findings", rank: .folded, anchor: "findings",
-      [.list(.entries, listed.map(findings.entry))])
+      isWhole ? "All findings" : "Other findings", rank: .folded, anchor: "findings",
+      [.list(.entries, items)])
   }
 
   var inputs: Section {

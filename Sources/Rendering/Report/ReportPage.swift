@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -5,32 +6,43 @@ import ReportModel
 /// The whole report as a document, for `--verbose`, Markdown and HTML.
 struct ReportPage {
   let report: TriageReport
-  /// Whether the list of findings is complete; otherwise it has only the uncited problems.
-  let listsAllFindings: Bool
+  /// Whether it has every finding and input; a ticket has what its reader needs to act.
+  let isWhole: Bool
   let findings: FindingIndex
-  private let answer: Answer
+  let answer: Answer
 
   var assessment: Assessment { report.assessment }
 
   /// The number of faults whose evidence opens the page; the others get their headline.
   private static let maxFaults = 12
 
-  init(_ report: TriageReport, listsAllFindings: Bool = true) {
+  init(_ report: TriageReport, isWhole: Bool = true) {
     answer = Answer(report)
     self.report = report.withLiveSources
-    self.listsAllFindings = listsAllFindings
+    self.isWhole = isWhole
     findings = FindingIndex(self.report)
   }
 
   var document: Document {
-    let state = [services, cluster, effects]
-    let advice = fixes + [nextCheck, risks]
-    let reasons = [causes, decisiveLines, ruledOut, pastFaults, troubles, timeline]
-    let novelty = report.novelty.map { [NoveltyText($0).section()] } ?? []
+    var sections =
+      fixes + [nextCheck, services, cluster, effects, risks, causes, ruledOut, pastFaults]
+    if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
+    // Beside confirmed causes, the reader has no further lines to judge.
+    let isSettled =
+      !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause?.confidence == .confirmed }
+    if isWhole { sections += [decisiveLines, otherChanges, troubles, timeline] }
+    if isWhole || !isSettled { sections += [unexplained, findingList] }
+    if isWhole { sections.append(inputs) }
+    let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
     return Document(
-      answers: answers,
-      sections: state + advice + reasons + novelty + [unexplained, findingList, inputs],
-      footer: "\(report.redactionPhrase). \(report.provenance)")
+      answers: answers, sections: sections,
+      footer: "\(read)\(report.redactionPhrase). \(report.provenance)")
+  }
+
+  /// The locations of the lines that the answer shows.
+  var quotedLocations: Set<String> {
+    let faults = FaultSelection(report).faults.prefix(Self.maxFaults)
+    return Set(faults.flatMap { $0.quotes.map(\.evidence.location) + $0.excerpts.map(\.location) })
   }
 
   // MARK: The answer
@@ -44,7 +56,12 @@ struct ReportPage {
     return faults.enumerated().map { index, fault in
       let headline = Inline(
         [Inline(fault.headline), Inline(id: fault.cause?.id ?? "")], separator: " ")
-      let blocks = (index == 0 ? notes : []) + (index < Self.maxFaults ? evidence(of: fault) : [])
+      var blocks = index < Self.maxFaults ? evidence(of: fault) : []
+      if index == 0 {
+        // The dangers of all fixes follow the first lines, so that they are on the first screen.
+        blocks.insert(contentsOf: dangers + notes, at: 1)
+        blocks.insert(report.identity.block, at: 0)
+      }
       return Section(answer.verdictWord, subject: headline, style: answer.verdict.style, blocks)
     }
   }
@@ -56,16 +73,22 @@ struct ReportPage {
     let excerpts = fault.excerpts.map { Item(Inline(code: $0.location), [.figure($0)]) }
     let blocks: [Block] =
       [.list(.places, quotes + excerpts), .bullets(fault.facts)] + fault.changes.flatMap(\.blocks)
-    guard let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy }) else {
-      return blocks
-    }
-    let remedy = assessment.remedies[index]
-    let title = Inline(remedy.title, link: Self.anchor(ofFix: index))
-    let warning: String = remedy.danger?.isEmpty == false ? " (read the danger first)" : ""
-    return blocks + [.paragraph("\(Inline("Fix:", .good)) \(title)\(warning)")]
+    guard answer.faults.count > 1,
+      let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy })
+    else { return blocks }
+    return blocks + [
+      .paragraph("See \(Inline(name(ofFix: index), link: Self.anchor(ofFix: index))).")
+    ]
   }
 
-  /// The decisive line of each broken service, whole, and the changes that no fault shows.
+  private var dangers: [Block] {
+    assessment.remedies.enumerated().flatMap { index, remedy in
+      let label = assessment.remedies.count > 1 ? "Danger of fix \(index + 1)" : "Danger"
+      return remedy.danger.asList.map { Block.notice(label: label, .bad, $0) }
+    }
+  }
+
+  /// The decisive line of each broken service, whole.
   private var decisiveLines: Section {
     let items = report.decisive.map { line in
       let follows: String = line.follows.map { ", because of \($0)" } ?? ""
@@ -81,22 +104,50 @@ struct ReportPage {
         Inline(line.service + follows), at: [Inline(code: line.evidence.location)],
         [quote] + others + code + line.context.map { Block.paragraph(Inline($0)) })
     }
+    return Section("Decisive lines", rank: .folded, anchor: "decisive", [.list(.bullets, items)])
+  }
+
+  private var otherChanges: Section {
     let shown = answer.faults.prefix(Self.maxFaults).flatMap(\.changes)
     let changes = report.changes.filter { !shown.contains($0) }.flatMap(\.blocks)
-    return Section(
-      "Decisive lines", rank: .folded, anchor: "decisive", [.list(.bullets, items)] + changes)
+    return Section("Other changes", rank: .folded, anchor: "changes", changes)
   }
 
   // MARK: The state
 
+  /// The states and incidents, with each fault beginning in the service that its headline names.
+  ///
+  /// A server that refuses its clients may have no symptom of its own.
+  private var blamed: (services: [ServiceStatus], incidents: [Incident]) {
+    var (services, incidents) = (assessment.services, assessment.incidents)
+    for cause in answer.faults.prefix(Self.maxFaults).compactMap(\.cause).distinct(by: \.incident) {
+      guard let incident = incidents.firstIndex(where: { $0.root == cause.incident }),
+        let named = services.firstIndex(where: { $0.name == cause.service }),
+        case let root = incidents[incident].root, root != cause.service
+      else { continue }
+      incidents[incident].root = services[named].name
+      incidents[incident].affected.append(root)
+      let isConfirmed = cause.confidence == .confirmed
+      if !services[named].state.isTrouble {
+        services[named].state = isConfirmed ? .failing : .suspect
+      }
+      let note = "\(isConfirmed ? "" : "probably ")the cause of the failure of \(root) is here"
+      services[named].notes.insert(note, at: 0)
+    }
+    return (services, incidents)
+  }
+
   private var services: Section {
+    let (all, incidents) = blamed
+    let roots = Set(incidents.map(\.root))
+    let ordered = all.filter { roots.contains($0.name) } + all.filter { !roots.contains($0.name) }
     let rows = ServiceStatus.State.allCases.flatMap { state in
-      assessment.services.filter { $0.state == state }.map { service -> [Inline] in
+      ordered.filter { $0.state == state }.map { service -> [Inline] in
         let why = Inline(([service.reason] + service.notes).map { Inline($0) }, separator: "; ")
         return [Inline(service.name), Inline(state.rawValue, state.style), why]
       }
     }
-    let map = HTMLServiceMap(services: assessment.services, incidents: assessment.incidents)
+    let map = HTMLServiceMap(services: all, incidents: incidents)
     return Section(
       "Services", anchor: "services",
       [.figure(map), .table(columns: ["service", "state", "why"], rows: rows)])
@@ -121,27 +172,36 @@ struct ReportPage {
 
   private static func anchor(ofFix index: Int) -> String { index == 0 ? "fix" : "fix-\(index + 1)" }
 
+  private func name(ofFix index: Int) -> String {
+    assessment.remedies.count > 1 ? "Fix \(index + 1)" : "Fix"
+  }
+
+  /// No step is folded, and the diff stands in its step: alone, it may lose data.
   private var fixes: [Section] {
     assessment.remedies.enumerated().map { index, remedy in
-      var steps = Block.list(.steps, remedy.steps.map(Self.item))
-      if FixOutline(remedy).steps.isEmpty, !remedy.steps.isEmpty {
-        steps = .details(summary: Phrase.count(remedy.steps.count, "step"), [steps])
+      let diff = remedy.patch.asList.map(Block.diff)
+      let editing = remedy.steps.firstIndex(where: \.appliesEdits)
+      let steps = remedy.steps.enumerated().map { Self.item($1, diff: $0 == editing ? diff : []) }
+      let warning = remedy.danger.asList.map { _ in
+        Block.paragraph(Inline("Read the danger above first, and keep the order.", .strong))
       }
-      let danger = remedy.danger.asList.map { Block.notice(label: "Danger", .bad, $0) }
+      let isRepeated = remedy.steps.first?.task.hasPrefix(remedy.title) == true
       return Section(
-        assessment.remedies.count > 1 ? "Fix \(index + 1)" : "Fix", subject: Inline(remedy.title),
+        name(ofFix: index), subject: Inline(isRepeated ? "" : remedy.title),
         style: .good, rank: .essential, anchor: Self.anchor(ofFix: index),
-        danger + [steps] + remedy.patch.asList.map(Block.diff))
+        warning + [.list(.steps, steps)] + (editing == nil ? diff : []))
     }
   }
 
-  private static func item(_ step: Remedy.Step) -> Item {
+  private static func item(_ step: Remedy.Step, diff: [Block]) -> Item {
     let check = step.verify.asList.flatMap { text -> [Block] in
       ShellText.isCommand(text)
         ? [.paragraph("Check:"), .command(text)] : [.paragraph("Check: \(text)")]
     }
     let why = Block.paragraphs(step.why ?? "", .faint)
-    return Item(Inline(step.action), step.command.asList.map(Block.command) + why + check)
+    return Item(
+      Inline(diff.isEmpty ? step.action : step.actionBeforeDiff),
+      diff + step.command.asList.map(Block.command) + why + check)
   }
 
   private var nextCheck: Section {
@@ -157,6 +217,27 @@ struct ReportPage {
         risk.command.asList.map(Block.command))
     }
     return Section("Risks", style: .caution, anchor: "risks", [.list(.bullets, items)])
+  }
+}
+
+extension StackIdentity {
+  private static let maxImages = 12
+
+  /// One line for the project, the time and the engine, and one for the images.
+  fileprivate var block: Block {
+    let engine = engineVersion ?? (project == nil ? nil : "of unknown version")
+    let facts: [Inline?] = [
+      project.map { "Project \(code: $0)" }, host.map { "host \(code: $0)" },
+      time.map { "state of \(Phrase.clock($0)) UTC" }, engine.map { "Docker \($0)" },
+    ]
+    let users = Dictionary(grouping: images.keys.sorted()) { images[$0] ?? "" }
+    var list = users.sorted { $0.key < $1.key }.prefix(Self.maxImages).map {
+      image, services -> Inline in
+      "\(services.listed(max: 3)): \(code: Wrapping.cut(image, width: 120))"
+    }
+    if users.count > list.count { list.append(Inline("\(users.count - list.count) more images")) }
+    let lines = [facts.compactMap { $0 }, list].filter { !$0.isEmpty }
+    return .list(.bullets, lines.map { Item(Inline($0, separator: " · ")) })
   }
 }
 

@@ -88,6 +88,10 @@ struct TerminalAnswer {
       }
     }
     guard !outline.showsCommands else { return }
+    if let (sentence, rows) = outline.settings {
+      page.prose(sentence)
+      for row in rows { page.prose(row, indent: 4, hang: 6, style: .added) }
+    }
     let what = outline.steps.isEmpty ? "The steps" : "The commands"
     if let fixCommand {
       page.line([("\(what):  ", .plain), (SanitizedText.line(fixCommand), .note)], indent: 2)

@@ -55,7 +55,6 @@ extension TerminalPage {
       case .command(let text):
         verbatim(text, indent: indent + 2) { _ in .note }
       case .diff(let patch):
-        blank()
         verbatim(patch, indent: indent, style: TextStyle.ofDiff)
       case .quote(let text, let evidence):
         quote(text, around: evidence.around, indent: indent - 2)

@@ -28,7 +28,8 @@ struct LookedAt {
       byFormat[input.format, default: 0] += 1
     }
     read += byFormat.sorted { $0.key < $1.key }.map { format, count in
-      count == 1 ? format : "\(format) (\(count) files)"
+      format == "other"
+        ? Phrase.count(count, "other file") : count == 1 ? format : "\(format) (\(count) files)"
     }
     isLogsOnly =
       !logs.isEmpty && read.count == 1

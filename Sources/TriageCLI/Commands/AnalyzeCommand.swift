@@ -117,7 +117,8 @@ struct AnalyzeCommand: Command {
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
     if analysis.selection == nil, ignored.isEmpty {
-      options.fix = FixInvocation(operands: paths == ["-"] ? [] : paths, patterns: patterns, ProjectChoice.Options(words))
+      options.fix = FixInvocation(
+        operands: paths == ["-"] ? [] : paths, patterns: patterns, ProjectChoice.Options(words))
     }
   }
 
@@ -164,7 +165,9 @@ struct AnalyzeCommand: Command {
     do {
       return deliver(try reading(of: stack, terminal), terminal)
     } catch {
-      guard let composeFile, let error = error as? DockerProgram.Failure else { return Self.outcome(of: error) }
+      guard let composeFile, let error = error as? DockerProgram.Failure else {
+        return Self.outcome(of: error)
+      }
       var outcome = run(paths: [composeFile], terminal)
       outcome.errors += "warning: only \(composeFile) was read: \(error.reason)\n"
       outcome.status = ExitStatus.incomplete.rawValue

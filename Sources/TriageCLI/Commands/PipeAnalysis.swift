@@ -29,7 +29,8 @@ struct PipeAnalysis: Sendable {
       paths == ["-"] && command.analysis.selection == nil && command.analysis.baseline == nil
       && FileDescriptor.standardInput.metadata?.kind == .pipe
     let project =
-      isPlainPipe && !words.has("--no-project") ? ProjectChoice(from: ".", context.environment) : nil
+      isPlainPipe && !words.has("--no-project")
+      ? ProjectChoice(from: ".", context.environment) : nil
     origin = project.map { PipeOrigin($0, context.environment) }
     stack = project.map { configured(RunningStack($0, context.environment)) }
     showsAnswers =

@@ -71,7 +71,8 @@ struct ReportOptions: Sendable {
       renderer.fixCommand = fix?.commandLine
       renderer.canApply = fix?.isRunningStack ?? false
       return renderer.render(report)
-    case .markdown: return MarkdownRenderer(budget: budget).render(report)
+    case .markdown:
+      return MarkdownRenderer(budget: budget, isVerbose: detail == .verbose).render(report)
     case .json: return JSONRenderer().render(report)
     case .html: return HTMLRenderer().render(report)
     case .sarif: return SARIFRenderer().render(report)

@@ -11,7 +11,7 @@ import Testing
   static let forms: [(name: String, render: @Sendable (TriageReport) -> String)] = [
     ("terminal", { TerminalRenderer(columns: 200, detail: .verbose).render($0) }),
     ("json", { JSONRenderer().render($0) }),
-    ("markdown", { MarkdownRenderer(budget: 1_000_000).render($0) }),
+    ("markdown", { MarkdownRenderer(budget: 1_000_000, isVerbose: true).render($0) }),
     ("html", { HTMLRenderer().render($0) }),
     ("sarif", { SARIFRenderer().render($0) }),
     ("junit", { JUnitRenderer().render($0) }),

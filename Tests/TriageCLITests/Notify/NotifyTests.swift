@@ -25,7 +25,9 @@ import Testing
     let messages = try messages(of: "postgres-wrong-password")
     try #require(messages.count == 1)
     #expect(messages[0].hasPrefix("FAULTY  box: api "))
-    for part in ["[postgres/auth-failed]", "authentication failed", "\nfix: (danger: "] {
+    for part in [
+      "[postgres/auth-failed]", "authentication failed", "\nplace: ", "\nfix: (danger: ",
+    ] {
       #expect(messages[0].contains(part), "\(messages[0])")
     }
   }

@@ -12,7 +12,9 @@ package enum ReplayedText {
   private static let maxHeld = 32 << 20  // bytes
 
   /// Opens a file, or `-`; long standard input is kept in `folder`.
-  package init(path: String, folder: String, input: PipeSource = PipeSource()) throws(LogStreamError) {
+  package init(path: String, folder: String, input: PipeSource = PipeSource())
+    throws(LogStreamError)
+  {
     if path != "-", FileSystem.kind(of: path) == .file {
       self = .file(path)
       return

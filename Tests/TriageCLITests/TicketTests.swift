@@ -1,0 +1,69 @@
+@testable import Analysis
+@testable import Diagnosis
+@testable import TriageCLI
+import Findings
+import Foundation
+import Rendering
+import ReportModel
+import TestSupport
+import Testing
+
+/// A report for a reader who was not there.
+@Suite struct TicketTests {
+  private func report(_ sample: String = "async-replication-disabled") throws -> TriageReport {
+    let path = Repository.root.appending(path: "samples/\(sample)").path()
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
+    return try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
+      .outcome.report
+  }
+
+  private func expectOrder(_ parts: [String], in text: String) throws {
+    let starts = try parts.map { try #require(text.firstRange(of: $0), "\($0)").lowerBound }
+    #expect(starts == starts.sorted())
+  }
+
+  @Test func theFirstScreenHasTheStackTheLineAndTheDanger() throws {
+    let screen = MarkdownRenderer().render(try report()).split(separator: "\n").prefix(16)
+    try expectOrder(
+      ["RAFT", "Project `weaviate`", "2026-11-23", "Docker", ":1.32.5", "bootstrapping", "Danger"],
+      in: screen.joined())
+  }
+
+  @Test func aDiffStandsInItsStepAndNoStepIsFolded() throws {
+    let report = try report()
+    for text in [MarkdownRenderer().render(report), HTMLRenderer().render(report)] {
+      try expectOrder(["cluster set-aside", "+++ b/", "cluster verify", "<details"], in: text)
+    }
+  }
+
+  @Test(arguments: [true, false]) func onlyAVerboseTicketIsLong(isVerbose: Bool) throws {
+    let text = MarkdownRenderer(isVerbose: isVerbose).render(try report())
+    #expect((text.count { $0 == "\n" } > 150) == isVerbose)
+    #expect(text.contains("meta.json") == isVerbose)
+  }
+
+  @Test func aFactStandsOnce() throws {
+    let text = MarkdownRenderer().render(try report())
+    for fact in ["cluster bootstrapping", "Keep one node's data", "Do not just add", "only says"] {
+      #expect(text.ranges(of: fact).count == 1, "\(fact)")
+    }
+  }
+
+  @Test func theTerminalHasTheSettingsBelowTheDanger() throws {
+    let text = TerminalRenderer().render(try report())
+    try expectOrder(["danger:", "not before", "RAFT_JOIN: node1,node2,node3"], in: text)
+  }
+
+  @Test(arguments: ["api", "db"]) func thePictureNamesTheServiceOfTheHeadline(name: String) throws {
+    var report = try report("postgres-wrong-password")
+    report.assessment.causes[0].service = name
+    let html = HTMLRenderer().render(report)
+    #expect(html.contains("<h1>\(name)") && html.contains("The fault begins at \(name)."))
+    #expect(html.contains("<tbody>\n<tr><td>\(name)</td>"))
+  }
+
+  @Test func aMountedFileThatWasReadIsUsed() throws {
+    let inputs = try report("nginx-upstream-timeout").inputs
+    #expect(inputs.contains { $0.path.hasSuffix(".conf") && $0.used })
+  }
+}
