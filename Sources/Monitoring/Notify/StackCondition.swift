@@ -1,6 +1,7 @@
 import Diagnosis
 import Docker
 import Findings
+import Health
 import Live
 import ReportModel
 

@@ -5,6 +5,8 @@ struct LineWindow {
   private(set) var bytes: [UInt8] = []
   private(set) var hasDroppedLines = false
 
+  init(kept: (first: Int, newest: Int)) { self.kept = kept }
+
   mutating func append(_ more: some Collection<UInt8>) {
     bytes.append(contentsOf: more)
     guard bytes.count > 4 * (kept.first + kept.newest) else { return }

@@ -128,7 +128,7 @@ struct ReportPage {
       incidents[incident].root = services[named].name
       incidents[incident].affected.append(root)
       let isConfirmed = cause.confidence == .confirmed
-      if !services[named].state.isTrouble {
+      if [.healthy, .recovered, .unknown].contains(services[named].state) {
         services[named].state = isConfirmed ? .failing : .suspect
       }
       let note = "\(isConfirmed ? "" : "probably ")the cause of the failure of \(root) is here"
@@ -235,7 +235,7 @@ extension StackIdentity {
       image, services -> Inline in
       "\(services.listed(max: 3)): \(code: Wrapping.cut(image, width: 120))"
     }
-    if users.count > list.count { list.append(Inline("\(users.count - list.count) more images")) }
+    if users.count > list.count { list.append("\(String(users.count - list.count)) more images") }
     let lines = [facts.compactMap { $0 }, list].filter { !$0.isEmpty }
     return .list(.bullets, lines.map { Item(Inline($0, separator: " · ")) })
   }
