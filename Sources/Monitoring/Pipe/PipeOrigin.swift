@@ -11,7 +11,7 @@ package final class PipeOrigin: Sendable {
   /// A pipe that ends before this time is a saved log, of which today's state says nothing.
   private let start = Timestamp(nanoseconds: Timestamp.systemTime.nanoseconds - 5_000_000_000)
   private let window = Mutex(LineWindow(kept: (first: 0, newest: 128 << 10)))
-  private let result = Mutex<(name: String?, sample: [UInt8])>((nil, []))
+  private let proven = Mutex<String?>(nil)
 
   package init(_ project: ProjectChoice, _ environment: [String: String]) {
     (self.project, self.environment) = (project, environment)
@@ -19,12 +19,12 @@ package final class PipeOrigin: Sendable {
 
   package func take(_ bytes: UnsafeRawBufferPointer) { window.withLock { $0.append(bytes) } }
 
-  /// The project's name, once lines have proven it; until then, new lines make it ask the engine.
+  /// The project's name, once lines have proven it; until then, each call asks the engine.
   package func provenName() -> String? {
     let sample = window.withLock { $0.bytes }
-    return result.withLock { result in
-      if result.name == nil, result.sample != sample { result = (name(writing: sample), sample) }
-      return result.name
+    return proven.withLock {
+      $0 = $0 ?? name(writing: sample)
+      return $0
     }
   }
 

@@ -83,6 +83,7 @@ package final class PipeWatch: Sendable {
       let start = ContinuousClock.now
       let reading = analyzeProject()
       if let reading { showIfNew(reading) }
+      if seen.isEmpty { seen = reading?.outcome.gist ?? [] }
       // The two may see a change at different times. Looking again takes a tenth of the time.
       due = reading?.outcome.gist == seen ? nil : .now + max(.seconds(2), (.now - start) * 10)
     }

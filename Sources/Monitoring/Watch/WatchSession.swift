@@ -167,12 +167,15 @@ package final class WatchSession {
     }
   }
 
-  /// Takes a copy at intervals, which bounds the work on a fast log.
+  /// Spends at most a quarter of the time on a copy, so that a fast log is not slowed.
   private func read(_ copy: () -> [UInt8]) {
-    guard ContinuousClock.now >= nextCopy, case let bytes = copy(), !bytes.isEmpty else { return }
-    bytes.withUnsafeBytes { logs.takeCombined($0) }
+    let start = ContinuousClock.now
+    guard start >= nextCopy, case let bytes = copy(), !bytes.isEmpty else { return }
+    for offset in stride(from: 0, to: bytes.count, by: 1 << 16) {
+      bytes[offset...].prefix(1 << 16).withUnsafeBytes { logs.takeCombined($0) }
+    }
     _ = logs.takeEnds()
-    nextCopy = .now + Self.findingsEvery
+    nextCopy = start + (.now - start) * 4
     markStale()
   }
 

@@ -46,7 +46,7 @@ extension ServiceCommands {
       return "=\"$(\(arguments) | grep -A 1 '^--requirepass$' | tail -1)\""
     }
     let file = service.command.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") }
-    return file.flatMap { exec(["grep", "^requirepass ", $0]) }.map {
+    return file.flatMap { exec(["grep", "^requirepass.", $0]) }.map {
       "\"$(\($0) | tail -1 | grep -o ' [^ ]*$' | tr ' ' = | tr -d '\\42\\47\\r')\""
     }
   }

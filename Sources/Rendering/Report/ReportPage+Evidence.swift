@@ -11,14 +11,17 @@ extension ReportPage {
       let told = facts.first(where: cause.explanation.hasPrefix) ?? ""
       let supporting = findings.groups(cause.supporting)
       let measures = [
-        Phrase.percent(cause.probability), Phrase.agreement(of: supporting),
+        Phrase.agreement(of: supporting),
         Phrase.names(cause.subjects, maxCount: 12), Phrase.period(cause.first, cause.last) ?? "",
       ]
       let details = Inline(
         measures.map { Inline($0, .faint) } + [Inline(id: cause.id)], separator: "; ")
-      let evidence =
-        supporting.map { findings.citation($0, quoted: &quoted) }
-        + reservations(about: cause).map { Item($0) }
+      var evidence = supporting.map { findings.citation($0, quoted: &quoted) }
+      // The answer quotes the line that decides; a ticket only cites the others.
+      if !isWhole, cause.confidence > .possible {
+        evidence = evidence.map { Item($0.text, at: $0.references) }
+      }
+      evidence += reservations(about: cause).map { Item($0) }
       return Item(
         label: (cause.confidence.rawValue, cause.confidence.style), Inline(cause.title),
         Block.paragraphs(String(cause.explanation.dropFirst(told.count).drop { $0 == " " })) + [

@@ -27,9 +27,9 @@ struct ReportPage {
     var sections =
       fixes + [nextCheck, services, cluster, effects, risks, causes, ruledOut, pastFaults]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
-    // Beside confirmed causes, the reader has no further lines to judge.
+    // Beside known causes, the reader has no further lines to judge.
     let isSettled =
-      !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause?.confidence == .confirmed }
+      !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause != nil }
     if isWhole { sections += [decisiveLines, otherChanges, troubles, timeline] }
     if isWhole || !isSettled { sections += [unexplained, findingList] }
     if isWhole { sections.append(inputs) }

@@ -82,5 +82,5 @@ package struct WatchPage: Sendable {
 }
 
 extension WatchDiagnosis.Cause {
-  var line: String { "\(confidence.rawValue) \(Phrase.percent(probability)): \(title) [\(id)]" }
+  var line: String { "\(confidence.rawValue): \(title) [\(id)]" }
 }
