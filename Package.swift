@@ -51,6 +51,7 @@ let package = Package(
     module("YAML", ["Basics", "JSON"]),
     module("JSON"),
     module("Matching", ["Basics", "LogStream"]),
+    module("Places", ["Basics", "Findings"]),
     module("Health", ["Basics", "Findings"]),
 
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
@@ -76,9 +77,8 @@ let package = Package(
     module(
       "Failures",
       [
-        "Basics", "BuiltInPatterns", "Findings", "Health", "LogStream", "Matching", "Platform",
-        "Redaction", "Rules",
-        "YAML",
+        "Basics", "BuiltInPatterns", "Findings", "Health", "LogStream", "Matching", "Places",
+        "Platform", "Redaction", "Rules", "YAML",
       ]),
     module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
     module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
@@ -112,7 +112,7 @@ let package = Package(
       "Analysis",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles",
+        "EvidenceFiles", "Places",
         "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
         "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
@@ -185,6 +185,7 @@ let package = Package(
     tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
     tests("DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
+    tests("PlacesTests", ["Findings", "Places"]),
     tests("HealthTests", ["Findings", "Health"]),
     tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
     tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),

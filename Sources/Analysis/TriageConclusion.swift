@@ -41,7 +41,7 @@ package struct TriageConclusion {
     let observed = ObservedStack(stack, base.stack, assessed)
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
-    let advice = remedies(for: causes.diagnosis, of: stack)
+    let advice = remedies(for: causes, of: stack)
 
     var report = report(of: stack, assessed, causes, advice, observed)
     report.novelty = novelty?.summary
@@ -62,7 +62,7 @@ package struct TriageConclusion {
     -> AssessedFindings
   {
     let (evidence, engine) = (stack.evidence, stack.evidence.engine)
-    var assessed = AssessedFindings(stack.findings, timelines, health)
+    var assessed = AssessedFindings(stack.findings, timelines, health, ServicePlaces(stack))
     assessed.addDerived { findings in
       let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)

@@ -129,6 +129,13 @@ package struct Risk: Equatable, Sendable {
   package var isPending = false
 }
 
+extension Risk {
+  /// A risk that one finding shows.
+  package init(of finding: Finding, _ explanation: String) {
+    self.init(id: finding.id, explanation: explanation, evidence: [finding.id])
+  }
+}
+
 /// A fault that ended before the evidence does.
 package struct RecoveredEpisode: Equatable, Sendable {
   package var id: String

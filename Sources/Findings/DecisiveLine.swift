@@ -9,8 +9,8 @@ package struct DecisiveLine: Equatable, Sendable {
   package var also: [Evidence] = []
   /// The service whose fault caused this one.
   package var follows: String?
-  /// The compose settings of those objects, one sentence each.
-  package var context: [String] = []
+  /// The lines of the user's files that it is about, the best first.
+  package var places: [Place] = []
 
   package init(
     service: String, evidence: Evidence, failureClass: FailureClass? = nil, objects: [String] = [],

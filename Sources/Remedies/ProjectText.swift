@@ -23,7 +23,7 @@ package struct ProjectText {
   }
 
   /// The folder of the compose file within the input, with its slash.
-  var folder: String { project.mainFiles.first?.folderPrefix ?? "" }
+  package var folder: String { project.mainFiles.first?.folderPrefix ?? "" }
 
   func bytes(_ path: String) -> [UInt8]? { readFile(path) }
 
@@ -47,7 +47,7 @@ package struct ProjectText {
   // MARK: Reading
 
   /// The lines of a text file without their line ends; empty for any other file.
-  func lines(of path: String) -> [SettingLine] {
+  package func lines(of path: String) -> [SettingLine] {
     guard let bytes = readFile(path), bytes.count <= Self.maxBytes, !bytes.contains(0),
       String(validating: bytes, as: UTF8.self) != nil
     else { return [] }
@@ -66,6 +66,13 @@ package struct ProjectText {
   /// The lines that hold the settings of a service: in compose files, `.env`, its `env_file`s and
   /// the configuration files that it mounts, without comments.
   func lines(of service: ComposeService) -> [SettingLine] {
+    let mounted = mountedFiles(of: service).filter { ConfigurationFile.matches($0.path) }
+    return (writtenLines(of: service) + mounted.flatMap { lines(of: $0.path) })
+      .filter { !$0.isComment }
+  }
+
+  /// The lines of a service in compose files, `.env` and its `env_file`s.
+  package func writtenLines(of service: ComposeService) -> [SettingLine] {
     var origins: [(key: String, origin: SettingOrigin)] = []
     func walk(_ node: ComposeNode, key: String) {
       if node.text != nil { origins.append((key, node.origin)) }
@@ -92,8 +99,7 @@ package struct ProjectText {
         if seen.insert(identity).inserted { result.append(line) }
       }
     }
-    let mounted = mountedFiles(of: service).filter { ConfigurationFile.matches($0.path) }
-    return (result + mounted.flatMap { lines(of: $0.path) }).filter { !$0.isComment }
+    return result
   }
 
   /// The files of the input that a service mounts, alone or with their folder.

@@ -9,6 +9,8 @@ package struct RemedyEvidence {
   package var containers: [RunningContainer]
   /// The model of the stack; causes refer to the mismatches of its settings by position.
   package var model: Stack = Stack(nil)
+  /// The line of the files that the error of each service is about.
+  package var places: [String: Place] = [:]
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

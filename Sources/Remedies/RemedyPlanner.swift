@@ -24,7 +24,7 @@ package struct RemedyPlanner {
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
-      AllowedHostEditor.self, SpellingEditor.self,
+      AllowedHostEditor.self, SpellingEditor.self, PlaceEditor.self,
     ]
   }
 
@@ -47,13 +47,16 @@ package struct RemedyPlanner {
     var remedy = written
     var files: [String: [UInt8]] = [:]
     var notice: String?
+    let fault = RepairCase(cause: cause, plan: plan, text: text, evidence: evidence)
     do {
-      files = try edit(
-        &remedy, RepairCase(cause: cause, plan: plan, text: text, evidence: evidence))
+      files = try edit(&remedy, fault)
     } catch {
       notice = "no diff for \(remedy.cause): \(error)"
     }
-    if files.isEmpty { remedy.replaceDiff() }
+    if files.isEmpty {
+      remedy.replaceDiff()
+      PlaceEditor.locate(&remedy, for: fault)
+    }
     let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
     let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
     decide(&remedy, files, for: cause)

@@ -1,12 +1,12 @@
 /// One line of a file that holds settings.
-struct SettingLine: Hashable {
-  var file: String
+package struct SettingLine: Hashable {
+  package var file: String
   /// The 1-based line number.
-  var number: Int
+  package var number: Int
   /// The line without its line end.
-  var text: String
+  package var text: String
   /// The key of the service that it belongs to (`command`, `ports`); nil in a mounted file.
-  var key: String?
+  package var key: String?
 
   var isComment: Bool {
     let start = text.drop(while: \.isWhitespace)

@@ -50,7 +50,7 @@ private final class ReportRedaction {
     update(&report.decisive) { line in
       hide(&line.evidence)
       hide(&line.objects)
-      hide(&line.context)
+      update(&line.places, redact)
       update(&line.also, hide)
     }
     update(&report.code) { code in
@@ -88,6 +88,17 @@ private final class ReportRedaction {
       report.diffNotes += report.assessment.remedies[index].cutPatch(around: redactor.holdsSecret)
     }
     return report
+  }
+
+  private func redact(_ place: inout Place) {
+    hide(&place.file)
+    hide(&place.text)
+    hide(&place.note)
+    hide(&place.replacement)
+    // A part of a secret alone is not recognised as one.
+    if !place.text.contains(place.marked) {
+      (place.marked, place.replacement) = (String(place.text.drop(while: \.isWhitespace)), nil)
+    }
   }
 
   private func redact(_ novelty: inout TriageReport.Novelty) {

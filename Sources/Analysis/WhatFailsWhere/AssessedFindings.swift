@@ -4,6 +4,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Places
 
 /// The findings of a stack, grouped by their status in the health table.
 struct AssessedFindings {
@@ -16,11 +17,16 @@ struct AssessedFindings {
   private(set) var incidental = FindingSet()
   /// The decisive line of each service that has one.
   private(set) var decisive: [String: DecisiveLine] = [:]
+  /// The settings that running programs warn about, and go on without.
+  private(set) var ignoredSettings: [Risk] = []
 
   private let ignored: IgnoreList
   private let timelines: StackTimelines
 
-  init(_ findings: FindingSet, _ timelines: StackTimelines, _ health: StackHealth) {
+  init(
+    _ findings: FindingSet, _ timelines: StackTimelines, _ health: StackHealth,
+    _ places: ServicePlaces
+  ) {
     (self.timelines, self.health) = (timelines, health)
     let signatures = timelines.signatures
     ignored = signatures.ignored
@@ -38,7 +44,8 @@ struct AssessedFindings {
       default: break
       }
     }
-    addFailures()
+    addFailures(places)
+    addIgnoredSettings(places)
   }
 
   /// The findings that the diagnosis scores: all but background and ignored ones.
@@ -94,7 +101,7 @@ struct AssessedFindings {
   }
 
   /// Adds the findings that come from the health table itself, and chooses the decisive lines.
-  private mutating func addFailures() {
+  private mutating func addFailures(_ places: ServicePlaces) {
     var failures: [String: ServiceFailure] = [:]
     let isStopAFault =
       !timelines.evidence.isStopExpected || health.statuses.contains { $0.state == .blocked }
@@ -108,6 +115,12 @@ struct AssessedFindings {
       let statuses = service.symptoms.map(\.status)
       for finding in log.findings(statuses: statuses) { all.insert(finding) }
       failures[timeline.name] = ServiceFailure(log, statuses: statuses)
+      // The settings of a service that only waits for another are right.
+      if service.status.state != .blocked, failures.count <= ServicePlaces.maxServices,
+        let search = places.search(of: timeline.name)
+      {
+        failures[timeline.name]?.locate(with: search, isFailing: service.status.state == .failing)
+      }
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
       if service.status.state == .blocked, service.status.rule != StackHealth.guessedLinkRule {
         decisive[timeline.name]?.follows = service.incident
@@ -126,6 +139,28 @@ struct AssessedFindings {
       if let finding = failures[borrowed ?? root]?.finding {
         all.insert(owners.applied(to: finding))
       }
+    }
+  }
+
+  private mutating func addIgnoredSettings(_ places: ServicePlaces) {
+    var shown = Set(decisive.values.flatMap(\.places).map(\.location))
+    for timeline in timelines.timelines.prefix(ServicePlaces.maxServices) {
+      guard let service = health.services[timeline.name], !service.isDown,
+        let warnings = timelines.logs[timeline.name]?.warnings(
+          statuses: service.symptoms.map(\.status), since: timeline.container?.started),
+        !warnings.isEmpty, let search = places.search(of: timeline.name),
+        let place = warnings.compactMap(search.ignoredKey).first,
+        shown.insert(place.location).inserted
+      else { continue }
+      let title = "\(timeline.name) warns about \(place.marked) in \(place.location)"
+      let finding = Finding(
+        id: Place.riskID, kind: .compose, severity: .warning, title: title,
+        subject: .service(timeline.name),
+        samples: [Evidence(source: place.file, line: place.line, text: place.text)])
+      guard !isIgnored(finding) else { continue }
+      all.insert(finding)
+      background.insert(finding)
+      ignoredSettings.append(Risk(of: finding, title + ", and may run without it."))
     }
   }
 

@@ -9,9 +9,10 @@ extension TriageConclusion {
   private static let logTailLines = 50_000
 
   /// Decides what repairs the causes of a diagnosis.
-  func remedies(for diagnosis: StackDiagnosis, of stack: ExaminedStack) -> Advice {
+  func remedies(for explained: ExplainedStack, of stack: ExaminedStack) -> Advice {
+    let diagnosis = explained.diagnosis
     let advisor = RemedyAdvisor(
-      planner: diagnosis.entries.isEmpty ? nil : planner(stack, diagnosis.base),
+      planner: diagnosis.entries.isEmpty ? nil : planner(stack, explained),
       untrusted: knowledge.untrustedCauses(among: diagnosis.causes),
       permitted: stack.product.permitted)
     var advice = advisor.advice(for: diagnosis)
@@ -22,8 +23,8 @@ extension TriageConclusion {
   }
 
   /// The planner of edits and diffs; nil without a compose file.
-  private func planner(_ stack: ExaminedStack, _ base: EvidenceBase) -> RemedyPlanner? {
-    let evidence = stack.evidence
+  private func planner(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyPlanner? {
+    let (evidence, base) = (stack.evidence, explained.diagnosis.base)
     guard let project = evidence.project else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
@@ -36,6 +37,7 @@ extension TriageConclusion {
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
     known.model = stack.model
+    for line in explained.decisive { known.places[line.service] = line.places.first }
     var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known)

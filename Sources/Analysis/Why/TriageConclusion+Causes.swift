@@ -28,7 +28,8 @@ extension TriageConclusion {
     }
     var findings = assessed.all
     findings.merge(FindingSet(diagnosis.ownFindings))
-    let decisive = Self.decisive(assessed, for: diagnosis, stack.model)
+    diagnosis.risks += assessed.ignoredSettings
+    let decisive = Self.decisive(assessed, for: diagnosis)
     return ExplainedStack(
       diagnosis: diagnosis, decisive: decisive,
       code: OwnCode(stack: observed).locations(of: decisive, diagnosis.services),

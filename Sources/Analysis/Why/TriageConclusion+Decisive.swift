@@ -1,12 +1,11 @@
 import Diagnosis
 import Findings
 import Health
-import StackModel
 
 extension TriageConclusion {
-  /// The decisive lines in incident order, with the related compose settings.
+  /// The decisive lines in incident order.
   static func decisive(
-    _ assessed: AssessedFindings, for diagnosis: StackDiagnosis, _ model: Stack
+    _ assessed: AssessedFindings, for diagnosis: StackDiagnosis
   ) -> [DecisiveLine] {
     var remaining = assessed.decisive
     var lines: [DecisiveLine] = []
@@ -21,12 +20,10 @@ extension TriageConclusion {
     }
     let unplaced = diagnosis.causes.first.flatMap { $0.incident == nil ? $0 : nil }
     lines += withProof(of: unplaced, remaining.sorted { $0.key < $1.key }.map(\.value), assessed)
-    let context = FailureContext(model: model)
     return lines.map { line in
       var line = line
       // Further lines help only when the cause is unconfirmed.
       if diagnosis.causes.first?.confidence == .confirmed { line.also = [] }
-      line.context += context.sentences(for: line)
       return line
     }
   }
@@ -48,6 +45,7 @@ extension TriageConclusion {
       !isDownRoot || assessed.health.services[proof.service]?.status.state != .blocked
     else { return lines }
     proof.also = lines.filter { $0.service == proof.service }.map(\.evidence)
+    proof.places = lines.filter { $0.service == proof.service }.flatMap(\.places).filter(\.isWrong)
     return [proof] + lines.filter { $0.service != proof.service }
   }
 

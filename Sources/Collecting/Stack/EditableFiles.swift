@@ -1,6 +1,9 @@
 import Basics
 package import ComposeFile
+import EvidenceFiles
+import LogStream
 import Platform
+import Redaction
 import Remedies
 import StackModel
 
@@ -10,7 +13,7 @@ import FoundationEssentials
 import Foundation
 #endif
 
-/// The project files, other than compose files, that a remedy may edit.
+/// The project files, other than compose files, in which an error is looked up or repaired.
 package struct EditableFiles {
   let project: ComposeProject
   /// The folder of the compose file on this machine.
@@ -19,6 +22,13 @@ package struct EditableFiles {
   private static let maxPerMount = 32
   private static let maxEntries = 256
   private static let maxDepth = 2
+  private static let maxTextBytes = 64 << 10
+  /// Words of paths whose files may be keys or passwords in a form that redaction does not know.
+  private static let credentialWords: Set<Substring> = [
+    "ssl", "tls", "pki", "ssh", "certs", "pem", "keys", "private", "acme", "letsencrypt",
+    "wireguard",
+    "users", "userlist", "shadow", "credentials", "secrets", "cookie",
+  ]
 
   package init(project: ComposeProject, folder: String) {
     (self.project, self.folder) = (project, folder)
@@ -42,10 +52,14 @@ package struct EditableFiles {
           if kind(of: meant) == .file { return [(meant, mount.target)] }
           source = meant
         }
-        return entries(below: source).filter { entry in
-          entry.isFile
-            && (Self.isWanted(entry.name, named) || isVacant && named.contains(entry.name))
-        }.prefix(Self.maxPerMount).map { ($0.path, mount.target + $0.path.dropFirst(source.count)) }
+        let files = entries(below: source).filter(\.isFile)
+        let known = files.filter {
+          Self.isWanted($0.name, named) || isVacant && named.contains($0.name)
+        }
+        let others = files.filter { Self.holdsOnlySettings(mount) && isSmallText($0.path) }
+        return (known + others).distinct(by: \.path).prefix(Self.maxPerMount).map {
+          ($0.path, mount.target + $0.path.dropFirst(source.count))
+        }
       }
     }
   }
@@ -59,6 +73,24 @@ package struct EditableFiles {
     // In a folder, JSON and XML are mostly data.
     ConfigurationFile.matches(name) && !name.hasSuffix(".json") && !name.hasSuffix(".xml")
       || name.hasSuffix(".sh") && (named.contains(name) || name.contains("entrypoint"))
+  }
+
+  /// Whether every file of a mount is a setting, whatever its name; a writable `/config` has data.
+  private static func holdsOnlySettings(_ mount: VolumeMount) -> Bool {
+    let parts = mount.target.split(separator: "/")
+    return parts.allSatisfy { !credentialWords.contains($0) }
+      && (parts.contains("etc")
+        || mount.target.contains("conf") && (mount.isReadOnly || parts.count > 1))
+  }
+
+  private func isSmallText(_ path: String) -> Bool {
+    let words = path.lowercased().split { "/._-".contains($0) }
+    guard !SecretFiles.isSecret(path), !words.contains("log"),
+      words.allSatisfy({ !Self.credentialWords.contains($0) }),
+      let bytes = try? DescriptorSource(path: "\(folder)/\(path)").bytes(limit: Self.maxTextBytes)
+    else { return false }
+    return bytes.count < Self.maxTextBytes && !bytes.contains(0)
+      && !bytes.starts(with: "-----".utf8)
   }
 
   private func kind(of path: String) -> FileMetadata.Kind? {

@@ -130,7 +130,7 @@ struct LineRanking {
 
 /// The features of a line's text, and their weighted sum.
 ///
-/// The weights were fitted to public reports of broken containers; the module's page says how.
+/// The weights come from a softmax over the lines of public reports of broken containers.
 struct LineFeatures {
   var level: Double
   var hasFailureKeyword: Bool

@@ -49,12 +49,12 @@ struct LoggedRequest: Equatable {
 
   private static let pathKeys: [StaticString] = [
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",
-    " url=",
+    " url=", ".uri=",
   ]
   /// What stands before the status in a line that has a method.
   private static let keys: [StaticString] = [
     "\"status\":", " status=", "\"status_code\":", " status_code=", "\"statusCode\":",
-    "\"DownstreamStatus\":", "\"response_code\":", " | ",
+    "\"DownstreamStatus\":", "\"response_code\":", ".status=", ".status\":", " | ",
   ]
 
   private static func method(in line: UnsafeRawBufferPointer) -> Range<Int>? {

@@ -102,6 +102,12 @@ package struct LogAnalysis: Sendable {
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error
     }
+    // A server may log such an answer as an error, or warn in the record before it.
+    entries.removeAll { entry in
+      let reach = entry.lines.first?.recordLevel == .warning ? 1 : 0
+      return (entry.symptom.recent.suffix(HealthPolicy.minRepeats) + [entry.symptom.last])
+        .allSatisfy { !requests.protocolSteps.isDisjoint(with: [$0.record, $0.record &+ reach]) }
+    }
     let shownCount = entries.prefix { $0.lines.first?.score ?? 0 >= LineRanking.minScore }.count
     entries.insert(
       contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) },

@@ -8,6 +8,11 @@ struct RequestSymptoms {
   let successes: [Moment]
   /// The last request with a server error, whatever came after it.
   private(set) var lastServerError: Symptom?
+  /// The records of the answers that belong to a protocol, and after which the client succeeded.
+  private(set) var protocolSteps: Set<Int> = []
+
+  /// The success follows within so many requests and seconds; a client may send several at once.
+  private static let maxStep = (requests: 12, seconds: 5.0)
 
   init(_ tally: RequestTally) {
     let all = tally.requests.items
@@ -17,9 +22,11 @@ struct RequestSymptoms {
       lastServerError?.kind = .failedRequests
     }
     var unresolved: [UInt64: [RequestTally.Request]] = [:]
-    for request in all {
+    for (index, request) in all.enumerated() {
       if request.isSuccess {
         unresolved[request.kind] = nil
+      } else if Self.isProtocolStep(request, before: all[(index + 1)...]) {
+        protocolSteps.insert(request.record)
       } else {
         unresolved[request.kind, default: []].append(request)
       }
@@ -34,6 +41,21 @@ struct RequestSymptoms {
     let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
     add(.refusedRequests, refused, tally.lastRefusal)
+  }
+
+  /// Whether it is a 404 before an upload, or a 401 before a login.
+  ///
+  /// Any success would not do, since a health check succeeds beside a client that is refused.
+  private static func isProtocolStep(
+    _ request: RequestTally.Request, before later: ArraySlice<RequestTally.Request>
+  ) -> Bool {
+    guard [401, 404, 407].contains(request.status) else { return false }
+    return later.prefix(maxStep.requests).contains { next in
+      let seconds = request.time.flatMap { next.time?.seconds(since: $0) } ?? 0
+      let isStored = next.status == 201 || next.status == 202
+      return seconds <= maxStep.seconds
+        && (isStored || request.status != 404 && next.isSuccess && next.kind == request.kind)
+    }
   }
 
   private mutating func add(

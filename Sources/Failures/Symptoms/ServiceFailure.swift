@@ -1,15 +1,22 @@
 import BuiltInPatterns
 package import Findings
 package import Health
+package import Places
 import Rules
 
 /// The decisive line of a service's log, and the finding made of it.
 package struct ServiceFailure: Sendable {
   private let analysis: LogAnalysis
-  private let line: ClassifiedLine
+  private var line: ClassifiedLine
   /// The runners-up.
-  private let others: [ClassifiedLine]
-  private let status: SymptomStatus
+  private var others: [ClassifiedLine]
+  private var status: SymptomStatus
+  /// All lines that count, the best first.
+  private let ranked: [ClassifiedLine]
+  private var places: [Place] = []
+
+  /// So many further errors are looked up if the best line has no place.
+  private static let maxSearched = 4
 
   /// Chooses among the lines whose symptoms count; nil if there is none.
   ///
@@ -43,8 +50,37 @@ package struct ServiceFailure: Sendable {
       line.objects.removeAll { $0.allSatisfy(\.isNumber) }
     }
     (self.analysis, self.line, status) = (analysis, line, best.status)
+    self.ranked = ranked
     others = LineRanking.runnersUp(
       [best.line] + ranked, first: earlier ?? LineRanking.subject(of: best.line, in: ranked))
+  }
+
+  /// Looks the line up in the user's files.
+  ///
+  /// An error that points at a wrong line there says more than one of unknown wording that does
+  /// not, and shows its class without a rule.
+  package mutating func locate(with search: PlaceSearch, isFailing: Bool) {
+    places = search.places(of: analysis.complaint(line, among: ranked))
+    let rivals = namesOwnFault ? [] : ranked.filter(\.isError).prefix(Self.maxSearched)
+    for rival in rivals where places.isEmpty && rival.evidence != line.evidence {
+      let found = search.places(of: analysis.complaint(rival, among: ranked))
+      guard found.first?.isWrong == true else { continue }
+      (others, line, places) = ([line], analysis.classifier.classified(rival), found)
+    }
+    guard let place = places.first, place.isWrong else { return }
+    if Self.isName(place.marked), line.messageText.contains(place.marked) {
+      let word = line.objects.first { $0.hasSuffix(place.marked) } ?? place.marked
+      line.objects = [word] + line.objects.filter { $0 != word }
+    }
+    // A stack trace has its own place and cause.
+    let hasTrace = analysis.traces.contains { $0.error.location == line.evidence.location }
+    guard isFailing, !hasTrace || place.replacement != nil else { return }
+    if line.quality < .knownMessage {
+      let isKept = [.settingMissing, .fileMissing].contains(line.failureClass)
+      if !isKept { line.failureClass = .settingInvalid }
+      (line.quality, line.example) = (.knownMessage, nil)
+    }
+    (line.isClear, line.recordLevel, status) = (true, max(line.recordLevel, .unknown), .current)
   }
 
   /// Whether the line is a known message that is not merely about an unreachable peer.
@@ -57,6 +93,7 @@ package struct ServiceFailure: Sendable {
       service: analysis.service.name, evidence: line.evidence, failureClass: line.failureClass,
       objects: line.objects)
     decisive.also = others.map(\.evidence)
+    decisive.places = places
     return decisive
   }
 

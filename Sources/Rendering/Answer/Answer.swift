@@ -90,7 +90,8 @@ struct Answer {
       [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
         && !report.assessment.summary.contains("\($0.name) \($0.reason)")
     }
-    let pending = report.assessment.risks.filter(\.isPending).map(remark)
+    let pending = report.assessment.risks.filter { $0.isPending || $0.id == Place.riskID }.map(
+      remark)
     var remarks = capped(pending + others.map { Remark(label: .note, text: $0.sentence) })
     if let over = StaleErrors.note(in: report) { remarks.append(Remark(label: .note, text: over)) }
     if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {

@@ -41,4 +41,30 @@ struct Fault {
   /// A command that would decide what is still open.
   var check: NextCheck?
   var remedy: Remedy?
+
+  /// Adds a decisive line, unless a quote has its words.
+  mutating func quote(_ line: DecisiveLine) {
+    let words = Prose.letters(line.evidence.text).suffix(60)
+    let isShown = quotes.contains {
+      $0.evidence.location == line.evidence.location
+        || Prose.letters($0.evidence.text).contains(words)
+    }
+    if !isShown {
+      quotes.append(Quote(evidence: line.evidence, keywords: [], objects: line.objects))
+    }
+  }
+
+  /// Shows the places of the error, unless the cause or its remedy marks a line itself.
+  mutating func mark(_ places: [Place]) {
+    for index in quotes.indices { quotes[index].objects += places.map(\.marked) }
+    guard remedy?.edits.isEmpty ?? true, cause?.isComposeState != true,
+      excerpts.flatMap(\.lines).allSatisfy({ $0.marked == nil })
+    else { return }
+    let shown = excerpts.flatMap { excerpt in excerpt.lines.map { "\(excerpt.file):\($0.number)" } }
+    excerpts += places.filter { !shown.contains($0.location) }.map { place in
+      let line = FileExcerpt.Line(
+        number: place.line, text: place.text, marked: place.marked, note: place.note)
+      return FileExcerpt(file: place.file, lines: [line])
+    }
+  }
 }

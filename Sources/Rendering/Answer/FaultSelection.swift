@@ -47,7 +47,11 @@ struct FaultSelection {
     faults[0].check = assessment.nextCheck.flatMap { Self.decides($0, faults[0]) ? $0 : nil }
     for index in faults.indices {
       let root = faults[index].cause?.incident ?? faults[index].services.first
-      faults[index].addWorkspace(of: report, root.flatMap { statuses[$0] })
+      let (status, line) = (root.flatMap { statuses[$0] }, root.flatMap { decisive[$0]?.first })
+      let hasCrashed = status?.basis == .crashLoop || status?.basis == .crashed
+      if let line, hasCrashed { faults[index].quote(line) }
+      faults[index].addWorkspace(of: report, status)
+      faults[index].mark(line?.places ?? [])
     }
     return Self.withoutRepeats(faults)
   }
@@ -221,9 +225,7 @@ struct FaultSelection {
       services: [incident.root] + incident.affected)
     let lines = (decisive[incident.root] ?? []).prefix(1)
     fault.quotes = lines.isEmpty ? firstError(of: incident.root) : quotes(of: Array(lines))
-    fault.facts =
-      lines.flatMap(\.context)
-      + [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
+    fault.facts = [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
     addGuess(among: assessment.causes.filter { Self.explains($0, incident) }, to: &fault)
     return fault
   }
@@ -235,7 +237,6 @@ struct FaultSelection {
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
     fault.quotes = lines.isEmpty ? firstError(of: nil) : quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
-    fault.facts = lines.prefix(1).flatMap(\.context)
     addGuess(among: assessment.causes, to: &fault)
     return fault
   }

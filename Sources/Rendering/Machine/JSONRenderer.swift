@@ -120,10 +120,17 @@ extension JSONRenderer {
         "source": .string($0.source), "line": .optional(integer: $0.line), "text": .string($0.text),
       ])
     }
+    let places = line.places.map {
+      JSONOutput.members([
+        "file": .string($0.file), "line": .integer($0.line), "text": .string($0.text),
+        "marked": .string($0.marked), "note": .string($0.note), "wrong": .bool($0.isWrong),
+        "replacement": .optional($0.replacement),
+      ])
+    }
     return .object(
       [("service", .string(line.service))] + quote(line.evidence) + [
         ("class", .optional(line.failureClass?.rawValue)), ("objects", .strings(line.objects)),
-        ("also", .array(also)),
+        ("also", .array(also)), ("places", .array(places)),
       ] + around(line.evidence))
   }
 

@@ -17,11 +17,14 @@ struct Problem {
   var subjects: [Subject]
   var evidence: [String]
   var properties: KeyValuePairs<String, JSONOutput>
+  /// The lines of the user's files that its error is about.
+  var places: [Place] = []
 }
 
 extension TriageReport {
   /// Causes and risks, the most probable first, for formats that list problems.
   var problems: [Problem] {
+    let located = decisive.filter { !$0.places.isEmpty }
     let causes = assessment.causes.map { cause in
       Problem(
         id: cause.id, title: cause.title,
@@ -32,9 +35,15 @@ extension TriageReport {
         properties: [
           "confidence": .string(cause.confidence.rawValue),
           "probability": .number(cause.probability),
-        ])
+        ], places: located.first { $0.service == cause.incident ?? cause.service }?.places ?? [])
     }
-    return causes
+    let unexplained = located.filter { line in !causes.contains { $0.places == line.places } }.map {
+      Problem(
+        id: "failure/unexplained", title: "An error of \($0.service) points at this line",
+        text: $0.evidence.text, level: .note, subjects: [.service($0.service)], evidence: [],
+        properties: ["kind": "place"], places: $0.places)
+    }
+    return causes + unexplained
       + assessment.risks.map { risk in
         Problem(
           id: risk.id, title: risk.explanation, text: risk.explanation, level: .note, subjects: [],

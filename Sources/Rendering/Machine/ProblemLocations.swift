@@ -17,8 +17,10 @@ struct ProblemLocations {
 
   /// Where a problem was seen, the strongest evidence first.
   func locations(of problem: Problem) -> [(evidence: Evidence, isCompose: Bool)] {
-    problem.evidence.compactMap { byID[$0] }.flatMap { group in
+    let seen = problem.evidence.compactMap { byID[$0] }.flatMap { group in
       group.samples.map { ($0, group.kind == .compose) }
     }
+    return seen
+      + problem.places.map { (Evidence(source: $0.file, line: $0.line, text: $0.text), true) }
   }
 }

@@ -102,7 +102,7 @@ struct ReportPage {
       let quote = Block.quote(line.evidence.text, of: line.evidence)
       return Item(
         Inline(line.service + follows), at: [Inline(code: line.evidence.location)],
-        [quote] + others + code + line.context.map { Block.paragraph(Inline($0)) })
+        [quote] + others + code)
     }
     return Section("Decisive lines", rank: .folded, anchor: "decisive", [.list(.bullets, items)])
   }

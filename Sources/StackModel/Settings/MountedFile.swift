@@ -72,7 +72,12 @@ package struct InputFiles {
       }
       return []
     }
-    return Array(files.prefix(Self.maxPerService))
+    let configs = service.configs.compactMap { grant -> (path: String, target: String)? in
+      let file = project.configs.first { $0.name == grant.source }?.node["file"]?.text
+      return file.flatMap { ProjectPath.joined("", folder + $0) }
+        .map { ($0, grant.target ?? "/" + grant.source) }
+    }
+    return Array((configs + files).prefix(Self.maxPerService))
   }
 
   /// The files that are mounted alone, and the configuration files in mounted folders.

@@ -1,0 +1,37 @@
+import Basics
+package import Findings
+package import Health
+package import Places
+
+/// The lines of a log as queries for the user's files.
+extension LogAnalysis {
+  /// So many records or lines around an error may belong to its message.
+  private static let maxDistance = 3
+  private static let maxWarnings = 8
+
+  /// A line with the rest of its record, and with its neighbours among some other lines.
+  func complaint(_ line: ClassifiedLine, among others: [ClassifiedLine] = []) -> Complaint {
+    let record = line.candidate.messageText.split(separator: "\n", omittingEmptySubsequences: false)
+      .dropFirst(max(0, line.offset - Self.maxDistance)).prefix(4 * Self.maxDistance)
+    // A warning before an error is mostly one that every start logs.
+    let neighbours = others.filter {
+      (1...Self.maxDistance).contains(abs($0.last - line.last)) && $0.recordLevel != .warning
+        && (hasEnded || $0.isError)
+    }.prefix(2 * Self.maxDistance)
+    let context = record.map(String.init) + [line.candidate.written] + neighbours.map(\.messageText)
+    // An unhandled error may be about anything.
+    let isKnown = line.quality >= .knownMessage && line.failureClass != .programBug
+    return Complaint(
+      line.messageText, context: context.distinct().filter { $0 != line.messageText },
+      failureClass: isKnown ? line.failureClass : nil)
+  }
+
+  /// The warnings and errors since a time that call some word wrong or missing.
+  package func warnings(statuses: [SymptomStatus], since start: Timestamp?) -> [Complaint] {
+    let lines = zip(entries, statuses).filter { $1 != .ignored }.compactMap(\.0.lines.first)
+      .filter { line in
+        line.level > 0 && (line.lastTime.map { $0 >= start ?? $0 } ?? true)
+      }
+    return lines.prefix(Self.maxWarnings).map { complaint($0) }.filter(\.blamesWord)
+  }
+}

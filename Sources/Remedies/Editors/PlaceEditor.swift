@@ -1,0 +1,41 @@
+import Diagnosis
+import Findings
+
+/// Corrects the line that an error points at, or names it where the right text is not known.
+enum PlaceEditor: Editor {
+  static func proposal(for fault: RepairCase) -> Proposal? {
+    guard let place = place(of: fault), let replacement = place.replacement else { return nil }
+    let line = SettingLine(file: place.file, number: place.line, text: replacement)
+    return Proposal(
+      action: "Correct the spelling in \(place.location)", note: place.note,
+      files: fault.text.files(with: [line]))
+  }
+
+  /// Puts the file and the line into the advice for a class of failures.
+  static func locate(_ remedy: inout Remedy, for fault: RepairCase) {
+    guard fault.isOf(.settingInvalid, .settingMissing, .startCommandBroken, .fileMissing),
+      let place = place(of: fault)
+    else { return }
+    if fault.cause.group == .failureClass, fault.values("fix").isEmpty {
+      let name = fault.cause.incident ?? fault.cause.service ?? ""
+      let stack = fault.evidence.stack
+      let isMounted = fault.services.flatMap(fault.text.mountedFiles).contains {
+        $0.path == place.file
+      }
+      let start = stack.operation(
+        isMounted ? .restart : .recreate(.named), on: stack[name] ?? KnownService(name))
+      remedy.title = "Correct \(place.location)"
+      remedy.steps = [
+        Remedy.Step(remedy.title),
+        Remedy.Step("\(isMounted ? "Restart" : "Recreate") \(name)", operations: [start]),
+      ]
+    } else if let first = remedy.steps.first, first.kind == .manual, first.command == nil {
+      remedy.steps[0].task = "\(place.location): \(first.task)"
+    }
+  }
+
+  private static func place(of fault: RepairCase) -> Place? {
+    let place = (fault.cause.incident ?? fault.cause.service).flatMap { fault.evidence.places[$0] }
+    return place?.isWrong == true ? place : nil
+  }
+}

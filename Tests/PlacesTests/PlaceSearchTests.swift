@@ -1,0 +1,193 @@
+import Findings
+import Places
+import Testing
+
+/// The settings of a service `app` that mounts each file below `/etc/app`.
+private func settings(_ files: [String: String]) -> SearchedSettings {
+  var settings = SearchedSettings()
+  for (name, text) in files.sorted(by: { $0.key < $1.key }) {
+    settings.targets[name] = "/etc/app/" + name
+    settings.lines += text.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
+      .map { SearchedSettings.Line(file: name, number: $0 + 1, text: String($1)) }
+  }
+  return settings
+}
+
+private func places(
+  _ error: String, _ failureClass: FailureClass? = nil, in text: String,
+  named name: String = "a.conf"
+) -> [Place] {
+  places(error, failureClass, in: settings([name: text]))
+}
+
+private func places(
+  _ error: String, _ failureClass: FailureClass? = nil, in settings: SearchedSettings
+)
+  -> [Place]
+{
+  let lines = error.split(separator: "\n").map(String.init)
+  let complaint = Complaint(
+    lines.first ?? "", context: Array(lines.dropFirst()), failureClass: failureClass)
+  return PlaceSearch(service: "app", settings).places(of: complaint)
+}
+
+@Suite struct PlacePositionTests {
+  private let file = "alpha 1\nbeta 2\ngamma 3\n"
+
+  @Test(arguments: [
+    "parsing [/etc/app/a.conf:2] : rejected", "/etc/app/a.conf:2:14: syntax error",
+    "Syntax error on line 2 of /etc/app/a.conf:", "bad option at line 2 of /etc/app/a.conf",
+    "error in file \"/etc/app/a.conf\" line 2", "a.conf(2): unrecognized",
+    "Error found at /etc/app/a.conf:2.",
+    "('/etc/app/a.conf' Line 2 Pos 3)",
+    "systemId: file:/etc/app/a.conf; lineNumber: 2; columnNumber: 1",
+    "source: /etc/app/a.conf line: 2 pos: 1",
+    "error on line 3 of /etc/main.conf: error on line 2 of /etc/app/a.conf",
+    "Bad directive\nReading the configuration file, at line 2\n>>> 'beta 2'",
+  ])
+  func aPositionIsTranslatedThroughTheMounts(error: String) {
+    #expect(places(error, in: file).map(\.location) == ["a.conf:2"])
+  }
+
+  @Test(arguments: [
+    "error in /usr/share/a.conf:2", "caller=main.go:2 cannot go on", "error in /etc/app/a.conf:900",
+    "Expecting value: line 1 column 1", "error in /etc/app/a.conf:99999999999999999999",
+  ])
+  func anotherPositionIsNoPlace(error: String) { #expect(places(error, in: file).isEmpty) }
+
+  @Test func theLineOfAScriptThatLogsIsNoPlace() {
+    #expect(places("ERROR a.py:2 the job failed", in: file, named: "a.py").isEmpty)
+  }
+
+  @Test func aLineWithoutAFileIsInTheOnlyFileOfItsSyntax() {
+    let error = "yaml: line 2: did not find expected key"
+    #expect(
+      places(error, in: settings(["a.yml": file, "b.ini": file])).map(\.location) == ["a.yml:2"])
+    #expect(places(error, in: settings(["a.yml": file, "b.yml": file])).isEmpty)
+  }
+
+  @Test(arguments: [("listen 80", 2), ("listen 80;", 3), ("name \"x;", 2)])
+  func anUnfinishedLineIsBlamedForTheNext(second: String, line: Int) {
+    let text = "user web;\n\(second)\nroot /srv;\n"
+    #expect(
+      places("invalid parameter \"root\" in /etc/app/a.conf:3", in: text).map(\.line) == [line])
+  }
+
+  @Test func aLineThatWasCorrectedSinceIsNoPlace() {
+    #expect(places("/etc/app/a.conf:3: unknown keyword 'gama'", in: file).isEmpty)
+  }
+}
+
+@Suite struct PlaceWordTests {
+  @Test(arguments: ["pool-size = 3", "poolSize: 3", "APP_POOL__SIZE=3", "<pool.size>3</pool.size>"])
+  func aWordIsFoundAsProgramsRespellIt(line: String) {
+    #expect(
+      places("unknown variable 'pool_size=3'", in: "pool_size_max = 4\n\(line)").map(\.line) == [2])
+  }
+
+  @Test(arguments: [
+    "Unrecognized option: wrokers", "field wrokers not found in type config.plain",
+    "got an unexpected keyword argument 'wrokers'", "'wrokers' is not a valid setting",
+    "unknown setting [pool.wrokers] please check that any required plugins are installed",
+    "flag provided but not defined: -wrokers", "no such option: --wrokers",
+    "unknown field `wrokers`",
+    "unrecognized option ‘wrokers’", "Additional property wrokers is not allowed",
+  ])
+  func aBlamedWordIsMarked(error: String) {
+    #expect(places(error, in: "threads: 2\nwrokers: 4").map(\.marked) == ["wrokers"])
+  }
+
+  @Test(arguments: [
+    "the workers have stopped", "invalid password for user \"anna\"", "unknown option 'shared'",
+    "unknown option 'retired'", "cannot parse /etc/app/a.conf",
+  ])
+  func proseCommonWordsAndCommentsAreNotMarked(error: String) {
+    let text = "workers 2\nuser anna\na shared\nb shared\nc shared\n# retired\nself /etc/app/a.conf"
+    #expect(places(error, in: text).isEmpty)
+  }
+
+  @Test func aPasswordThatEqualsAWordIsNotGivenAway() {
+    #expect(places("role \"orders\" does not exist", in: "password = orders").isEmpty)
+  }
+
+  @Test func theFilesOfAServerComeNext() {
+    var all = settings(["a.conf": "mode fast"])
+    all.lines.append(.init(file: "b.conf", number: 1, text: "codec zsdt", owner: .server))
+    all.lines.append(.init(file: "c.conf", number: 1, text: "codec zsdt", owner: .other))
+    #expect(places("unknown codec 'zsdt'", in: all).map(\.file) == ["b.conf"])
+  }
+
+  @Test(
+    arguments: [
+      ("unknown keyword 'optin'; did you mean 'option'?", "optin x", "option x"),
+      ("invalid level 'WRN', must be one of: info, warn", "level=WRN", "level=WARN"),
+      ("unknown keyword 'tiimeout'", "tiimeout a\ntimeout b", "timeout a"),
+      ("KeyError: 'QUEUE_URL'", "QUEE_URL=x", "QUEUE_URL=x"),
+      ("unknown keyword 'optin'", "optin x", nil),
+      ("unknown key 'listeners'", "listeners a\nlistener b", nil),
+      ("unknown key 'db1host'", "db1host a\ndb2host b", nil),
+      ("backend 'links' not found", "use links\nbackend lnks", nil),
+    ] as [(String, String, String?)])
+  func onlyACertainTextIsAnEdit(error: String, text: String, corrected: String?) throws {
+    #expect(try #require(places(error, in: text).first).replacement == corrected)
+  }
+
+  @Test func aWarningCountsOnlyForAKey() {
+    let search = PlaceSearch(service: "app", settings(["a.conf": "dav.acctivate = on\nuser anna"]))
+    #expect(search.ignoredKey(in: Complaint("unknown key: dav.acctivate (ignored)"))?.line == 1)
+    #expect(search.ignoredKey(in: Complaint("unknown user 'anna'")) == nil)
+  }
+
+  @Test func anyTextGivesPlacesThatAreInTheFile() {
+    let words = [
+      "unknown", "not", "found", "'", "\"", "/etc/app/a.conf", ":", "2", "line", "é", "\n", " ",
+      " ", " ",
+      "pool_size", "pol_size", "=", "/", "-", ".", "\\", "did you mean", ";", "<",
+    ]
+    var seed: UInt64 = 67
+    func text() -> String {
+      (0..<24).map { _ in
+        seed = seed &* 6_364_136_223_846_793_005 &+ 1
+        return words[Int(seed >> 40) % words.count]
+      }.joined()
+    }
+    for _ in 0..<500 {
+      let file = text()
+      #expect(
+        places(text(), in: file).allSatisfy {
+          file.contains($0.text) && $0.text.contains($0.marked)
+        })
+    }
+  }
+}
+
+@Suite struct MissingPlaceTests {
+  private func unset(_ use: String, _ name: String, defined: String) -> SearchedSettings {
+    var all = SearchedSettings()
+    all.variables = [(name, .init(file: "compose.yaml", number: 5, text: use), nil)]
+    all.environment.unused = [.init(file: ".env", number: 1, text: defined, owner: .other)]
+    return all
+  }
+
+  @Test func aMisspeltDefinitionIsCorrectedIfTheErrorIsAboutIt() {
+    let all = unset("- --keep=${PERIOD}", "PERIOD", defined: "PEROD=3d")
+    #expect(places("empty duration string", in: all).first?.replacement == "PERIOD=3d")
+    #expect(places("the disk is slow", in: all).isEmpty)
+  }
+
+  @Test func aMisspeltUseIsCorrected() {
+    let all = unset("DB_USER: ${DB_USR}", "DB_USR", defined: "DB_USER=a")
+    #expect(places("DB_USER is required", in: all).first?.replacement == "DB_USER: ${DB_USER}")
+  }
+
+  @Test func aMissingSettingIsFoundInAComment() {
+    #expect(places("'store.path' is required", in: "a: 1\n# STORE_PATH: x").map(\.line) == [2])
+  }
+
+  @Test func aMissingFileIsFoundAtAnotherMount() {
+    var all = settings(["a.conf": "a 1"])
+    all.mounts = [("/etc/app", .init(file: "compose.yaml", number: 4, text: "- ./conf:/etc/app"))]
+    #expect(places("cannot open /config/a.conf", in: all).map(\.marked) == ["/etc/app"])
+    #expect(places("cannot open /config/b.conf", in: all).isEmpty)
+  }
+}
