@@ -50,6 +50,15 @@ package struct Assessment: Equatable, Sendable {
 package enum Confidence: String, CaseIterable, Comparable, Sendable {
   case possible, likely, confirmed
 
+  /// The number that stands for it in the JSON; it is no measured frequency.
+  var probability: Double {
+    switch self {
+    case .possible: 0.4
+    case .likely: 0.75
+    case .confirmed: 0.95
+    }
+  }
+
   package static func < (left: Confidence, right: Confidence) -> Bool {
     allCases.firstIndex(of: left) ?? 0 < allCases.firstIndex(of: right) ?? 0
   }
@@ -61,15 +70,13 @@ package struct CauseScore: Equatable, Sendable {
   package struct Rival: Equatable, Sendable {
     package var id: String
     package var separatedBy: String
-    /// Between 0 and 1.
-    package var probability: Double = 0
+
+    package var probability: Double { Confidence.possible.probability }
   }
 
   /// The cause's id (`weaviate/raft-not-joined`).
   package var id: String
   package var confidence: Confidence
-  /// Between 0 and 1.
-  package var probability: Double
   package var title: String
   /// A paragraph: what happens and why, for the versions at hand.
   package var explanation: String
@@ -102,6 +109,8 @@ package struct CauseScore: Equatable, Sendable {
   /// Whether it is a state between the project's files and its containers, which facts show.
   package var isComposeState: Bool = false
   package var group: Cause.Group = .other
+
+  package var probability: Double { confidence.probability }
 
   /// Whether it is likely or confirmed.
   var isAccepted: Bool { confidence > .possible }

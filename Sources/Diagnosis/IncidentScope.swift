@@ -121,7 +121,7 @@ extension EvidenceBase {
     let errors = findings.all.filter { $0.isSymptom && $0.severity != .info }
     let texts =
       (errors.flatMap(\.samples) + decisive.values.map(\.evidence)).map(\.text)
-      + errors.flatMap { $0.values["variable"] ?? [] }
+      + errors.flatMap { $0.values["variable"] ?? [] } + decisive.values.flatMap(\.objects)
     return texts.allSatisfy { text in
       let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
       return !words.contains { names.contains(String($0)) || names.contains($0.uppercased()) }

@@ -93,16 +93,12 @@ struct IncidentTimeline {
   /// The role of an error that is a decisive line of its service, or the crash that follows.
   private static func role(of finding: Finding, beside lines: [Evidence]) -> TimelineEntry.Role? {
     guard finding.severity == .error else { return nil }
-    if exitFindings.contains(finding.id) { return .consequence }
+    if finding.role == .state { return .consequence }
     let isSameLine = finding.samples.contains { sample in
       lines.contains { $0.source == sample.source && $0.line == sample.line }
     }
     return isSameLine ? .cause : nil
   }
-
-  private static let exitFindings: Set = [
-    "container/crashes", "container/exited-nonzero", "container/restart-loop",
-  ]
 
   /// Errors and warnings that the baseline lacks and no signature matches.
   private var novelEntries: [TimelineEntry] {
@@ -162,7 +158,7 @@ struct IncidentTimeline {
   /// The finding patterns of a cause's consequences, including the evidence of downstream causes.
   private func consequencePatterns(of score: CauseScore) -> [String] {
     guard let cause = library.cause(score.id) else { return [] }
-    let downstream = library.downstream(of: cause.id).flatMap { $0.cause.evidence.map(\.finding) }
+    let downstream = library.downstream(of: cause.id).flatMap { $0.evidence.map(\.finding) }
     return cause.explains + cause.leadsTo + downstream
   }
 

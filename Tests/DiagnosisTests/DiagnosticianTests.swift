@@ -63,7 +63,7 @@ import Testing
   }
 
   private static func weak() throws -> Cause {
-    try cause("x", "prior: normal\nevidence: [{finding: f, strength: usually, leak: uncommon}]")
+    try cause("x", "evidence: [{finding: f, expected: true}]")
   }
 
   @Test(arguments: [true, false])
@@ -101,40 +101,53 @@ import Testing
     #expect(result.verdict == verdict)
   }
 
-  // MARK: Arithmetic
+  // MARK: Counting
 
-  @Test func oneCandidateHasThePosteriorOfANoisyOr() throws {
-    let cause = try Self.cause(
-      "x", "prior: normal\nevidence: [{finding: f, strength: usually, leak: uncommon}]")
-    let result = Self.assess([cause], [Self.finding("f")])
-    // odds = prior odds × (1 − (1 − leak)(1 − p)) / leak
-    let odds = 0.01 / 0.99 * (1 - 0.98 * 0.3) / 0.02
-    let expected = odds / (1 + odds)
-    #expect(abs((result.causes.first?.probability ?? 0) - expected) < 0.001)
+  @Test(arguments: [(["f"], Confidence.possible), (["f", "f"], .possible), (["f", "g"], .likely)])
+  func twoDifferentFindingsMakeACauseLikely(ids: [String], confidence: Confidence) throws {
+    let cause = try Self.cause("x", "evidence: [{finding: f, expected: true}, g]")
+    let findings = ids.enumerated().map { Self.finding($1, service: "s\($0)") }
+    #expect(Self.assess([cause], findings).causes.map(\.confidence) == [confidence])
   }
 
   @Test func absenceCountsOnlyWhereItWouldHaveBeenSeen() throws {
-    let cause = try Self.cause(
-      "x",
-      """
-      prior: frequent
-      evidence:
-        - {finding: f, strength: always, leak: specific}
-        - {finding: container/oom, strength: always, leak: specific}
-      """)
-    let logsOnly = Self.assess([cause], [Self.finding("f")], inputs: ["logs"])
-    let inspected = Self.assess([cause], [Self.finding("f")], inputs: ["logs", "inspect"])
-    let (without, with) = (logsOnly.causes.first?.probability, inspected.causes.first?.probability)
-    #expect((without ?? 0) > 0.85)
-    #expect((with ?? 0) < 0.7)
-    #expect(inspected.causes.first?.absent == ["container/oom"])
+    let findings = [Self.finding("log/no-space")]
+    let logsOnly = Self.assess([try Self.disk()], findings, inputs: ["logs"])
+    let inspected = Self.assess([try Self.disk()], findings, inputs: ["logs", "inspect"])
+    #expect(logsOnly.causes.map(\.confidence) == [.likely])
+    #expect(inspected.causes.map(\.confidence) == [.possible])
+    #expect(inspected.causes.first?.absent == ["container/volume-full"])
   }
 
-  @Test func repeatedLinesCountOnce() throws {
-    let cause = try Self.cause("x", "evidence: [{finding: f, strength: usually, leak: common}]")
-    let once = Self.assess([cause], [Self.finding("f")])
-    let often = Self.assess([cause], (1...500).map { Self.finding("f", at: $0) })
-    #expect(once.causes.map(\.probability) == often.causes.map(\.probability))
+  @Test func aSettingCountsOnceThoughFileAndEngineStateIt() throws {
+    let cause = try Self.cause(
+      "x", "evidence: [{finding: f, counts: 0, expected: true}, compose/user, container/user-set]")
+    let findings = [
+      Self.finding("f"), Self.finding("compose/user", .compose),
+      Self.finding("container/user-set", .container),
+    ]
+    #expect(Self.assess([cause], findings).causes.map(\.confidence) == [.possible])
+  }
+
+  @Test(arguments: [true, false])
+  func aRiskIsTheCauseOfACrashOnlyWithALineOfItsKind(isLogged: Bool) throws {
+    let cause = try Self.cause(
+      "x", "evidence: [{finding: compose/x, decisive: true}, container/crashes, f]")
+    let findings =
+      [Self.finding("compose/x", .compose), Self.finding("container/crashes", .container)]
+      + (isLogged ? [Self.finding("f")] : [])
+    let result = Self.assess([cause], findings, health: Self.health(["a": 1]))
+    #expect(result.causes.map(\.id) == (isLogged ? ["x"] : []))
+  }
+
+  @Test(arguments: [
+    ("check/data-not-writable", Assessment.Verdict.faulty), ("container/shared-volume", .healthy),
+    ("container/stop-timeout", .healthy),
+  ])
+  func onlyAProofOpensAnIncident(id: String, verdict: Assessment.Verdict) throws {
+    let cause = try Self.cause("x", "evidence: [{finding: \(id), decisive: true}]")
+    let findings = [Self.finding(id, .container, .warning)]
+    #expect(Self.assess([cause], findings, health: Self.health(["a": nil])).verdict == verdict)
   }
 
   @Test func weakEvidenceLeavesTheCauseUnknown() throws {

@@ -74,10 +74,10 @@ import Testing
       "x",
       """
       evidence:
-        - {finding: f, strength: always, leak: specific}
-        - {finding: compose/wrong-port, strength: usually, leak: specific}
-        - {finding: container/exited, strength: usually, leak: specific}
-        - {finding: container/rarely, strength: sometimes}
+        - {finding: f, decisive: true}
+        - {finding: compose/wrong-port, expected: true}
+        - {finding: container/exited, expected: true}
+        - container/rarely
       """)
     let base = EvidenceBase(findings: FindingSet([Self.finding("f")]), inputs: inputs)
     let missing = Diagnostician(CauseLibrary([cause])).assess(base).causes.first?.missing ?? []

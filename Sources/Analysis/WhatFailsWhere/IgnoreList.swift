@@ -32,7 +32,7 @@ struct IgnoreList {
       causes[id, default: []].insert(service)
       // A restart loop is evidence for many causes, and accepting one must not hide the others.
       for link in cause.evidence
-      where !link.finding.hasPrefix("container/") || link.leak == .specific {
+      where !link.finding.hasPrefix("container/") || link.count > 1 {
         findings[link.finding, default: []].insert(service)
       }
     }

@@ -77,7 +77,8 @@ struct OwnCode: CauseSource {
     let code = location(of: trace, in: service)
     let written = stack.project?[service: service]
     let isOwn = code.file != nil || written?.build != nil
-    guard incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
+    let hasCrashed = stack.findings.finding("container/crashes", about: .service(service)) != nil
+    guard hasCrashed || incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
       isOwn || written == nil && stack.known[service]?.product == nil
     else { return nil }
     let cause = CauseScore(

@@ -2,21 +2,6 @@ package import Findings
 
 /// A known cause, as defined by its file in `Patterns/causes`.
 package struct Cause: Sendable {
-  /// How often the cause produces a finding.
-  enum Strength: String, CaseIterable, Sendable {
-    case always, usually, sometimes
-  }
-
-  /// How often a finding occurs without the cause.
-  package enum Leak: String, CaseIterable, Sendable {
-    case specific, uncommon, common
-  }
-
-  /// How common the cause is among analysed stacks.
-  enum Prior: String, CaseIterable, Sendable {
-    case rare, normal, frequent
-  }
-
   /// The groups of causes that are treated in a way of their own.
   package enum Group: Sendable {
     /// It stands for a whole class of failures, and takes its texts from its finding.
@@ -50,15 +35,16 @@ package struct Cause: Sendable {
   package struct Link: Sendable {
     /// An id, or `prefix/*`.
     package var finding: String
-    var strength: Strength
-    /// How often the finding is there without the cause, where the file states it.
-    var statedLeak: Leak?
+    /// 2 if it hardly occurs without the cause, 0 if it often does, and else 1.
+    package var count: Int = 1
+    /// Whether the cause always gives it, so that its absence speaks against the cause.
+    var isExpected: Bool = false
     /// Whether its presence alone makes the cause at least likely.
-    var isDecisive: Bool
+    var isDecisive: Bool = false
     package var versions: VersionRange?
 
-    /// The stated leak; a decisive finding is specific, any other uncommon.
-    package var leak: Leak { statedLeak ?? (isDecisive ? .specific : .uncommon) }
+    /// Orders the evidence of a cause; the strongest has the highest.
+    var rank: Int { count * 4 + (isExpected ? 2 : 0) + (isDecisive ? 1 : 0) }
   }
 
   /// A finding that excludes the cause, with the reason in words.
@@ -127,7 +113,6 @@ package struct Cause: Sendable {
   /// The path below `Patterns/causes` without `.yaml`.
   package var id: String
   var group: Group = .other
-  var prior: Prior
   /// The kind of fault; nil if the file has no `class`.
   package var failureClass: FailureClass?
   /// Whether it is a fallback, reported only if no other cause is accepted.
@@ -164,9 +149,9 @@ package struct Cause: Sendable {
 extension Cause {
   /// The cause that a rule with a meaning stands for; its finding has the headline and the fix.
   package init(ofRule id: String, title: String, failureClass: FailureClass?, fix: String?) {
-    let link = Link(finding: id, strength: .always, isDecisive: true)
+    let link = Link(finding: id, count: 2, isExpected: true, isDecisive: true)
     self.init(
-      id: id, group: Group(ofPath: id), prior: .frequent, failureClass: failureClass,
+      id: id, group: Group(ofPath: id), failureClass: failureClass,
       evidence: [link], title: title,
       remedy: fix.map { RemedyPlan(title: $0) }, isOfRule: true)
   }

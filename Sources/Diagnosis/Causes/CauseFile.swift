@@ -64,7 +64,7 @@ package struct CauseFile {
 
   private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
     Cause(
-      id: id, group: Cause.Group(ofPath: id), prior: try keyword(root["prior"], default: .normal),
+      id: id, group: Cause.Group(ofPath: id),
       failureClass: try failureClass(root["class"]),
       isLastResort: root["last-resort"]?.text == "true",
       isOpenRepair: root["open-repair"]?.text == "true",
@@ -86,14 +86,27 @@ package struct CauseFile {
     try node.map { node throws(CauseFileError) in try keyword(node, default: .programBug) }
   }
 
-  private func link(_ node: YAMLNode) throws(CauseFileError) -> Cause.Link {
-    try allow(node, ["finding", "strength", "leak", "decisive", "versions"])
+  /// The values of `leak` and `strength`, the older spellings of `counts` and `expected`.
+  private enum Leak: String, CaseIterable { case specific, uncommon, common }
+  private enum Strength: String, CaseIterable { case always, usually, sometimes }
 
+  private func link(_ node: YAMLNode) throws(CauseFileError) -> Cause.Link {
+    if let id = node.text { return Cause.Link(finding: id) }
+    try allow(node, ["finding", "counts", "expected", "decisive", "versions", "strength", "leak"])
+    let isDecisive = node["decisive"]?.text == "true"
+    let leak: Leak = try keyword(node["leak"], default: isDecisive ? .specific : .uncommon)
+    let strength: Strength = try keyword(node["strength"], default: .usually)
+    var count = leak == .specific ? 2 : leak == .common ? 0 : 1
+    if let stated = node["counts"] {
+      guard let number = stated.text.flatMap({ Int($0) }), (0...2).contains(number) else {
+        throw error(at: stated, "expected one of 0, 1, 2")
+      }
+      count = number
+    }
     return Cause.Link(
-      finding: try required(node, "finding"),
-      strength: try keyword(node["strength"], default: .usually),
-      statedLeak: node["leak"] == nil ? nil : try keyword(node["leak"], default: .uncommon),
-      isDecisive: node["decisive"]?.text == "true", versions: try versions(node["versions"]))
+      finding: try required(node, "finding"), count: count,
+      isExpected: strength == .always || node["expected"]?.text == "true", isDecisive: isDecisive,
+      versions: try versions(node["versions"]))
   }
 
   private func refutation(_ node: YAMLNode) throws(CauseFileError) -> Cause.Refutation {

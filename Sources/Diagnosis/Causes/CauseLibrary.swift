@@ -1,3 +1,4 @@
+import Basics
 /// All causes that are known, by id.
 package struct CauseLibrary: Sendable {
   package let causes: [Cause]
@@ -12,27 +13,14 @@ package struct CauseLibrary: Sendable {
 
   /// Whether one cause follows from another, and not the other way round too.
   func isConsequence(_ id: String, of other: String) -> Bool {
-    downstream(of: other).contains { $0.cause.id == id }
-      && !downstream(of: id).contains { $0.cause.id == other }
+    downstream(of: other).contains { $0.id == id }
+      && !downstream(of: id).contains { $0.id == other }
   }
 
-  /// The causes that a cause brings about, with the number of steps between them (1 or 2).
-  func downstream(of id: String) -> [(cause: Cause, distance: Int)] {
-    var seen: Set<String> = [id]
-    var result: [(cause: Cause, distance: Int)] = []
-    var frontier = [id]
-    for distance in 1...2 {
-      var next: [String] = []
-      for current in frontier {
-        for name in byID[current]?.leadsTo ?? [] where seen.insert(name).inserted {
-          if let cause = byID[name] {
-            result.append((cause, distance))
-            next.append(name)
-          }
-        }
-      }
-      frontier = next
-    }
-    return result
+  /// The causes that a cause brings about, in one or two steps.
+  func downstream(of id: String) -> [Cause] {
+    let next = byID[id]?.leadsTo ?? []
+    let all = next + next.flatMap { byID[$0]?.leadsTo ?? [] }
+    return all.distinct().filter { $0 != id }.compactMap { byID[$0] }
   }
 }

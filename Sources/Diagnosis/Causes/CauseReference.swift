@@ -24,7 +24,7 @@ package struct CauseReference: Equatable, Sendable {
   /// The keys whose values are ids of findings.
   private static let findingKeys: Set<String> = [
     "finding", "requires", "refuted-by", "over-when", "risk-when", "when", "unless", "ruled-out-by",
-    "apply-fixes-of",
+    "apply-fixes-of", "evidence",
   ]
 
   private static func all(in node: YAMLNode, key: String) -> [CauseReference] {

@@ -71,7 +71,6 @@ extension CauseScore {
   ) {
     self.init(
       id: id, confidence: confidence,
-      probability: confidence == .confirmed ? Likelihood.confirmed : Likelihood.likely,
       title: title, explanation: "", subjects: service.map { [.service($0)] } ?? [],
       failureClass: failureClass, service: service)
   }

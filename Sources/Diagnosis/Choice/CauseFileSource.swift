@@ -19,7 +19,7 @@ struct CauseFileSource {
     let scored = link == .sameClass ? inIncident(match) : match
     var candidate = Candidate(.possible, link: link, scored)
     (candidate.text, candidate.isServiceCertain) = (matched.text, scored.service != nil)
-    candidate.explains = Set(library.downstream(of: scored.id).map(\.cause.id))
+    candidate.explains = Set(library.downstream(of: scored.id).map(\.id))
     // Without a failing service, it is where its findings want a setting changed.
     let fixes = matched.text.findings(link == .proof ? file?.remedy?.fixesOf ?? [] : [])
     let wanted = fixes.flatMap(\.fixes).map(\.service).first { !$0.isEmpty }
@@ -49,7 +49,13 @@ struct CauseFileSource {
     }
     if state == .recovering, !isStillMisconfigured, library.cause(cause.id)?.isOpenRepair != true {
       cause.confidence = .possible
-      cause.probability = min(cause.probability, Likelihood.maxAfterRestart)
+    }
+    // A program also raises errors on purpose, so a line of another class leaves a bug open.
+    let shown = cause.incident.flatMap { scope.base.decisive[$0]?.failureClass }
+    if cause.isLastResort, cause.failureClass == .programBug, cause.group != .failureClass,
+      shown ?? .programBug != .programBug
+    {
+      cause.confidence = .possible
     }
     return cause
   }

@@ -45,7 +45,7 @@ struct CauseRow {
   var yields: Relation = { _, _ in false }
   /// Whether it makes the other needless; if not, that stays as a further cause.
   var replaces: Relation = { _, _ in true }
-  /// Takes over what the first accepted candidate that it replaces knows.
+  /// Takes over what the best candidate that it replaces knows.
   var inherit: (inout Candidate, _ replaced: Candidate) -> Void = { _, _ in }
   /// Whether its risk is listed although it gives way.
   var staysRisk: Bool = true
@@ -97,7 +97,7 @@ enum CauseTable {
         yields: { !$1.isMereCrash },
         inherit: { own, replaced in
           own.takeEvidence(of: replaced)
-          own.cause.confidence = replaced.cause.confidence
+          if replaced.cause.isAccepted { own.cause.confidence = replaced.cause.confidence }
         })
     case .lastResort:
       CauseRow(

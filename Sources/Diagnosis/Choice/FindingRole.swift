@@ -1,7 +1,7 @@
 import Findings
 
 /// What a finding can show about a failure.
-enum FindingRole {
+enum FindingRole: String {
   /// How the stack is set up. By itself that is a risk, whether the files or the engine state it.
   case setting
   /// That a container runs or has ended, and not why.
@@ -40,9 +40,8 @@ extension Finding {
   var role: FindingRole {
     switch kind {
     case .compose: .setting
-    case .log: .sign
     case .api: .proof
-    case .container: FindingRole.ofContainer[id] ?? .sign
+    case .container, .log: FindingRole.ofContainer[id] ?? .sign
     }
   }
 

@@ -147,7 +147,7 @@ struct MismatchSource {
   /// Whether a cause is only a consequence of the mismatch, such as the client's crash.
   private func follows(_ cause: CauseScore, from mismatch: SettingMismatch) -> Bool {
     cause.failureClass == .programBug && library.cause(cause.id)?.isLastResort == true
-      || library.downstream(of: mismatch.causeID).contains { $0.cause.id == cause.id }
+      || library.downstream(of: mismatch.causeID).contains { $0.id == cause.id }
   }
 
   private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: SettingMismatch) -> Bool {
@@ -185,9 +185,8 @@ struct MismatchSource {
     let mismatch = base.mismatches[index]
     let known = showing.first { $0.supporting.contains(mismatch.kind.id) }
     let id = known?.id ?? mismatch.causeID
-    let probability = confidence == .confirmed ? Likelihood.confirmed : Likelihood.likely
     var cause = CauseScore(
-      id: id, confidence: confidence, probability: max(probability, known?.probability ?? 0),
+      id: id, confidence: confidence,
       title: mismatch.headline, explanation: mismatch.kind.reason)
     if let known { cause.confidence = max(confidence, known.confidence) }
     cause.supporting = ((known?.supporting ?? [mismatch.kind.id]) + showing.flatMap(\.supporting))

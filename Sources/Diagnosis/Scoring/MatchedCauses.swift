@@ -34,10 +34,10 @@ struct MatchedCauses {
     func isGuess(_ cause: CauseScore) -> Bool {
       now.findings(cause.supporting).allSatisfy { $0.values["guess"] != nil }
     }
-    let scorer = CauseScorer(library: library)
-    let scored = scorer.scores(current, now, base)
+    let scored = CauseScorer(library: library, text: text).scores(current)
     (present, guesses) = (scored.filter { !isGuess($0) }.withStopsLast, scored.filter(isGuess))
-    past = scorer.scores(ended, ever, base).filter {
+    let earlier = PassageText(base: base, observations: ever)
+    past = CauseScorer(library: library, text: earlier).scores(ended).filter {
       $0.isAccepted && ever.findings($0.supporting).contains(where: \.isSymptom)
     }
     (self.scope, self.library, self.text) = (scope, library, text)

@@ -1,20 +1,13 @@
 import Findings
 
 extension EvidenceBase {
-  /// The weight of a finding's absence; nil if it could not have been observed.
-  ///
-  /// A missing state (API, compose, inspect) counts fully. A missing log line counts less, since
-  /// logs rotate, and not at all if the log level hides it.
-  func observability(of finding: String) -> Double? {
-    // Any single check may have been refused or too slow, so its absence proves nothing.
-    guard !finding.hasPrefix("check/") else { return nil }
+  /// Whether the input would show a finding, so that its absence means something.
+  func isObservable(_ finding: String) -> Bool {
     let kind = kind(of: finding)
-    guard inputs.contains(kind.rawValue) else { return nil }
-    guard kind == .logs else { return 1 }
-    guard hasWholeLogs else { return nil }
+    // Any single check may have been refused or too slow, so its absence proves nothing.
+    guard !finding.hasPrefix("check/"), inputs.contains(kind.rawValue) else { return false }
     let product = String(finding.prefix { $0 != "/" })
-    guard products[product] != nil, !isHiddenByLevel(finding) else { return nil }
-    return Likelihood.absentLineWeight
+    return kind != .logs || hasWholeLogs && products[product] != nil && !isHiddenByLevel(finding)
   }
 
   /// Whether the log level of the finding's product is too high to show its line.

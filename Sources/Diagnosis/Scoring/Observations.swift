@@ -32,6 +32,12 @@ struct Observations {
 
   func contains(_ pattern: String) -> Bool { !ids(pattern).isEmpty }
 
+  /// Whether a finding is expected, and neither current nor over.
+  func lacks(_ link: Cause.Link) -> Bool {
+    link.isExpected && !link.finding.hasSuffix("/*") && current[link.finding] == nil
+      && ended[link.finding] == nil
+  }
+
   /// The current findings with these ids.
   func findings(_ ids: [String]) -> [Finding] { ids.flatMap { current[$0] ?? [] } }
 

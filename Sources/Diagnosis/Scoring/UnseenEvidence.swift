@@ -15,7 +15,9 @@ struct UnseenEvidence {
   func sentences(for cause: Cause) -> [String] {
     let stated = cause.missing.filter { !base.inputs.contains($0.coverage) }
     let covered = Set(stated.map(\.coverage))
-    let unseen = links(of: cause)
+    let unseen = cause.evidence.filter {
+ base.applies($0) && observations.lacks($0) && !base.isObservable($0.finding)
+ }
     let kinds = InputKind.allCases.filter { kind in
       !base.inputs.contains(kind.rawValue) && !covered.contains(kind.rawValue)
     }
@@ -23,15 +25,6 @@ struct UnseenEvidence {
       sentence(name(kind), unseen.filter { base.kind(of: $0.finding) == kind })
     }
     return stated.map { text.filled($0.text) } + missing + linesHiddenByLevel(unseen)
-  }
-
-  /// Links to findings that are absent and not observable.
-  private func links(of cause: Cause) -> [Cause.Link] {
-    cause.evidence.filter { link in
-      link.strength != .sometimes && !link.finding.hasSuffix("/*") && base.applies(link)
-        && !observations.contains(link.finding) && observations.ended[link.finding] == nil
-        && base.observability(of: link.finding) == nil
-    }
   }
 
   /// Lines that the level of the logs hides.
@@ -48,16 +41,10 @@ struct UnseenEvidence {
 
   private func sentence(_ input: String, _ links: [Cause.Link]) -> String? {
     guard !links.isEmpty else { return nil }
-    let ranked = links.sorted { left, right in
-      let (one, other) = (Self.rank(left), Self.rank(right))
-      return one == other ? left.finding < right.finding : one < other
-    }
+    let ranked = links.sorted { ($1.rank, $0.finding) < ($0.rank, $1.finding) }
     let signs = ranked.map { "\"\(Self.label($0.finding))\"" }.distinct()
     let shown = signs.listed(max: Self.maxSigns)
-    let opposite =
-      ranked.contains { $0.strength == .always }
-      ? ". If that is missing, this cause is unlikely" : ""
-    return "\(input), to look for \(shown)\(opposite)"
+    return "\(input), to look for \(shown). If that is missing, this cause is unlikely"
   }
 
   private func name(_ kind: InputKind) -> String {
@@ -67,12 +54,6 @@ struct UnseenEvidence {
     case .inspect: "docker inspect of the containers"
     case .logs: "the logs of the containers"
     }
-  }
-
-  /// The strongest signs first: specific before common, always before usually.
-  private static func rank(_ link: Cause.Link) -> Int {
-    let leak = Cause.Leak.allCases.firstIndex(of: link.leak) ?? 0
-    return leak * 2 + (link.strength == .always ? 0 : 1)
   }
 
   /// The name of an absent finding: `weaviate/api/several-leaders` as `several leaders`.

@@ -85,6 +85,25 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     (count, first, last, gaps) = (1, number, number, nil)
   }
 
+  /// The line in the words of its last record, if that one names another server port.
+  ///
+  /// Lines that differ in numbers are of one kind, but the address that failed first may be an old one.
+  func updated(by latest: CandidateLine) -> CandidateLine {
+    guard count > 1, latest.serverPorts != serverPorts else { return self }
+    var line = latest
+    (line.count, line.first, line.firstTime, line.gaps) = (count, first, time, gaps)
+    return line
+  }
+
+  /// The ports in words such as `db:5432`, without those that the kernel gives to clients.
+  private var serverPorts: [Int] {
+    messageText.prefix(Self.maxWrittenLength).split { " \"'/,()[]".contains($0) }.compactMap { word in
+      let parts = word.split(separator: ":")
+      guard parts.count == 2, Int(parts[0]) == nil else { return nil }
+      return Int(parts[1]).flatMap { $0 < 32_768 ? $0 : nil }
+    }
+  }
+
   /// Counts it again.
   mutating func repeats(at time: Timestamp?, record: Int, line: Int) {
     count += 1

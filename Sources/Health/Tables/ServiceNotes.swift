@@ -50,6 +50,11 @@ struct ServiceNotes {
     let what =
       if symptom.kind == .failedRequests {
         "has logged \(symptom.count.counting("failed request")) lately"
+      } else if (1..<HealthPolicy.minRepeats).contains(facts.cadence?.attempts ?? 0),
+        symptom.recent.count == symptom.count
+      {
+        // Several lines at one or two moments have no rate.
+        "has logged an error \(symptom.count) times"
       } else if let gap = facts.cadence?.meanGap {
         facts.hasStopped
           ? "logged an error \(symptom.count) times, and has stopped"

@@ -106,6 +106,27 @@ extension SymptomFacts {
         >= (cadence == nil ? HealthPolicy.lastRecords : HealthPolicy.minRepeats)
   }
 
+  /// Whether an excerpt shows failed attempts to reach a peer that do not go on.
+  var isPassingPeerError: Bool {
+    symptom.isAboutPeer && symptom.level < .fatal && !isEstablished && !goesOn
+      && secondsSince ?? 0 >= HealthPolicy.minQuiet
+  }
+
+  /// Whether a series of successes, or a long one of ordinary records, has come since.
+  var hasWorkedOn: Bool {
+    service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
+      || service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.longSeries
+  }
+
+  /// Whether a series of another error has come since.
+  var isOutlasted: Bool {
+    service.symptoms.contains { other in
+      other.level >= .error && !other.isRoutine
+        && other.count(after: symptom.last.record) >= HealthPolicy.minRepeats
+        && other.last.seconds(since: symptom.last) ?? 0 >= HealthPolicy.minQuiet
+    }
+  }
+
   /// Whether the service has worked since a single line that says nothing about its whole run.
   var isLeftBehind: Bool {
     isEstablished && !symptom.isRoutine && !lastsForRun && (isFollowedByWork || isFarBack)

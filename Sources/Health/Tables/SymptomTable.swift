@@ -94,6 +94,10 @@ enum SymptomTable {
     Row("served-since-restart", .past) { $0.isServedSinceRestart || $0.hasWorkedSinceServerReady },
     // `relation "items" does not exist` 41 times, and none since the repair.
     Row("stopped", .over) { $0.hasStopped && $0.isShownOver },
+    // Two refusals in a client's first seconds, then a minute of ordinary work.
+    Row("start-then-work", .startup) { $0.isPassingPeerError && $0.isOfStart && $0.hasWorkedOn },
+    // Two refusals while the upstream restarts; the requests after them fail for another reason.
+    Row("outlasted", .past) { $0.isPassingPeerError && $0.isOutlasted },
     // `could not translate host name "postgres"`, then a restart, and nothing since.
     Row("not-retried", .awaitingRetry) { $0.awaitsRetry },
 

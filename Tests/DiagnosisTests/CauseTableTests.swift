@@ -1,0 +1,62 @@
+import Findings
+import Testing
+
+@testable import Diagnosis
+
+@Suite struct CauseTableTests {
+  private static func candidate(
+    _ ground: CauseGround, in incident: String? = "api", link: Candidate.Link? = .sameClass,
+    _ failureClass: FailureClass? = nil
+  ) -> Candidate {
+    var cause = CauseScore(observed: ground.rawValue, "", service: "api", failureClass: failureClass)
+    cause.incident = incident
+    var candidate = Candidate(ground, link: link, cause)
+    candidate.risk = Risk(pending: cause.id, "", command: nil)
+    return candidate
+  }
+
+  private static func chosen(_ candidates: Candidate...) -> [CauseGround] {
+    CauseChoice(among: candidates).chosen.map(\.ground)
+  }
+
+  @Test func theOrderOfTheSourcesDoesNotMatter() {
+    let (edit, file) = (Self.candidate(.pendingEdit), Self.candidate(.causeFile))
+    #expect(Self.chosen(edit, file) == [.pendingEdit])
+    #expect(Self.chosen(file, edit) == [.pendingEdit])
+  }
+
+  @Test(arguments: [(FailureClass.moduleMissing, CauseGround.oldImage), (.diskFull, .causeFile)])
+  func anOldImageGivesWayToAClassThatSourceCannotGive(shown: FailureClass, winner: CauseGround) {
+    #expect(Self.chosen(Self.candidate(.oldImage), Self.candidate(.causeFile, shown)) == [winner])
+  }
+
+  @Test(arguments: CauseGround.allCases) func withoutALinkACandidateIsARisk(ground: CauseGround) {
+    let choice = CauseChoice(among: [Self.candidate(ground, link: nil)])
+    #expect(choice.chosen.isEmpty)
+    #expect(choice.risks.map(\.id) == [ground.rawValue])
+  }
+
+  @Test(arguments: CauseGround.allCases) func onlyAProofNeedsNoIncident(ground: CauseGround) {
+    #expect(Self.chosen(Self.candidate(ground, in: nil)).isEmpty)
+    #expect(Self.chosen(Self.candidate(ground, in: nil, link: .proof)) == [ground])
+  }
+
+  @Test(arguments: CauseGround.allCases) func anIgnoredCandidateIsNotListed(ground: CauseGround) {
+    let choice = CauseChoice(among: [Self.candidate(ground)]) { _ in true }
+    #expect(choice.chosen.isEmpty && choice.risks.isEmpty)
+  }
+
+  @Test func onlyAnOpenRepairReplacesTheCauseOfAnotherIncident() {
+    let other = Self.candidate(.causeFile, in: "db")
+    #expect(Self.chosen(Self.candidate(.openRepair), other) == [.openRepair])
+    #expect(Self.chosen(Self.candidate(.pendingEdit), other) == [.pendingEdit, .causeFile])
+  }
+
+  @Test func theExplanationNamesTheRowAndWhatWasPassedOver() {
+    let choice = CauseChoice(among: [Self.candidate(.pendingEdit), Self.candidate(.mismatch)])
+    let lines = choice.explanation(of: "mismatch")
+    #expect(lines.first == "mismatch [mismatch]: chosen")
+    #expect(lines.last == "  pending-edit [pending-edit]: passed over, since it gives way to mismatch")
+    #expect(choice.explanation(of: "own-code").isEmpty)
+  }
+}
