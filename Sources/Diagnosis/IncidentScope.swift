@@ -32,7 +32,7 @@ struct IncidentScope {
     let refuted = whole.refutedFindings
     base.findings = FindingSet(
       whole.findings.all.filter { finding in
-        guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding) else { return false }
+        guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding), !whole.isNotInForce(finding) else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
         }
@@ -114,6 +114,20 @@ struct IncidentScope {
 }
 
 extension EvidenceBase {
+  /// For a restriction in the files, the finding of a container that has it.
+  private static let restrictions: [String: String] = [
+    "compose/cpu-limit-low": "cpu-limit", "compose/pids-limit-low": "pids-limit",
+    "compose/ulimit-nofile-low": "nofile-limit", "compose/shm-small": "shm-limit",
+    "compose/cap-drop-needed": "capabilities-dropped", "compose/read-only-root": "read-only-rootfs",
+  ]
+
+  /// Whether the files restrict a service in a way that its container is not restricted.
+  fileprivate func isNotInForce(_ finding: Finding) -> Bool {
+    guard let name = Self.restrictions[finding.id] else { return false }
+    return services.contains { $0.service == finding.service && $0.container != nil }
+      && findings.finding("container/" + name, about: finding.subject) == nil
+  }
+
   /// Whether a finding is about variables without a value, none of which an error names.
   fileprivate func isUnrelatedVariable(_ finding: Finding) -> Bool {
     guard finding.role == .setting, finding.id.contains("/variable-") else { return false }

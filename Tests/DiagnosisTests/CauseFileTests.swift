@@ -23,9 +23,8 @@ import Testing
           versions: ">=1.2"
       requires: [[a, b], [c]]
       """)
-    #expect(cause.prior == .frequent)
-    #expect(cause.evidence.map(\.strength) == [.always, .sometimes])
-    #expect(cause.evidence.map(\.leak) == [.specific, .common])
+    #expect(cause.evidence.map(\.isExpected) == [true, false])
+    #expect(cause.evidence.map(\.count) == [2, 0])
     #expect(cause.evidence.map(\.isDecisive) == [true, false])
     #expect(cause.evidence[1].versions?.text == ">=1.2")
     #expect(cause.requires == [["a", "b"], ["c"]])
@@ -48,7 +47,7 @@ import Testing
   @Test(
     arguments: [
       ("title: x\ncolour: red", 2, "unknown key `colour`"),
-      ("prior: often\ntitle: x", 1, "expected one of rare, normal, frequent"),
+      ("evidence: [{finding: f, counts: 3}]\ntitle: x", 1, "expected one of 0, 1, 2"),
       ("evidence: []", 1, "`title` is missing"),
       ("title: x\nevidence:\n  - strength: always", 3, "`finding` is missing"),
       ("title: x\nevidence:\n  - finding: a\n    versions: newer", 4, "no version range"),

@@ -1,0 +1,124 @@
+import Foundation
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// An incident needs a symptom, and a cause needs a link to it.
+@Suite struct CauseLinkTests {
+  private static func causes(_ report: [String: Any]) -> [String] {
+    (report["causes"] as? [[String: Any]] ?? []).filter { $0["guess"] as? Bool != true }
+      .compactMap { $0["id"] as? String }
+  }
+
+  @Test(arguments: [true, false]) func aFinishedJobSharesNoVolume(isJob: Bool) throws {
+    let data = "/var/lib/postgresql/data"
+    let server = "image: postgres:16, volumes: ['/srv/x:\(data)']"
+    var stack = MadeStack()
+    stack.files["compose.yaml"] = """
+      services:
+        db: {\(server), environment: [POSTGRES_PASSWORD=a]}
+        other: {\(server), command: \(isJob ? "chown -R postgres \(data)" : "postgres")}
+      """
+    stack.add("db", image: "postgres:16", mounting: data)
+    stack.add("other", image: "postgres:16", exit: isJob ? 0 : 1, mounting: data)
+    stack.log("db", at: 2, "LOG:  database system is ready to accept connections")
+    if !isJob { stack.log("other", at: 3, #"FATAL:  lock file "postmaster.pid" already exists"#) }
+    #expect(try stack.verdict() == (isJob ? "HEALTHY" : "FAULTY"))
+    #expect(try stack.report("--json").contains("volume-shared") == !isJob)
+  }
+
+  @Test(arguments: [("KeyError: 'REGION'", true), ("KeyError: 'price'", false), ("bye", false)])
+  func anUnsetVariableIsTheCauseOnlyIfTheCrashNamesIt(line: String, isCause: Bool) throws {
+    var stack = MadeStack()
+    stack.files["compose.yaml"] = "services:\n  api: {image: shop, environment: [REGION]}\n"
+    stack.add("api", exit: 1)
+    stack.log("api", at: 1, line)
+    #expect((Self.causes(try stack.json()).first == "docker/env-missing") == isCause)
+  }
+
+  @Test func aPortFromTheShellIsNotCalledUnset() throws {
+    var stack = MadeStack()
+    stack.files["compose.yaml"] = "services:\n  api: {image: shop, ports: ['${PORT}:80']}\n"
+    stack.add("api", exit: 1)
+    stack.log("api", at: 1, "FATAL: the till is closed")
+    #expect(try stack.report().contains("the till is closed"))
+    #expect(try !stack.report("--json").contains("variable-unset"))
+  }
+
+  // MARK: Logs alone
+
+  private static func report(ofLog lines: [String]) throws -> String {
+    let folder = try TemporaryFolder()
+    try folder.write("web.log", lines.enumerated().map { "\(MadeStack.time($0 * 2)) \($1)\n" }.joined())
+    return withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path, "--width", "1000"]).output
+    }
+  }
+
+  private static func refusals(_ count: Int, port: Int = 7000) -> [String] {
+    Array(repeating: "ERROR dial tcp 10.1.0.3:\(port): connect: connection refused", count: count)
+  }
+
+  @Test(arguments: [0, 30]) func refusalsAtTheStartAreOverOnceWorkFollows(work: Int) throws {
+    let lines = Self.refusals(2) + (0..<work).map { "INFO stored order \($0)" }
+    #expect(try Self.report(ofLog: lines).contains("connection refused") == (work == 0))
+  }
+
+  @Test func anErrorThatGoesOnOutranksOneThatStopped() throws {
+    let errors = Array(repeating: "ERROR the till is closed", count: 12)
+    #expect(try !Self.report(ofLog: Self.refusals(2) + errors).contains("refused"))
+    #expect(try Self.report(ofLog: errors + Self.refusals(4)).contains("refused"))
+  }
+
+  @Test func theAddressThatStillFailsIsNamed() throws {
+    let report = try Self.report(ofLog: Self.refusals(1) + Self.refusals(9, port: 7100))
+    #expect(report.contains(":7100") && !report.contains(":7000"))
+  }
+
+  // MARK: All recordings
+
+  private static let recordings: [URL] =
+    [Repository.samples, Repository.shared?.appending(path: "recordings")].compactMap { $0 }
+    .flatMap {
+      (try? FileManager.default.contentsOfDirectory(at: $0, includingPropertiesForKeys: nil)) ?? []
+    }.filter { FileManager.default.fileExists(atPath: $0.path + "/docker-compose.yaml") }
+    .sorted { $0.path < $1.path }
+
+  private static func answer(_ path: String) throws -> (verdict: String?, cause: String?) {
+    let text = AnalyzeCommand.run(arguments: [path, "--json", "--no-redact"]).output
+    let report = try #require(JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])
+    return (report["verdict"] as? String, causes(report).first)
+  }
+
+  @Test(arguments: recordings) func theExplanationAgreesWithTheReport(recording: URL) throws {
+    let first = try Self.answer(recording.path).cause
+    let id = first ?? "docker/env-missing"
+    let outcome = AnalyzeCommand.run(arguments: [recording.path, "--no-redact", "--explain", id])
+    let lines = (outcome.output + outcome.errors).split(separator: "\n")
+    #expect(lines.contains { $0.hasPrefix(id + " [") && $0.hasSuffix("chosen") } == (first != nil))
+  }
+
+  private static let risks: [(key: String, value: String)] = [
+    ("labels", "['team=${TEAM}']"), ("dns_search", "${SEARCH_DOMAIN}"), ("cpus", "0.1"),
+    ("stop_signal", "SIGKILL"), ("pids_limit", "12"), ("shm_size", "1m"), ("read_only", "true"),
+    ("ulimits", "{nofile: 32}"), ("cap_drop", "[ALL]"),
+  ]
+
+  @Test(arguments: recordings.indices) func aRiskChangesNeitherVerdictNorCause(seed: Int) throws {
+    var generator = SeededGenerator(seed: seed)
+    let (recording, folder) = (Self.recordings[seed].path, try TemporaryFolder())
+    try folder.shell("cp -R '\(recording)/.' . && chmod -R u+w .")
+    let text = try String(contentsOfFile: recording + "/docker-compose.yaml", encoding: .utf8)
+    var lines = text.components(separatedBy: "\n")
+    let unused = Self.risks.filter { !text.contains($0.key) }
+    let images = lines.indices.filter { lines[$0].drop { $0 == " " }.hasPrefix("image:") }
+    let (picked, place) = (unused.randomElement(using: &generator), images.randomElement(using: &generator))
+    let (risk, index) = (try #require(picked), try #require(place))
+    lines.insert("\(lines[index].prefix { $0 == " " })\(risk.key): \(risk.value)", at: index)
+    try folder.write("docker-compose.yaml", lines.joined(separator: "\n"))
+    let (before, after) = (try Self.answer(recording), try Self.answer(folder.path))
+    withExtendedLifetime(folder) {}
+    #expect(before == after, "\(recording) with \(risk.key)")
+  }
+}
