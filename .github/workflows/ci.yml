@@ -7,14 +7,14 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 75
     container:
       image: swift:6.3
       options: --privileged
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - run: apt-get update -qq && apt-get install -y -qq python3 python3-yaml python3-jsonschema curl
+      - run: apt-get update -qq && apt-get install -y -qq python3 python3-venv python3-yaml python3-jsonschema curl
       - run: .ci/run
   macos:
     runs-on: macos-26
