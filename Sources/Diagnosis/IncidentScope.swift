@@ -32,7 +32,9 @@ struct IncidentScope {
     let refuted = whole.refutedFindings
     base.findings = FindingSet(
       whole.findings.all.filter { finding in
-        guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding), !whole.isNotInForce(finding) else { return false }
+        guard !refuted.contains(finding), !whole.isUnrelatedVariable(finding),
+          !whole.isNotInForce(finding)
+        else { return false }
         guard let name = finding.service else {
           return isMain || finding.kind == .compose || finding.kind == .container
         }

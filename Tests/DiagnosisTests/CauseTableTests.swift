@@ -8,7 +8,8 @@ import Testing
     _ ground: CauseGround, in incident: String? = "api", link: Candidate.Link? = .sameClass,
     _ failureClass: FailureClass? = nil
   ) -> Candidate {
-    var cause = CauseScore(observed: ground.rawValue, "", service: "api", failureClass: failureClass)
+    var cause = CauseScore(
+      observed: ground.rawValue, "", service: "api", failureClass: failureClass)
     cause.incident = incident
     var candidate = Candidate(ground, link: link, cause)
     candidate.risk = Risk(pending: cause.id, "", command: nil)
@@ -56,7 +57,8 @@ import Testing
     let choice = CauseChoice(among: [Self.candidate(.pendingEdit), Self.candidate(.mismatch)])
     let lines = choice.explanation(of: "mismatch")
     #expect(lines.first == "mismatch [mismatch]: chosen")
-    #expect(lines.last == "  pending-edit [pending-edit]: passed over, since it gives way to mismatch")
+    #expect(
+      lines.last == "  pending-edit [pending-edit]: passed over, since it gives way to mismatch")
     #expect(choice.explanation(of: "own-code").isEmpty)
   }
 }

@@ -17,7 +17,7 @@ import Testing
   {
     let causes = remedies.map {
       CauseScore(
-        id: $0.cause, confidence: .likely, probability: 1, title: "", explanation: "",
+        id: $0.cause, confidence: .likely, title: "", explanation: "",
         incident: "db")
     }
     let assessment = Assessment(verdict: .faulty, summary: "", causes: causes, remedies: remedies)

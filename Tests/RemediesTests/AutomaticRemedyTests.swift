@@ -94,7 +94,7 @@ import Testing
   @Test(arguments: [("a/b", RepairProgress.Outcome.notRepaired), ("c/d", .otherFault)])
   func aFaultWithAnotherCauseIsToldApart(id: String, outcome: RepairProgress.Outcome) {
     var progress = Self.progress(timeout: 60)
-    let cause = CauseScore(id: id, confidence: .likely, probability: 1, title: "", explanation: "")
+    let cause = CauseScore(id: id, confidence: .likely, title: "", explanation: "")
     let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
     #expect([0.0, 30].map { progress.observe(faulty, after: $0) } == [nil, outcome])
   }
@@ -102,7 +102,7 @@ import Testing
   @Test(arguments: [("client", true), ("db", true), ("worker", false)])
   func aCauseStaysTheSameInAServiceThatWasRepaired(root: String, isSame: Bool) {
     var cause = CauseScore(
-      id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "")
+      id: "a/b", confidence: .likely, title: "", explanation: "")
     cause.incident = root
     let repaired = RepairedCause(id: "a/b", incident: "client", repairedServices: ["db"])
     #expect(repaired.matches(cause) == isSame)
@@ -114,7 +114,7 @@ import Testing
   {
     var progress = Self.progress(timeout: 60)
     let cause = CauseScore(
-      id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "",
+      id: "a/b", confidence: .likely, title: "", explanation: "",
       last: Timestamp(nanoseconds: lastError))
     for index in 0...20 {
       let assessment = Assessment(

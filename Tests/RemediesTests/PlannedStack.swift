@@ -68,7 +68,7 @@ struct PlannedStack {
     stack.composeFile = "compose.yaml"
     stack.project = "shop"
     var cause = CauseScore(
-      id: id, confidence: .likely, probability: 0.9, title: "", explanation: "",
+      id: id, confidence: .likely, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
     let model = model
     cause.mismatch = model.mismatches.ofSettings.firstIndex {

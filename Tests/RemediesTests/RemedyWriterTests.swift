@@ -12,7 +12,7 @@ import Testing
     base.stack.composeFile = file
     let plan = Cause.RemedyPlan(title: "Repair it", steps: steps)
     let score = CauseScore(
-      id: "db/broken", confidence: .likely, probability: 1, title: "It is broken", explanation: "",
+      id: "db/broken", confidence: .likely, title: "It is broken", explanation: "",
       subjects: [.service("db")])
     return RemedyWriter().remedy(
       plan, for: score, PassageText(base: base, observations: Observations(base))
@@ -50,7 +50,7 @@ import Testing
     let plan = Cause.RemedyPlan(
       title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])
     let score = CauseScore(
-      id: "a/b", confidence: .likely, probability: 1, title: "", explanation: "")
+      id: "a/b", confidence: .likely, title: "", explanation: "")
     let remedy = RemedyWriter().remedy(
       plan, for: score, PassageText(base: base, observations: Observations(base)))
     #expect(remedy.operations.first?.savesData == true)

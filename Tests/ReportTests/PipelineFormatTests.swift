@@ -52,7 +52,7 @@ import FoundationXML
         verdict: .faulty, summary: "",
         causes: [
           CauseScore(
-            id: "c", confidence: .likely, probability: 0.8, title: "c", explanation: "",
+            id: "c", confidence: .likely, title: "c", explanation: "",
             supporting: findings.map(\.id))
         ]), findings: findings)
     let text = SARIFRenderer().render(report)

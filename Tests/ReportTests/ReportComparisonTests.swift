@@ -8,7 +8,7 @@ import Testing
 @Suite struct ReportComparisonTests {
   private static func cause(_ id: String, _ confidence: Confidence = .likely) -> CauseScore {
     CauseScore(
-      id: id, confidence: confidence, probability: confidence == .confirmed ? 0.97 : 0.7,
+      id: id, confidence: confidence,
       title: "Cause \(id)", explanation: "")
   }
 

@@ -126,7 +126,7 @@ extension TriageReport {
         verdict: .unknown, summary: "Cannot say: " + text,
         causes: [
           CauseScore(
-            id: "app/" + name, confidence: .possible, probability: .nan, title: text,
+            id: "app/" + name, confidence: .possible, title: text,
             explanation: text + "\n\n" + text, subjects: [.service(name)],
             supporting: ["app/hostile"],
             missing: [text], rivals: [CauseScore.Rival(id: name, separatedBy: text)])
@@ -203,7 +203,7 @@ extension TriageReport {
 
 extension CauseScore {
   fileprivate static let raftNotJoined = CauseScore(
-    id: "weaviate/raft-not-joined", confidence: .confirmed, probability: 0.98,
+    id: "weaviate/raft-not-joined", confidence: .confirmed,
     title: "The nodes never joined one RAFT cluster",
     explanation: """
       RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are not set, so on this version (1.32.5) every node \

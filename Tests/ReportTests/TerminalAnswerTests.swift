@@ -14,7 +14,7 @@ extension TriageReport {
         + "server at \"db\" (172.28.0.2), port 5432, attempt 5 of 5, pool primary, failed: FATAL: "
         + "password authentication failed for user \"orders\"")
     var cause = CauseScore(
-      id: "postgres/auth-failed", confidence: .confirmed, probability: 0.99,
+      id: "postgres/auth-failed", confidence: .confirmed,
       title: "The password for PostgreSQL is wrong", explanation: "The server refuses the login.",
       subjects: [.service("api"), .service("db")],
       supporting: ["postgres/auth-failed", "compose/credentials-differ"], objects: ["orders"])

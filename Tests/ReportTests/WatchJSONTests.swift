@@ -31,7 +31,7 @@ import Testing
   @Test func aDiagnosisHasVerdictAndCauses() throws {
     var redactor: Redactor?
     let cause = CauseScore(
-      id: "x/y", confidence: .likely, probability: 0.9, title: "It is so", explanation: "")
+      id: "x/y", confidence: .likely, title: "It is so", explanation: "")
     let assessment = Assessment(verdict: .faulty, summary: "It is so.", causes: [cause])
     let diagnosis = WatchDiagnosis(
       assessment, failureSummaries: ["api ends with 3"], isTakenDown: false, time: nil, since: nil,

@@ -2,20 +2,12 @@ title: 'A server advertises an unreachable address'
 explanation: >-
   After the first connection, the server sends its clients to its advertised address, which they
   cannot reach. Usually that is localhost, an internal name or a wrong port.
-prior: normal
 class: listens-elsewhere
 evidence:
-  - finding: kafka/advertised-loopback
-    strength: sometimes
-    decisive: true
-  - finding: kafka/advertised-unreachable
-    strength: sometimes
-  - finding: kafka/advertised-meta-address
-    strength: sometimes
-    leak: specific
-  - finding: compose/kafka-advertises-localhost
-    strength: sometimes
-    leak: specific
+  - {finding: kafka/advertised-loopback, decisive: true}
+  - kafka/advertised-unreachable
+  - {finding: kafka/advertised-meta-address, counts: 2}
+  - {finding: compose/kafka-advertises-localhost, counts: 2}
 requires:
   - kafka/advertised-loopback
   - kafka/advertised-meta-address

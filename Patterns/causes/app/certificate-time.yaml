@@ -2,13 +2,10 @@ title: 'A certificate has expired or is not valid yet'
 explanation: >-
   The client compares the certificate's dates with its own clock. Either the certificate needs
   renewal, or a clock is wrong.
-prior: normal
 class: tls
 at-server: true
 evidence:
-  - finding: tls/time
-    strength: always
-    decisive: true
+  - {finding: tls/time, decisive: true, expected: true}
 requires:
   - tls/time
 leads-to:

@@ -2,31 +2,16 @@ title: 'The start command has a wrong file or option'
 explanation: >-
   The program starts, but does not find the script, jar or module that it should run, or does not
   know a flag. The file may be at another path in the image.
-prior: normal
 class: start-command-broken
 evidence:
-  - finding: python/entry-file-missing
-    strength: sometimes
-    decisive: true
-  - finding: node/entry-file-missing
-    strength: sometimes
-    decisive: true
-  - finding: java/main-missing
-    strength: sometimes
-    decisive: true
-  - finding: shell/script-missing
-    strength: sometimes
-    decisive: true
-  - finding: dotnet/entry-missing
-    strength: sometimes
-    decisive: true
-  - finding: go/flag-unknown
-    strength: sometimes
-  - finding: container/exit-127
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: python/entry-file-missing, decisive: true}
+  - {finding: node/entry-file-missing, decisive: true}
+  - {finding: java/main-missing, decisive: true}
+  - {finding: shell/script-missing, decisive: true}
+  - {finding: dotnet/entry-missing, decisive: true}
+  - go/flag-unknown
+  - container/exit-127
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - python/entry-file-missing
   - node/entry-file-missing

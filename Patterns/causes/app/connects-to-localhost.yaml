@@ -2,18 +2,11 @@ title: 'A client connects to localhost, not the server'
 explanation: >-
   Inside a container, localhost is the container itself. To reach another service, use its service
   name.
-prior: frequent
 class: connection-refused
 evidence:
-  - finding: container/peer-is-self
-    strength: usually
-    decisive: true
-  - finding: compose/localhost-peer
-    strength: usually
-    leak: specific
-  - finding: app/refused
-    strength: sometimes
-    leak: common
+  - {finding: container/peer-is-self, decisive: true}
+  - {finding: compose/localhost-peer, counts: 2}
+  - {finding: app/refused, counts: 0}
 requires:
   - [container/peer-is-self, compose/localhost-peer]
   - [container/peer-is-self, app/refused]

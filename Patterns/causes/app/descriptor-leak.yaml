@@ -1,12 +1,9 @@
 title: 'The program leaks file descriptors'
 explanation: >-
   The number of open files grows until it reaches the limit. A higher limit only delays the failure.
-prior: normal
 class: limit-reached
 evidence:
-  - finding: app/too-many-open-files
-    strength: always
-    leak: specific
+  - {finding: app/too-many-open-files, counts: 2, expected: true}
 requires:
   - app/too-many-open-files
 refuted-by:

@@ -2,22 +2,14 @@ title: 'A required file is missing'
 explanation: >-
   The program looks for a file at a path where there is none. The path is wrong, or the file was
   neither copied into the image nor mounted.
-prior: normal
 class: file-missing
 evidence:
-  - finding: app/file-missing
-    strength: usually
-    leak: uncommon
-  - finding: container/missing-in-image
-    strength: sometimes
-  - finding: container/exited-nonzero
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-  - finding: nginx/config-file-missing
-    strength: sometimes
-  - finding: postgres/certificate-unusable
-    strength: sometimes
+  - app/file-missing
+  - container/missing-in-image
+  - container/exited-nonzero
+  - container/restart-loop
+  - nginx/config-file-missing
+  - postgres/certificate-unusable
 requires:
   - app/file-missing
 leads-to:

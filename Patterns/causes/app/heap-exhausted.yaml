@@ -8,39 +8,19 @@ explanation:
     text: >-
       The system refused it more memory; the program reached no limit of its own. Either the
       container or the user has a memory limit, or the host is out of memory.
-prior: normal
 class: out-of-memory
 evidence:
-  - finding: node/heap-exhausted
-    strength: sometimes
-    decisive: true
-  - finding: java/heap-exhausted
-    strength: sometimes
-    decisive: true
-  - finding: php/memory-limit
-    strength: sometimes
-    decisive: true
-  - finding: dotnet/out-of-memory
-    strength: sometimes
-    leak: specific
-  - finding: go/out-of-memory
-    strength: sometimes
-    leak: specific
-  - finding: python/memory-error
-    strength: sometimes
-    leak: specific
-  - finding: java/host-memory
-    strength: sometimes
-    leak: specific
-  - finding: compose/heap-small
-    strength: sometimes
-    leak: specific
-  - finding: container/exit-134
-    strength: sometimes
-  - finding: container/exit-139
-    strength: sometimes
-  - finding: elasticsearch/circuit-breaker
-    strength: sometimes
+  - {finding: node/heap-exhausted, decisive: true}
+  - {finding: java/heap-exhausted, decisive: true}
+  - {finding: php/memory-limit, decisive: true}
+  - {finding: dotnet/out-of-memory, counts: 2}
+  - {finding: go/out-of-memory, counts: 2}
+  - {finding: python/memory-error, counts: 2}
+  - {finding: java/host-memory, counts: 2}
+  - {finding: compose/heap-small, counts: 2}
+  - container/exit-134
+  - container/exit-139
+  - elasticsearch/circuit-breaker
 requires:
   - node/heap-exhausted
   - java/heap-exhausted

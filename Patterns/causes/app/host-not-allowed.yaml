@@ -2,18 +2,11 @@ title: 'ALLOWED_HOSTS lacks the name that clients use'
 explanation: >-
   The application answers 400 to a request whose Host header is not in its list. Django logs no
   reason for it when DEBUG is off.
-prior: normal
 class: refused-by-policy
 evidence:
-  - finding: compose/host-not-allowed
-    strength: always
-    leak: specific
-  - finding: http/requests-refused
-    strength: always
-    leak: uncommon
-  - finding: http/status-400
-    strength: always
-    leak: uncommon
+  - {finding: compose/host-not-allowed, counts: 2, expected: true}
+  - {finding: http/requests-refused, expected: true}
+  - {finding: http/status-400, expected: true}
 requires:
   - [compose/host-not-allowed]
   - [http/requests-refused]

@@ -2,39 +2,18 @@ title: 'The server accepts only local connections'
 explanation: >-
   Other containers and published ports connect to the container's network address. A server that
   serves only 127.0.0.1 refuses them.
-prior: normal
 class: listens-elsewhere
 evidence:
-  - finding: container/published-port-on-loopback
-    strength: sometimes
-    decisive: true
-  - finding: container/peer-listens-on-loopback
-    strength: usually
-    decisive: true
-  - finding: container/peer-refuses
-    strength: sometimes
-    leak: uncommon
-  - finding: postgres/listening-loopback
-    strength: sometimes
-    leak: specific
-  - finding: compose/listens-on-loopback
-    strength: sometimes
-    leak: specific
-  - finding: redis/protected-mode
-    strength: sometimes
-    leak: specific
-  - finding: nginx/upstream-refused
-    strength: sometimes
-    leak: common
-  - finding: app/refused
-    strength: sometimes
-    leak: common
-  - finding: check/loopback-only
-    strength: sometimes
-    leak: specific
-  - finding: check/published-port-on-loopback
-    strength: sometimes
-    leak: specific
+  - {finding: container/published-port-on-loopback, decisive: true}
+  - {finding: container/peer-listens-on-loopback, decisive: true}
+  - container/peer-refuses
+  - {finding: postgres/listening-loopback, counts: 2}
+  - {finding: compose/listens-on-loopback, counts: 2}
+  - {finding: redis/protected-mode, counts: 2}
+  - {finding: nginx/upstream-refused, counts: 0}
+  - {finding: app/refused, counts: 0}
+  - {finding: check/loopback-only, counts: 2}
+  - {finding: check/published-port-on-loopback, counts: 2}
 requires:
   - [container/peer-listens-on-loopback, container/published-port-on-loopback, postgres/listening-loopback, compose/listens-on-loopback, redis/protected-mode]
   - [container/peer-listens-on-loopback, container/published-port-on-loopback, container/peer-refuses, redis/protected-mode, app/refused, nginx/upstream-refused]

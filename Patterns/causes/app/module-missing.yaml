@@ -2,38 +2,18 @@ title: 'The image lacks a module or library'
 explanation: >-
   The build did not install it, or installed it for another interpreter. A system library may be
   missing from the base image.
-prior: normal
 class: module-missing
 evidence:
-  - finding: python/module-missing
-    strength: sometimes
-    decisive: true
-  - finding: node/module-missing
-    strength: sometimes
-    decisive: true
-  - finding: ruby/gem-missing
-    strength: sometimes
-    decisive: true
-  - finding: shell/library-missing
-    strength: sometimes
-    decisive: true
-  - finding: php/class-missing
-    strength: sometimes
-    decisive: true
-  - finding: java/class-missing
-    strength: sometimes
-    leak: specific
-  - finding: dotnet/assembly-missing
-    strength: sometimes
-    leak: specific
-  - finding: dotnet/icu-missing
-    strength: sometimes
-    leak: specific
-  - finding: node/native-module
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: python/module-missing, decisive: true}
+  - {finding: node/module-missing, decisive: true}
+  - {finding: ruby/gem-missing, decisive: true}
+  - {finding: shell/library-missing, decisive: true}
+  - {finding: php/class-missing, decisive: true}
+  - {finding: java/class-missing, counts: 2}
+  - {finding: dotnet/assembly-missing, counts: 2}
+  - {finding: dotnet/icu-missing, counts: 2}
+  - node/native-module
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - python/module-missing
   - node/module-missing

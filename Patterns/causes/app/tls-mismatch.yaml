@@ -2,24 +2,13 @@ title: 'Client and server disagree on TLS'
 explanation: >-
   Either only one side uses TLS, or the two have no TLS version or cipher in common. The connection
   fails before any request is handled.
-prior: normal
 class: protocol-mismatch
 evidence:
-  - finding: tls/plain-peer
-    strength: sometimes
-    decisive: true
-  - finding: tls/plain-client
-    strength: sometimes
-    leak: uncommon
-  - finding: tls/protocol
-    strength: sometimes
-    leak: uncommon
-  - finding: nginx/upstream-tls-failed
-    strength: sometimes
-    leak: specific
-  - finding: elasticsearch/plain-to-tls
-    strength: sometimes
-    decisive: true
+  - {finding: tls/plain-peer, decisive: true}
+  - tls/plain-client
+  - tls/protocol
+  - {finding: nginx/upstream-tls-failed, counts: 2}
+  - {finding: elasticsearch/plain-to-tls, decisive: true}
 requires:
   - tls/plain-peer
   - tls/plain-client

@@ -3,18 +3,11 @@ explanation: >-
   The certificate was signed by an authority (CA) that the other side does not know, or was issued
   for another host name. Common reasons are a self-signed certificate, a private CA, an incomplete
   chain, or an image without CA certificates.
-prior: normal
 class: tls
 evidence:
-  - finding: tls/untrusted
-    strength: always
-    decisive: true
-  - finding: nginx/upstream-certificate
-    strength: sometimes
-    leak: specific
-  - finding: tls/name-mismatch
-    strength: sometimes
-    leak: specific
+  - {finding: tls/untrusted, decisive: true, expected: true}
+  - {finding: nginx/upstream-certificate, counts: 2}
+  - {finding: tls/name-mismatch, counts: 2}
 requires:
   - tls/untrusted
   - nginx/upstream-certificate

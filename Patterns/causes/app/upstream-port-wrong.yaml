@@ -2,30 +2,16 @@ title: 'A client connects to the wrong port'
 explanation: >-
   The service is running, but it listens on a different port. Containers must connect to the
   container port, not to the published port.
-prior: normal
 class: connection-refused
 evidence:
-  - finding: haproxy/check-refused
-    strength: sometimes
-  - finding: haproxy/no-server
-    strength: sometimes
-  - finding: container/peer-refuses
-    strength: sometimes
-  - finding: container/peer-listens-elsewhere
-    strength: sometimes
-    decisive: true
-  - finding: container/peer-port-not-exposed
-    strength: sometimes
-    leak: specific
-  - finding: compose/peer-port-differs
-    strength: sometimes
-    leak: specific
-  - finding: app/refused
-    strength: usually
-    leak: uncommon
-  - finding: check/port-closed
-    strength: sometimes
-    leak: specific
+  - haproxy/check-refused
+  - haproxy/no-server
+  - container/peer-refuses
+  - {finding: container/peer-listens-elsewhere, decisive: true}
+  - {finding: container/peer-port-not-exposed, counts: 2}
+  - {finding: compose/peer-port-differs, counts: 2}
+  - app/refused
+  - {finding: check/port-closed, counts: 2}
 requires:
   - [container/peer-listens-elsewhere, compose/peer-port-differs, container/peer-port-not-exposed, haproxy/check-refused]
   - [app/refused, app/unreachable, haproxy/check-refused]

@@ -5,17 +5,11 @@ explanation:
   - when: [python/worker-timeout]
     text: >-
       If gunicorn adds "Perhaps out of memory?", that is only a guess.
-prior: normal
 class: peer-unreachable
 evidence:
-  - finding: python/worker-timeout
-    strength: always
-    decisive: true
-  - finding: php/time-limit
-    strength: sometimes
-    decisive: true
-  - finding: python/worker-killed
-    strength: sometimes
+  - {finding: python/worker-timeout, decisive: true, expected: true}
+  - {finding: php/time-limit, decisive: true}
+  - python/worker-killed
 requires:
   - python/worker-timeout
   - php/time-limit

@@ -2,27 +2,15 @@ title: "A bind mount's source is missing or a folder"
 explanation: >-
   Where a mounted file does not exist on the host, Docker creates a folder with its name or refuses
   to start the container. With such a folder, the mount fails or the program finds no file.
-prior: normal
 class: file-missing
 evidence:
-  - finding: container/start-mount-not-directory
-    strength: usually
-    decisive: true
-  - finding: container/start-bind-source-missing
-    strength: sometimes
-    decisive: true
-  - finding: container/folder-is-mount
-    strength: sometimes
-    leak: specific
-  - finding: compose/bind-source-missing
-    strength: sometimes
-  - finding: app/is-directory
-    strength: sometimes
-    leak: specific
-  - finding: prometheus/config-missing
-    strength: sometimes
-  - finding: container/not-started
-    strength: sometimes
+  - {finding: container/start-mount-not-directory, decisive: true}
+  - {finding: container/start-bind-source-missing, decisive: true}
+  - {finding: container/folder-is-mount, counts: 2}
+  - compose/bind-source-missing
+  - {finding: app/is-directory, counts: 2}
+  - prometheus/config-missing
+  - container/not-started
 requires:
   - container/start-mount-not-directory
   - container/start-bind-source-missing

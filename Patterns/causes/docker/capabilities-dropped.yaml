@@ -2,32 +2,17 @@ title: 'The container lacks a Linux capability'
 explanation: >-
   cap_drop removes capabilities that even root needs in a container. Switching to another user takes
   CHOWN, SETUID and SETGID, ports below 1024 take NET_BIND_SERVICE, and ping takes NET_RAW.
-prior: normal
 class: kernel-setting
 evidence:
-  - finding: nginx/capability-missing
-    strength: usually
-    decisive: true
-  - finding: shell/switch-user-failed
-    strength: sometimes
-    decisive: true
-  - finding: shell/raw-socket
-    strength: sometimes
-    leak: specific
-  - finding: nginx/bind-not-permitted
-    strength: sometimes
-  - finding: app/bind-not-permitted
-    strength: sometimes
-  - finding: haproxy/cannot-bind
-    strength: sometimes
-  - finding: shell/chown-failed
-    strength: sometimes
-  - finding: container/capabilities-dropped
-    strength: usually
-    leak: uncommon
-  - finding: compose/cap-drop-needed
-    strength: sometimes
-    leak: specific
+  - {finding: nginx/capability-missing, decisive: true}
+  - {finding: shell/switch-user-failed, decisive: true}
+  - {finding: shell/raw-socket, counts: 2}
+  - nginx/bind-not-permitted
+  - app/bind-not-permitted
+  - haproxy/cannot-bind
+  - shell/chown-failed
+  - container/capabilities-dropped
+  - {finding: compose/cap-drop-needed, counts: 2}
 requires:
   - nginx/capability-missing
   - shell/switch-user-failed

@@ -2,23 +2,13 @@ title: 'The command is not in the image'
 explanation: >-
   The shell or Docker cannot find the program (exit status 127). It is not installed, not on the
   PATH, or misspelt.
-prior: normal
 class: start-command-broken
 evidence:
-  - finding: container/start-command-missing
-    strength: sometimes
-    decisive: true
-  - finding: container/exit-127
-    strength: usually
-    leak: specific
-  - finding: shell/command-missing
-    strength: usually
-    leak: uncommon
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
-  - finding: docker/runtime-error
-    strength: sometimes
+  - {finding: container/start-command-missing, decisive: true}
+  - {finding: container/exit-127, counts: 2}
+  - shell/command-missing
+  - {finding: container/restart-loop, counts: 0}
+  - docker/runtime-error
 requires:
   - container/start-command-missing
   - shell/command-missing

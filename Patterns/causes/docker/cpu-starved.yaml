@@ -2,31 +2,18 @@ title: 'The CPU limit is too low'
 explanation: >-
   The container gets so little CPU time that requests, health checks or heartbeats time out. The
   program itself is fine.
-prior: normal
 class: limit-reached
 evidence:
-  - finding: container/cpu-limit-low
-    strength: usually
-    leak: uncommon
-  - finding: compose/cpu-limit-low
-    strength: usually
-    leak: uncommon
-  - finding: container/healthcheck-timeout
-    strength: sometimes
-  - finding: python/worker-timeout
-    strength: sometimes
-  - finding: nginx/upstream-timeout
-    strength: sometimes
-  - finding: etcd/slow
-    strength: sometimes
-  - finding: app/slow-peer
-    strength: sometimes
-  - finding: weaviate/raft/heartbeat-failed
-    strength: sometimes
-  - finding: weaviate/gossip/suspect
-    strength: sometimes
-  - finding: weaviate/api/deadline
-    strength: sometimes
+  - container/cpu-limit-low
+  - compose/cpu-limit-low
+  - container/healthcheck-timeout
+  - python/worker-timeout
+  - nginx/upstream-timeout
+  - etcd/slow
+  - app/slow-peer
+  - weaviate/raft/heartbeat-failed
+  - weaviate/gossip/suspect
+  - weaviate/api/deadline
 requires:
   - [container/cpu-limit-low, compose/cpu-limit-low]
   - [container/healthcheck-timeout, python/worker-timeout, nginx/upstream-timeout, etcd/slow, app/slow-peer, app/unreachable, weaviate/raft/heartbeat-failed, weaviate/gossip/suspect, weaviate/api/deadline, php/time-limit, haproxy/check-timeout, postgres/checkpoints-too-frequent]

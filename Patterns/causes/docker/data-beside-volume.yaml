@@ -2,13 +2,10 @@ title: The data folder is not on a volume
 explanation: >-
   The data is lost when the container is recreated, as it is for a new image or setting. It only
   survives a restart.
-prior: rare
 class: setting-missing
 evidence:
-  - finding: compose/data-beside-volume
-    strength: usually
-  - finding: container/recreated
-    strength: sometimes
+  - compose/data-beside-volume
+  - container/recreated
 requires: [compose/data-beside-volume]
 next-check:
   command: "docker inspect --format '{{range .Mounts}}{{println .Destination}}{{end}}' {container}"

@@ -4,12 +4,9 @@ explanation: >-
   {check/data-not-writable:user}, and the folder
   belongs to {check/data-not-writable:current-owner}. Such a failure may be shown only to the user who
   uploads a file, and not logged.
-prior: normal
 class: path-not-permitted
 evidence:
-  - finding: check/data-not-writable
-    strength: always
-    decisive: true
+  - {finding: check/data-not-writable, decisive: true, expected: true}
 requires: [check/data-not-writable]
 remedy:
   title: "Make the workers' user the owner of the folder"

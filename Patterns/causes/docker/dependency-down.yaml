@@ -2,39 +2,18 @@ title: 'A required service is not running'
 explanation: >-
   It was stopped, paused or killed, or it exited for a reason that the evidence does not show. The
   errors of the other services follow from this.
-prior: normal
 class: connection-refused
 evidence:
-  - finding: container/peer-not-running
-    strength: usually
-    leak: uncommon
-  - finding: container/stopped
-    strength: sometimes
-    leak: uncommon
-  - finding: container/exited-zero
-    strength: sometimes
-    leak: uncommon
-  - finding: container/killed-by-hand
-    strength: sometimes
-    leak: uncommon
-  - finding: container/killed-137-not-oom
-    strength: sometimes
-  - finding: container/paused
-    strength: sometimes
-    leak: specific
-    decisive: true
-  - finding: container/not-running
-    strength: sometimes
-    leak: common
-  - finding: container/created-not-started
-    strength: sometimes
-    leak: common
-  - finding: app/refused
-    strength: sometimes
-    leak: common
-  - finding: app/unresolved
-    strength: sometimes
-    leak: common
+  - {finding: container/peer-not-running, counts: 2}
+  - container/stopped
+  - container/exited-zero
+  - container/killed-by-hand
+  - container/killed-137-not-oom
+  - {finding: container/paused, decisive: true}
+  - {finding: container/not-running, counts: 0}
+  - {finding: container/created-not-started, counts: 0}
+  - {finding: app/refused, counts: 0}
+  - {finding: app/unresolved, counts: 0}
 requires:
   - container/peer-not-running
   - container/paused

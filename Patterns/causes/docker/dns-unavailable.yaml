@@ -2,18 +2,11 @@ title: 'DNS lookups get no answer'
 explanation: >-
   Docker's DNS server (127.0.0.11) does not respond, or the host's DNS servers behind it do not.
   Lookups then fail even for names that exist.
-prior: rare
 class: name-not-resolved
 evidence:
-  - finding: dns/no-answer
-    strength: usually
-    leak: uncommon
-  - finding: app/unresolved
-    strength: sometimes
-    leak: common
-  - finding: weaviate/gossip/join-host-unresolvable
-    strength: sometimes
-    leak: common
+  - dns/no-answer
+  - {finding: app/unresolved, counts: 0}
+  - {finding: weaviate/gossip/join-host-unresolvable, counts: 0}
 requires:
   - dns/no-answer
 refuted-by:

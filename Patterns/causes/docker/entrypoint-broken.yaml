@@ -3,46 +3,21 @@ explanation: >-
   The script is missing, is not executable, or has Windows line endings or no valid #! line. Windows
   line endings add a carriage return to the interpreter's name, so the kernel reports "no such file
   or directory" although the script exists.
-prior: normal
 class: start-command-broken
 evidence:
-  - finding: shell/entrypoint-missing
-    strength: sometimes
-    decisive: true
-  - finding: shell/carriage-return
-    strength: sometimes
-    decisive: true
-  - finding: shell/not-executable
-    strength: sometimes
-    decisive: true
-  - finding: container/start-entrypoint-missing
-    strength: sometimes
-    decisive: true
-  - finding: container/start-not-executable
-    strength: sometimes
-    decisive: true
-  - finding: shell/exec-format
-    strength: sometimes
-    leak: specific
-  - finding: compose/entrypoint-crlf
-    strength: sometimes
-    leak: specific
-  - finding: container/exit-126
-    strength: sometimes
-  - finding: container/exit-127
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
-  - finding: check/entrypoint-missing
-    strength: sometimes
-    leak: specific
-  - finding: check/entrypoint-not-executable
-    strength: sometimes
-    leak: specific
-  - finding: check/entrypoint-crlf
-    strength: sometimes
-    leak: specific
+  - {finding: shell/entrypoint-missing, decisive: true}
+  - {finding: shell/carriage-return, decisive: true}
+  - {finding: shell/not-executable, decisive: true}
+  - {finding: container/start-entrypoint-missing, decisive: true}
+  - {finding: container/start-not-executable, decisive: true}
+  - {finding: shell/exec-format, counts: 2}
+  - {finding: compose/entrypoint-crlf, counts: 2}
+  - container/exit-126
+  - container/exit-127
+  - {finding: container/restart-loop, counts: 0}
+  - {finding: check/entrypoint-missing, counts: 2}
+  - {finding: check/entrypoint-not-executable, counts: 2}
+  - {finding: check/entrypoint-crlf, counts: 2}
 requires:
   - check/entrypoint-crlf
   - check/entrypoint-not-executable

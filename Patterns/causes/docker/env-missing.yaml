@@ -2,60 +2,30 @@ title: 'An environment variable is not set'
 explanation: >-
   The variable is not in the compose file, is misspelt, or has no value in the shell or in .env.
   Compose passes an empty string for a variable without a value.
-prior: frequent
 class: setting-missing
 evidence:
-  - finding: python/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: python/settings-missing
-    strength: sometimes
-    decisive: true
-  - finding: app/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: shell/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: go/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: ruby/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: java/placeholder-missing
-    strength: sometimes
-    decisive: true
-  - finding: kafka/cluster-id-missing
-    strength: sometimes
-    decisive: true
-  - finding: python/key-missing
-    strength: sometimes
-  - finding: container/variable-not-set
-    strength: sometimes
-    leak: specific
-  - finding: compose/variable-unset
-    strength: sometimes
-  - finding: compose/variable-required
-    strength: sometimes
-  - finding: compose/variable-not-passed
-    strength: sometimes
-    leak: specific
-  - finding: compose/env-file-missing
-    strength: sometimes
-  - finding: container/start-env-file-missing
-    strength: sometimes
-    leak: specific
-  - finding: postgres/password-not-set
-    strength: sometimes
-  - finding: mariadb/password-not-set
-    strength: sometimes
-  - finding: compose/database-password-unset
-    strength: sometimes
-  - finding: container/exited-nonzero
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
+  - {finding: python/variable-missing, decisive: true}
+  - {finding: python/settings-missing, decisive: true}
+  - {finding: app/variable-missing, decisive: true}
+  - {finding: shell/variable-missing, decisive: true}
+  - {finding: go/variable-missing, decisive: true}
+  - {finding: ruby/variable-missing, decisive: true}
+  - {finding: java/placeholder-missing, decisive: true}
+  - {finding: kafka/cluster-id-missing, decisive: true}
+  - python/key-missing
+  - {finding: container/variable-not-set, counts: 2}
+  - compose/variable-unset
+  - compose/variable-required
+  - {finding: compose/variable-not-passed, counts: 2}
+  - compose/env-file-missing
+  - {finding: container/start-env-file-missing, counts: 2}
+  - postgres/password-not-set
+  - mariadb/password-not-set
+  - compose/database-password-unset
+  - container/exited-nonzero
+  - container/restart-loop
+  - failure/setting-missing
+  - failure/perhaps/setting-missing
 requires:
   - [python/variable-missing, python/settings-missing, app/variable-missing, shell/variable-missing, go/variable-missing, ruby/variable-missing, java/placeholder-missing, kafka/cluster-id-missing, postgres/password-not-set, mariadb/password-not-set, container/variable-not-set, compose/variable-required, compose/variable-unset, container/start-env-file-missing, compose/variable-not-passed]
   - [python/variable-missing, python/settings-missing, app/variable-missing, shell/variable-missing, go/variable-missing, ruby/variable-missing, java/placeholder-missing, kafka/cluster-id-missing, postgres/password-not-set, mariadb/password-not-set, container/crashes, container/start-env-file-missing]

@@ -2,36 +2,19 @@ title: "The container's user cannot read a file"
 explanation: >-
   Mounted and copied files keep their permissions from the host. If only root can read a file, a
   process that runs as another user cannot.
-prior: normal
 class: path-not-permitted
 evidence:
-  - finding: container/denied-in-image
-    strength: sometimes
-    leak: specific
-  - finding: nginx/file-not-readable
-    strength: usually
-    decisive: true
-  - finding: nginx/config-not-readable
-    strength: sometimes
-    decisive: true
-  - finding: app/not-permitted
-    strength: sometimes
-  - finding: container/denied-on-mount
-    strength: sometimes
-  - finding: rabbitmq/cookie-unreadable
-    strength: sometimes
-  - finding: postgres/certificate-unusable
-    strength: sometimes
-  - finding: haproxy/config-invalid
-    strength: sometimes
-  - finding: http/status-500
-    strength: sometimes
-    leak: common
-  - finding: weaviate/runtime/permission-denied
-    strength: sometimes
-  - finding: check/path-not-readable
-    strength: sometimes
-    decisive: true
+  - {finding: container/denied-in-image, counts: 2}
+  - {finding: nginx/file-not-readable, decisive: true}
+  - {finding: nginx/config-not-readable, decisive: true}
+  - app/not-permitted
+  - container/denied-on-mount
+  - rabbitmq/cookie-unreadable
+  - postgres/certificate-unusable
+  - haproxy/config-invalid
+  - {finding: http/status-500, counts: 0}
+  - weaviate/runtime/permission-denied
+  - {finding: check/path-not-readable, decisive: true}
 requires:
   - nginx/file-not-readable
   - nginx/config-not-readable

@@ -2,39 +2,19 @@ title: 'The health check is broken, not the service'
 explanation: >-
   The check runs a program that is not in the image, or uses the wrong port or path. Services that
   wait for service_healthy never start, although the service works.
-prior: normal
 class: setting-invalid
 evidence:
-  - finding: container/healthcheck-command-missing
-    strength: sometimes
-    decisive: true
-  - finding: container/healthcheck-asks-other-port
-    strength: sometimes
-    decisive: true
-  - finding: compose/healthcheck-command-missing
-    strength: sometimes
-    leak: specific
-  - finding: compose/healthcheck-port-differs
-    strength: sometimes
-    leak: specific
-  - finding: container/healthcheck-port-not-exposed
-    strength: sometimes
-    leak: specific
-  - finding: container/healthcheck-http-error
-    strength: sometimes
-  - finding: container/healthcheck-refused
-    strength: sometimes
-  - finding: container/unhealthy
-    strength: usually
-    leak: uncommon
-  - finding: container/start-dependency-unhealthy
-    strength: sometimes
-  - finding: container/running
-    strength: usually
-    leak: common
-  - finding: check/healthcheck-port-closed
-    strength: sometimes
-    leak: specific
+  - {finding: container/healthcheck-command-missing, decisive: true}
+  - {finding: container/healthcheck-asks-other-port, decisive: true}
+  - {finding: compose/healthcheck-command-missing, counts: 2}
+  - {finding: compose/healthcheck-port-differs, counts: 2}
+  - {finding: container/healthcheck-port-not-exposed, counts: 2}
+  - container/healthcheck-http-error
+  - container/healthcheck-refused
+  - container/unhealthy
+  - container/start-dependency-unhealthy
+  - {finding: container/running, counts: 0}
+  - {finding: check/healthcheck-port-closed, counts: 2}
 requires:
   - container/unhealthy
   - container/start-dependency-unhealthy

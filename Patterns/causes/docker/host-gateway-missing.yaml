@@ -2,17 +2,11 @@ title: 'host.docker.internal does not resolve'
 explanation: >-
   Docker Desktop defines the name. Docker Engine on Linux does so only where extra_hosts maps it
   to host-gateway.
-prior: normal
 class: name-not-resolved
 evidence:
-  - finding: container/peer-host-gateway
-    strength: usually
-    decisive: true
-  - finding: compose/host-docker-internal
-    strength: usually
-    leak: uncommon
-  - finding: app/unresolved
-    strength: sometimes
+  - {finding: container/peer-host-gateway, decisive: true}
+  - compose/host-docker-internal
+  - app/unresolved
 requires:
   - container/peer-host-gateway
 risk-when:

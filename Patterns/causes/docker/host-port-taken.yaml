@@ -2,21 +2,13 @@ title: 'A published host port is already in use'
 explanation: >-
   Only one process on the host can listen on a port. Docker creates the container but cannot start
   it.
-prior: normal
 class: port-taken
 evidence:
-  - finding: container/start-port-taken
-    strength: usually
-    decisive: true
-  - finding: docker/driver-failed
-    strength: sometimes
-  - finding: compose/host-port-twice
-    strength: sometimes
-    leak: specific
-  - finding: compose/replicas-fixed-port
-    strength: sometimes
-  - finding: container/not-started
-    strength: sometimes
+  - {finding: container/start-port-taken, decisive: true}
+  - docker/driver-failed
+  - {finding: compose/host-port-twice, counts: 2}
+  - compose/replicas-fixed-port
+  - container/not-started
 requires:
   - container/start-port-taken
   - docker/driver-failed

@@ -3,12 +3,9 @@ explanation: >-
   {check/memory-used-up} uses {check/memory-used-up:used} of the {check/memory-used-up:limit} MiB that
   its limit allows. The kernel has not killed it, but leaves it no room for its program and files, so
   it waits for the disk and requests time out.
-prior: normal
 class: out-of-memory
 evidence:
-  - finding: check/memory-used-up
-    strength: always
-    decisive: true
+  - {finding: check/memory-used-up, decisive: true, expected: true}
 requires: [check/memory-used-up]
 risk-when:
   - finding: check/memory-nearly-full

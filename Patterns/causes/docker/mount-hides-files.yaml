@@ -2,34 +2,20 @@ title: 'A bind mount hides files of the image'
 explanation: >-
   A mount replaces the whole folder. Source code mounted over the application's folder hides what
   the build put there, such as installed modules and compiled files.
-prior: normal
 class: file-missing
 evidence:
-  - finding: container/mount-over-workdir
-    strength: usually
-    leak: uncommon
-  - finding: container/missing-in-mount
-    strength: sometimes
-  - finding: python/module-missing
-    strength: sometimes
-  - finding: node/module-missing
-    strength: sometimes
-  - finding: node/entry-file-missing
-    strength: sometimes
-  - finding: python/entry-file-missing
-    strength: sometimes
-  - finding: php/class-missing
-    strength: sometimes
-  - finding: shell/entrypoint-missing
-    strength: sometimes
-  - finding: ruby/gem-missing
-    strength: sometimes
-  - finding: java/main-missing
-    strength: sometimes
-  - finding: shell/script-missing
-    strength: sometimes
-  - finding: container/start-entrypoint-missing
-    strength: sometimes
+  - container/mount-over-workdir
+  - container/missing-in-mount
+  - python/module-missing
+  - node/module-missing
+  - node/entry-file-missing
+  - python/entry-file-missing
+  - php/class-missing
+  - shell/entrypoint-missing
+  - ruby/gem-missing
+  - java/main-missing
+  - shell/script-missing
+  - container/start-entrypoint-missing
 # The mount alone is how most people develop. Something that a build puts there must be missing.
 requires:
   - [container/mount-over-workdir]

@@ -2,34 +2,20 @@ title: 'The mounted folder lacks a required file'
 explanation: >-
   The folder is mounted, but the file is not in it or has a different name. The mount also hides any
   file that the image has there.
-prior: normal
 class: file-missing
 evidence:
-  - finding: container/missing-in-mount
-    strength: usually
-    leak: specific
-  - finding: app/file-missing
-    strength: sometimes
-  - finding: nginx/config-file-missing
-    strength: sometimes
-  - finding: nginx/certificate-missing
-    strength: sometimes
-  - finding: prometheus/config-missing
-    strength: sometimes
-  - finding: mosquitto/config-invalid
-    strength: sometimes
-  - finding: postgres/certificate-unusable
-    strength: sometimes
-  - finding: python/entry-file-missing
-    strength: sometimes
-  - finding: node/entry-file-missing
-    strength: sometimes
-  - finding: java/main-missing
-    strength: sometimes
-  - finding: redis/config-invalid
-    strength: sometimes
-  - finding: compose/bind-source-missing
-    strength: sometimes
+  - {finding: container/missing-in-mount, counts: 2}
+  - app/file-missing
+  - nginx/config-file-missing
+  - nginx/certificate-missing
+  - prometheus/config-missing
+  - mosquitto/config-invalid
+  - postgres/certificate-unusable
+  - python/entry-file-missing
+  - node/entry-file-missing
+  - java/main-missing
+  - redis/config-invalid
+  - compose/bind-source-missing
 requires:
   - container/missing-in-mount
 leads-to:

@@ -2,21 +2,13 @@ title: 'The container was cut off from its network'
 explanation: >-
   The container still runs, but was disconnected from the network. It cannot reach other containers,
   and they cannot reach it.
-prior: normal
 class: peer-unreachable
 evidence:
-  - finding: container/network-disconnected
-    strength: usually
-    decisive: true
-  - finding: app/unresolved
-    strength: sometimes
-  - finding: app/unreachable
-    strength: sometimes
-  - finding: etcd/peer-unhealthy
-    strength: sometimes
-    leak: common
-  - finding: weaviate/gossip/marked-failed
-    strength: sometimes
+  - {finding: container/network-disconnected, decisive: true}
+  - app/unresolved
+  - app/unreachable
+  - {finding: etcd/peer-unhealthy, counts: 0}
+  - weaviate/gossip/marked-failed
 requires:
   - container/network-disconnected
 leads-to:

@@ -1,28 +1,16 @@
 title: 'The network delays or drops packets'
 explanation: >-
   Both sides run and can reach each other. Responses come late or not at all, so requests time out.
-prior: rare
 class: peer-unreachable
 evidence:
-  - finding: app/unreachable
-    strength: sometimes
-  - finding: app/slow-peer
-    strength: sometimes
-  - finding: nginx/upstream-unreachable
-    strength: sometimes
-  - finding: etcd/slow
-    strength: sometimes
-  - finding: weaviate/gossip/ping-failed
-    strength: sometimes
-    leak: common
-  - finding: weaviate/gossip/udp-blocked
-    strength: sometimes
-    leak: common
-  - finding: weaviate/replication/peer-timeout
-    strength: sometimes
-    leak: common
-  - finding: haproxy/check-timeout
-    strength: sometimes
+  - app/unreachable
+  - app/slow-peer
+  - nginx/upstream-unreachable
+  - etcd/slow
+  - {finding: weaviate/gossip/ping-failed, counts: 0}
+  - {finding: weaviate/gossip/udp-blocked, counts: 0}
+  - {finding: weaviate/replication/peer-timeout, counts: 0}
+  - haproxy/check-timeout
 refuted-by:
   - finding: container/peer-not-running
     because: 'the peer is not running'

@@ -2,19 +2,13 @@ title: 'Client and server share no network'
 explanation: >-
   A container reaches only the networks that it is attached to, by name or by address. A service
   with its own networks: list is no longer on the default network.
-prior: normal
 class: name-not-resolved
 evidence:
-  - finding: container/peer-no-shared-network
-    strength: usually
-    decisive: true
-  - finding: compose/networks-disjoint
-    strength: usually
-    decisive: true
-  - finding: app/unresolved
-    strength: sometimes
-  - finding: nginx/host-not-found
-    strength: sometimes
+  - {finding: container/peer-no-shared-network, decisive: true}
+  - {finding: compose/networks-disjoint, decisive: true}
+  - app/unresolved
+  - nginx/host-not-found
+  - weaviate/gossip/join-host-unresolvable
 requires:
   - container/peer-no-shared-network
   - compose/networks-disjoint

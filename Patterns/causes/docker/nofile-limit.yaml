@@ -5,38 +5,19 @@ explanation:
       as an open file.
   - when: [weaviate/runtime/too-many-files]
     text: 'Weaviate keeps several files open for each shard and property, so each collection and active tenant needs more.'
-prior: normal
 class: limit-reached
 evidence:
-  - finding: app/too-many-open-files
-    strength: sometimes
-    leak: specific
-  - finding: nginx/too-many-open-files
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/runtime/too-many-files
-    strength: sometimes
-    decisive: true
-  - finding: check/open-files-used-up
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/gossip/too-many-files
-    strength: sometimes
-  - finding: container/nofile-limit-low
-    strength: usually
-    leak: specific
-  - finding: compose/ulimit-nofile-low
-    strength: sometimes
-    leak: common
-  - finding: nginx/connections-above-limit
-    strength: sometimes
-  - finding: redis/nofile
-    strength: sometimes
-  - finding: elasticsearch/file-limit
-    strength: sometimes
-    leak: specific
-  - finding: nginx/connections-exhausted
-    strength: sometimes
+  - {finding: app/too-many-open-files, counts: 2}
+  - {finding: nginx/too-many-open-files, counts: 2}
+  - {finding: weaviate/runtime/too-many-files, decisive: true}
+  - {finding: check/open-files-used-up, counts: 2}
+  - weaviate/gossip/too-many-files
+  - {finding: container/nofile-limit-low, counts: 2}
+  - {finding: compose/ulimit-nofile-low, counts: 0}
+  - nginx/connections-above-limit
+  - redis/nofile
+  - {finding: elasticsearch/file-limit, counts: 2}
+  - nginx/connections-exhausted
 requires:
   - app/too-many-open-files
   - nginx/too-many-open-files

@@ -3,33 +3,17 @@ explanation: >-
   The container needed more memory than its limit allows, so the kernel killed a process in it. A
   killed process cannot write a last line, so its log just stops. The limit counts heap, stacks,
   buffers and files in tmpfs mounts together.
-prior: frequent
 class: out-of-memory
 evidence:
-  - finding: container/oom-killed
-    strength: usually
-    decisive: true
-  - finding: container/memory-limit-reached
-    strength: sometimes
-    decisive: true
-  - finding: docker/kernel-oom
-    strength: sometimes
-    decisive: true
-  - finding: container/memory-limit
-    strength: usually
-    leak: common
-  - finding: compose/heap-above-memory-limit
-    strength: sometimes
-    leak: specific
-  - finding: compose/redis-limit-without-maxmemory
-    strength: sometimes
-    leak: specific
-  - finding: compose/memory-limit-low
-    strength: sometimes
-  - finding: python/worker-killed
-    strength: sometimes
-  - finding: postgres/server-process-killed
-    strength: sometimes
+  - {finding: container/oom-killed, decisive: true}
+  - {finding: container/memory-limit-reached, decisive: true}
+  - {finding: docker/kernel-oom, decisive: true}
+  - {finding: container/memory-limit, counts: 0}
+  - {finding: compose/heap-above-memory-limit, counts: 2}
+  - {finding: compose/redis-limit-without-maxmemory, counts: 2}
+  - compose/memory-limit-low
+  - python/worker-killed
+  - postgres/server-process-killed
 requires:
   - container/oom-killed
   - container/memory-limit-reached

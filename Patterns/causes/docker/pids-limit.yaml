@@ -2,32 +2,16 @@ title: "The container's process limit is reached"
 explanation: >-
   Threads count as processes. When the limit is reached, no thread and no program can be
   started.
-prior: normal
 class: limit-reached
 evidence:
-  - finding: java/no-thread
-    strength: sometimes
-    decisive: true
-  - finding: python/no-thread
-    strength: sometimes
-    decisive: true
-  - finding: go/no-thread
-    strength: sometimes
-    decisive: true
-  - finding: shell/cannot-fork
-    strength: sometimes
-    decisive: true
-  - finding: postgres/cannot-fork
-    strength: sometimes
-    decisive: true
-  - finding: app/pids-limit
-    strength: sometimes
-  - finding: container/pids-limit
-    strength: usually
-    leak: uncommon
-  - finding: compose/pids-limit-low
-    strength: sometimes
-    leak: specific
+  - {finding: java/no-thread, decisive: true}
+  - {finding: python/no-thread, decisive: true}
+  - {finding: go/no-thread, decisive: true}
+  - {finding: shell/cannot-fork, decisive: true}
+  - {finding: postgres/cannot-fork, decisive: true}
+  - app/pids-limit
+  - container/pids-limit
+  - {finding: compose/pids-limit-low, counts: 2}
 requires:
   - java/no-thread
   - python/no-thread

@@ -2,46 +2,21 @@ title: 'Two listeners use the same port'
 explanation: >-
   The processes of one container share their ports, and so do containers with network_mode: host or
   service:NAME. The second listener on a port fails.
-prior: normal
 class: port-taken
 evidence:
-  - finding: app/port-in-use
-    strength: sometimes
-    decisive: true
-  - finding: nginx/port-in-use
-    strength: sometimes
-    decisive: true
-  - finding: redis/port-in-use
-    strength: sometimes
-    decisive: true
-  - finding: postgres/port-in-use
-    strength: sometimes
-    decisive: true
-  - finding: mariadb/port-in-use
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/startup/port-busy
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/api/grpc-port-busy
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/gossip/port-busy
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/raft/port-busy
-    strength: sometimes
-    leak: specific
-  - finding: compose/port-in-use-shared-namespace
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/port-clash-inside
-    strength: sometimes
-    leak: specific
-  - finding: container/shares-network-namespace
-    strength: sometimes
-  - finding: haproxy/cannot-bind
-    strength: sometimes
+  - {finding: app/port-in-use, decisive: true}
+  - {finding: nginx/port-in-use, decisive: true}
+  - {finding: redis/port-in-use, decisive: true}
+  - {finding: postgres/port-in-use, decisive: true}
+  - {finding: mariadb/port-in-use, decisive: true}
+  - {finding: weaviate/startup/port-busy, decisive: true}
+  - {finding: weaviate/api/grpc-port-busy, counts: 2}
+  - {finding: weaviate/gossip/port-busy, counts: 2}
+  - {finding: weaviate/raft/port-busy, counts: 2}
+  - {finding: compose/port-in-use-shared-namespace, counts: 2}
+  - {finding: compose/weaviate/port-clash-inside, counts: 2}
+  - container/shares-network-namespace
+  - haproxy/cannot-bind
 requires:
   - app/port-in-use
   - nginx/port-in-use

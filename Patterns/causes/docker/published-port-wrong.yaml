@@ -2,12 +2,9 @@ title: 'Nothing listens behind the published port'
 explanation: >-
   The right side of a mapping under ports must be the port that the program listens on. Other
   containers still reach the service, and requests from the host get an empty reply.
-prior: normal
 class: listens-elsewhere
 evidence:
-  - finding: check/published-port-closed
-    strength: usually
-    decisive: true
+  - {finding: check/published-port-closed, decisive: true}
 refuted-by:
   - finding: container/health-starting
     because: 'the service is still starting'

@@ -2,14 +2,10 @@ title: 'A finished job is restarted in a loop'
 explanation: >-
   The command succeeds with exit status 0; nothing crashes. restart: always (or unless-stopped)
   starts it again each time, with growing delays.
-prior: normal
 class: start-command-broken
 evidence:
-  - finding: container/restart-loop-exit-zero
-    strength: usually
-    decisive: true
-  - finding: compose/restart-of-one-shot
-    strength: sometimes
+  - {finding: container/restart-loop-exit-zero, decisive: true}
+  - compose/restart-of-one-shot
 requires:
   - container/restart-loop-exit-zero
 risk-when:

@@ -2,27 +2,16 @@ title: 'A host name matches no service or host'
 explanation: >-
   Compose makes each service reachable by its name, and no service or alias has this one. It may be
   a typo, a container of another project, or the old name of a renamed service.
-prior: frequent
 class: name-not-resolved
 evidence:
-  - finding: container/peer-unknown-host
-    strength: usually
-    decisive: true
-  - finding: compose/host-unknown
-    strength: usually
-    leak: specific
-  - finding: app/unresolved
-    strength: sometimes
-  - finding: nginx/host-not-found
-    strength: sometimes
-  - finding: nginx/could-not-resolve
-    strength: sometimes
-  - finding: haproxy/unresolved
-    strength: sometimes
-  - finding: kafka/advertised-unreachable
-    strength: sometimes
-  - finding: container/peer-host-gateway
-    strength: sometimes
+  - {finding: container/peer-unknown-host, decisive: true}
+  - {finding: compose/host-unknown, counts: 2}
+  - app/unresolved
+  - nginx/host-not-found
+  - nginx/could-not-resolve
+  - haproxy/unresolved
+  - kafka/advertised-unreachable
+  - container/peer-host-gateway
 requires:
   - container/peer-unknown-host
   - app/unresolved

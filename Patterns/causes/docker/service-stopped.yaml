@@ -6,18 +6,11 @@ explanation:
     text: 'Removed: {container/service-removed}.'
   - text: >-
       Nothing shows a crash; if you stopped it on purpose, there is nothing to repair.
-prior: normal
 class: connection-refused
 last-resort: true
 evidence:
-  - finding: container/service-down
-    strength: usually
-    leak: specific
-    decisive: true
-  - finding: container/service-removed
-    strength: sometimes
-    leak: specific
-    decisive: true
+  - {finding: container/service-down, decisive: true}
+  - {finding: container/service-removed, decisive: true}
 requires:
   - container/service-down
   - container/service-removed

@@ -3,19 +3,12 @@ explanation: >-
   A container gets 64 MiB of /dev/shm unless shm_size is set, and parallel PostgreSQL queries,
   browsers and data loaders need more. If the log says "No space left on device", it means /dev/shm,
   not a disk.
-prior: normal
 class: limit-reached
 evidence:
-  - finding: postgres/shm-too-small
-    strength: usually
-    decisive: true
-  - finding: app/shm-small
-    strength: sometimes
-    decisive: true
-  - finding: container/shm-limit
-    strength: sometimes
-  - finding: compose/shm-small
-    strength: sometimes
+  - {finding: postgres/shm-too-small, decisive: true}
+  - {finding: app/shm-small, decisive: true}
+  - container/shm-limit
+  - compose/shm-small
 requires:
   - postgres/shm-too-small
   - app/shm-small

@@ -2,31 +2,17 @@ title: 'A client connected before its server was ready'
 explanation: >-
   Without a condition, depends_on waits until the container starts, not until the service is ready.
   A client that connects in between fails, and stays down unless it retries or is restarted.
-prior: normal
 class: not-ready-yet
 evidence:
-  - finding: container/gave-up-before-peer
-    strength: sometimes
-    decisive: true
-  - finding: container/gave-up-early
-    strength: sometimes
-    leak: specific
-  - finding: container/peer-came-up
-    strength: sometimes
-  - finding: compose/depends-on-without-condition
-    strength: sometimes
-    leak: common
-  - finding: compose/no-restart-policy
-    strength: sometimes
-    leak: common
-  - finding: container/exited-nonzero
-    strength: sometimes
-  - finding: container/restarted-and-stays
-    strength: sometimes
-  - finding: shell/waited-in-vain
-    strength: sometimes
-  - finding: weaviate/raft/bootstrap-timeout
-    strength: sometimes
+  - {finding: container/gave-up-before-peer, decisive: true}
+  - {finding: container/gave-up-early, counts: 2}
+  - {finding: container/peer-came-up, counts: 2}
+  - {finding: compose/depends-on-without-condition, counts: 0}
+  - {finding: compose/no-restart-policy, counts: 0}
+  - container/exited-nonzero
+  - container/restarted-and-stays
+  - shell/waited-in-vain
+  - weaviate/raft/bootstrap-timeout
 requires:
   - container/gave-up-before-peer
   - container/gave-up-early

@@ -3,18 +3,12 @@ explanation: >-
   The process did not exit on SIGTERM within stop_grace_period (10 seconds by default), so Docker
   sent SIGKILL. The exit status is 137, but memory is not the cause. As PID 1, a shell does not
   forward SIGTERM, and a program ignores it unless it has a handler.
-prior: normal
 class: setting-invalid
 evidence:
-  - finding: container/stop-timeout
-    strength: always
-    leak: specific
-  - finding: container/killed-137-not-oom
-    strength: sometimes
-  - finding: compose/stop-grace-short
-    strength: sometimes
-  - finding: compose/stop-signal-kill
-    strength: sometimes
+  - {finding: container/stop-timeout, counts: 2, expected: true}
+  - container/killed-137-not-oom
+  - compose/stop-grace-short
+  - compose/stop-signal-kill
 requires:
   - container/stop-timeout
 refuted-by:

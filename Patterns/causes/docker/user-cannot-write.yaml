@@ -2,32 +2,18 @@ title: "The container's user cannot write to a folder"
 explanation: >-
   The process runs as a user that does not own the folder. That user comes from user: in the compose
   file, or from an image that does not run as root.
-prior: normal
 class: path-not-permitted
 evidence:
-  - finding: container/denied-in-image
-    strength: usually
-    leak: specific
-  - finding: container/user-set
-    strength: usually
-    leak: uncommon
-  - finding: app/not-permitted
-    strength: sometimes
-  - finding: nginx/cannot-write
-    strength: sometimes
-  - finding: prometheus/data-not-writable
-    strength: sometimes
-  - finding: shell/cannot-create
-    strength: sometimes
-  - finding: postgres/data-not-writable
-    strength: sometimes
-  - finding: mariadb/data-not-writable
-    strength: sometimes
-  - finding: redis/save-not-permitted
-    strength: sometimes
-  - finding: check/path-not-writable
-    strength: usually
-    decisive: true
+  - {finding: container/denied-in-image, counts: 2}
+  - container/user-set
+  - app/not-permitted
+  - nginx/cannot-write
+  - prometheus/data-not-writable
+  - shell/cannot-create
+  - postgres/data-not-writable
+  - mariadb/data-not-writable
+  - redis/save-not-permitted
+  - {finding: check/path-not-writable, decisive: true}
 requires:
   - check/path-not-writable
   - container/denied-in-image

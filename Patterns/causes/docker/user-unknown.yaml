@@ -2,26 +2,14 @@ title: "The container's user is not in /etc/passwd"
 explanation: >-
   Programs that look up the name or home folder of their user fail without that entry. Usually user:
   gives a uid or name that the image does not have.
-prior: normal
 class: start-command-broken
 evidence:
-  - finding: container/start-user-unknown
-    strength: sometimes
-    decisive: true
-  - finding: python/user-unknown
-    strength: sometimes
-    decisive: true
-  - finding: go/user-unknown
-    strength: sometimes
-    decisive: true
-  - finding: postgres/user-unknown
-    strength: sometimes
-    decisive: true
-  - finding: shell/user-name-unknown
-    strength: sometimes
-  - finding: container/user-set
-    strength: usually
-    leak: uncommon
+  - {finding: container/start-user-unknown, decisive: true}
+  - {finding: python/user-unknown, decisive: true}
+  - {finding: go/user-unknown, decisive: true}
+  - {finding: postgres/user-unknown, decisive: true}
+  - shell/user-name-unknown
+  - container/user-set
 requires:
   - container/start-user-unknown
   - python/user-unknown

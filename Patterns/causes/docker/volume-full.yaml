@@ -2,45 +2,22 @@ title: 'A volume or disk is full'
 explanation: >-
   No space is left for writes, so databases refuse them or exit. Their data on disk is intact as
   long as nobody deletes files by hand.
-prior: normal
 class: disk-full
 evidence:
-  - finding: app/no-space
-    strength: usually
-    decisive: true
-  - finding: redis/save-no-space
-    strength: sometimes
-    decisive: true
-  - finding: postgres/no-space
-    strength: sometimes
-    decisive: true
-  - finding: mariadb/no-space
-    strength: sometimes
-    decisive: true
-  - finding: nginx/no-space
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/disk/no-space
-    strength: sometimes
-    decisive: true
-  - finding: container/start-no-space
-    strength: sometimes
-    decisive: true
-  - finding: compose/volume-size-small
-    strength: sometimes
-  - finding: redis/writes-refused
-    strength: sometimes
-  - finding: redis/background-save-failed
-    strength: sometimes
-  - finding: rabbitmq/disk-alarm
-    strength: sometimes
-  - finding: elasticsearch/flood-stage
-    strength: sometimes
-  - finding: elasticsearch/high-watermark
-    strength: sometimes
-  - finding: check/disk-full
-    strength: sometimes
-    decisive: true
+  - {finding: app/no-space, decisive: true}
+  - {finding: redis/save-no-space, decisive: true}
+  - {finding: postgres/no-space, decisive: true}
+  - {finding: mariadb/no-space, decisive: true}
+  - {finding: nginx/no-space, decisive: true}
+  - {finding: weaviate/disk/no-space, decisive: true}
+  - {finding: container/start-no-space, decisive: true}
+  - compose/volume-size-small
+  - redis/writes-refused
+  - redis/background-save-failed
+  - rabbitmq/disk-alarm
+  - elasticsearch/flood-stage
+  - elasticsearch/high-watermark
+  - {finding: check/disk-full, decisive: true}
 requires:
   - check/disk-full
   - app/no-space

@@ -2,80 +2,34 @@ title: 'A volume or folder is not writable'
 explanation: >-
   The folder belongs to a different user, or it is mounted read-only. If the source of a bind mount
   does not exist, Docker creates it with root as the owner.
-prior: normal
 class: path-not-permitted
 evidence:
-  - finding: postgres/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: redis/save-not-permitted
-    strength: sometimes
-    decisive: true
-  - finding: mariadb/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: etcd/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: prometheus/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: mongodb/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: elasticsearch/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: kafka/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: mosquitto/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: rabbitmq/data-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: nginx/cannot-write
-    strength: sometimes
-    decisive: true
-  - finding: app/read-only
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/disk/read-only-file-system
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/startup/data-path-not-writable
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/startup/data-directory-failed
-    strength: sometimes
-    decisive: true
-  - finding: shell/chown-failed
-    strength: sometimes
-  - finding: shell/cannot-create
-    strength: sometimes
-    leak: specific
-  - finding: app/not-permitted
-    strength: sometimes
-  - finding: weaviate/runtime/permission-denied
-    strength: sometimes
-  - finding: container/denied-on-mount
-    strength: sometimes
-    leak: specific
-  - finding: container/read-only-mount
-    strength: sometimes
-    leak: common
-  - finding: container/read-only-rootfs
-    strength: sometimes
-  - finding: compose/data-volume-read-only
-    strength: sometimes
-    leak: specific
-  - finding: compose/bind-data-owner
-    strength: sometimes
-  - finding: compose/read-only-root
-    strength: sometimes
-  - finding: redis/background-save-failed
-    strength: sometimes
+  - {finding: postgres/data-not-writable, decisive: true}
+  - {finding: redis/save-not-permitted, decisive: true}
+  - {finding: mariadb/data-not-writable, decisive: true}
+  - {finding: etcd/data-not-writable, decisive: true}
+  - {finding: prometheus/data-not-writable, decisive: true}
+  - {finding: mongodb/data-not-writable, decisive: true}
+  - {finding: elasticsearch/data-not-writable, decisive: true}
+  - {finding: kafka/data-not-writable, decisive: true}
+  - {finding: mosquitto/data-not-writable, decisive: true}
+  - {finding: rabbitmq/data-not-writable, decisive: true}
+  - {finding: nginx/cannot-write, decisive: true}
+  - {finding: app/read-only, decisive: true}
+  - {finding: weaviate/disk/read-only-file-system, decisive: true}
+  - {finding: weaviate/startup/data-path-not-writable, decisive: true}
+  - {finding: weaviate/startup/data-directory-failed, decisive: true}
+  - shell/chown-failed
+  - shell/cannot-create
+  - app/not-permitted
+  - weaviate/runtime/permission-denied
+  - {finding: container/denied-on-mount, counts: 2}
+  - {finding: container/read-only-mount, counts: 0}
+  - container/read-only-rootfs
+  - {finding: compose/data-volume-read-only, counts: 2}
+  - compose/bind-data-owner
+  - compose/read-only-root
+  - redis/background-save-failed
 requires:
   - postgres/data-not-writable
   - redis/save-not-permitted

@@ -2,35 +2,19 @@ title: 'Two servers use the same data folder'
 explanation: >-
   A database needs exclusive access to its data folder. A second one on the same volume silently
   waits for a lock, refuses to start, or damages the files.
-prior: normal
 class: data-locked
 evidence:
-  - finding: container/shared-volume
-    strength: always
-    leak: uncommon
-  - finding: compose/volume-shared
-    strength: always
-    leak: uncommon
-  - finding: postgres/already-running
-    strength: sometimes
-    decisive: true
-  - finding: mariadb/already-running
-    strength: sometimes
-    decisive: true
-  - finding: mongodb/already-running
-    strength: sometimes
-    decisive: true
-  - finding: elasticsearch/node-locked
-    strength: sometimes
-    decisive: true
-  - finding: prometheus/already-running
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/startup/schema-repo-locked
-    strength: sometimes
-    leak: specific
-  - finding: rabbitmq/data-not-writable
-    strength: sometimes
+  - {finding: container/shared-volume, expected: true}
+  - {finding: compose/volume-shared, expected: true}
+  - {finding: postgres/already-running, decisive: true}
+  - {finding: mariadb/already-running, decisive: true}
+  - {finding: mongodb/already-running, decisive: true}
+  - {finding: elasticsearch/node-locked, decisive: true}
+  - {finding: prometheus/already-running, decisive: true}
+  - {finding: weaviate/startup/schema-repo-locked, counts: 2}
+  - rabbitmq/data-not-writable
+  - failure/data-locked
+  - weaviate/startup/not-serving
 requires:
   - container/shared-volume
   - compose/volume-shared

@@ -2,23 +2,13 @@ title: 'A binary was built for another platform'
 explanation: >-
   A program or library in the container was compiled for another CPU, operating system or runtime
   version. For example, an image built on ARM does not run on x86, nor the other way round.
-prior: normal
 class: wrong-platform
 evidence:
-  - finding: container/start-exec-format
-    strength: sometimes
-    decisive: true
-  - finding: container/start-platform-missing
-    strength: sometimes
-    decisive: true
-  - finding: shell/exec-format
-    strength: usually
-    leak: specific
-  - finding: compose/platform-differs
-    strength: sometimes
-  - finding: node/native-module
-    strength: sometimes
-    leak: specific
+  - {finding: container/start-exec-format, decisive: true}
+  - {finding: container/start-platform-missing, decisive: true}
+  - {finding: shell/exec-format, counts: 2}
+  - compose/platform-differs
+  - {finding: node/native-module, counts: 2}
 requires:
   - container/start-exec-format
   - container/start-platform-missing

@@ -2,24 +2,14 @@ title: 'Elasticsearch has no discovery settings'
 explanation: >-
   On a non-loopback address, Elasticsearch runs in production mode. It then requires discovery
   settings or discovery.type=single-node.
-prior: normal
 class: cluster-membership
 applies-to: elasticsearch
 evidence:
-  - finding: elasticsearch/discovery-settings
-    strength: always
-    decisive: true
-  - finding: compose/elasticsearch-discovery-unset
-    strength: sometimes
-    leak: specific
-  - finding: elasticsearch/bootstrap-checks
-    strength: usually
-    leak: uncommon
-  - finding: elasticsearch/master-not-found
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: elasticsearch/discovery-settings, decisive: true, expected: true}
+  - {finding: compose/elasticsearch-discovery-unset, counts: 2}
+  - elasticsearch/bootstrap-checks
+  - elasticsearch/master-not-found
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - elasticsearch/discovery-settings
 risk-when:

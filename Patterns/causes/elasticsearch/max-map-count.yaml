@@ -2,19 +2,12 @@ title: "The host's vm.max_map_count is too low"
 explanation: >-
   A container shares the kernel settings of its host. Elasticsearch refuses to start below
   262144.
-prior: normal
 class: kernel-setting
 applies-to: elasticsearch
 evidence:
-  - finding: elasticsearch/max-map-count
-    strength: always
-    decisive: true
-  - finding: elasticsearch/bootstrap-checks
-    strength: usually
-    leak: uncommon
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: elasticsearch/max-map-count, decisive: true, expected: true}
+  - elasticsearch/bootstrap-checks
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - elasticsearch/max-map-count
 leads-to:

@@ -2,25 +2,14 @@ title: 'An etcd member does not match the member list'
 explanation: >-
   ETCD_INITIAL_CLUSTER must contain this member's ETCD_NAME and peer URL. At the first start, it
   must be the same on all members. Otherwise the member exits at startup.
-prior: normal
 class: cluster-membership
 applies-to: etcd
 evidence:
-  - finding: etcd/name-not-in-cluster
-    strength: usually
-    decisive: true
-  - finding: etcd/initial-cluster-mismatch
-    strength: sometimes
-    decisive: true
-  - finding: compose/etcd-initial-cluster
-    strength: sometimes
-    leak: specific
-  - finding: compose/etcd-initial-cluster-differs
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: etcd/name-not-in-cluster, decisive: true}
+  - {finding: etcd/initial-cluster-mismatch, decisive: true}
+  - {finding: compose/etcd-initial-cluster, counts: 2}
+  - {finding: compose/etcd-initial-cluster-differs, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - etcd/name-not-in-cluster
   - etcd/initial-cluster-mismatch

@@ -2,26 +2,15 @@ title: 'etcd has lost its quorum'
 explanation: >-
   Without a majority of its members, the cluster has no leader. Writes and linearizable reads fail
   on every member that is left.
-prior: normal
 class: cluster-membership
 applies-to: etcd
 evidence:
-  - finding: etcd/no-leader
-    strength: usually
-    leak: uncommon
-  - finding: etcd/election
-    strength: usually
-    leak: uncommon
-  - finding: container/stopped
-    strength: sometimes
-  - finding: container/not-running
-    strength: sometimes
-    leak: common
-  - finding: etcd/peer-unhealthy
-    strength: usually
-    leak: common
-  - finding: etcd/request-timeout
-    strength: sometimes
+  - etcd/no-leader
+  - etcd/election
+  - container/stopped
+  - {finding: container/not-running, counts: 0}
+  - {finding: etcd/peer-unhealthy, counts: 0}
+  - etcd/request-timeout
 requires:
   - etcd/no-leader
   - etcd/election

@@ -2,16 +2,11 @@ title: 'etcd reached its backend quota'
 explanation: >-
   All writes fail with "mvcc: database space exceeded", although the disk has room. The alarm
   stays until it is disarmed.
-prior: normal
 class: disk-full
 applies-to: etcd
 evidence:
-  - finding: etcd/space-exceeded
-    strength: always
-    decisive: true
-  - finding: compose/etcd-quota-small
-    strength: sometimes
-    leak: specific
+  - {finding: etcd/space-exceeded, decisive: true, expected: true}
+  - {finding: compose/etcd-quota-small, counts: 2}
 requires:
   - etcd/space-exceeded
 over-when: [etcd/alarm-disarmed]

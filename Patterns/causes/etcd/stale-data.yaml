@@ -2,22 +2,13 @@ title: "An etcd member's data does not fit the cluster"
 explanation: >-
   The cluster rejects a member that was removed, has the volume of another or earlier cluster, or
   returns with an empty volume. A member's data belongs to one cluster id and one member id.
-prior: normal
 class: cluster-membership
 applies-to: etcd
 evidence:
-  - finding: etcd/cluster-id-mismatch
-    strength: sometimes
-    decisive: true
-  - finding: etcd/already-bootstrapped
-    strength: sometimes
-    decisive: true
-  - finding: etcd/member-removed
-    strength: sometimes
-    decisive: true
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: etcd/cluster-id-mismatch, decisive: true}
+  - {finding: etcd/already-bootstrapped, decisive: true}
+  - {finding: etcd/member-removed, decisive: true}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - etcd/cluster-id-mismatch
   - etcd/already-bootstrapped

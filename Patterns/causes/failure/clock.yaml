@@ -2,15 +2,11 @@ title: A clock is wrong
 explanation: >-
   Certificates, tokens and cluster members depend on the right time. A container has the clock of
   its host or virtual machine.
-prior: frequent
 class: clock
 last-resort: true
 evidence:
-  - finding: failure/clock
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/clock
-    strength: usually
+  - {finding: failure/clock, decisive: true}
+  - failure/perhaps/clock
 remedy:
   title: 'Set the clock of the host'
   steps:

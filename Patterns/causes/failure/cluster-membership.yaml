@@ -2,15 +2,11 @@ title: The cluster is split or incomplete
 explanation: >-
   A member cannot join, or the members have no quorum. They may be unable to reach each other, or
   one has a wrong or outdated identity.
-prior: frequent
 class: cluster-membership
 last-resort: true
 evidence:
-  - finding: failure/cluster-membership
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/cluster-membership
-    strength: usually
+  - {finding: failure/cluster-membership, decisive: true}
+  - failure/perhaps/cluster-membership
 remedy:
   title: 'Get all members into one cluster'
   steps:

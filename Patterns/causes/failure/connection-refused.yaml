@@ -2,15 +2,11 @@ title: 'A connection is refused'
 explanation: >-
   Nothing listens at the address. The server is down, or the client uses a wrong port, a wrong
   socket or localhost.
-prior: frequent
 class: connection-refused
 last-resort: true
 evidence:
-  - finding: failure/connection-refused
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/connection-refused
-    strength: usually
+  - {finding: failure/connection-refused, decisive: true}
+  - failure/perhaps/connection-refused
 remedy:
   title: 'Connect to the port where the other service listens'
   steps:

@@ -2,15 +2,11 @@ title: The stored data is damaged
 explanation: >-
   The program cannot read its own files. Common reasons are a full disk, a kill during a write, or a
   copy made while it ran.
-prior: frequent
 class: data-damaged
 last-resort: true
 evidence:
-  - finding: failure/data-damaged
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/data-damaged
-    strength: usually
+  - {finding: failure/data-damaged, decisive: true}
+  - failure/perhaps/data-damaged
 remedy:
   title: 'Back up the data, then repair or restore it'
   steps:

@@ -2,15 +2,11 @@ title: The data is locked
 explanation: >-
   Another process uses the same data, or a crash left a lock behind. Locks can also fail on a
   network file system.
-prior: frequent
 class: data-locked
 last-resort: true
 evidence:
-  - finding: failure/data-locked
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/data-locked
-    strength: usually
+  - {finding: failure/data-locked, decisive: true}
+  - failure/perhaps/data-locked
 remedy:
   title: 'Make sure that only one container uses the data'
   steps:

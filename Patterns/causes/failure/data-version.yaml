@@ -2,15 +2,11 @@ title: The data is from another version
 explanation: >-
   This version cannot read the data, or the data must be upgraded first. Usually the image changed
   on an existing volume, which a tag such as latest does unnoticed.
-prior: frequent
 class: data-version
 last-resort: true
 evidence:
-  - finding: failure/data-version
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/data-version
-    strength: usually
+  - {finding: failure/data-version, decisive: true}
+  - failure/perhaps/data-version
 remedy:
   title: 'Run the version that wrote the data, or upgrade it step by step'
   steps:

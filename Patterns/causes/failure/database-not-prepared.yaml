@@ -2,15 +2,11 @@ title: A database, table or user is missing
 explanation: >-
   A database, user, schema or table does not exist. A migration or init script has not run, or the
   client uses a wrong name.
-prior: frequent
 class: database-not-prepared
 last-resort: true
 evidence:
-  - finding: failure/database-not-prepared
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/database-not-prepared
-    strength: usually
+  - {finding: failure/database-not-prepared, decisive: true}
+  - failure/perhaps/database-not-prepared
 remedy:
   title: 'Create what is missing in the database'
   danger:

@@ -2,15 +2,11 @@ title: A device is not available
 explanation: >-
   A container sees a GPU, serial port or other device only if it is passed in. The host must also
   have the device and its driver.
-prior: frequent
 class: device-missing
 last-resort: true
 evidence:
-  - finding: failure/device-missing
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/device-missing
-    strength: usually
+  - {finding: failure/device-missing, decisive: true}
+  - failure/perhaps/device-missing
 remedy:
   title: 'Pass the device to the container'
   steps:

@@ -2,15 +2,11 @@ title: The disk is full
 explanation: >-
   The file system has no space or no inodes left. Some programs stop writing earlier, at a threshold
   of their own.
-prior: frequent
 class: disk-full
 last-resort: true
 evidence:
-  - finding: failure/disk-full
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/disk-full
-    strength: usually
+  - {finding: failure/disk-full, decisive: true}
+  - failure/perhaps/disk-full
 remedy:
   title: 'Free disk space'
   steps:

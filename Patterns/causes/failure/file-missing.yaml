@@ -2,15 +2,11 @@ title: A file or folder is missing
 explanation: >-
   The path is wrong, or the file was neither copied into the image nor mounted. A mount also hides
   what the image has at its target.
-prior: frequent
 class: file-missing
 last-resort: true
 evidence:
-  - finding: failure/file-missing
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/file-missing
-    strength: usually
+  - {finding: failure/file-missing, decisive: true}
+  - failure/perhaps/file-missing
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:

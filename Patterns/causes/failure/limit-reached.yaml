@@ -2,15 +2,11 @@ title: A limit is reached
 explanation: >-
   The program or its server has used up its connections, files, processes or quota. Either the limit
   is too low, or something is not released.
-prior: frequent
 class: limit-reached
 last-resort: true
 evidence:
-  - finding: failure/limit-reached
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/limit-reached
-    strength: usually
+  - {finding: failure/limit-reached, decisive: true}
+  - failure/perhaps/limit-reached
 remedy:
   title: 'Raise the limit in the error message, or reduce usage'
   steps: []

@@ -2,15 +2,11 @@ title: The server listens on the wrong address
 explanation: >-
   It listens on loopback, or on another port than its clients use. Other containers and published
   ports cannot reach 127.0.0.1 of a container.
-prior: frequent
 class: listens-elsewhere
 last-resort: true
 evidence:
-  - finding: failure/listens-elsewhere
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/listens-elsewhere
-    strength: usually
+  - {finding: failure/listens-elsewhere, decisive: true}
+  - failure/perhaps/listens-elsewhere
 remedy:
   title: 'Let it listen on all addresses of its container'
   steps:

@@ -2,15 +2,11 @@ title: A host name does not resolve
 explanation: >-
   The name is wrong, or DNS does not answer. A service's name resolves only while it runs, and only
   on its own networks.
-prior: frequent
 class: name-not-resolved
 last-resort: true
 evidence:
-  - finding: failure/name-not-resolved
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/name-not-resolved
-    strength: usually
+  - {finding: failure/name-not-resolved, decisive: true}
+  - failure/perhaps/name-not-resolved
 remedy:
   title: 'Use the name of a service on the same network'
   steps:

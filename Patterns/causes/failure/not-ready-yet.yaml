@@ -2,15 +2,11 @@ title: A dependency was not ready
 explanation: >-
   The program used a service that was still starting. Without a condition, depends_on waits only
   until the container starts.
-prior: frequent
 class: not-ready-yet
 last-resort: true
 evidence:
-  - finding: failure/not-ready-yet
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/not-ready-yet
-    strength: usually
+  - {finding: failure/not-ready-yet, decisive: true}
+  - failure/perhaps/not-ready-yet
 remedy:
   title: 'Let it wait until the other service is ready'
   steps:

@@ -2,15 +2,11 @@ title: The program ran out of memory
 explanation: >-
   The kernel or the runtime refused it more memory, or killed it. The limit may be that of the
   runtime, the container or the host.
-prior: frequent
 class: out-of-memory
 last-resort: true
 evidence:
-  - finding: failure/out-of-memory
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/out-of-memory
-    strength: usually
+  - {finding: failure/out-of-memory, decisive: true}
+  - failure/perhaps/out-of-memory
 remedy:
   title: 'Give it more memory, or let it use less'
   steps:

@@ -2,15 +2,11 @@ title: A path has the wrong owner or mode
 explanation: >-
   The program may not use a file or folder because of its owner, its mode, SELinux or a read-only
   mount. Some programs also refuse a key file that other users can read.
-prior: frequent
 class: path-not-permitted
 last-resort: true
 evidence:
-  - finding: failure/path-not-permitted
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/path-not-permitted
-    strength: usually
+  - {finding: failure/path-not-permitted, decisive: true}
+  - failure/perhaps/path-not-permitted
 remedy:
   title: 'Correct the owner or mode of the path'
   steps:

@@ -2,15 +2,11 @@ title: A port is already in use
 explanation: >-
   Only one process can listen on an address and port. The other one may run in the same container,
   in another one, or on the host.
-prior: frequent
 class: port-taken
 last-resort: true
 evidence:
-  - finding: failure/port-taken
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/port-taken
-    strength: usually
+  - {finding: failure/port-taken, decisive: true}
+  - failure/perhaps/port-taken
 remedy:
   title: 'Free the port, or use another one'
   steps:

@@ -2,15 +2,11 @@ title: The program hit a bug
 explanation: >-
   The line points to a fault in the program or in a library that it uses. Another version may not
   have it.
-prior: frequent
 class: program-bug
 last-resort: true
 evidence:
-  - finding: failure/program-bug
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/program-bug
-    strength: usually
+  - {finding: failure/program-bug, decisive: true}
+  - failure/perhaps/program-bug
 remedy:
   title: 'Use a version without this bug'
   steps: []

@@ -2,15 +2,11 @@ title: The protocols or versions do not match
 explanation: >-
   Client and server use different protocols, such as HTTP and HTTPS. Or one of them is too old for
   the other.
-prior: frequent
 class: protocol-mismatch
 last-resort: true
 evidence:
-  - finding: failure/protocol-mismatch
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/protocol-mismatch
-    strength: usually
+  - {finding: failure/protocol-mismatch, decisive: true}
+  - failure/perhaps/protocol-mismatch
 remedy:
   title: 'Use the same protocol and version on both sides'
   steps: []

@@ -2,15 +2,11 @@ title: An access rule refuses a request
 explanation: >-
   The server works, but a rule of its configuration rejects the client. Examples are allowed hosts,
   trusted proxies, CORS, ACLs and rate limits.
-prior: frequent
 class: refused-by-policy
 last-resort: true
 evidence:
-  - finding: failure/refused-by-policy
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/refused-by-policy
-    strength: usually
+  - {finding: failure/refused-by-policy, decisive: true}
+  - failure/perhaps/refused-by-policy
 remedy:
   title: 'Change the rule to allow the request'
   steps: []

@@ -2,15 +2,11 @@ title: A setting is invalid
 explanation: >-
   The program cannot parse a value, or does not accept it. After an upgrade, an option may have been
   renamed or removed.
-prior: frequent
 class: setting-invalid
 last-resort: true
 evidence:
-  - finding: failure/setting-invalid
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/setting-invalid
-    strength: usually
+  - {finding: failure/setting-invalid, decisive: true}
+  - failure/perhaps/setting-invalid
 remedy:
   title: 'Correct the setting that is refused'
   steps:

@@ -2,15 +2,11 @@ title: A required setting is missing
 explanation: >-
   The program needs a variable, option or configuration entry that is not set. Compose passes an
   empty string for a variable without a value.
-prior: frequent
 class: setting-missing
 last-resort: true
 evidence:
-  - finding: failure/setting-missing
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/setting-missing
-    strength: usually
+  - {finding: failure/setting-missing, decisive: true}
+  - failure/perhaps/setting-missing
 remedy:
   title: 'Add the missing setting'
   steps:

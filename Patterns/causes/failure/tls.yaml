@@ -2,15 +2,11 @@ title: A certificate or key is not accepted
 explanation: >-
   The certificate is untrusted, has expired, is for another name, or could not be issued. Or its key
   is unreadable or does not match it.
-prior: frequent
 class: tls
 last-resort: true
 evidence:
-  - finding: failure/tls
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/tls
-    strength: usually
+  - {finding: failure/tls, decisive: true}
+  - failure/perhaps/tls
 remedy:
   title: 'Give both sides valid, matching certificates'
   steps:

@@ -2,15 +2,11 @@ title: A login is refused
 explanation: >-
   The server does not accept the user, password, key or token. Many images read their login
   variables only at the first start, so a later change has no effect.
-prior: frequent
 class: wrong-credentials
 last-resort: true
 evidence:
-  - finding: failure/wrong-credentials
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/wrong-credentials
-    strength: usually
+  - {finding: failure/wrong-credentials, decisive: true}
+  - failure/perhaps/wrong-credentials
 remedy:
   title: 'Use the password that the server has stored'
   steps:

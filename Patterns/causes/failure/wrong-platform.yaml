@@ -2,15 +2,11 @@ title: The image does not fit this platform
 explanation: >-
   A program in it needs another CPU architecture, CPU feature or C library. A virtual machine may
   hide features that the host's CPU has.
-prior: frequent
 class: wrong-platform
 last-resort: true
 evidence:
-  - finding: failure/wrong-platform
-    strength: sometimes
-    decisive: true
-  - finding: failure/perhaps/wrong-platform
-    strength: usually
+  - {finding: failure/wrong-platform, decisive: true}
+  - failure/perhaps/wrong-platform
 remedy:
   title: 'Use an image for this CPU architecture'
   steps:

@@ -2,21 +2,13 @@ title: "HAProxy's health check requests a wrong path"
 explanation: >-
   The servers answer the check with an error such as 404, so HAProxy marks them DOWN although they
   work. With no server left, clients get 503.
-prior: normal
 class: setting-invalid
 applies-to: haproxy
 evidence:
-  - finding: haproxy/check-wrong-answer
-    strength: usually
-    decisive: true
-  - finding: haproxy/no-server
-    strength: usually
-    leak: uncommon
-  - finding: haproxy/request-without-server
-    strength: sometimes
-  - finding: http/requests-refused
-    strength: sometimes
-    leak: specific
+  - {finding: haproxy/check-wrong-answer, decisive: true}
+  - haproxy/no-server
+  - haproxy/request-without-server
+  - {finding: http/requests-refused, counts: 2}
 # HAProxy logs only the first reason for DOWN, which may be a refusal while the server was starting.
 requires:
   - [haproxy/check-wrong-answer, http/requests-refused]

@@ -2,22 +2,13 @@ title: "Kafka's data is from another cluster or broker"
 explanation: >-
   The cluster or broker id in meta.properties on the volume differs from the one in the broker's
   settings. The cluster id can also differ from ZooKeeper's, if ZooKeeper lost its volume.
-prior: normal
 class: cluster-membership
 applies-to: kafka
 evidence:
-  - finding: kafka/cluster-id-mismatch
-    strength: always
-    decisive: true
-  - finding: kafka/broker-id-mismatch
-    strength: sometimes
-    leak: specific
-  - finding: compose/kafka-cluster-id-differs
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: kafka/cluster-id-mismatch, decisive: true, expected: true}
+  - {finding: kafka/broker-id-mismatch, counts: 2}
+  - {finding: compose/kafka-cluster-id-differs, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - kafka/cluster-id-mismatch
   - kafka/broker-id-mismatch

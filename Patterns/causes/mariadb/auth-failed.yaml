@@ -9,28 +9,15 @@ explanation:
       No account on the server matches the client's user, password, host and authentication method, or
       the account may not use the database. MARIADB_PASSWORD and MYSQL_PASSWORD are used only when the
       data directory is first created.
-prior: frequent
 class: wrong-credentials
 applies-to: mariadb
 evidence:
-  - finding: mariadb/auth-failed
-    strength: always
-    decisive: true
-  - finding: mariadb/database-denied
-    strength: sometimes
-    decisive: true
-  - finding: mariadb/host-not-allowed
-    strength: sometimes
-    leak: specific
-  - finding: mysql/auth-plugin
-    strength: sometimes
-    leak: specific
-  - finding: compose/credentials-differ
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: mariadb/auth-failed, decisive: true, expected: true}
+  - {finding: mariadb/database-denied, decisive: true}
+  - {finding: mariadb/host-not-allowed, counts: 2}
+  - {finding: mysql/auth-plugin, counts: 2}
+  - {finding: compose/credentials-differ, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - mariadb/auth-failed
   - mariadb/database-denied

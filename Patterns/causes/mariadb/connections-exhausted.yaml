@@ -2,18 +2,12 @@ title: 'All database connections are in use'
 explanation: >-
   The server refuses new connections beyond max_connections, or beyond a user's
   max_user_connections. Connections that are already open keep working.
-prior: normal
 class: limit-reached
 applies-to: mariadb
 evidence:
-  - finding: mariadb/too-many-connections
-    strength: always
-    decisive: true
-  - finding: compose/connection-pool-above-max
-    strength: sometimes
-    leak: specific
-  - finding: java/pool-exhausted
-    strength: sometimes
+  - {finding: mariadb/too-many-connections, decisive: true, expected: true}
+  - {finding: compose/connection-pool-above-max, counts: 2}
+  - java/pool-exhausted
 requires:
   - mariadb/too-many-connections
 leads-to:

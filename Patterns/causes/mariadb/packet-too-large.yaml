@@ -2,17 +2,12 @@ title: 'A packet exceeds max_allowed_packet'
 explanation: >-
   The server closes the connection when a statement or row exceeds this limit. Clients see "server
   has gone away" or a connection reset.
-prior: normal
 class: limit-reached
 applies-to: mariadb
 evidence:
-  - finding: mariadb/packet-too-large
-    strength: always
-    decisive: true
-  - finding: compose/max-allowed-packet-small
-    strength: sometimes
-  - finding: mariadb/gone-away
-    strength: sometimes
+  - {finding: mariadb/packet-too-large, decisive: true, expected: true}
+  - compose/max-allowed-packet-small
+  - mariadb/gone-away
 requires:
   - mariadb/packet-too-large
 explains:

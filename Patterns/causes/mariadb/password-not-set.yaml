@@ -2,20 +2,13 @@ title: 'No root password is set for the new database'
 explanation: >-
   The image does not create a database without MARIADB_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD or one of
   their alternatives. Nothing is lost, because there is no data yet.
-prior: normal
 class: setting-missing
 applies-to: mariadb
 evidence:
-  - finding: mariadb/password-not-set
-    strength: always
-    decisive: true
-  - finding: compose/database-password-unset
-    strength: sometimes
-  - finding: container/variable-not-set
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: mariadb/password-not-set, decisive: true, expected: true}
+  - compose/database-password-unset
+  - container/variable-not-set
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - mariadb/password-not-set
 leads-to:

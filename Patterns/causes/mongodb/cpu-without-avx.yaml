@@ -2,22 +2,13 @@ title: 'MongoDB needs a CPU with AVX'
 explanation: >-
   MongoDB 5.0 and later use AVX instructions. On a CPU or virtual CPU type without them, it crashes
   with an illegal instruction (exit status 132).
-prior: normal
 class: wrong-platform
 applies-to: mongodb
 evidence:
-  - finding: mongodb/avx-missing
-    strength: always
-    decisive: true
-  - finding: container/exit-132
-    strength: sometimes
-    leak: specific
-  - finding: shell/illegal-instruction
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: mongodb/avx-missing, decisive: true, expected: true}
+  - {finding: container/exit-132, counts: 2}
+  - {finding: shell/illegal-instruction, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - mongodb/avx-missing
   - container/exit-132

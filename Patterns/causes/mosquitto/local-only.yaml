@@ -2,19 +2,12 @@ title: 'mosquitto accepts only local connections'
 explanation: >-
   Without a configured listener, mosquitto 2.0 and later listens only on the loopback address. Other
   containers cannot connect.
-prior: normal
 class: listens-elsewhere
 applies-to: mosquitto
 evidence:
-  - finding: mosquitto/local-only
-    strength: always
-    decisive: true
-  - finding: compose/mosquitto-local-only
-    strength: sometimes
-    leak: specific
-  - finding: app/refused
-    strength: sometimes
-    leak: common
+  - {finding: mosquitto/local-only, decisive: true, expected: true}
+  - {finding: compose/mosquitto-local-only, counts: 2}
+  - {finding: app/refused, counts: 0}
 requires:
   - mosquitto/local-only
 leads-to:

@@ -1,16 +1,11 @@
 title: 'An upload exceeds client_max_body_size'
 explanation: >-
   nginx refuses it with 413 before the upstream sees it. The limit is 1 MiB unless set.
-prior: normal
 class: limit-reached
 applies-to: nginx
 evidence:
-  - finding: nginx/body-too-large
-    strength: always
-    decisive: true
-  - finding: http/status-413
-    strength: usually
-    leak: uncommon
+  - {finding: nginx/body-too-large, decisive: true, expected: true}
+  - http/status-413
 requires:
   - nginx/body-too-large
 explains: [a-stopped-service]

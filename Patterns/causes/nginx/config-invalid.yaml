@@ -2,22 +2,13 @@ title: 'The nginx configuration is invalid'
 explanation: >-
   nginx reads its whole configuration at startup and exits at the first error. The message names the
   wrong line or the missing file.
-prior: normal
 class: setting-invalid
 applies-to: nginx
 evidence:
-  - finding: nginx/config-invalid
-    strength: usually
-    decisive: true
-  - finding: nginx/config-file-missing
-    strength: sometimes
-    decisive: true
-  - finding: nginx/certificate-missing
-    strength: sometimes
-    decisive: true
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: nginx/config-invalid, decisive: true}
+  - {finding: nginx/config-file-missing, decisive: true}
+  - {finding: nginx/certificate-missing, decisive: true}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - nginx/config-invalid
   - nginx/config-file-missing

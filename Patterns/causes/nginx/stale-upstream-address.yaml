@@ -2,24 +2,14 @@ title: "nginx uses its upstream's old IP address"
 explanation: >-
   nginx resolves host names only at startup, and the upstream has since been recreated with a new
   address. The old address is unused or belongs to another container.
-prior: normal
 class: peer-unreachable
 applies-to: nginx
 evidence:
-  - finding: container/upstream-address-changed
-    strength: usually
-    decisive: true
-  - finding: nginx/upstream-refused
-    strength: usually
-    leak: uncommon
-  - finding: nginx/upstream-unreachable
-    strength: sometimes
-  - finding: container/peer-recreated
-    strength: usually
-    leak: uncommon
-  - finding: http/status-502
-    strength: sometimes
-    leak: common
+  - {finding: container/upstream-address-changed, decisive: true}
+  - nginx/upstream-refused
+  - nginx/upstream-unreachable
+  - container/peer-recreated
+  - {finding: http/status-502, counts: 0}
 requires:
   - container/upstream-address-changed
 explains: [a-stopped-service]

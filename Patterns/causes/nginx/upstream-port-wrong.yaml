@@ -2,25 +2,14 @@ title: 'nginx connects to the wrong upstream port'
 explanation: >-
   The upstream is running, but it does not listen on the port in proxy_pass (or in the upstream
   block). Every connection is refused, and nginx returns 502.
-prior: normal
 class: connection-refused
 applies-to: nginx
 evidence:
-  - finding: nginx/upstream-refused
-    strength: always
-    leak: uncommon
-  - finding: container/upstream-listens-elsewhere
-    strength: usually
-    decisive: true
-  - finding: compose/peer-port-differs
-    strength: sometimes
-    leak: specific
-  - finding: http/status-502
-    strength: sometimes
-    leak: common
-  - finding: check/upstream-port-closed
-    strength: sometimes
-    leak: specific
+  - {finding: nginx/upstream-refused, expected: true}
+  - {finding: container/upstream-listens-elsewhere, decisive: true}
+  - {finding: compose/peer-port-differs, counts: 2}
+  - {finding: http/status-502, counts: 0}
+  - {finding: check/upstream-port-closed, counts: 2}
 requires:
   - nginx/upstream-refused
 refuted-by:

@@ -2,16 +2,11 @@ title: 'nginx times out waiting for its upstream'
 explanation: >-
   The upstream was silent for longer than proxy_read_timeout allows. nginx then returns 504, or cuts
   off a response that has begun.
-prior: normal
 class: peer-unreachable
 applies-to: nginx
 evidence:
-  - finding: nginx/upstream-timeout
-    strength: always
-    decisive: true
-  - finding: http/status-504
-    strength: usually
-    leak: uncommon
+  - {finding: nginx/upstream-timeout, decisive: true, expected: true}
+  - http/status-504
 requires:
   - nginx/upstream-timeout
 explains: [a-stopped-service]

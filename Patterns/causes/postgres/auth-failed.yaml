@@ -9,28 +9,15 @@ explanation:
       pg_hba.conf does not let this role connect to this database from the client's address.
   - text: >-
       The image sets up roles and access rules only when it creates the data directory.
-prior: frequent
 class: wrong-credentials
 applies-to: postgres
 evidence:
-  - finding: postgres/auth-failed
-    strength: always
-    decisive: true
-  - finding: postgres/role-missing
-    strength: sometimes
-    leak: common
-  - finding: postgres/hba-rejected
-    strength: sometimes
-    leak: uncommon
-  - finding: compose/credentials-differ
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
-  - finding: container/exited-nonzero
-    strength: sometimes
-    leak: common
+  - {finding: postgres/auth-failed, decisive: true, expected: true}
+  - {finding: postgres/role-missing, counts: 0}
+  - postgres/hba-rejected
+  - {finding: compose/credentials-differ, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
+  - {finding: container/exited-nonzero, counts: 0}
 requires:
   - postgres/auth-failed
   - postgres/role-missing

@@ -2,18 +2,12 @@ title: 'All PostgreSQL connections are in use'
 explanation: >-
   New connections are refused at max_connections, or at the limit of a role or database. Usually the
   connection pools of all clients add up to more than that.
-prior: normal
 class: limit-reached
 applies-to: postgres
 evidence:
-  - finding: postgres/too-many-clients
-    strength: always
-    decisive: true
-  - finding: compose/connection-pool-above-max
-    strength: sometimes
-    leak: specific
-  - finding: java/pool-exhausted
-    strength: sometimes
+  - {finding: postgres/too-many-clients, decisive: true, expected: true}
+  - {finding: compose/connection-pool-above-max, counts: 2}
+  - java/pool-exhausted
 requires:
   - postgres/too-many-clients
 risk-when:

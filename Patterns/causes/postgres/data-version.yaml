@@ -2,21 +2,13 @@ title: 'The data folder does not fit this PostgreSQL'
 explanation: >-
   PostgreSQL reads only data that the same major version wrote on the same kind of platform. Usually
   the image tag was changed on a volume with data. The data is intact.
-prior: normal
 class: data-version
 applies-to: postgres
 evidence:
-  - finding: postgres/data-version
-    strength: always
-    decisive: true
-  - finding: container/image-changed
-    strength: sometimes
-  - finding: container/recreated
-    strength: sometimes
-    leak: common
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: postgres/data-version, decisive: true, expected: true}
+  - container/image-changed
+  - {finding: container/recreated, counts: 0}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - postgres/data-version
 leads-to:

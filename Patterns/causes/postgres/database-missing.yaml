@@ -8,22 +8,13 @@ explanation:
     text: >-
       The server is running and accepts the login, but has no database with that name. POSTGRES_DB
       creates a database only when the data directory is first created.
-prior: normal
 class: database-not-prepared
 applies-to: postgres
 evidence:
-  - finding: postgres/database-missing
-    strength: always
-    decisive: true
-  - finding: postgres/database-asked-in-vain
-    strength: usually
-    leak: uncommon
-  - finding: compose/database-name-differs
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: postgres/database-missing, decisive: true, expected: true}
+  - postgres/database-asked-in-vain
+  - {finding: compose/database-name-differs, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - postgres/database-missing
   - postgres/database-asked-in-vain

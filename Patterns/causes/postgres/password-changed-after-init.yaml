@@ -2,19 +2,12 @@ title: 'POSTGRES_PASSWORD changed after the first start'
 explanation: >-
   Client and server are configured with the new password, but the database still has the old one.
   The image uses POSTGRES_PASSWORD only when the data directory is empty.
-prior: normal
 class: wrong-credentials
 applies-to: postgres
 evidence:
-  - finding: postgres/auth-failed
-    strength: always
-    leak: uncommon
-  - finding: postgres/initialisation-skipped
-    strength: usually
-    leak: uncommon
-  - finding: container/recreated
-    strength: sometimes
-    leak: common
+  - {finding: postgres/auth-failed, expected: true}
+  - postgres/initialisation-skipped
+  - {finding: container/recreated, counts: 0}
 requires:
   - [postgres/auth-failed]
   - [postgres/initialisation-skipped]

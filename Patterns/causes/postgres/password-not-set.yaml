@@ -2,24 +2,14 @@ title: 'No password is set for the new database'
 explanation: >-
   The image does not create a database without POSTGRES_PASSWORD. Nothing is lost, because there is
   no data yet.
-prior: normal
 class: setting-missing
 applies-to: postgres
 evidence:
-  - finding: postgres/password-not-set
-    strength: always
-    decisive: true
-  - finding: compose/database-password-unset
-    strength: usually
-    leak: specific
-  - finding: container/variable-not-set
-    strength: sometimes
-  - finding: compose/variable-unset
-    strength: sometimes
-    leak: common
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: postgres/password-not-set, decisive: true, expected: true}
+  - {finding: compose/database-password-unset, counts: 2}
+  - container/variable-not-set
+  - {finding: compose/variable-unset, counts: 0}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - postgres/password-not-set
 risk-when:

@@ -2,21 +2,13 @@ title: 'Client and PostgreSQL disagree on TLS'
 explanation: >-
   The client requires TLS (sslmode=require or stronger), but the server has TLS off. Or the server
   requires TLS from this client.
-prior: normal
 class: tls
 applies-to: postgres
 evidence:
-  - finding: postgres/tls-not-offered
-    strength: sometimes
-    decisive: true
-  - finding: postgres/tls-demanded
-    strength: sometimes
-    decisive: true
-  - finding: compose/tls-mode-differs
-    strength: sometimes
-    leak: specific
-  - finding: postgres/hba-rejected
-    strength: sometimes
+  - {finding: postgres/tls-not-offered, decisive: true}
+  - {finding: postgres/tls-demanded, decisive: true}
+  - {finding: compose/tls-mode-differs, counts: 2}
+  - postgres/hba-rejected
 requires:
   - postgres/tls-not-offered
   - postgres/tls-demanded

@@ -2,16 +2,11 @@ title: "PostgreSQL's data or write-ahead log is damaged"
 explanation: >-
   PostgreSQL finds no valid checkpoint, or finds a damaged page. Possible causes are a disk fault, a
   full disk, files deleted by hand, or a copy made while the server was running.
-prior: rare
 class: data-damaged
 applies-to: postgres
 evidence:
-  - finding: postgres/wal-corrupt
-    strength: always
-    decisive: true
-  - finding: postgres/page-corrupt
-    strength: sometimes
-    decisive: true
+  - {finding: postgres/wal-corrupt, decisive: true, expected: true}
+  - {finding: postgres/page-corrupt, decisive: true}
 requires:
   - postgres/wal-corrupt
   - postgres/page-corrupt

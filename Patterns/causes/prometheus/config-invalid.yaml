@@ -1,18 +1,12 @@
 title: 'The Prometheus configuration is invalid'
 explanation: >-
   Prometheus exits when it cannot read its configuration. The message gives the file and line.
-prior: normal
 class: setting-invalid
 applies-to: prometheus
 evidence:
-  - finding: prometheus/config-invalid
-    strength: always
-    decisive: true
-  - finding: prometheus/config-missing
-    strength: sometimes
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: prometheus/config-invalid, decisive: true, expected: true}
+  - prometheus/config-missing
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - prometheus/config-invalid
 refuted-by:

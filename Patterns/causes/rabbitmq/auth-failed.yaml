@@ -2,24 +2,14 @@ title: "RabbitMQ refuses a client's login"
 explanation: >-
   The user or password is wrong, or the user may not use the virtual host. The user guest may log in
   only from the container itself.
-prior: frequent
 class: wrong-credentials
 applies-to: rabbitmq
 evidence:
-  - finding: rabbitmq/auth-failed
-    strength: always
-    decisive: true
-  - finding: rabbitmq/vhost-refused
-    strength: sometimes
-  - finding: compose/credentials-differ
-    strength: sometimes
-    leak: specific
-  - finding: compose/rabbitmq-guest-remote
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: rabbitmq/auth-failed, decisive: true, expected: true}
+  - rabbitmq/vhost-refused
+  - {finding: compose/credentials-differ, counts: 2}
+  - {finding: compose/rabbitmq-guest-remote, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - rabbitmq/auth-failed
   - rabbitmq/vhost-refused

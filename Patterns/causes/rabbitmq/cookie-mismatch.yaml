@@ -2,21 +2,13 @@ title: 'RabbitMQ nodes have different Erlang cookies'
 explanation: >-
   All nodes of a cluster must have the same cookie. Otherwise they reject each other, and each node
   runs alone.
-prior: normal
 class: wrong-credentials
 applies-to: rabbitmq
 evidence:
-  - finding: rabbitmq/cookie-mismatch
-    strength: always
-    decisive: true
-  - finding: compose/rabbitmq-cookie-differs
-    strength: sometimes
-    leak: specific
-  - finding: rabbitmq/cluster-join-failed
-    strength: usually
-    leak: common
-  - finding: rabbitmq/cluster-gave-up
-    strength: sometimes
+  - {finding: rabbitmq/cookie-mismatch, decisive: true, expected: true}
+  - {finding: compose/rabbitmq-cookie-differs, counts: 2}
+  - {finding: rabbitmq/cluster-join-failed, counts: 0}
+  - rabbitmq/cluster-gave-up
 requires:
   - rabbitmq/cookie-mismatch
 risk-when:

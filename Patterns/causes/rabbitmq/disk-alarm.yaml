@@ -2,18 +2,12 @@ title: 'RabbitMQ is low on disk and blocks publishers'
 explanation: >-
   Below disk_free_limit, RabbitMQ stops reading from publishers. They stay blocked until enough
   space is free.
-prior: normal
 class: disk-full
 applies-to: rabbitmq
 evidence:
-  - finding: rabbitmq/disk-alarm
-    strength: always
-    decisive: true
-  - finding: rabbitmq/publishers-blocked
-    strength: usually
-    leak: uncommon
-  - finding: compose/volume-size-small
-    strength: sometimes
+  - {finding: rabbitmq/disk-alarm, decisive: true, expected: true}
+  - rabbitmq/publishers-blocked
+  - compose/volume-size-small
 requires:
   - rabbitmq/disk-alarm
 over-when:

@@ -1,16 +1,11 @@
 title: 'RabbitMQ is low on memory and blocks publishers'
 explanation: >-
   Above vm_memory_high_watermark, RabbitMQ stops reading from publishers. Consumers keep working.
-prior: normal
 class: out-of-memory
 applies-to: rabbitmq
 evidence:
-  - finding: rabbitmq/memory-alarm
-    strength: always
-    decisive: true
-  - finding: rabbitmq/publishers-blocked
-    strength: usually
-    leak: uncommon
+  - {finding: rabbitmq/memory-alarm, decisive: true, expected: true}
+  - rabbitmq/publishers-blocked
 requires:
   - rabbitmq/memory-alarm
 over-when:

@@ -2,25 +2,14 @@ title: "RabbitMQ's node name changes with the container"
 explanation: >-
   Without hostname:, each new container gets a new node name (rabbit@HOSTNAME) and starts with an
   empty data folder. The old queues are still on the volume, in the folder of the old name.
-prior: normal
 class: setting-missing
 applies-to: rabbitmq
 evidence:
-  - finding: rabbitmq/node-name-container-id
-    strength: usually
-    leak: common
-  - finding: compose/rabbitmq-hostname-unset
-    strength: usually
-    leak: uncommon
-  - finding: rabbitmq/tables-timeout
-    strength: sometimes
-    leak: specific
-  - finding: container/node-name-changed
-    strength: usually
-    leak: specific
-  - finding: rabbitmq/queue-missing
-    strength: sometimes
-    leak: uncommon
+  - {finding: rabbitmq/node-name-container-id, counts: 0}
+  - compose/rabbitmq-hostname-unset
+  - {finding: rabbitmq/tables-timeout, counts: 2}
+  - {finding: container/node-name-changed, counts: 2}
+  - rabbitmq/queue-missing
 requires:
   - [rabbitmq/tables-timeout, container/node-name-changed]
   - [rabbitmq/tables-timeout, rabbitmq/queue-missing]

@@ -2,19 +2,12 @@ title: 'A Redis data file is damaged'
 explanation: >-
   Redis does not load a damaged append-only file or snapshot, so it exits at every start. By default
   it repairs only an incomplete last entry of the append-only file.
-prior: normal
 class: data-damaged
 applies-to: redis
 evidence:
-  - finding: redis/aof-corrupt
-    strength: always
-    decisive: true
-  - finding: redis/snapshot-corrupt
-    strength: sometimes
-    decisive: true
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: redis/aof-corrupt, decisive: true, expected: true}
+  - {finding: redis/snapshot-corrupt, decisive: true}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - redis/aof-corrupt
   - redis/snapshot-corrupt

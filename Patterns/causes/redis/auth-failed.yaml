@@ -2,25 +2,14 @@ title: "A client's Redis password is wrong or missing"
 explanation: >-
   Redis refuses the client, because the server or its ACL user has another password, or none. With
   ACL users, the user name must match too.
-prior: frequent
 class: wrong-credentials
 applies-to: redis
 evidence:
-  - finding: redis/auth-failed
-    strength: sometimes
-    decisive: true
-  - finding: redis/auth-required
-    strength: sometimes
-    decisive: true
-  - finding: redis/auth-not-configured
-    strength: sometimes
-    decisive: true
-  - finding: compose/credentials-differ
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-    leak: common
+  - {finding: redis/auth-failed, decisive: true}
+  - {finding: redis/auth-required, decisive: true}
+  - {finding: redis/auth-not-configured, decisive: true}
+  - {finding: compose/credentials-differ, counts: 2}
+  - {finding: container/restart-loop, counts: 0}
 requires:
   - redis/auth-failed
   - redis/auth-required

@@ -1,17 +1,12 @@
 title: 'The data was written by a newer Redis'
 explanation: >-
   An older Redis cannot read the file format of a newer one. The data is intact.
-prior: normal
 class: data-version
 applies-to: redis
 evidence:
-  - finding: redis/data-version
-    strength: always
-    decisive: true
-  - finding: container/image-changed
-    strength: sometimes
-  - finding: redis/snapshot-corrupt
-    strength: sometimes
+  - {finding: redis/data-version, decisive: true, expected: true}
+  - container/image-changed
+  - redis/snapshot-corrupt
 requires:
   - redis/data-version
 leads-to:

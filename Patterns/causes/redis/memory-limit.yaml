@@ -2,15 +2,11 @@ title: 'Redis is at maxmemory and refuses writes'
 explanation: >-
   Redis has no key that it may evict, as with maxmemory-policy noeviction. Reads still work. The
   error appears only in the clients' logs, not in the Redis log.
-prior: normal
 class: out-of-memory
 applies-to: redis
 evidence:
-  - finding: redis/memory-limit
-    strength: always
-    decisive: true
-  - finding: compose/redis-noeviction
-    strength: sometimes
+  - {finding: redis/memory-limit, decisive: true, expected: true}
+  - compose/redis-noeviction
 requires:
   - redis/memory-limit
 risk-when:

@@ -3,17 +3,12 @@ explanation: >-
   Redis was told to save its data to a system folder, such as the one for cron jobs. Normal
   applications never do this. Someone can reach this Redis from outside without a password, and is
   trying to run commands.
-prior: rare
 class: setting-missing
 applies-to: redis
 evidence:
-  - finding: redis/saves-into-system-folder
-    strength: always
-    decisive: true
-  - finding: redis/save-not-permitted
-    strength: usually
-  - finding: redis/background-save-failed
-    strength: usually
+  - {finding: redis/saves-into-system-folder, decisive: true, expected: true}
+  - redis/save-not-permitted
+  - redis/background-save-failed
 leads-to:
   - redis/snapshot-failed
 explains:

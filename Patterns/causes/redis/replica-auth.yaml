@@ -2,15 +2,11 @@ title: 'A Redis replica cannot log in to its master'
 explanation: >-
   The master requires a password, and the replica's password or user for it is missing or wrong.
   The replica serves old data or none.
-prior: normal
 class: wrong-credentials
 applies-to: redis
 evidence:
-  - finding: redis/replica-auth
-    strength: always
-    decisive: true
-  - finding: compose/credentials-differ
-    strength: sometimes
+  - {finding: redis/replica-auth, decisive: true, expected: true}
+  - compose/credentials-differ
 requires:
   - redis/replica-auth
 leads-to:

@@ -2,20 +2,13 @@ title: 'Redis cannot save its data to disk'
 explanation: >-
   After a failed save, Redis refuses writes by default (stop-writes-on-bgsave-error). Its log shows
   why the save failed: a full volume, a wrong owner, or no memory to fork.
-prior: normal
 class: path-not-permitted
 applies-to: redis
 evidence:
-  - finding: redis/writes-refused
-    strength: usually
-    leak: specific
-  - finding: redis/background-save-failed
-    strength: usually
-    leak: specific
-  - finding: redis/save-no-space
-    strength: sometimes
-  - finding: redis/save-not-permitted
-    strength: sometimes
+  - {finding: redis/writes-refused, counts: 2}
+  - {finding: redis/background-save-failed, counts: 2}
+  - redis/save-no-space
+  - redis/save-not-permitted
 requires:
   - redis/writes-refused
   - redis/background-save-failed

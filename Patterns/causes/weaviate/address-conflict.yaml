@@ -2,21 +2,14 @@ title: A node's peers still use its old IP address
 explanation: >-
   A restarted or recreated container got the address that another one had before. Peers reject a
   node's new address while they remember its old one, so the node cannot join.
-prior: rare
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/gossip/name-conflict
-    strength: always
-    leak: uncommon
-  - finding: weaviate/gossip/unexpected-node
-    strength: sometimes
-  - finding: weaviate/api/gossip-differs
-    strength: usually
-  - finding: weaviate/api/node-missing
-    strength: usually
-  - finding: container/address-changed
-    strength: usually
+  - {finding: weaviate/gossip/name-conflict, expected: true}
+  - weaviate/gossip/unexpected-node
+  - weaviate/api/gossip-differs
+  - weaviate/api/node-missing
+  - container/address-changed
 requires: [weaviate/gossip/name-conflict, weaviate/gossip/unexpected-node]
 refuted-by:
   - finding: compose/weaviate/hostname-duplicate

@@ -10,28 +10,16 @@ explanation:
       {compose/weaviate/network-not-shared} is also on the network
       {compose/weaviate/network-not-shared:networks}, but some of its peers are not. It advertises
       the address of its first interface.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/advertise-loopback
-    strength: always
-    decisive: true
-  - finding: weaviate/logs/peers-at-loopback
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/nodes-failed
-    strength: usually
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
-  - finding: compose/weaviate/network-not-shared
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/api/node-missing
-    strength: usually
-  - finding: weaviate/gossip/udp-blocked
-    strength: usually
+  - {finding: compose/weaviate/advertise-loopback, decisive: true, expected: true}
+  - {finding: weaviate/logs/peers-at-loopback, counts: 2}
+  - weaviate/api/nodes-failed
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - {finding: compose/weaviate/network-not-shared, counts: 2}
+  - weaviate/api/node-missing
+  - weaviate/gossip/udp-blocked
 requires:
   - [compose/weaviate/advertise-loopback, weaviate/logs/peers-at-loopback, compose/weaviate/network-not-shared]
   - [weaviate/api/nodes-failed, weaviate/api/not-ready, weaviate/api/alone-in-gossip, weaviate/api/node-unhealthy, weaviate/logs/peers-at-loopback]

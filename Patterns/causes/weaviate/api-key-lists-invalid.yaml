@@ -3,19 +3,12 @@ explanation: >-
   With AUTHENTICATION_APIKEY_ENABLED, Weaviate exits at startup unless it has valid lists of keys
   and users. AUTHENTICATION_APIKEY_USERS needs one user for all of
   AUTHENTICATION_APIKEY_ALLOWED_KEYS, or one for each key. No entry may be empty.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/auth/keys-invalid
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/key-lists
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/api-keys-malformed
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/auth/keys-invalid, decisive: true}
+  - {finding: compose/weaviate/for-error/key-lists, counts: 2}
+  - {finding: compose/weaviate/api-keys-malformed, counts: 2}
 requires:
   - weaviate/auth/keys-invalid
 leads-to:

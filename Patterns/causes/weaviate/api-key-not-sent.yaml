@@ -3,16 +3,11 @@ explanation: >-
   Anonymous access is off, so each REST and gRPC request needs the header Authorization: Bearer with
   a key from AUTHENTICATION_APIKEY_ALLOWED_KEYS. The readiness check needs none, so the node looks
   healthy.
-prior: normal
 class: wrong-credentials
 applies-to: weaviate
 evidence:
-  - finding: weaviate/auth/anonymous-refused
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/client-key
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/auth/anonymous-refused, decisive: true}
+  - {finding: compose/weaviate/for-error/client-key, counts: 2}
 requires:
   - weaviate/auth/anonymous-refused
 explains:

@@ -2,16 +2,11 @@ title: The client's API key is unknown
 explanation: >-
   The key is not in AUTHENTICATION_APIKEY_ALLOWED_KEYS and belongs to no database user. That list is
   split at commas, and blanks count as part of a key.
-prior: normal
 class: wrong-credentials
 applies-to: weaviate
 evidence:
-  - finding: weaviate/auth/key-refused
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/client-key
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/auth/key-refused, decisive: true}
+  - {finding: compose/weaviate/for-error/client-key, counts: 2}
 requires:
   - weaviate/auth/key-refused
 explains:

@@ -2,16 +2,11 @@ title: A client sends a key, but API keys are off
 explanation: >-
   Weaviate refuses a request with a key unless AUTHENTICATION_APIKEY_ENABLED or OIDC is on, even if
   anonymous access is allowed. The error mentions OIDC because the key is taken for a token.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/auth/credentials-not-expected
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/keys-off
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/auth/credentials-not-expected, decisive: true}
+  - {finding: compose/weaviate/for-error/keys-off, counts: 2}
 requires:
   - weaviate/auth/credentials-not-expected
 explains:

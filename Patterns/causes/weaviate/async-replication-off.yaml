@@ -2,16 +2,11 @@ title: Async replication is off for the cluster
 explanation: >-
   ASYNC_REPLICATION_DISABLED turns off repair for the whole cluster, regardless of the collection
   settings. Replicas that missed writes do not catch up.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/async-replication-disabled
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/counts-differ
-    strength: always
-    leak: uncommon
+  - {finding: compose/weaviate/async-replication-disabled, expected: true}
+  - {finding: weaviate/api/counts-differ, expected: true}
 requires: [compose/weaviate/async-replication-disabled]
 refuted-by:
   - finding: weaviate/api/several-leaders

@@ -1,13 +1,10 @@
 title: The backup id is already in use
 explanation: >-
   Weaviate never overwrites a backup. A job with a fixed id succeeds only once.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/backup-id-taken
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/backup-id-taken, decisive: true}
 requires:
   - weaviate/request/backup-id-taken
 explains:

@@ -2,16 +2,11 @@ title: The backup backend is not in ENABLE_MODULES
 explanation: >-
   Each backend is a module: backup-filesystem, backup-s3, backup-gcs or backup-azure. No backup was
   made.
-prior: normal
 class: module-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/backup/backend-missing
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/backup-module-off
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/backup/backend-missing, decisive: true}
+  - {finding: compose/weaviate/for-error/backup-module-off, counts: 2}
 requires:
   - weaviate/backup/backend-missing
 explains:

@@ -7,16 +7,11 @@ explanation:
     text: >-
       BACKUP_FILESYSTEM_PATH is {compose/weaviate/for-error/backup-path:path}, and the backups are
       mounted at {compose/weaviate/for-error/backup-path:mount}.
-prior: normal
 class: file-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/backup-id-unknown
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/backup-path
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/backup-id-unknown, decisive: true}
+  - {finding: compose/weaviate/for-error/backup-path, counts: 2}
 requires:
   - weaviate/request/backup-id-unknown
 explains:

@@ -2,26 +2,14 @@ title: Requests to Weaviate go through a proxy
 explanation: >-
   The proxy variables apply to all hosts that no_proxy does not list, and it lacks the Weaviate
   service. gRPC uses https_proxy even for plain connections, so REST can work while gRPC fails.
-prior: normal
 class: refused-by-policy
 applies-to: weaviate
 evidence:
-  - finding: app/proxy-refused
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/client/grpc-unavailable
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/client/gave-up-waiting
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/client/connection-failed
-    strength: sometimes
-    leak: uncommon
-  - finding: compose/weaviate/client-proxied
-    strength: sometimes
-    leak: specific
-    decisive: true
+  - app/proxy-refused
+  - weaviate/client/grpc-unavailable
+  - weaviate/client/gave-up-waiting
+  - weaviate/client/connection-failed
+  - {finding: compose/weaviate/client-proxied, decisive: true}
 requires:
   - [compose/weaviate/client-proxied]
   - [app/proxy-refused, weaviate/client/grpc-unavailable, weaviate/client/gave-up-waiting, weaviate/client/connection-failed]

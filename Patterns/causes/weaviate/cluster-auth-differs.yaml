@@ -6,24 +6,14 @@ explanation:
       node that differs receives no objects.
   - when: [compose/weaviate/basic-auth-differs]
     text: The values differ on {compose/weaviate/basic-auth-differs}.
-prior: normal
 class: wrong-credentials
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/basic-auth-differs
-    strength: always
-    leak: specific
-  - finding: weaviate/replication/peer-unauthorized
-    strength: always
-    leak: specific
-  - finding: weaviate/api/nodes-failed
-    strength: usually
-    versions: "<1.38.9"
-  - finding: weaviate/api/node-unavailable
-    strength: usually
-    versions: ">=1.38.9"
-  - finding: weaviate/api/counts-differ
-    strength: usually
+  - {finding: compose/weaviate/basic-auth-differs, counts: 2, expected: true}
+  - {finding: weaviate/replication/peer-unauthorized, counts: 2, expected: true}
+  - {finding: weaviate/api/nodes-failed, versions: '<1.38.9'}
+  - {finding: weaviate/api/node-unavailable, versions: '>=1.38.9'}
+  - weaviate/api/counts-differ
 requires: [weaviate/replication/peer-unauthorized]
 refuted-by:
   - finding: weaviate/api/replicas-alike

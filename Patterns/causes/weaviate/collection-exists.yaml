@@ -2,13 +2,10 @@ title: A collection to create already exists
 explanation: >-
   The collection is still there from an earlier run, because the data is on a volume. Names that
   differ only in case count as the same.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/collection-exists
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/collection-exists, decisive: true}
 requires:
   - weaviate/request/collection-exists
 explains:

@@ -2,19 +2,12 @@ title: The requested collection does not exist
 explanation: >-
   The collection was never created here, has another name, or was lost with its volume. Names are
   case-sensitive after the first letter.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/collection-unknown
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/no-schema
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/api/collection-names
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/collection-unknown, decisive: true}
+  - {finding: weaviate/request/no-schema, decisive: true}
+  - {finding: weaviate/api/collection-names, counts: 0}
 requires:
   - weaviate/request/collection-unknown
   - weaviate/request/no-schema

@@ -2,16 +2,11 @@ title: The collection has no vectorizer
 explanation: >-
   nearText and hybrid search need a module that turns the text into a vector. A collection gets it
   when it is created; DEFAULT_VECTORIZER_MODULE applies only to new collections.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/no-vectorizer
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/module/vectorizer-not-configured
-    strength: sometimes
-    decisive: true
+  - {finding: weaviate/request/no-vectorizer, decisive: true}
+  - {finding: weaviate/module/vectorizer-not-configured, decisive: true}
 requires:
   - weaviate/request/no-vectorizer
   - weaviate/module/vectorizer-not-configured

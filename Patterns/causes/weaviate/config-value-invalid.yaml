@@ -7,36 +7,18 @@ explanation:
     text: >-
       DEFAULT_VECTORIZER_MODULE is {compose/weaviate/module-not-enabled:module}, and ENABLE_MODULES
       does not have it.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/startup/config-invalid
-    strength: always
-    decisive: true
-  - finding: compose/weaviate/env-value-invalid
-    strength: usually
-    leak: specific
-  - finding: compose/weaviate/raft-expect-invalid
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/raft-expect-above-list
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: usually
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
-  - finding: compose/weaviate/module-not-enabled
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/rbac-with-anonymous
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/adminlist-and-rbac
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/startup/config-invalid, decisive: true, expected: true}
+  - {finding: compose/weaviate/env-value-invalid, counts: 2}
+  - {finding: compose/weaviate/raft-expect-invalid, counts: 2}
+  - {finding: compose/weaviate/raft-expect-above-list, counts: 2}
+  - container/restart-loop
+  - {finding: weaviate/api/unreachable, counts: 0}
+  - {finding: compose/weaviate/module-not-enabled, counts: 2}
+  - {finding: compose/weaviate/rbac-with-anonymous, counts: 2}
+  - {finding: compose/weaviate/adminlist-and-rbac, counts: 2}
 requires: [weaviate/startup/config-invalid]
 refuted-by:
   - finding: compose/weaviate/for-error/quotes

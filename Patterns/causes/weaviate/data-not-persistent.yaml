@@ -3,31 +3,16 @@ explanation: >-
   The data is lost when the container is recreated, as it is for any new image or setting; it only
   survives a restart. PERSISTENCE_DATA_PATH (/data by default in the image) is in the container's
   own file system.
-prior: rare
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/data-path-not-on-volume
-    strength: always
-    leak: uncommon
-  - finding: container/recreated
-    strength: always
-    leak: common
-  - finding: weaviate/api/holds-nothing
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/replica-empty
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/startup/schema-empty
-    strength: always
-    leak: common
-  - finding: weaviate/request/no-schema
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/collection-unknown
-    strength: sometimes
-    leak: uncommon
+  - {finding: compose/weaviate/data-path-not-on-volume, expected: true}
+  - {finding: container/recreated, counts: 0}
+  - {finding: weaviate/api/holds-nothing, expected: true}
+  - {finding: weaviate/api/replica-empty, counts: 2}
+  - {finding: weaviate/startup/schema-empty, counts: 0, expected: true}
+  - {finding: weaviate/request/no-schema, decisive: true}
+  - weaviate/request/collection-unknown
 leads-to: [weaviate/collection-missing]
 requires:
   - [compose/weaviate/data-path-not-on-volume]

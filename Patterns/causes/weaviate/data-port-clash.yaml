@@ -3,24 +3,14 @@ explanation: >-
   The node uses this port for something else too, so its data API cannot bind it, which Weaviate
   does not log. RAFT works and the readiness check returns 200. But nodes get no objects or status
   from each other, because their requests reach the other listener.
-prior: normal
 class: port-taken
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/data-port-clash
-    strength: always
-    decisive: true
-  - finding: weaviate/gossip/invalid-message
-    strength: usually
-    leak: uncommon
-  - finding: weaviate/api/node-unavailable
-    strength: usually
-    versions: ">=1.38.9"
-  - finding: weaviate/api/nodes-failed
-    strength: usually
-    versions: "<1.38.9"
-  - finding: weaviate/api/statistics-failed
-    strength: sometimes
+  - {finding: compose/weaviate/data-port-clash, decisive: true, expected: true}
+  - weaviate/gossip/invalid-message
+  - {finding: weaviate/api/node-unavailable, versions: '>=1.38.9'}
+  - {finding: weaviate/api/nodes-failed, versions: '<1.38.9'}
+  - weaviate/api/statistics-failed
 requires:
   - [compose/weaviate/data-port-clash, weaviate/gossip/http-on-gossip-port]
   - [weaviate/api/node-unavailable, weaviate/api/nodes-failed, weaviate/api/statistics-failed, weaviate/gossip/http-on-gossip-port]

@@ -2,22 +2,13 @@ title: The data port is not the gossip port + 1
 explanation: >-
   Before 1.32.0, peers assume that CLUSTER_DATA_BIND_PORT is the gossip port plus one. Weaviate
   rejects any other value and exits at startup.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/startup/data-port-not-next
-    strength: always
-    decisive: true
-  - finding: compose/weaviate/data-port-not-next
-    strength: always
-    leak: specific
-    versions: "<1.32.0"
-  - finding: container/restart-loop
-    strength: usually
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
+  - {finding: weaviate/startup/data-port-not-next, decisive: true, expected: true}
+  - {finding: compose/weaviate/data-port-not-next, counts: 2, expected: true, versions: '<1.32.0'}
+  - container/restart-loop
+  - {finding: weaviate/api/unreachable, counts: 0}
 requires:
   - [weaviate/startup/data-port-not-next, compose/weaviate/data-port-not-next]
   - [weaviate/startup/data-port-not-next, container/restart-loop, weaviate/api/unreachable]

@@ -10,22 +10,13 @@ explanation:
     text: >-
       If you have already set them to READY, check with `logtriage cluster`: the node logs that only
       at the debug level.
-prior: normal
 class: disk-full
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/shards-read-only
-    strength: always
-    decisive: true
-  - finding: weaviate/disk/set-readonly
-    strength: always
-    leak: uncommon
-  - finding: weaviate/shard/read-only
-    strength: usually
-    leak: specific
-    versions: ">=1.30.18 <1.31, >=1.31.12 <1.32, >=1.32.5"
-  - finding: weaviate/api/counts-differ
-    strength: sometimes
+  - {finding: weaviate/api/shards-read-only, decisive: true, expected: true}
+  - {finding: weaviate/disk/set-readonly, expected: true}
+  - {finding: weaviate/shard/read-only, counts: 2, versions: '>=1.30.18 <1.31, >=1.31.12 <1.32, >=1.32.5'}
+  - weaviate/api/counts-differ
 requires: [weaviate/disk/set-readonly, weaviate/shard/read-only]
 refuted-by:
   - finding: weaviate/memory/set-readonly

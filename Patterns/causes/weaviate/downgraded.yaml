@@ -2,24 +2,14 @@ title: The data was written by a newer version
 explanation: >-
   An older version cannot read what a newer one wrote. It may start and report ready while objects
   or the whole schema are missing. The files stay on disk until the older version rewrites them.
-prior: rare
 class: data-version
 applies-to: weaviate
 evidence:
-  - finding: container/image-downgraded
-    strength: usually
-    decisive: true
-  - finding: weaviate/storage/version-from-future
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/storage/wal-corrupt
-    strength: usually
-    leak: common
-  - finding: weaviate/raft/unknown-command
-    strength: sometimes
-  - finding: weaviate/api/holds-nothing
-    strength: usually
-    leak: uncommon
+  - {finding: container/image-downgraded, decisive: true}
+  - {finding: weaviate/storage/version-from-future, decisive: true}
+  - {finding: weaviate/storage/wal-corrupt, counts: 0}
+  - weaviate/raft/unknown-command
+  - weaviate/api/holds-nothing
 requires:
   - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/storage/wal-corrupt]
   - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/api/holds-nothing]

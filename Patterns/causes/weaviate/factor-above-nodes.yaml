@@ -2,16 +2,11 @@ title: A replication factor exceeds the node count
 explanation: >-
   A collection, or REPLICATION_MINIMUM_FACTOR, asks for more replicas than there are nodes. Such a
   collection cannot be created.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/replication/factor-above-nodes
-    strength: always
-    leak: uncommon
-  - finding: compose/weaviate/minimum-factor-above-nodes
-    strength: usually
-    leak: specific
+  - {finding: weaviate/replication/factor-above-nodes, expected: true}
+  - {finding: compose/weaviate/minimum-factor-above-nodes, counts: 2}
 requires:
   - weaviate/replication/factor-above-nodes
   - compose/weaviate/minimum-factor-above-nodes

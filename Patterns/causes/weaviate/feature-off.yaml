@@ -2,25 +2,14 @@ title: A request needs a feature that is off
 explanation: >-
   Some tokenizers, the dynamic vector index, database users and GraphQL each depend on an
   environment variable of the node. A request cannot turn them on.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/tokenizer-off
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/api/dynamic-index-refused
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/db-users-off
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/graphql-off
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/for-error/feature-off
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/tokenizer-off, decisive: true}
+  - {finding: weaviate/api/dynamic-index-refused, decisive: true}
+  - {finding: weaviate/request/db-users-off, decisive: true}
+  - {finding: weaviate/request/graphql-off, decisive: true}
+  - {finding: compose/weaviate/for-error/feature-off, counts: 2}
 requires:
   - weaviate/request/tokenizer-off
   - weaviate/api/dynamic-index-refused

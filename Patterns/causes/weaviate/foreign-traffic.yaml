@@ -2,7 +2,6 @@ title: A non-member connects to a cluster port
 explanation: >-
   A scraper, probe or client sends HTTP or TLS to a RAFT, gossip or data port. Weaviate rejects it
   and keeps working. This is log noise, or at most a risk.
-prior: rare
 class: protocol-mismatch
 applies-to: weaviate
 evidence: []

@@ -2,26 +2,15 @@ title: The host in CLUSTER_JOIN does not resolve
 explanation: >-
   When the first host in CLUSTER_JOIN does not resolve on the nodes' network, the node tries none of
   the entries. It stays alone and waits for voters that it cannot find.
-prior: normal
 class: name-not-resolved
 applies-to: weaviate
 evidence:
-  - finding: weaviate/gossip/join-host-unresolvable
-    strength: always
-    leak: uncommon
-  - finding: compose/weaviate/join-host-unknown
-    strength: always
-    leak: specific
-  - finding: weaviate/api/alone-in-gossip
-    strength: usually
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
-  - finding: weaviate/gossip/rejoin-failed
-    strength: usually
-  - finding: weaviate/logs/never-bootstrapped
-    strength: usually
-    leak: common
+  - {finding: weaviate/gossip/join-host-unresolvable, expected: true}
+  - {finding: compose/weaviate/join-host-unknown, counts: 2, expected: true}
+  - weaviate/api/alone-in-gossip
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - weaviate/gossip/rejoin-failed
+  - weaviate/logs/never-bootstrapped
 requires:
   - weaviate/gossip/join-host-unresolvable
 refuted-by:

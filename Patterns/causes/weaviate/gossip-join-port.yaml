@@ -8,33 +8,16 @@ explanation:
     text: >-
       On this version, the process retries until it times out, with its REST port closed and only a
       few log lines.
-prior: normal
 class: connection-refused
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/join-port-wrong
-    strength: always
-    decisive: true
-  - finding: weaviate/gossip/join-failed
-    strength: usually
-    leak: uncommon
-    versions: "<1.36.23, >=1.37.0 <1.37.14, >=1.38.0 <1.38.5"
-  - finding: weaviate/logs/join-failed-repeatedly
-    strength: usually
-    leak: specific
-    versions: "<1.36.23, >=1.37.0 <1.37.14, >=1.38.0 <1.38.5"
-  - finding: weaviate/logs/stalled-in-join
-    strength: always
-    leak: specific
-    versions: ">=1.36.23 <1.37.0, >=1.37.14 <1.38.0, >=1.38.5"
-  - finding: weaviate/gossip/join-not-gossip
-    strength: sometimes
-    leak: specific
-  - finding: container/restart-loop
-    strength: sometimes
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
+  - {finding: compose/weaviate/join-port-wrong, decisive: true, expected: true}
+  - {finding: weaviate/gossip/join-failed, versions: '<1.36.23, >=1.37.0 <1.37.14, >=1.38.0 <1.38.5'}
+  - {finding: weaviate/logs/join-failed-repeatedly, counts: 2, versions: '<1.36.23, >=1.37.0 <1.37.14, >=1.38.0 <1.38.5'}
+  - {finding: weaviate/logs/stalled-in-join, counts: 2, expected: true, versions: '>=1.36.23 <1.37.0, >=1.37.14 <1.38.0, >=1.38.5'}
+  - {finding: weaviate/gossip/join-not-gossip, counts: 2}
+  - container/restart-loop
+  - {finding: weaviate/api/unreachable, counts: 0}
 requires:
   - [compose/weaviate/join-port-wrong, weaviate/logs/join-failed-repeatedly, weaviate/logs/stalled-in-join, weaviate/gossip/join-not-gossip]
   - [weaviate/logs/join-failed-repeatedly, weaviate/logs/stalled-in-join, weaviate/gossip/join-not-gossip, weaviate/api/unreachable, weaviate/api/not-ready]

@@ -2,21 +2,13 @@ title: CLUSTER_JOIN points at the node itself
 explanation: >-
   A node finds no peers if it joins only itself, or only nodes that do the same. Joining itself
   counts as a success, so no error is logged.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/join-self
-    strength: always
-    decisive: true
-  - finding: weaviate/api/alone-in-gossip
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
-  - finding: weaviate/api/gossip-differs
-    strength: usually
+  - {finding: compose/weaviate/join-self, decisive: true, expected: true}
+  - {finding: weaviate/api/alone-in-gossip, expected: true}
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - weaviate/api/gossip-differs
 requires:
   - [compose/weaviate/join-self]
   - [weaviate/api/alone-in-gossip, weaviate/api/gossip-differs, weaviate/api/not-ready, weaviate/logs/never-bootstrapped]

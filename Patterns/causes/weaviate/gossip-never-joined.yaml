@@ -2,18 +2,12 @@ title: A node failed to join and stayed alone
 explanation: >-
   The host in CLUSTER_JOIN is correct, but it did not resolve or respond when the node started. The
   node assumed that it was the first of a new cluster and did not retry.
-prior: rare
 class: not-ready-yet
 applies-to: weaviate
 evidence:
-  - finding: weaviate/gossip/join-host-unresolvable
-    strength: usually
-  - finding: compose/weaviate/join-hosts-known
-    strength: always
-    leak: common
-  - finding: weaviate/api/alone-in-gossip
-    strength: usually
-    leak: uncommon
+  - weaviate/gossip/join-host-unresolvable
+  - {finding: compose/weaviate/join-hosts-known, counts: 0, expected: true}
+  - weaviate/api/alone-in-gossip
 requires:
   - [weaviate/api/alone-in-gossip]
   - [compose/weaviate/join-hosts-known, weaviate/gossip/join-host-unresolvable]

@@ -3,26 +3,15 @@ explanation: >-
   Requests skip a node that is missing from gossip, so counts and searches are incomplete without an
   error. RAFT still has one leader, because it uses the addresses stored on disk. This happens when
   the first node has no CLUSTER_JOIN and restarts, or when a node returns after a network outage.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/gossip-differs
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/one-leader
-    strength: always
-    leak: common
-  - finding: weaviate/api/alone-in-gossip
-    strength: sometimes
-  - finding: weaviate/api/counts-differ-by-node
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/shard-owner-unknown
-    strength: usually
-  - finding: compose/weaviate/join-unset-founder
-    strength: usually
-    leak: common
+  - {finding: weaviate/api/gossip-differs, expected: true}
+  - {finding: weaviate/api/one-leader, counts: 0, expected: true}
+  - weaviate/api/alone-in-gossip
+  - {finding: weaviate/api/counts-differ-by-node, counts: 2}
+  - weaviate/api/shard-owner-unknown
+  - {finding: compose/weaviate/join-unset-founder, counts: 0}
 requires: [weaviate/api/gossip-differs]
 refuted-by:
   - finding: weaviate/api/several-leaders

@@ -3,13 +3,10 @@ explanation: >-
   Filters and keyword search need indexFilterable or indexSearchable of the property. Filters on
   null, length and timestamps need their option in invertedIndexConfig. These are set when the
   collection is created.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/index-missing
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/index-missing, decisive: true}
 requires:
   - weaviate/request/index-missing
 explains:

@@ -2,13 +2,10 @@ title: vm.max_map_count is nearly used up
 explanation: >-
   Each segment of each loaded shard takes a memory mapping, so many collections or active tenants
   reach the kernel's limit. It is a setting of the host, not of the container.
-prior: normal
 class: kernel-setting
 applies-to: weaviate
 evidence:
-  - finding: weaviate/memory/mappings-exhausted
-    strength: usually
-    decisive: true
+  - {finding: weaviate/memory/mappings-exhausted, decisive: true}
 requires:
   - weaviate/memory/mappings-exhausted
 explains:

@@ -2,28 +2,15 @@ title: The heap is near GOMEMLIMIT, so writes fail
 explanation: >-
   The node checks each write against GOMEMLIMIT, not against the container's limit, and stays ready.
   GOMEMLIMIT should be about 80 % of the container's limit. Refused objects must be sent again.
-prior: normal
 class: out-of-memory
 applies-to: weaviate
 evidence:
-  - finding: weaviate/memory/batch-refused
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/memory/object-refused
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/memory/shard-refused
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/memory/import-paused
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/not-enough-memory
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/for-error/heap-limit
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/memory/batch-refused, decisive: true}
+  - {finding: weaviate/memory/object-refused, decisive: true}
+  - {finding: weaviate/memory/shard-refused, decisive: true}
+  - {finding: weaviate/memory/import-paused, decisive: true}
+  - {finding: weaviate/request/not-enough-memory, decisive: true}
+  - {finding: compose/weaviate/for-error/heap-limit, counts: 2}
 requires:
   - weaviate/memory/batch-refused
   - weaviate/memory/object-refused

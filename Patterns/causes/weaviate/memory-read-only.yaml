@@ -2,19 +2,12 @@ title: Memory usage made shards read-only
 explanation: >-
   The Go heap exceeded MEMORY_READONLY_PERCENTAGE of GOMEMLIMIT. This node set its loaded shards to
   READONLY and refuses writes.
-prior: rare
 class: out-of-memory
 applies-to: weaviate
 evidence:
-  - finding: weaviate/memory/set-readonly
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/shards-read-only
-    strength: always
-    leak: specific
-  - finding: weaviate/shard/read-only
-    strength: usually
-    leak: specific
+  - {finding: weaviate/memory/set-readonly, expected: true}
+  - {finding: weaviate/api/shards-read-only, counts: 2, expected: true}
+  - {finding: weaviate/shard/read-only, counts: 2}
 requires: [weaviate/memory/set-readonly]
 refuted-by:
   - finding: weaviate/api/shards-writable

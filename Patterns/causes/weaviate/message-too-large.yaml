@@ -3,19 +3,12 @@ explanation: >-
   A batch or a result is larger than GRPC_MAX_MESSAGE_SIZE. Recent clients read the limit from the
   node when they connect, so restart them after raising it. Smaller batches need no change of the
   limit.
-prior: normal
 class: limit-reached
 applies-to: weaviate
 evidence:
-  - finding: app/grpc-message-too-large
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/api/grpc-message-too-large
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/for-error/message-size
-    strength: sometimes
-    leak: specific
+  - {finding: app/grpc-message-too-large, decisive: true}
+  - {finding: weaviate/api/grpc-message-too-large, decisive: true}
+  - {finding: compose/weaviate/for-error/message-size, counts: 2}
 requires:
   - [app/grpc-message-too-large, weaviate/api/grpc-message-too-large]
   - [compose/weaviate/for-error/message-size, weaviate/api/grpc-message-too-large, weaviate/client/query-failed]

@@ -5,27 +5,15 @@ explanation:
       commands of the RAFT log, and reads through some nodes time out.
   - when: [weaviate/api/versions-differ]
     text: "Versions: {weaviate/api/versions-differ:versions}."
-prior: normal
 class: data-version
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/versions-differ
-    strength: always
-    leak: uncommon
-  - finding: compose/weaviate/mixed-versions
-    strength: always
-    leak: uncommon
-  - finding: weaviate/logs/versions-differ
-    strength: always
-    leak: uncommon
-  - finding: weaviate/raft/unknown-command
-    strength: usually
-    leak: specific
-  - finding: weaviate/raft/unknown-command-reported
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/count-failed
-    strength: sometimes
+  - {finding: weaviate/api/versions-differ, expected: true}
+  - {finding: compose/weaviate/mixed-versions, expected: true}
+  - {finding: weaviate/logs/versions-differ, expected: true}
+  - {finding: weaviate/raft/unknown-command, counts: 2}
+  - {finding: weaviate/raft/unknown-command-reported, counts: 2}
+  - weaviate/api/count-failed
 requires:
   - [weaviate/api/versions-differ, compose/weaviate/mixed-versions, weaviate/logs/versions-differ]
   - [weaviate/raft/unknown-command, weaviate/raft/unknown-command-reported, weaviate/api/count-failed, compose/weaviate/mixed-versions]

@@ -2,19 +2,12 @@ title: A required module is not in ENABLE_MODULES
 explanation: >-
   Weaviate loads modules only at startup. Without its module a collection cannot be created, written
   or searched by text. Stored objects are not affected.
-prior: normal
 class: module-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/module-not-enabled
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/module-off
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/api/module-not-loaded
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/module-not-enabled, decisive: true}
+  - {finding: compose/weaviate/for-error/module-off, counts: 2}
+  - {finding: weaviate/api/module-not-loaded, counts: 0}
 requires:
   - weaviate/request/module-not-enabled
 explains:

@@ -6,27 +6,15 @@ explanation:
     text: backup-filesystem needs BACKUP_FILESYSTEM_PATH, an absolute path.
   - when: [weaviate/module/variable-missing]
     text: "Missing: {weaviate/module/variable-missing:variable}."
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/backup/path-invalid
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/module/variable-missing
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/module-endpoint-unset
-    strength: always
-    leak: specific
-  - finding: weaviate/module/init-failed
-    strength: always
-    leak: uncommon
-  - finding: container/restart-loop
-    strength: usually
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
+  - {finding: weaviate/backup/path-invalid, decisive: true}
+  - {finding: weaviate/module/variable-missing, decisive: true}
+  - {finding: compose/weaviate/module-endpoint-unset, counts: 2, expected: true}
+  - {finding: weaviate/module/init-failed, expected: true}
+  - container/restart-loop
+  - {finding: weaviate/api/unreachable, counts: 0}
 requires:
   - [weaviate/backup/path-invalid, weaviate/module/variable-missing, compose/weaviate/module-endpoint-unset]
   - [weaviate/backup/path-invalid, weaviate/module/variable-missing, weaviate/module/init-failed]

@@ -2,25 +2,14 @@ title: A module's inference service is unreachable
 explanation: >-
   Weaviate waits for the services of its modules before it starts REST and RAFT, so it does not
   respond and finally exits. The service does not exist, is not ready, or has a different name.
-prior: normal
 class: connection-refused
 applies-to: weaviate
 evidence:
-  - finding: weaviate/module/not-ready
-    strength: always
-    leak: specific
-  - finding: weaviate/module/init-failed
-    strength: usually
-    leak: specific
-  - finding: compose/weaviate/module-host-unknown
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
-  - finding: weaviate/api/module-failed
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/module/not-ready, counts: 2, expected: true}
+  - {finding: weaviate/module/init-failed, counts: 2}
+  - {finding: compose/weaviate/module-host-unknown, counts: 2}
+  - {finding: weaviate/api/unreachable, counts: 0}
+  - {finding: weaviate/api/module-failed, counts: 2}
 requires:
   - weaviate/module/not-ready
   - weaviate/module/init-failed

@@ -2,16 +2,11 @@ title: The collection has no vector of that name
 explanation: >-
   The collection was created with other vectors than the client expects. Recent clients create a
   vector named default, while older collections have one vector without a name.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/vector-unknown
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/collection-vectors
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/vector-unknown, decisive: true}
+  - {finding: weaviate/api/collection-vectors, counts: 0}
 requires:
   - weaviate/request/vector-unknown
 explains:

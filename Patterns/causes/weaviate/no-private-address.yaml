@@ -2,18 +2,12 @@ title: The node has no private IP address
 explanation: >-
   Gossip advertises the container's first private (RFC 1918) address. This network has none, so
   gossip cannot start and the process exits.
-prior: rare
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/gossip/no-private-address
-    strength: always
-    decisive: true
-  - finding: container/restart-loop
-    strength: usually
-  - finding: compose/weaviate/subnet-not-private
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/gossip/no-private-address, decisive: true, expected: true}
+  - container/restart-loop
+  - {finding: compose/weaviate/subnet-not-private, counts: 2}
 requires: [weaviate/gossip/no-private-address]
 over-when: [weaviate/api/whole]
 remedy:

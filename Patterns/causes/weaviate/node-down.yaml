@@ -9,34 +9,19 @@ explanation:
     text: >-
       Since 1.31, even consistency level ALL means "all live nodes": writes return 200 while this
       node's replicas fall behind.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/node-missing
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/unreachable
-    strength: usually
-  - finding: weaviate/api/one-leader
-    strength: usually
-    leak: common
-  - finding: container/killed-137-not-oom
-    strength: sometimes
-  - finding: container/exited-nonzero
-    strength: sometimes
-  - finding: container/stopped
-    strength: sometimes
-  - finding: container/exited-zero
-    strength: sometimes
-  - finding: weaviate/gossip/marked-failed
-    strength: usually
-    leak: common
-  - finding: weaviate/raft/heartbeat-failed
-    strength: usually
-    leak: common
-  - finding: weaviate/api/shard-owner-unknown
-    strength: sometimes
+  - {finding: weaviate/api/node-missing, expected: true}
+  - weaviate/api/unreachable
+  - {finding: weaviate/api/one-leader, counts: 0}
+  - container/killed-137-not-oom
+  - container/exited-nonzero
+  - container/stopped
+  - container/exited-zero
+  - {finding: weaviate/gossip/marked-failed, counts: 0}
+  - {finding: weaviate/raft/heartbeat-failed, counts: 0}
+  - weaviate/api/shard-owner-unknown
 requires:
   - weaviate/api/node-missing
   - weaviate/api/unreachable

@@ -5,25 +5,14 @@ explanation:
       sees enough voters.
   - when: [compose/weaviate/hostname-duplicate]
     text: The services are {compose/weaviate/hostname-duplicate}.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/hostname-duplicate
-    strength: always
-    decisive: true
-  - finding: weaviate/gossip/name-conflict
-    strength: always
-    leak: uncommon
-  - finding: weaviate/logs/name-twice
-    strength: always
-    decisive: true
-  - finding: weaviate/api/fewer-names-than-nodes
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
+  - {finding: compose/weaviate/hostname-duplicate, decisive: true, expected: true}
+  - {finding: weaviate/gossip/name-conflict, expected: true}
+  - {finding: weaviate/logs/name-twice, decisive: true, expected: true}
+  - {finding: weaviate/api/fewer-names-than-nodes, counts: 2}
+  - {finding: weaviate/api/not-ready, counts: 0}
 requires:
   - compose/weaviate/hostname-duplicate
   - weaviate/logs/name-twice

@@ -8,25 +8,15 @@ explanation:
     text: >-
       Old name: {weaviate/api/configuration-of-other-names:old}; current name:
       {weaviate/api/configuration-of-other-names:node}.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/hostname-unset
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/configuration-of-other-names
-    strength: always
-    leak: uncommon
-  - finding: weaviate/logs/state-of-other-name
-    strength: always
-    leak: uncommon
-  - finding: container/recreated
-    strength: usually
-    leak: common
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
+  - {finding: compose/weaviate/hostname-unset, expected: true}
+  - {finding: weaviate/api/configuration-of-other-names, expected: true}
+  - {finding: weaviate/logs/state-of-other-name, expected: true}
+  - {finding: container/recreated, counts: 0}
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - weaviate/raft/not-in-configuration
 requires:
   - weaviate/api/configuration-of-other-names
   - weaviate/logs/state-of-other-name
@@ -38,6 +28,7 @@ risk-when:
     explanation: >-
       CLUSTER_HOSTNAME is not set, so the node is named after its container. If the container is
       recreated, the name changes and the node can no longer use its data.
+leads-to: [weaviate/raft-expect-unmet, weaviate/raft-bootstrap-timeout]
 leads-to: [weaviate/raft-expect-unmet, weaviate/raft-bootstrap-timeout]
 explains: [weaviate/raft/*, weaviate/api/leader-lost, weaviate/api/no-leader, weaviate/api/request-without-leader, weaviate/api/schema-without-leader]
 confused-with:

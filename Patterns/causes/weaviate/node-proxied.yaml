@@ -3,26 +3,14 @@ explanation: >-
   NO_PROXY lacks the container network, so HTTPS_PROXY catches the gRPC call by which a node joins
   its cluster. Even a single node makes that call to its own IP address, and elects no leader
   without it. HTTP_PROXY catches the calls to inference services in the same way.
-prior: normal
 class: refused-by-policy
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/no-leader
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/api/request-without-leader
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/raft/leader-not-found
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/module/not-ready
-    strength: sometimes
-    leak: uncommon
-  - finding: compose/weaviate/node-proxied
-    strength: sometimes
-    leak: specific
-    decisive: true
+  - weaviate/api/no-leader
+  - weaviate/api/request-without-leader
+  - weaviate/raft/leader-not-found
+  - weaviate/module/not-ready
+  - {finding: compose/weaviate/node-proxied, decisive: true}
 requires:
   - [compose/weaviate/node-proxied]
   - [weaviate/api/no-leader, weaviate/api/request-without-leader, weaviate/raft/leader-not-found, weaviate/module/not-ready]

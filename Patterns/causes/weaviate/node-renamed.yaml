@@ -7,24 +7,14 @@ explanation:
     text: >-
       Names on disk: {weaviate/api/configuration-of-other-names:old}; current names:
       {weaviate/api/configuration-of-other-names:node}.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/configuration-of-other-names
-    strength: always
-    leak: uncommon
-  - finding: weaviate/logs/state-of-other-name
-    strength: always
-    leak: uncommon
-  - finding: compose/weaviate/hostname-set-everywhere
-    strength: always
-    leak: common
-  - finding: weaviate/raft/not-in-configuration
-    strength: usually
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
+  - {finding: weaviate/api/configuration-of-other-names, expected: true}
+  - {finding: weaviate/logs/state-of-other-name, expected: true}
+  - {finding: compose/weaviate/hostname-set-everywhere, counts: 0, expected: true}
+  - weaviate/raft/not-in-configuration
+  - {finding: weaviate/api/not-ready, counts: 0}
 requires:
   - weaviate/api/configuration-of-other-names
   - weaviate/logs/state-of-other-name

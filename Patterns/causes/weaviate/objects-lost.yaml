@@ -6,16 +6,11 @@ explanation:
     text: >-
       An older version ran on this data and discarded the write-ahead logs that it could not read.
       Going back to the newer version does not restore them.
-prior: rare
 class: data-damaged
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/objects-lost
-    strength: always
-    decisive: true
-  - finding: weaviate/downgrade-reverted
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/api/objects-lost, decisive: true, expected: true}
+  - {finding: weaviate/downgrade-reverted, counts: 2}
 requires: [weaviate/api/objects-lost]
 risk-when:
   - finding: weaviate/shards-emptied

@@ -2,16 +2,11 @@ title: Ollama lacks the collection's model
 explanation: >-
   Ollama does not download a model on request. Without a volume at /root/.ollama, pulled models are
   lost when its container is recreated.
-prior: normal
 class: module-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/ollama-model-missing
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/module-endpoint
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/ollama-model-missing, decisive: true}
+  - {finding: weaviate/api/module-endpoint, counts: 0}
 requires:
   - weaviate/request/ollama-model-missing
 explains:

@@ -9,22 +9,13 @@ explanation:
     text: >-
       The key is valid, but no role of {compose/weaviate/for-error/role:user} allows
       {compose/weaviate/for-error/role:needed}. A role has no effect until a root user assigns it.
-prior: normal
 class: refused-by-policy
 applies-to: weaviate
 evidence:
-  - finding: weaviate/auth/forbidden
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/auth/denied
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/for-error/permissions
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/for-error/role
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/auth/forbidden, decisive: true}
+  - {finding: weaviate/auth/denied, decisive: true}
+  - {finding: compose/weaviate/for-error/permissions, counts: 2}
+  - {finding: compose/weaviate/for-error/role, counts: 2}
 requires:
   - weaviate/auth/forbidden
   - weaviate/auth/denied

@@ -2,16 +2,11 @@ title: The published port does not lead to REST
 explanation: >-
   The right side of the mapping under ports is a port for traffic between nodes. The node works and
   its peers reach it, but clients on the host get no HTTP response from it.
-prior: normal
 class: listens-elsewhere
 applies-to: weaviate
 evidence:
-  - finding: weaviate/port-leads-inside
-    strength: always
-    decisive: true
-  - finding: compose/weaviate/internal-port-published
-    strength: usually
-    leak: uncommon
+  - {finding: weaviate/port-leads-inside, decisive: true, expected: true}
+  - compose/weaviate/internal-port-published
 requires: [weaviate/port-leads-inside]
 explains: [weaviate/gossip/*]
 remedy:

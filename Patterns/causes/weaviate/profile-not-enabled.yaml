@@ -2,26 +2,14 @@ title: Weaviate's compose profile is not enabled
 explanation: >-
   Compose does not start a service with profiles unless --profile or COMPOSE_PROFILES names one of
   them. Without a container, the name of the service does not resolve.
-prior: normal
 class: name-not-resolved
 applies-to: weaviate
 evidence:
-  - finding: failure/name-not-resolved
-    strength: sometimes
-    leak: uncommon
-  - finding: failure/perhaps/name-not-resolved
-    strength: sometimes
-    leak: uncommon
-  - finding: app/unresolved
-    strength: sometimes
-    leak: uncommon
-  - finding: weaviate/client/connection-failed
-    strength: sometimes
-    leak: uncommon
-  - finding: compose/weaviate/profile-inactive
-    strength: sometimes
-    leak: specific
-    decisive: true
+  - failure/name-not-resolved
+  - failure/perhaps/name-not-resolved
+  - app/unresolved
+  - weaviate/client/connection-failed
+  - {finding: compose/weaviate/profile-inactive, decisive: true}
 requires:
   - [compose/weaviate/profile-inactive]
   - [failure/name-not-resolved, failure/perhaps/name-not-resolved, app/unresolved, weaviate/client/connection-failed]

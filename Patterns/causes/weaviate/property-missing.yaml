@@ -2,13 +2,10 @@ title: The collection has no such property
 explanation: >-
   A query can name only properties of the schema. With AUTOSCHEMA_ENABLED off, the same holds for
   writes.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/property-unknown
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/property-unknown, decisive: true}
 requires:
   - weaviate/request/property-unknown
 explains:

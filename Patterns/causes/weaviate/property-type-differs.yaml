@@ -1,13 +1,10 @@
 title: A value has the wrong type for its property
 explanation: >-
   The type of a property cannot change. Auto-schema takes it from the first value that is written.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/property-type
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/property-type, decisive: true}
 requires:
   - weaviate/request/property-type
 explains:

@@ -7,16 +7,11 @@ explanation:
   - when:
       - weaviate/module/api-key-missing
     text: The header is {weaviate/module/api-key-missing:header}.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/module/api-key-missing
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/provider-key
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/module/api-key-missing, decisive: true}
+  - {finding: compose/weaviate/for-error/provider-key, counts: 2}
 requires:
   - weaviate/module/api-key-missing
 explains:

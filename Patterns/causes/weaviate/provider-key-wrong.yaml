@@ -2,16 +2,11 @@ title: A module's provider refuses the API key
 explanation: >-
   Weaviate passes on the provider's error: the key is wrong, revoked, or for another endpoint. A key
   in a request header takes priority over the one in the node's environment.
-prior: normal
 class: wrong-credentials
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-unauthorized
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/provider-key-refused
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/provider-unauthorized, decisive: true}
+  - {finding: compose/weaviate/for-error/provider-key-refused, counts: 2}
 requires:
   - weaviate/request/provider-unauthorized
 explains:

@@ -2,19 +2,12 @@ title: The host of a module does not resolve
 explanation: >-
   The node makes this connection, so the host must be a running service on one of its networks, or a
   public name. On Linux, host.docker.internal exists only with an extra_hosts entry.
-prior: normal
 class: name-not-resolved
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-not-resolved
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/docker-host
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/api/module-endpoint
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/provider-not-resolved, decisive: true}
+  - {finding: compose/weaviate/for-error/docker-host, counts: 2}
+  - {finding: weaviate/api/module-endpoint, counts: 0}
 requires:
   - weaviate/request/provider-not-resolved
 explains:

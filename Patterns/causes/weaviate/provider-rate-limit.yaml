@@ -2,13 +2,10 @@ title: A module hit its provider's rate limit
 explanation: >-
   The provider responds with 429: the account has reached its rate limit or has no quota left.
   Objects that needed a vector were not stored.
-prior: normal
 class: limit-reached
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-rate-limit
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/provider-rate-limit, decisive: true}
 requires:
   - weaviate/request/provider-rate-limit
 explains:

@@ -7,22 +7,13 @@ explanation:
     text: >-
       The {weaviate/api/module-on-localhost:object} of {weaviate/api/module-on-localhost:collection}
       is {weaviate/api/module-on-localhost:url}, which is that container itself.
-prior: normal
 class: connection-refused
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-refuses
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/module-on-localhost
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/module-endpoint
-    strength: sometimes
-    leak: common
-  - finding: compose/weaviate/for-error/module-host
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/provider-refuses, decisive: true}
+  - {finding: weaviate/api/module-on-localhost, counts: 0}
+  - {finding: weaviate/api/module-endpoint, counts: 0}
+  - {finding: compose/weaviate/for-error/module-host, counts: 2}
 requires:
   - weaviate/request/provider-refuses
 leads-to:

@@ -3,19 +3,12 @@ explanation: >-
   The node stops waiting for the model after MODULES_CLIENT_TIMEOUT, 50 seconds by default. A local
   model without a GPU is often slower than that. A firewall that drops the connection looks the
   same.
-prior: normal
 class: peer-unreachable
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-timeout
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/module-timeout
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/api/module-endpoint
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/provider-timeout, decisive: true}
+  - {finding: compose/weaviate/for-error/module-timeout, counts: 2}
+  - {finding: weaviate/api/module-endpoint, counts: 0}
 requires:
   - weaviate/request/provider-timeout
 explains:

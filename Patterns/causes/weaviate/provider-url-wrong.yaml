@@ -8,19 +8,12 @@ explanation:
     text: >-
       Weaviate appends /v1 and the operation to baseURL, so a baseURL that ends in /v1 requests
       /v1/v1.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/provider-path-unknown
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/base-url-has-path
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/module-endpoint
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/provider-path-unknown, decisive: true}
+  - {finding: weaviate/api/base-url-has-path, counts: 0}
+  - {finding: weaviate/api/module-endpoint, counts: 0}
 requires:
   - weaviate/request/provider-path-unknown
 explains:

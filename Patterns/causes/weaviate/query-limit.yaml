@@ -2,19 +2,12 @@ title: A query exceeds a configured limit
 explanation: >-
   QUERY_CROSS_REFERENCE_DEPTH_LIMIT limits how many references a query follows.
   MAXIMUM_CONCURRENT_GET_REQUESTS limits how many queries run at once.
-prior: normal
 class: limit-reached
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/reference-depth
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/request/too-many-queries
-    strength: sometimes
-    decisive: true
-  - finding: compose/weaviate/for-error/query-limit
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/reference-depth, decisive: true}
+  - {finding: weaviate/request/too-many-queries, decisive: true}
+  - {finding: compose/weaviate/for-error/query-limit, counts: 2}
 requires:
   - weaviate/request/reference-depth
   - weaviate/request/too-many-queries

@@ -3,16 +3,11 @@ explanation: >-
   Offset plus limit may not exceed QUERY_MAXIMUM_RESULTS, 10,000 by default. A higher maximum costs
   memory and only moves the limit. To read a whole collection, use the cursor (after) or the
   iterator of the client.
-prior: normal
 class: limit-reached
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/query-maximum
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/query-maximum
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/request/query-maximum, decisive: true}
+  - {finding: compose/weaviate/for-error/query-maximum, counts: 2}
 requires:
   - weaviate/request/query-maximum
 explains:

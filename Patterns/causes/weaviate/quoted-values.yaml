@@ -2,21 +2,13 @@ title: The values of variables contain their quotes
 explanation: >-
   In the list form of environment, everything behind the equals sign is the value, quotes too. That
   concerns {compose/weaviate/for-error/quotes:object}.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/startup/config-invalid
-    strength: always
-    decisive: true
-  - finding: compose/weaviate/for-error/quotes
-    strength: always
-    leak: specific
-  - finding: container/restart-loop
-    strength: usually
-  - finding: weaviate/api/unreachable
-    strength: usually
-    leak: common
+  - {finding: weaviate/startup/config-invalid, decisive: true, expected: true}
+  - {finding: compose/weaviate/for-error/quotes, counts: 2, expected: true}
+  - container/restart-loop
+  - {finding: weaviate/api/unreachable, counts: 0}
 requires: [compose/weaviate/for-error/quotes]
 over-when: [weaviate/api/whole]
 leads-to: [weaviate/raft-expect-unmet]

@@ -4,26 +4,15 @@ explanation: >-
   RAFT stores for the other. They respond and have a leader, but it cannot register them, so they
   keep trying to join. After every start, they exit when RAFT_BOOTSTRAP_TIMEOUT expires (600 seconds
   by default).
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/rejoin/addresses-in-cycle
-    strength: usually
-    decisive: true
-  - finding: weaviate/rejoin/several-without-end
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/addresses-swapped
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/gossip/name-conflict
-    strength: usually
-    leak: uncommon
-  - finding: weaviate/raft/bootstrap-timeout
-    strength: sometimes
-  - finding: weaviate/api/node-lags
-    strength: sometimes
+  - {finding: weaviate/rejoin/addresses-in-cycle, decisive: true}
+  - {finding: weaviate/rejoin/several-without-end, decisive: true}
+  - {finding: weaviate/api/addresses-swapped, counts: 2}
+  - weaviate/gossip/name-conflict
+  - weaviate/raft/bootstrap-timeout
+  - weaviate/api/node-lags
 requires: [weaviate/rejoin/addresses-in-cycle, weaviate/rejoin/several-without-end]
 refuted-by:
   - finding: weaviate/api/several-leaders

@@ -2,13 +2,10 @@ title: RAFT timed out at startup
 explanation: >-
   The node found no leader or too few voters within RAFT_BOOTSTRAP_TIMEOUT, and exited. The missing
   nodes are the cause; the exit is only the result.
-prior: rare
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/raft/bootstrap-timeout
-    strength: always
-    decisive: true
+  - {finding: weaviate/raft/bootstrap-timeout, decisive: true, expected: true}
 requires: [weaviate/raft/bootstrap-timeout]
 over-when: [weaviate/api/whole]
 remedy:

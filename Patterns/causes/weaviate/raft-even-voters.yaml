@@ -2,7 +2,6 @@ title: The number of RAFT voters is even
 explanation: >-
   An even number of voters adds no fault tolerance: four tolerate one failure, the same as three.
   Two tolerate none.
-prior: rare
 class: cluster-membership
 applies-to: weaviate
 evidence: []

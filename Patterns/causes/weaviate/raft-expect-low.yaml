@@ -2,18 +2,12 @@ title: RAFT_BOOTSTRAP_EXPECT is too low
 explanation: >-
   Only the first RAFT_BOOTSTRAP_EXPECT names of RAFT_JOIN can vote. If it is 1, a single node elects
   the leader, and nothing works while that node is down.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/one-voter
-    strength: usually
-  - finding: compose/weaviate/raft-expect-low
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/leader-lost
-    strength: always
-    leak: uncommon
+  - weaviate/api/one-voter
+  - {finding: compose/weaviate/raft-expect-low, expected: true}
+  - {finding: weaviate/api/leader-lost, expected: true}
 requires: [weaviate/api/leader-lost]
 refuted-by:
   - finding: weaviate/api/one-leader

@@ -5,35 +5,18 @@ explanation:
       readiness check returns 503. After RAFT_BOOTSTRAP_TIMEOUT, the nodes exit and restart.
   - when: [weaviate/api/bootstrap-waiting]
     text: 'Voters found so far: {weaviate/api/bootstrap-waiting:candidates}.'
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/bootstrap-waiting
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/no-leader
-    strength: always
-    leak: common
-  - finding: weaviate/api/request-without-leader
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/not-ready
-    strength: always
-    leak: common
-  - finding: weaviate/logs/never-bootstrapped
-    strength: always
-    leak: specific
-  - finding: weaviate/raft/bootstrap-too-few-candidates
-    strength: sometimes
-  - finding: weaviate/raft/bootstrap-timeout
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/raft-expect-above-nodes
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/api/node-missing
-    strength: usually
+  - {finding: weaviate/api/bootstrap-waiting, expected: true}
+  - {finding: weaviate/api/no-leader, counts: 0, expected: true}
+  - {finding: weaviate/api/request-without-leader, counts: 0}
+  - {finding: weaviate/api/not-ready, counts: 0, expected: true}
+  - {finding: weaviate/logs/never-bootstrapped, counts: 2, expected: true}
+  - weaviate/raft/bootstrap-too-few-candidates
+  - {finding: weaviate/raft/bootstrap-timeout, counts: 2}
+  - {finding: compose/weaviate/raft-expect-above-nodes, counts: 2}
+  - weaviate/api/node-missing
 requires:
   - weaviate/api/bootstrap-waiting
   - weaviate/logs/never-bootstrapped

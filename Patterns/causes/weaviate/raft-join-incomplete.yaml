@@ -2,18 +2,12 @@ title: A node is missing from RAFT_JOIN
 explanation: >-
   The node receives the schema but cannot vote. It does not count towards the quorum, so the cluster
   tolerates fewer failures than its size suggests.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/raft-join-incomplete
-    strength: always
-    leak: specific
-  - finding: weaviate/api/non-voter
-    strength: usually
-  - finding: weaviate/api/leader-lost
-    strength: always
-    leak: uncommon
+  - {finding: compose/weaviate/raft-join-incomplete, counts: 2, expected: true}
+  - weaviate/api/non-voter
+  - {finding: weaviate/api/leader-lost, expected: true}
 requires: [weaviate/api/leader-lost]
 refuted-by:
   - finding: weaviate/api/one-leader

@@ -6,24 +6,14 @@ explanation:
       first in it and expects one voter.
   - when: [weaviate/api/several-leaders]
     text: 'Groups by leader: {weaviate/api/several-leaders:groups}.'
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/raft-join-differs
-    strength: always
-    leak: specific
-  - finding: weaviate/api/several-leaders
-    strength: always
-    leak: specific
-  - finding: weaviate/api/schema-differs
-    strength: usually
-    leak: specific
-  - finding: weaviate/logs/configured-differently
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/only-voter
-    strength: sometimes
+  - {finding: compose/weaviate/raft-join-differs, counts: 2, expected: true}
+  - {finding: weaviate/api/several-leaders, counts: 2, expected: true}
+  - {finding: weaviate/api/schema-differs, counts: 2}
+  - {finding: weaviate/logs/configured-differently, counts: 2}
+  - weaviate/api/only-voter
 requires:
   - weaviate/api/several-leaders
   - weaviate/logs/several-leaders

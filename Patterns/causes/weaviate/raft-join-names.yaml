@@ -2,33 +2,16 @@ title: RAFT_JOIN has the wrong node names
 explanation: >-
   RAFT_JOIN takes each node's CLUSTER_HOSTNAME, not its service name. None of its names matches a
   node, so the nodes find no voters and elect no leader. Gossip still works and lists every node.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/raft-join-names
-    strength: always
-    decisive: true
-  - finding: weaviate/raft/join-names-unresolvable
-    strength: usually
-    leak: specific
-    versions: ">=1.25.15 <1.31.17, >=1.32.0 <1.32.11"
-  - finding: weaviate/logs/no-voter-anywhere
-    strength: usually
-    leak: uncommon
-    versions: ">=1.32.11"
-  - finding: weaviate/api/bootstrap-without-candidates
-    strength: usually
-    leak: uncommon
-  - finding: weaviate/api/not-ready
-    strength: always
-    leak: common
-  - finding: weaviate/api/no-leader
-    strength: always
-    leak: common
-  - finding: weaviate/api/request-without-leader
-    strength: sometimes
-    leak: common
+  - {finding: compose/weaviate/raft-join-names, decisive: true, expected: true}
+  - {finding: weaviate/raft/join-names-unresolvable, counts: 2, versions: '>=1.25.15 <1.31.17, >=1.32.0 <1.32.11'}
+  - {finding: weaviate/logs/no-voter-anywhere, versions: '>=1.32.11'}
+  - weaviate/api/bootstrap-without-candidates
+  - {finding: weaviate/api/not-ready, counts: 0, expected: true}
+  - {finding: weaviate/api/no-leader, counts: 0, expected: true}
+  - {finding: weaviate/api/request-without-leader, counts: 0}
 requires:
   - [compose/weaviate/raft-join-names, weaviate/raft/join-names-unresolvable, weaviate/logs/no-voter-anywhere]
   - [weaviate/api/no-leader, weaviate/api/request-without-leader, weaviate/api/not-ready, weaviate/raft/join-names-unresolvable, weaviate/logs/no-voter-anywhere]

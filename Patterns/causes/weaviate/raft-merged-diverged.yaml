@@ -12,31 +12,17 @@ explanation:
       The objects are still on disk, but their schema is missing. One leader, equal indexes,
       "synchronized": true and new collections that reach all nodes do not prove that this cluster
       is healthy.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/schema-differs-under-one-leader
-    strength: always
-    decisive: true
-  - finding: weaviate/logs/separate-states-on-disk
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/one-leader
-    strength: usually
-    leak: common
-  - finding: weaviate/api/schema-empty-while-led
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/raft/log-conflict-cleared
-    strength: sometimes
-  - finding: weaviate/api/not-ready
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/collection-unknown-here
-    strength: usually
-  - finding: weaviate/replication/hashbeat-class-missing
-    strength: sometimes
+  - {finding: weaviate/api/schema-differs-under-one-leader, decisive: true, expected: true}
+  - {finding: weaviate/logs/separate-states-on-disk, counts: 2}
+  - {finding: weaviate/api/one-leader, counts: 0}
+  - {finding: weaviate/api/schema-empty-while-led, counts: 2}
+  - weaviate/raft/log-conflict-cleared
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - weaviate/api/collection-unknown-here
+  - weaviate/replication/hashbeat-class-missing
 requires:
   - [weaviate/api/schema-differs-under-one-leader, weaviate/logs/separate-states-on-disk]
   - [weaviate/api/schema-differs-under-one-leader, weaviate/api/one-leader]

@@ -31,38 +31,19 @@ explanation:
   - text: >-
       While the split lasts, a collection with a factor above 1 but below the number of nodes can
       lose writes that returned 200, so stop the applications.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/several-leaders
-    strength: always
-    leak: specific
-  - finding: weaviate/api/only-voter
-    strength: usually
-  - finding: weaviate/api/schema-differs
-    strength: usually
-    leak: specific
-  - finding: weaviate/api/fewer-replicas-than-factor
-    strength: sometimes
-  - finding: compose/weaviate/raft-join-unset
-    strength: always
-    leak: uncommon
-  - finding: weaviate/logs/several-bootstrapped-alone
-    strength: always
-    leak: specific
-    versions: ">=1.25.0 <1.31.17, >=1.32.0 <1.32.11, >=1.33.0 <1.33.1"
-  - finding: weaviate/logs/alone-though-replicated
-    strength: usually
-    leak: specific
-  - finding: weaviate/logs/several-leaders
-    strength: usually
-    leak: uncommon
-  - finding: weaviate/logs/configured-alone-on-several
-    strength: always
-    leak: uncommon
-  - finding: weaviate/replication/schema-version-wait
-    strength: sometimes
+  - {finding: weaviate/api/several-leaders, counts: 2, expected: true}
+  - weaviate/api/only-voter
+  - {finding: weaviate/api/schema-differs, counts: 2}
+  - weaviate/api/fewer-replicas-than-factor
+  - {finding: compose/weaviate/raft-join-unset, expected: true}
+  - {finding: weaviate/logs/several-bootstrapped-alone, counts: 2, expected: true, versions: '>=1.25.0 <1.31.17, >=1.32.0 <1.32.11, >=1.33.0 <1.33.1'}
+  - {finding: weaviate/logs/alone-though-replicated, counts: 2}
+  - weaviate/logs/several-leaders
+  - {finding: weaviate/logs/configured-alone-on-several, expected: true}
+  - weaviate/replication/schema-version-wait
 requires:
   - weaviate/api/several-leaders
   - weaviate/logs/several-bootstrapped-alone

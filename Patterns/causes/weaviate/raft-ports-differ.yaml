@@ -2,30 +2,16 @@ title: The nodes use different RAFT ports
 explanation: >-
   A node assumes that its peers use the same RAFT_PORT and RAFT_INTERNAL_RPC_PORT as it does, so its
   connections fail. No leader is elected, although gossip lists every node.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/raft-ports-differ
-    strength: always
-    decisive: true
-  - finding: weaviate/logs/raft-ports-differ
-    strength: always
-    decisive: true
-  - finding: weaviate/api/no-leader
-    strength: usually
-    leak: common
-  - finding: weaviate/api/request-without-leader
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/not-ready
-    strength: usually
-    leak: common
-  - finding: weaviate/raft/notify-failed
-    strength: sometimes
-  - finding: weaviate/raft/leader-not-found
-    strength: usually
-    leak: common
+  - {finding: compose/weaviate/raft-ports-differ, decisive: true, expected: true}
+  - {finding: weaviate/logs/raft-ports-differ, decisive: true, expected: true}
+  - {finding: weaviate/api/no-leader, counts: 0}
+  - {finding: weaviate/api/request-without-leader, counts: 0}
+  - {finding: weaviate/api/not-ready, counts: 0}
+  - weaviate/raft/notify-failed
+  - {finding: weaviate/raft/leader-not-found, counts: 0}
 requires:
   - [compose/weaviate/raft-ports-differ, weaviate/logs/raft-ports-differ]
   - [weaviate/api/no-leader, weaviate/api/request-without-leader, weaviate/api/not-ready, weaviate/logs/raft-ports-differ]

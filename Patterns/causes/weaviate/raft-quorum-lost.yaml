@@ -6,45 +6,21 @@ explanation:
       the collection on the leader. Reads at level ONE may still work.
   - when: [weaviate/api/leader-lost]
     text: 'Voters: {weaviate/api/leader-lost:voters}; not in gossip: {weaviate/api/leader-lost:away}.'
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/leader-lost
-    strength: always
-    leak: specific
-  - finding: weaviate/api/no-leader
-    strength: always
-    leak: common
-  - finding: weaviate/api/request-without-leader
-    strength: sometimes
-    leak: common
-  - finding: weaviate/api/not-ready
-    strength: always
-    leak: common
-  - finding: weaviate/raft/quorum-lost-stepping-down
-    strength: usually
-    leak: uncommon
-  - finding: weaviate/raft/leader-not-found
-    strength: usually
-    leak: common
-  - finding: weaviate/raft/election-timeout
-    strength: usually
-    leak: common
-  - finding: weaviate/raft/heartbeat-failed
-    strength: usually
-    leak: common
-  - finding: weaviate/logs/leader-lost-for-good
-    strength: always
-    leak: specific
-  - finding: weaviate/api/node-missing
-    strength: usually
-  - finding: container/stopped
-    strength: sometimes
-    leak: common
-  - finding: container/exited-nonzero
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/api/leader-lost, counts: 2, expected: true}
+  - {finding: weaviate/api/no-leader, counts: 0, expected: true}
+  - {finding: weaviate/api/request-without-leader, counts: 0}
+  - {finding: weaviate/api/not-ready, counts: 0, expected: true}
+  - weaviate/raft/quorum-lost-stepping-down
+  - {finding: weaviate/raft/leader-not-found, counts: 0}
+  - {finding: weaviate/raft/election-timeout, counts: 0}
+  - {finding: weaviate/raft/heartbeat-failed, counts: 0}
+  - {finding: weaviate/logs/leader-lost-for-good, counts: 2, expected: true}
+  - weaviate/api/node-missing
+  - {finding: container/stopped, counts: 0}
+  - {finding: container/exited-nonzero, counts: 0}
 requires:
   - weaviate/api/leader-lost
   - weaviate/logs/leader-lost-for-good

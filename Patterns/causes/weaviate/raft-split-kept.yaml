@@ -4,22 +4,13 @@ explanation:
       The settings are correct now, but RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT are only read at the
       first start. The nodes hold the state of separate clusters on disk, and still follow separate
       leaders.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/several-leaders
-    strength: always
-    leak: specific
-  - finding: weaviate/logs/separate-states-on-disk
-    strength: always
-    leak: uncommon
-  - finding: compose/weaviate/raft-join-complete
-    strength: always
-    leak: common
-  - finding: weaviate/api/schema-differs
-    strength: usually
-    leak: specific
+  - {finding: weaviate/api/several-leaders, counts: 2, expected: true}
+  - {finding: weaviate/logs/separate-states-on-disk, expected: true}
+  - {finding: compose/weaviate/raft-join-complete, counts: 0, expected: true}
+  - {finding: weaviate/api/schema-differs, counts: 2}
 requires:
   - weaviate/api/several-leaders
 refuted-by:

@@ -2,21 +2,14 @@ title: The RAFT store on disk is damaged
 explanation: >-
   The node cannot read raft.db or a snapshot, so it exits at every start. The other voters keep the
   schema while a majority of them runs.
-prior: normal
 class: data-damaged
 applies-to: weaviate
 evidence:
-  - finding: weaviate/raft/store-corrupt
-    strength: always
-    decisive: true
-  - finding: container/restart-loop
-    strength: usually
-  - finding: container/exited-nonzero
-    strength: sometimes
-  - finding: weaviate/api/node-missing
-    strength: usually
-  - finding: weaviate/api/unreachable
-    strength: usually
+  - {finding: weaviate/raft/store-corrupt, decisive: true, expected: true}
+  - container/restart-loop
+  - container/exited-nonzero
+  - weaviate/api/node-missing
+  - weaviate/api/unreachable
 requires: [weaviate/raft/store-corrupt]
 over-when: [weaviate/api/whole]
 leads-to: [weaviate/node-down]

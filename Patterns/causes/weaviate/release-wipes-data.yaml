@@ -3,16 +3,11 @@ explanation: >-
   On a single node, 1.25.12 to 1.25.19 and 1.26.2 to 1.26.5 replay the schema history at startup. A
   collection that was deleted and recreated with the same name loses its objects. This is fixed in
   1.25.20 and 1.26.6.
-prior: rare
 class: program-bug
 applies-to: weaviate
 evidence:
-  - finding: compose/weaviate/release-wipes-data
-    strength: always
-    leak: uncommon
-  - finding: weaviate/raft/single-node-recovery
-    strength: always
-    leak: uncommon
+  - {finding: compose/weaviate/release-wipes-data, expected: true}
+  - {finding: weaviate/raft/single-node-recovery, expected: true}
 requires:
   - [compose/weaviate/release-wipes-data]
   - [weaviate/raft/single-node-recovery]

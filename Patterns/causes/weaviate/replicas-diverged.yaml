@@ -13,22 +13,13 @@ explanation:
     text: >-
       On this version, async replication repairs only collections with asyncEnabled; in the others,
       an object is repaired only when it is read.
-prior: normal
 class: data-damaged
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/counts-differ
-    strength: always
-    decisive: true
-  - finding: weaviate/api/replica-empty
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/replication/async-disabled
-    strength: sometimes
-    leak: common
-  - finding: weaviate/raft/no-state-on-disk
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/api/counts-differ, decisive: true, expected: true}
+  - {finding: weaviate/api/replica-empty, counts: 2}
+  - {finding: weaviate/replication/async-disabled, counts: 0}
+  - {finding: weaviate/raft/no-state-on-disk, counts: 0}
 requires: [weaviate/api/counts-differ]
 refuted-by:
   - finding: weaviate/api/gossip-differs

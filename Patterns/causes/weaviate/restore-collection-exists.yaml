@@ -6,13 +6,10 @@ explanation:
   - when:
       - weaviate/request/restore-collection-exists
     text: The collection is {weaviate/request/restore-collection-exists:collection}.
-prior: normal
 class: refused-by-policy
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/restore-collection-exists
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/restore-collection-exists, decisive: true}
 requires:
   - weaviate/request/restore-collection-exists
 explains:

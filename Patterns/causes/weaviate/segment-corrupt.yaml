@@ -5,35 +5,18 @@ explanation:
       reports ready, but the shard serves no requests.
   - when: [weaviate/storage/segment-corrupt]
     text: "Seen on {weaviate/storage/segment-corrupt}."
-prior: normal
 class: data-damaged
 applies-to: weaviate
 evidence:
-  - finding: weaviate/storage/segment-corrupt
-    strength: always
-    decisive: true
-  - finding: weaviate/storage/segment-of-shard
-    strength: sometimes
-    leak: common
-  - finding: weaviate/shard/load-failed
-    strength: usually
-    leak: specific
-  - finding: weaviate/storage/commit-log-corrupt
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/storage/property-lengths-corrupt
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/storage/vector-index-unreadable
-    strength: sometimes
-    leak: specific
-  - finding: weaviate/runtime/panic
-    strength: sometimes
-  - finding: weaviate/api/count-failed
-    strength: usually
-  - finding: weaviate/api/shards-not-loaded
-    strength: usually
-    leak: common
+  - {finding: weaviate/storage/segment-corrupt, decisive: true, expected: true}
+  - {finding: weaviate/storage/segment-of-shard, counts: 0}
+  - {finding: weaviate/shard/load-failed, counts: 2}
+  - {finding: weaviate/storage/commit-log-corrupt, counts: 2}
+  - {finding: weaviate/storage/property-lengths-corrupt, counts: 2}
+  - {finding: weaviate/storage/vector-index-unreadable, counts: 2}
+  - weaviate/runtime/panic
+  - weaviate/api/count-failed
+  - {finding: weaviate/api/shards-not-loaded, counts: 0}
 requires:
   - weaviate/storage/vector-index-unreadable
   - weaviate/storage/segment-corrupt

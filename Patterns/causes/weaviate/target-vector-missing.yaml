@@ -2,16 +2,11 @@ title: A request does not name its vector
 explanation: >-
   In a collection with named vectors, a search needs a target vector. An object needs its vectors by
   name.
-prior: normal
 class: setting-missing
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/target-vector-required
-    strength: usually
-    decisive: true
-  - finding: weaviate/api/collection-vectors
-    strength: sometimes
-    leak: common
+  - {finding: weaviate/request/target-vector-required, decisive: true}
+  - {finding: weaviate/api/collection-vectors, counts: 0}
 requires:
   - weaviate/request/target-vector-required
 explains:

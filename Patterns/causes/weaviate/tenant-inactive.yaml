@@ -2,16 +2,11 @@ title: The requested tenant is not active
 explanation: >-
   An inactive or offloaded tenant keeps its data. It cannot be read or written until it is
   activated.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/tenant-inactive
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/tenants/not-active
-    strength: sometimes
-    decisive: true
+  - {finding: weaviate/request/tenant-inactive, decisive: true}
+  - {finding: weaviate/tenants/not-active, decisive: true}
 requires:
   - weaviate/request/tenant-inactive
   - weaviate/tenants/not-active

@@ -2,13 +2,10 @@ title: Client and collection disagree on tenants
 explanation: >-
   Every request to a multi-tenant collection needs a tenant, and no other request may have one. The
   mode is fixed when the collection is created.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/tenant-mismatch
-    strength: usually
-    decisive: true
+  - {finding: weaviate/request/tenant-mismatch, decisive: true}
 requires:
   - weaviate/request/tenant-mismatch
 explains:

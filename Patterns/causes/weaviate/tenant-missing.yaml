@@ -2,16 +2,11 @@ title: The requested tenant does not exist
 explanation: >-
   Tenants must be created before their first use, unless the collection has autoTenantCreation.
   Their names are case-sensitive.
-prior: normal
 class: database-not-prepared
 applies-to: weaviate
 evidence:
-  - finding: weaviate/request/tenant-unknown
-    strength: sometimes
-    decisive: true
-  - finding: weaviate/tenants/not-found
-    strength: sometimes
-    decisive: true
+  - {finding: weaviate/request/tenant-unknown, decisive: true}
+  - {finding: weaviate/tenants/not-found, decisive: true}
 requires:
   - weaviate/request/tenant-unknown
   - weaviate/tenants/not-found

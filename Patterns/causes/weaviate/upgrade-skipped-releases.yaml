@@ -2,16 +2,11 @@ title: The upgrade skipped a data migration
 explanation: >-
   Each release migrates the files on disk by one step, and this upgrade skipped releases. The
   collections exist, but their objects are still in old files that this release cannot read.
-prior: rare
 class: data-version
 applies-to: weaviate
 evidence:
-  - finding: weaviate/raft/old-schema-taken-over
-    strength: always
-    leak: uncommon
-  - finding: weaviate/api/files-without-objects
-    strength: usually
-    leak: common
+  - {finding: weaviate/raft/old-schema-taken-over, expected: true}
+  - {finding: weaviate/api/files-without-objects, counts: 0}
 requires:
   - [weaviate/raft/old-schema-taken-over]
   - [weaviate/api/files-without-objects, weaviate/api/holds-nothing]

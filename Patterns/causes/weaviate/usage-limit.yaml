@@ -3,16 +3,11 @@ explanation: >-
   The node has as many collections, tenants or objects as a MAXIMUM_ALLOWED_* variable permits, and
   refuses to create more. Each collection costs memory and startup time, so many similar collections
   are better kept as tenants of one.
-prior: normal
 class: limit-reached
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/collection-limit
-    strength: usually
-    decisive: true
-  - finding: compose/weaviate/for-error/usage-limit
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/api/collection-limit, decisive: true}
+  - {finding: compose/weaviate/for-error/usage-limit, counts: 2}
 requires:
   - weaviate/api/collection-limit
 explains:

@@ -3,19 +3,12 @@ explanation: >-
   Their dimensions differ from the collection's: the client's embedding model changed, or two
   clients use different models. Searches with them fail, and objects are refused or are stored but
   never found by vector search.
-prior: normal
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - finding: weaviate/api/vector-length
-    strength: always
-    leak: specific
-  - finding: weaviate/storage/wrong-dimensions-discarded
-    strength: sometimes
-    leak: specific
-  - finding: compose/weaviate/for-error/vector-length
-    strength: sometimes
-    leak: specific
+  - {finding: weaviate/api/vector-length, counts: 2, expected: true}
+  - {finding: weaviate/storage/wrong-dimensions-discarded, counts: 2}
+  - {finding: compose/weaviate/for-error/vector-length, counts: 2}
 requires: [weaviate/api/vector-length, weaviate/storage/wrong-dimensions-discarded]
 explains: [weaviate/api/request-failed]
 remedy:

@@ -42,7 +42,11 @@ struct CauseChoice {
     let isReplaced = { Self.compete(candidate, $0) && row.replaces(candidate, $0) }
     let replaced = chosen.filter(isReplaced)
     var winner = candidate
-    if let first = replaced.first(where: { $0.cause.isAccepted || $0.cause.id == candidate.cause.id }) { row.inherit(&winner, first) }
+    if let first = replaced.first(where: {
+      $0.cause.isAccepted || $0.cause.id == candidate.cause.id
+    }) {
+      row.inherit(&winner, first)
+    }
     for other in replaced.reversed() {
       pass(other, "\(winner.cause.id) [\(winner.ground.rawValue)] replaces it")
     }

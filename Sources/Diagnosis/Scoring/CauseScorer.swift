@@ -21,7 +21,9 @@ struct CauseScorer {
     }
   }
 
-  private func score(_ own: CountedEvidence, _ confidence: Confidence, beside all: [CountedEvidence])
+  private func score(
+    _ own: CountedEvidence, _ confidence: Confidence, beside all: [CountedEvidence]
+  )
     -> CauseScore
   {
     let cause = own.cause

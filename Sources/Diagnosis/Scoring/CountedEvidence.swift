@@ -58,6 +58,7 @@ struct CountedEvidence {
     let isSpecific = cause.evidence.contains { $0.count > 1 && supporting.contains($0.finding) }
     let patterns = (other.supporting + (isSpecific ? [] : other.cause.explains)).map(Pattern.init)
     return !isDecisive
-      && counted.allSatisfy { own in own.role == .state || patterns.contains { $0.matches(own.id) } }
+      && counted.allSatisfy { own in own.role == .state || patterns.contains { $0.matches(own.id) }
+      }
   }
 }

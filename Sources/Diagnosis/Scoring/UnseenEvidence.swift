@@ -16,8 +16,8 @@ struct UnseenEvidence {
     let stated = cause.missing.filter { !base.inputs.contains($0.coverage) }
     let covered = Set(stated.map(\.coverage))
     let unseen = cause.evidence.filter {
- base.applies($0) && observations.lacks($0) && !base.isObservable($0.finding)
- }
+      base.applies($0) && observations.lacks($0) && !base.isObservable($0.finding)
+    }
     let kinds = InputKind.allCases.filter { kind in
       !base.inputs.contains(kind.rawValue) && !covered.contains(kind.rawValue)
     }

@@ -97,7 +97,8 @@ package struct CandidateLine: Codable, Equatable, Sendable {
 
   /// The ports in words such as `db:5432`, without those that the kernel gives to clients.
   private var serverPorts: [Int] {
-    messageText.prefix(Self.maxWrittenLength).split { " \"'/,()[]".contains($0) }.compactMap { word in
+    messageText.prefix(Self.maxWrittenLength).split { " \"'/,()[]".contains($0) }.compactMap {
+      word in
       let parts = word.split(separator: ":")
       guard parts.count == 2, Int(parts[0]) == nil else { return nil }
       return Int(parts[1]).flatMap { $0 < 32_768 ? $0 : nil }

@@ -94,7 +94,8 @@ package struct FailureTally: Codable, Sendable {
   /// The kinds of lines that may say what went wrong, in the order of the log.
   package var suspects: [CandidateLine] {
     let recent = Dictionary(grouping: occurrences.items, by: \.shape)
-    let lines = failures.lines.merging(latest.lines(maxCount: maxKinds)) { $0.updated(by: $1) }.map {
+    let lines = failures.lines.merging(latest.lines(maxCount: maxKinds)) { $0.updated(by: $1) }.map
+    {
       shape, line in
       var line = line
       line.recent = (recent[shape] ?? []).map { Moment(record: $0.record, time: $0.time) }

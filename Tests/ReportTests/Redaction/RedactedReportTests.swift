@@ -27,7 +27,7 @@ import Testing
         verdict: .faulty, summary: text,
         causes: [
           CauseScore(
-            id: "app/x", confidence: .likely, probability: 0.5, title: text, explanation: text,
+            id: "app/x", confidence: .likely, title: text, explanation: text,
             subjects: [.service("api")], supporting: ["app/f"], absent: ["app/f"],
             missing: [text],
             rivals: [CauseScore.Rival(id: "app/y", separatedBy: text)])

@@ -50,7 +50,8 @@ import Testing
 
   private static func report(ofLog lines: [String]) throws -> String {
     let folder = try TemporaryFolder()
-    try folder.write("web.log", lines.enumerated().map { "\(MadeStack.time($0 * 2)) \($1)\n" }.joined())
+    try folder.write(
+      "web.log", lines.enumerated().map { "\(MadeStack.time($0 * 2)) \($1)\n" }.joined())
     return withExtendedLifetime(folder) {
       AnalyzeCommand.run(arguments: [folder.path, "--width", "1000"]).output
     }
@@ -113,7 +114,9 @@ import Testing
     var lines = text.components(separatedBy: "\n")
     let unused = Self.risks.filter { !text.contains($0.key) }
     let images = lines.indices.filter { lines[$0].drop { $0 == " " }.hasPrefix("image:") }
-    let (picked, place) = (unused.randomElement(using: &generator), images.randomElement(using: &generator))
+    let (picked, place) = (
+      unused.randomElement(using: &generator), images.randomElement(using: &generator)
+    )
     let (risk, index) = (try #require(picked), try #require(place))
     lines.insert("\(lines[index].prefix { $0 == " " })\(risk.key): \(risk.value)", at: index)
     try folder.write("docker-compose.yaml", lines.joined(separator: "\n"))
