@@ -126,7 +126,7 @@ let package = Package(
     module(
       "Collecting",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Platform", "Redaction",
         "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
       ]),

@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import EvidenceFiles
 import LogStream
@@ -39,7 +40,14 @@ extension TriageKnowledge {
     outcome.noteInterruption(at: options.input.pace)
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }
-    return BundleReading(intake: intake, outcome: outcome)
+    var reading = BundleReading(intake: intake, outcome: outcome)
+    for case .collected(let stack) in sources {
+      reading.formerTexts += stack.formerTexts
+      // A part of the logs does not show that a state is good.
+      guard options.selection == nil, outcome.problems.isEmpty else { continue }
+      reading.outcome.notices += stack.remember(outcome.report.assessment)
+    }
+    return reading
   }
 }
 

@@ -62,6 +62,8 @@ package enum Repair {
   case planned(Cause.RemedyPlan, CauseScore, PassageText)
   /// The steps that follow from an observed fact, such as a container that lacks an edit.
   case stated(Remedy)
+  /// The ways to take changes back, in the order in which they are tried.
+  case reversed([Reversal])
 }
 
 /// The check of a cause file, before its command is written.

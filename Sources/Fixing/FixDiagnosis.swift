@@ -4,7 +4,7 @@ package import Diagnosis
 package import Docker
 package import Redaction
 import Findings
-import ReportModel
+package import ReportModel
 
 /// One analysis, as `fix` needs it.
 package struct FixDiagnosis {
@@ -16,6 +16,8 @@ package struct FixDiagnosis {
   /// The containers of a running stack; none for saved input.
   package var containers: [ContainerInspection] = []
   package var problems: [String] = []
+  /// The changes that the report shows.
+  package var changes: [RecentChange] = []
   var checks: [ContainerCheck] = []
   /// When each service last wrote to its log.
   var lastRecords: [String: Timestamp] = [:]
@@ -141,7 +143,7 @@ extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
-    checks = reading.outcome.checks
+    (checks, changes) = (reading.outcome.checks, report.changes)
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)

@@ -63,6 +63,7 @@ package struct RemedyAdvisor {
       switch cause.repair {
       case nil: break
       case .stated(let remedy): entry.remedy = remedy
+      case .reversed(let reversals): entry.remedy = planner?.remedy(reversals, for: cause.score)
       case .planned(let plan, var scored, let text):
         let remedy = RemedyWriter().remedy(plan, for: scored, text)
         if !cause.isServiceCertain { entry.service = Self.service(changedBy: remedy, of: scored) }

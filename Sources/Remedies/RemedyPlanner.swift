@@ -63,6 +63,28 @@ package struct RemedyPlanner {
     return Result(remedy: remedy, services: services, notice: notice)
   }
 
+  /// The remedy that takes the first changes back, with all trials.
+  func remedy(_ reversals: [Reversal], for cause: CauseScore) -> Remedy? {
+    let trials = reversals.map { reversal in
+      var step = Remedy.Step("Take back the change of \(reversal.places.listed(max: 3))")
+      (step.kind, step.diff, step.withoutDiff) = (.edit, .below, step.task)
+      var remedy = Remedy(
+        cause: cause.id, title: step.task,
+        steps: [step] + activation.steps(for: reversal.files, rebuilt: nil))
+      remedy.takenBack = reversal.places
+      attach(reversal.files, note: "", to: &remedy)
+      decide(&remedy, reversal.files, for: cause)
+      if reversal.isHidden {
+        (remedy.patch, remedy.edits) = (nil, [])
+        remedy.replaceDiff()
+      }
+      return remedy
+    }
+    var first = trials.first
+    first?.trials = trials.filter(\.isApplicable)
+    return first
+  }
+
   // MARK: Edits
 
   /// Attaches the edits of a remedy and returns the edited files.

@@ -1,13 +1,13 @@
 package import Findings
 
-/// Something that changed shortly before a service began to fail; a hint, and no proof.
-package struct RecentChange: Equatable, Sendable {
+/// Something that changed before a service began to fail, or lately in a stack without a fault.
+package struct RecentChange: Equatable, Sendable, Codable {
   /// The raw values appear in the JSON report.
-  package enum Kind: String, Sendable {
+  package enum Kind: String, Sendable, Codable {
     case file, image, container
   }
 
-  /// A line that git shows as added or removed.
+  /// A line that was added or removed.
   package struct Line: Equatable, Sendable, Codable {
     /// 1-based: in the present file for an added line, else in the earlier one.
     package var number: Int
@@ -19,34 +19,52 @@ package struct RecentChange: Equatable, Sendable {
     }
   }
 
-  /// The root of the incident.
+  /// The root of the incident; without one, the service that has the change.
   package var service: String
   package var kind: Kind
   /// The file relative to the project folder, or the name of the image or container.
   package var name: String
   package var time: Timestamp
-  /// The time from the change to the first failure after it.
-  package var secondsBefore: Int
-  /// The changed lines that concern the service; empty outside of a git checkout.
+  /// The time from the change to the first failure after it; nil without a failure.
+  package var secondsBefore: Int?
+  /// The changed lines that concern the service; empty without a good state or git.
   package var lines: [Line] = []
   /// The abbreviated commit that changed the lines; nil if they are not committed.
   package var commit: String?
+  /// When the service was last seen well without the change; nil if no good state is known.
+  package var workedUntil: Timestamp?
+  /// Whether the service has shown work with the change.
+  package var hasWorkedSince: Bool = false
 
-  package init(service: String, kind: Kind, name: String, time: Timestamp, secondsBefore: Int) {
+  package init(
+    service: String, kind: Kind, name: String, time: Timestamp, secondsBefore: Int? = nil
+  ) {
     (self.service, self.kind, self.name) = (service, kind, name)
     (self.time, self.secondsBefore) = (time, secondsBefore)
   }
 
-  /// `nginx.conf, saved 8 s before the failure; not committed`.
+  /// `nginx.conf:12`, or the image or container with its name.
+  package var place: String {
+    guard kind == .file else { return "the \(kind.rawValue) \(name)" }
+    return name + ((lines.first(where: \.isAdded) ?? lines.first).map { ":\($0.number)" } ?? "")
+  }
+
+  /// `nginx.conf:12, saved 8 s before the failure; worked until 14:02 UTC`.
   package var sentence: String {
-    let what =
-      switch kind {
-      case .file: "\(name), saved"
-      case .image: "the image \(name), new"
-      case .container: "the container \(name), created"
-      }
-    let origin = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"
+    let what = "\(place), \(kind == .file ? "saved" : kind == .image ? "new" : "created")"
+    guard let secondsBefore else {
+      return
+        "\(what) at \(clock(time)); \(service) has shown \(hasWorkedSince ? "" : "no ")work since"
+    }
+    let ofGit = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"
+    let origin = workedUntil.map { "; worked until \(clock($0))" } ?? ofGit
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
+  }
+
+  /// A time to the minute, with its day unless that is the day of the change.
+  private func clock(_ moment: Timestamp) -> String {
+    let text = Phrase.clock(moment).prefix(16)
+    return "\(text.trimmingPrefix(Phrase.clock(time).prefix(11))) UTC"
   }
 
   private static func duration(_ seconds: Int) -> String {

@@ -226,7 +226,7 @@ private final class ReportRedaction {
       step.command = nil
       step.why = "Its command holds a hidden value; --no-redact prints it."
     }
-    remedy.files = []
+    (remedy.files, remedy.trials) = ([], [])
     update(&remedy.edits, redact)
     update(&remedy.changes) { change in
       let name = change.path.split(separator: ".").last.map(String.init) ?? ""

@@ -7,6 +7,8 @@ import ReportModel
 package struct BundleReading {
   package let intake: EvidenceIntake
   package var outcome: TriageRun.Outcome
+  /// The earlier texts of changed files.
+  var formerTexts: [String] = []
 
   package init(intake: EvidenceIntake, outcome: TriageRun.Outcome) {
     self.intake = intake
@@ -15,7 +17,10 @@ package struct BundleReading {
 
   /// Adds the secrets of the bundle's settings to a redactor, since a log may print them
   /// unlabelled.
-  package func learn(into redactor: inout Redactor) { intake.learn(into: &redactor) }
+  package func learn(into redactor: inout Redactor) {
+    intake.learn(into: &redactor)
+    for text in formerTexts { redactor.learn(text) }
+  }
 }
 
 extension EvidenceIntake {

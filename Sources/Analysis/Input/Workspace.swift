@@ -26,7 +26,7 @@ package struct Workspace: Codable, Equatable, Sendable {
     package var path: String
     package var role: Role
     package var saved: Timestamp
-    /// The changed lines that concern the service, without secrets; nil if git does not know them.
+    /// The lines that git showed as changed, in a bundle of a version without `difference`.
     package var lines: [RecentChange.Line]?
     /// The commit of those lines; nil if they are not committed.
     package var commit: String?
@@ -121,6 +121,7 @@ package struct Workspace: Codable, Equatable, Sendable {
   /// By host port, and by container name.
   package var portHolders: [String: Holder] = [:]
   package var nameHolders: [String: Holder] = [:]
+  package var difference: Difference?
 
   package init(folder: String) { self.folder = folder }
 

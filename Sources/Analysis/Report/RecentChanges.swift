@@ -1,33 +1,64 @@
+import Basics
 import Diagnosis
 import Docker
 import Findings
 import ReportModel
 
-/// Finds what changed shortly before the root of each incident began to fail.
+/// Selects the changes that a report shows: for each incident, or the last ones of a working stack.
 struct RecentChanges {
   let stack: ObservedStack
 
   /// A file's time alone, a new image or a new container is a hint for this many seconds.
   private static let recent = 1800.0
-  /// Changed lines may wait for the next start, so they count for longer.
-  private static let recentLines = 7 * 86_400.0
-  private static let maxFiles = 2
+  private static let maxShown = 4
   /// Files that were saved within this many seconds belong to one change.
-  private static let sameEdit = 20
+  private static let sameEdit = 20.0
   /// Files that were saved within this many seconds of each other were copied, and not edited.
   private static let copyTime = 2.0
 
+  private var difference: Difference { stack.workspace?.difference ?? Difference() }
+
   func all(in report: TriageReport) -> [RecentChange] {
-    report.assessment.incidents.prefix(16).flatMap { incident -> [RecentChange] in
-      let service = incident.root
-      guard let container = stack.container(of: service),
-        let onset = incident.since ?? stack.lastError(of: service)
-      else { return [] }
-      let failures = [onset, stack.lastError(of: service)].compactMap { $0 }
-      let code = report.code.first { $0.service == service }?.file
-      let files = files(of: container, before: failures, code: code)
-      return files.isEmpty ? renewal(of: container, before: onset).map { [$0] } ?? [] : files
+    guard !report.assessment.incidents.isEmpty else {
+      let known = difference.changes.map(\.shown).filter { $0.workedUntil != nil }
+      let sorted = known.sorted {
+        ($0.hasWorkedSince ? 0 : 1, $0.time) > ($1.hasWorkedSince ? 0 : 1, $1.time)
+      }
+      return Array(sorted.distinct(by: \.place).prefix(Self.maxShown))
     }
+    return report.assessment.incidents.prefix(16).flatMap { incident -> [RecentChange] in
+      let root = incident.root
+      let failures = [incident.since, stack.lastError(of: root)].compactMap { $0 }
+      let suspects = SuspectedChanges(stack: stack).suspects(of: root).map(\.change.shown)
+      let code = report.code.first { $0.service == root }?.file
+      let changes = suspects.isEmpty ? hints(for: root, before: failures, code: code) : suspects
+      return changes.prefix(Self.maxShown).map { change in
+        var change = change
+        let failure = failures.first { $0 >= change.time }
+        change.secondsBefore = failure.map { Int($0.seconds(since: change.time)) }
+        change.service = root
+        return change
+      }
+    }
+  }
+
+  /// What the times alone suggest, for the services and files of which no earlier text is known.
+  private func hints(for root: String, before failures: [Timestamp], code: String?)
+    -> [RecentChange]
+  {
+    let names = [root] + SuspectedChanges(stack: stack).servers(of: root).sorted()
+    let containers = names.filter { !difference.comparedServices.contains($0) }
+      .compactMap(stack.container)
+    let files = containers.flatMap { self.files(of: $0, before: failures, code: code) }
+      .sorted { $0.time > $1.time }.distinct(by: \.name)
+    if let newest = files.first?.time {
+      // What was saved long before the newest change has probably worked since.
+      return Array(files.filter { newest.seconds(since: $0.time) <= Self.sameEdit }.prefix(2))
+    }
+    guard let own = containers.first, own.service == root, let onset = failures.first else {
+      return []
+    }
+    return renewal(of: own, before: onset).map { [$0] } ?? []
   }
 
   /// The saved files that the container has got.
@@ -35,30 +66,25 @@ struct RecentChanges {
     -> [RecentChange]
   {
     guard let known = stack.workspace?.services[container.service] else { return [] }
-    let changes = known.files.compactMap { file -> RecentChange? in
+    return known.files.compactMap { file -> RecentChange? in
       let taken: Timestamp? =
         switch file.role {
         case .settings: container.created
         case .built: known.imageTime
         case .mounted: failures.last
         }
-      guard let taken, file.saved <= taken,
+      guard let taken, file.saved <= taken, !difference.comparedFiles.contains(file.path),
         let failure = failures.first(where: { $0 >= file.saved })
       else { return nil }
-      let seconds = failure.seconds(since: file.saved)
       let isRecent =
-        file.lines.map { !$0.isEmpty && seconds <= Self.recentLines }
-        ?? (seconds <= Self.recent && isEdited(file, among: known.files, isCode: file.path == code))
-      guard isRecent else { return nil }
+        failure.seconds(since: file.saved) <= Self.recent
+        && isEdited(file, among: known.files, isCode: file.path == code)
+      guard file.lines.map({ !$0.isEmpty }) ?? isRecent else { return nil }
       var change = RecentChange(
-        service: container.service, kind: .file, name: file.path, time: file.saved,
-        secondsBefore: Int(seconds))
+        service: container.service, kind: .file, name: file.path, time: file.saved)
       (change.lines, change.commit) = (file.lines ?? [], file.commit)
       return change
     }
-    // What was saved long before the newest change has probably worked since.
-    let limit = (changes.first?.secondsBefore ?? 0) + Self.sameEdit
-    return Array(changes.filter { $0.secondsBefore <= limit }.prefix(Self.maxFiles))
   }
 
   /// Whether a file is newer than the checkout, in which all files have the same time.
@@ -91,6 +117,6 @@ struct RecentChanges {
       service: container.service, kind: isNewImage ? .image : .container,
       name: isNewImage
         ? container.image + (isRenamed ? " (before: \(earlier.image))" : "") : container.name,
-      time: created, secondsBefore: Int(onset.seconds(since: created)))
+      time: created)
   }
 }

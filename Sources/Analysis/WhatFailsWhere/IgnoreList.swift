@@ -51,6 +51,7 @@ struct IgnoreList {
     let id =
       switch symptom.kind {
       case .failedRequests: "http/requests-failing"
+      case .departure: ComposeState.changed.rawValue
       case .refusedRequests: "http/requests-refused"
       default: symptom.failureClass.map(FailureID.of) ?? FailureID.unexplained
       }

@@ -94,6 +94,25 @@ struct StackTimelines {
       if timeline.isAccepted { accepted.insert(name) }
       timelines.append(timeline)
     }
+    if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
+      add(departure)
+    }
+  }
+
+  /// Adds a silent fault; beside a service that fails openly, it is a mere consequence.
+  private mutating func add(_ departure: Difference.Departure) {
+    let states = StackHealth(ServiceStates(timelines, now: now)).statuses.map(\.state)
+    guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
+      let index = timelines.firstIndex(where: { $0.name == departure.service })
+    else { return }
+    let end = timelines[index].log.end.record
+    var symptom = Symptom(
+      .error, departure.phrase, first: Moment(record: end, time: departure.first),
+      last: Moment(record: end, time: departure.line.time))
+    symptom.kind = .departure
+    symptom.isIgnored = signatures.ignored.covers(symptom, of: departure.service)
+    symptom.isSummary = true
+    timelines[index].symptoms.append(symptom)
   }
 
   private mutating func addLog(

@@ -38,7 +38,8 @@ extension TriageConclusion {
     }
     known.model = stack.model
     for line in explained.decisive { known.places[line.service] = line.places.first }
-    var text = ProjectText(project, paths: evidence.paths, readFile: evidence.readFile)
+    let paths = Set(evidence.paths).union((evidence.workspace?.difference?.texts ?? [:]).keys)
+    var text = ProjectText(project, paths: Array(paths), readFile: evidence.editableFile)
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known)
   }

@@ -17,6 +17,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
   case imageOutdated = "compose/image-outdated"
   case orphan = "compose/orphan"
   case jobFailed = "compose/job-failed"
+  case changed = "compose/changed"
 
   /// What the state means, for `logtriage explain`.
   package var summary: String {
@@ -31,6 +32,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .notRecreated: "The files were edited, and the container still has the old settings"
     case .imageOutdated: "A container runs an image that is older than its source files"
     case .orphan: "A container belongs to a service that the files no longer have"
+    case .changed: "A file or an image differs from the last state in which the service worked"
     case .jobFailed: "A service that others wait for ended with an error"
     }
   }
@@ -42,6 +44,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .notRecreated: .pendingEdit
     case .imageOutdated: .oldImage
     case .orphan: .portHolder
+    case .changed: .change
     case .jobFailed: .failedJob
     default: .noContainer
     }

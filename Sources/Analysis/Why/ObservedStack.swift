@@ -16,6 +16,8 @@ struct ObservedStack {
   let traces: [String: [(error: Evidence, trace: StackTrace)]]
   let decisive: [String: DecisiveLine]
   let findings: FindingSet
+  let incidents: [Incident]
+  let clusterNodes: Set<String>
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]
@@ -23,6 +25,7 @@ struct ObservedStack {
   init(_ stack: ExaminedStack, _ known: KnownStack, _ assessed: AssessedFindings) {
     (evidence, model, self.known, findings) = (stack.evidence, stack.model, known, assessed.all)
     (traces, decisive) = (assessed.traces, assessed.decisive)
+    (incidents, clusterNodes) = (assessed.health.incidents, stack.clusterNodes)
     let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
     containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
     let logged = assessed.all.all.filter { FailureID.all.contains($0.id) }

@@ -44,7 +44,7 @@ extension TriageConclusion {
     var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
     // Files that compose refuses say nothing about the containers.
     guard refused.cause == nil else { return sources }
-    sources += [FailedJobs(stack: stack), TakenPort(stack: stack)]
+    sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -23,7 +23,7 @@ extension SupportBundle {
   }
 
   /// The member on the project's folder; a saved bundle has none without a local project.
-  func workspaceMembers(
+  mutating func workspaceMembers(
     _ start: Workspace, _ local: LocalProject?, listed: [ListedContainer]?,
     logs: [String: [UInt8]], isLocal: Bool
   ) -> [Member] {
@@ -31,10 +31,13 @@ extension SupportBundle {
     if let local {
       let all = listed ?? ListedContainer.list((try? source.program.query(.list(.init()))) ?? [])
       workspace.folder = local.folder.path
-      workspace = WorkspaceSurvey(
+      let survey = WorkspaceSurvey(
         source: source, project: local.project, folder: local.folder, containers: inspections,
         images: local.images, ports: PortHolders(containers: all, isLocal: isLocal), logs: logs
-      ).workspace(workspace)
+      )
+      workspace = survey.workspace(workspace)
+      memory = StackMemory(survey, workspace)
+      workspace.difference = memory?.difference
     } else if !workspace.isLive {
       return []
     }

@@ -59,6 +59,8 @@ package struct SupportBundle {
   /// The members as they were read; empty unless the bundle is redacted.
   private(set) var unredacted: [Member] = []
   private(set) var inspections: [ContainerInspection] = []
+  /// Nil without a local project.
+  var memory: StackMemory?
   private var redactor = Redactor()
 
   package init(
@@ -118,6 +120,7 @@ package struct SupportBundle {
       parts += readInspections(chosen.map(\.id))
     }
     parts += readStack(chosen, workspace, listed: all, progress: progress)
+    for text in isRedacted ? memory?.formerTexts ?? [] : [] { redactor.learn(text) }
     redactor.keep(inspections.flatMap { [$0.service, $0.name] })
     if isRedacted { unredacted = parts }
     members = isRedacted ? redactor.redact(members: parts) : parts
@@ -134,7 +137,7 @@ package struct SupportBundle {
   }
 
   /// Reads all that follows from the inspected containers; independent requests run side by side.
-  private func readStack(
+  private mutating func readStack(
     _ chosen: [ListedContainer], _ workspace: Workspace, listed: [ListedContainer]?,
     progress: @escaping @Sendable (String) -> Void
   ) -> [Member] {

@@ -19,7 +19,7 @@ package struct RunningStack {
   package var acceptsUnstarted = false
 
   /// The size limit of each log in bytes; the newest lines are kept.
-  private static let logLimit = 64 << 20
+  var logLimit: Int = 64 << 20
 
   /// The stack of the compose file in a folder.
   package init(folder: String, _ environment: [String: String]) {
@@ -85,7 +85,7 @@ package struct RunningStack {
     // The report hides secrets; the members are for this process alone.
     var collection = SupportBundle(
       source, choice: ContainerChoice(), project: project, names: names, since: nil,
-      logLimit: Self.logLimit, isRedacted: false)
+      logLimit: logLimit, isRedacted: false)
     (collection.allowsExec, collection.checkSeconds) = (allowsExec, checkSeconds)
     collection.knowledge = knowledge
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
@@ -95,6 +95,11 @@ package struct RunningStack {
       CollectedStack.Member(
         path: $0.name, bytes: Self.lines(of: $0, about: ids), content: $0.content)
     }
-    return CollectedStack(name: title, members: members, problems: collection.problems)
+    var stack = CollectedStack(name: title, members: members, problems: collection.problems)
+    if let memory = collection.memory {
+      stack.formerTexts = memory.formerTexts
+      stack.remember = { memory.remember($0) }
+    }
+    return stack
   }
 }

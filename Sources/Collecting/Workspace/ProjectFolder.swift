@@ -28,11 +28,16 @@ final class ProjectFolder {
 
   /// The text of a file; nil for a large one.
   func text(of name: String) -> String? {
-    guard let file = regularFile(name),
-      let bytes = try? DescriptorSource(path: file).bytes(limit: Self.maxFileBytes + 1),
-      bytes.count <= Self.maxFileBytes
-    else { return nil }
-    return String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
+    bytes(of: name, limit: Self.maxFileBytes).map { bytes in
+      String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
+    }
+  }
+
+  func bytes(of name: String, limit: Int) -> [UInt8]? {
+    let bytes = regularFile(name).flatMap {
+      try? DescriptorSource(path: $0).bytes(limit: limit + 1)
+    }
+    return bytes.flatMap { $0.count <= limit ? $0 : nil }
   }
 
   func timeOfSaving(_ name: String) -> Timestamp? {

@@ -17,6 +17,11 @@ struct ServiceFiles {
   private(set) var missingBuildFile: String?
 
   private static let maxFrames = 32
+  /// So many files of each role are remembered; a folder with more holds code or data.
+  private static let maxRemembered = 48
+  private static let dataEndings: Set<Substring> = [
+    "log", "csv", "tsv", "jsonl", "db", "pid", "lock", "bak", "md", "sql", "pem", "crt", "key",
+  ]
 
   /// Files with dependencies, which have no ending of source code or configuration.
   private static let manifests: Set<String> = [
@@ -36,6 +41,52 @@ struct ServiceFiles {
     readBuild(besides: Set(mounted + settings))
   }
 
+  /// The files that exist: the settings, the mounted ones and those of the build.
+  var byRole: [[Workspace.File]] {
+    [dated(settings, .settings), dated(mounted, .mounted), dated(built, .built)]
+  }
+
+  /// The files of a good state; in a small folder that no service writes to, names do not matter.
+  func remembered(in project: ComposeProject) -> [Workspace.File] {
+    let others = Self.mountSources(of: service).filter { !$0.isEmpty }.map(folder.files)
+      .filter { $0.count <= Self.maxRemembered }.joined()
+      .filter { !Self.isWritable($0, in: project) && !settings.contains($0) }
+    func kept(_ names: [String]) -> [String] {
+      let all = names.distinct().filter {
+        !Self.dataEndings.contains($0.split(separator: ".").last ?? "")
+      }
+      return Array(
+        (all.filter { !Self.isSourceCode($0) } + all.filter(Self.isSourceCode)).prefix(
+          Self.maxRemembered))
+    }
+    return dated(settings, .settings) + dated(kept(mounted + others), .mounted)
+      + dated(kept(built), .built)
+  }
+
+  private func dated(_ names: [String], _ role: Workspace.File.Role) -> [Workspace.File] {
+    names.compactMap { name in
+      folder.timeOfSaving(name).map { Workspace.File(path: name, role: role, saved: $0) }
+    }
+  }
+
+  /// Whether any service can write to a file.
+  static func isWritable(_ file: String, in project: ComposeProject) -> Bool {
+    project.services.flatMap(\.volumes).filter { $0.kind == .bind && !$0.isReadOnly }
+      .compactMap { $0.source.flatMap(path) }.contains { $0.isEmpty || file.isWithin($0) }
+  }
+
+  /// Whether a file is code; `settings.py` and `config.inc.php` are settings in a program's language.
+  static func isSourceCode(_ path: String) -> Bool {
+    let parts = (path.lastPathPart ?? "").lowercased().split(separator: ".").map(String.init)
+    let isSettings = parts.dropLast().contains {
+      ["conf", "config", "configuration", "settings"].contains(where: $0.hasSuffix)
+    }
+    let ending = parts.dropFirst().last ?? ""
+    return !isSettings
+      && (StackFrame.fileEndings.contains(ending)
+        || ["jsp", "html", "css", "vue", "lua", "pl"].contains(ending))
+  }
+
   private static func mountSources(of service: ComposeService) -> [String] {
     service.volumes.filter { $0.kind == .bind }.compactMap { $0.source.flatMap(path) }
   }
@@ -45,7 +96,7 @@ struct ServiceFiles {
     ProjectPath.joined("", written + "/-").map { String($0.dropLast(2)) }
   }
 
-  private static func isWrittenByHand(_ path: String) -> Bool {
+  static func isWrittenByHand(_ path: String) -> Bool {
     let ending = String(path.split(separator: ".").last ?? "")
     return StackFrame.fileEndings.contains(ending) || manifests.contains(path.lastPathPart ?? "")
       || ConfigurationFile.matches(path) && !["json", "xml"].contains(ending)

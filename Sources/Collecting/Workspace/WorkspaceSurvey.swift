@@ -1,4 +1,3 @@
-import ReportModel
 import Analysis
 import Basics
 import ComposeFile
@@ -25,17 +24,14 @@ struct WorkspaceSurvey {
 
   private static let maxServices = 64
   private static let maxFiles = 6
-  private static let maxChangedLines = 12
   private static let logTailBytes = 64 << 10
-  private static let recentSeconds = 7 * 86_400.0
 
-  private var services: [ComposeService] { Array(project.services.prefix(Self.maxServices)) }
+  var services: [ComposeService] { Array(project.services.prefix(Self.maxServices)) }
 
   func workspace(_ start: Workspace) -> Workspace {
     var workspace = start
-    let git = GitHistory(folder, source.environment)
     for service in services {
-      workspace.services[service.name] = files(of: service, git)
+      workspace.services[service.name] = files(of: service)
     }
     addImages(to: &workspace)
     addObstacles(to: &workspace)
@@ -43,7 +39,7 @@ struct WorkspaceSurvey {
     return workspace
   }
 
-  private func container(of service: String) -> ContainerInspection? {
+  func container(of service: String) -> ContainerInspection? {
     containers.first { $0.service == service && !$0.isOneOff }
   }
 
@@ -57,57 +53,22 @@ struct WorkspaceSurvey {
 
   // MARK: Files
 
-  private func files(of service: ComposeService, _ git: GitHistory?) -> Workspace.Service {
+  private func files(of service: ComposeService) -> Workspace.Service {
     let files = ServiceFiles(of: service, in: project, folder)
     var known = Workspace.Service()
     known.missingBuildFile = files.missingBuildFile
     guard let container = container(of: service.name) else { return known }
-    let roles: [(Workspace.File.Role, [String])] = [
-      (.settings, files.settings), (.mounted, files.mounted), (.built, files.built),
-    ]
-    known.files = roles.flatMap { role, names in
-      names.compactMap { name in
-        folder.timeOfSaving(name).map { Workspace.File(path: name, role: role, saved: $0) }
-      }.sorted { $0.saved > $1.saved }.prefix(Self.maxFiles)
-    }.sorted { $0.saved > $1.saved }
-    for (index, file) in known.files.enumerated() {
-      let isSetting =
-        file.role == .settings || ConfigurationFile.matches(file.path)
-        || file.path.contains("Dockerfile")
-      guard isSetting, Timestamp.systemTime.seconds(since: file.saved) < Self.recentSeconds,
-        let change = git?.change(of: file.path)
-      else { continue }
-      let own = change.lines.filter(concern(of: service, in: file.path)).map(\.line)
-      known.files[index].lines = Array(own.prefix(Self.maxChangedLines))
-      known.files[index].commit = change.commit
-    }
+    known.files = files.byRole.flatMap { $0.sorted { $0.saved > $1.saved }.prefix(Self.maxFiles) }
+      .sorted { $0.saved > $1.saved }
     known.sources = files.sourceLines(in: (logs[container.id] ?? []).suffix(Self.logTailBytes))
     return known
   }
 
-  /// Selects the changed lines that concern a service, in a file that several services share.
-  private func concern(of service: ComposeService, in file: String) -> (GitHistory.Line) -> Bool {
-    if project.files.contains(file) {
-      let origins = ([service.origin] + service.settings.map(\.origin)).filter { $0.file == file }
-      let own = Set(origins.map(\.line))
-      let starts = (project.root.entries.map(\.value.origin) + project.services.map(\.origin))
-        .filter { $0.file == file }.map(\.line)
-      let first = service.origin.file == file ? service.origin.line : Int.max
-      let end = starts.filter { $0 > first }.min() ?? Int.max
-      return { own.contains($0.anchor) || (first..<end).contains($0.anchor) }
-    }
-    guard project.environmentFiles.contains(file),
-      !service.environmentFiles.contains(where: { ProjectPath.joined("", $0.path) == file })
-    else { return { _ in true } }
-    var uses: [VariableUse] = []
-    service.node.collect(&uses)
-    let names = Set(uses.map(\.name))
-    return {
-      names.contains($0.line.text.trimmingPrefix("export ").prefix { $0 != "=" }.trimmingBlanks)
-    }
-  }
-
   // MARK: Engine
+
+  func hasImage(_ name: String) -> Bool {
+    !name.hasPrefix("-") && lines(["image", "inspect", "--format", "{{.Id}}", name]) != nil
+  }
 
   private func addImages(to workspace: inout Workspace) {
     guard let images = images.ids else { return }

@@ -25,6 +25,7 @@ package struct Candidate {
     case named = "the failing run names it"
     case sameClass = "the failing run shows its class"
     case brokenConnection = "a connection of the failing service cannot work"
+    case followsChange = "the failure began after it, where all had worked"
   }
 
   /// Selects the row of the table.

@@ -21,6 +21,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case failedBuild = "failed-build"
   /// Compose's output names a missing image, network or volume.
   case composeOutput = "compose-output"
+  /// A file or an image differs from the last state that worked.
+  case change
   /// Two settings that must agree do not.
   case mismatch
   /// A rule or a cause file has enough evidence.
@@ -78,6 +80,19 @@ enum CauseTable {
         })
     case .failedBuild: CauseRow(replaces: { $1.saysLessThanCompose })
     case .composeOutput: CauseRow(yields: { !$1.saysLessThanCompose })
+    // A cause that is certain keeps its name, and is repaired by the text that is known to work.
+    case .change:
+      CauseRow(
+        yields: { own, lower in
+          lower.cause.group == .weaviate || own.link != .named && lower.comesWithoutChange
+            || own.remedy != nil && lower.ground != .lastResort
+        },
+        inherit: { own, replaced in
+          guard own.remedy == nil, [.mismatch, .causeFile].contains(replaced.ground),
+            replaced.cause.confidence == .confirmed
+          else { return }
+          (own.cause, own.text, own.finding) = (replaced.cause, replaced.text, replaced.finding)
+        })
     // A known error of another kind outweighs a mismatch on which the lines are silent.
     case .mismatch:
       CauseRow(
@@ -115,6 +130,12 @@ extension Candidate {
   /// Whether it rests on a wrong value in the files as they are now.
   fileprivate var restsOnFiles: Bool {
     ground == .mismatch || complaints.contains { $0.kind == .compose }
+  }
+
+  /// Whether a stack that nobody has touched can fail in this way.
+  fileprivate var comesWithoutChange: Bool {
+    [.diskFull, .outOfMemory, .dataDamaged, .kernelSetting].contains(cause.failureClass)
+      || cause.supporting.contains("container/network-disconnected")
   }
 
   /// Whether it says no more than that the program raised an error.

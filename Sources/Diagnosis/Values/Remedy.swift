@@ -105,6 +105,10 @@ package struct Remedy: Equatable, Sendable {
   package var appliesUsersEdits = false
   /// The edited files with their secrets, for `fix --apply`; a redacted report has none.
   package var files: [EditedFile] = []
+  /// The places of the user's changes that it takes back.
+  package var takenBack: [String] = []
+  /// Itself, and what `fix --apply` takes back instead if it does not help; a redacted report has none.
+  package var trials: [Remedy] = []
 
   package init(
     cause: String, title: String, danger: String? = nil, steps: [Step] = [],

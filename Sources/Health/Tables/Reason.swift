@@ -94,6 +94,7 @@ struct Reason {
       switch symptom.kind {
       case .failedRequests: "logs \(symptom.count.counting("failed request"))"
       case .refusedRequests: "logs \(symptom.count.counting("refused request"))"
+      case .departure: symptom.text
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
         facts.hasStopped(symptom)

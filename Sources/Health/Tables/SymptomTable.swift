@@ -36,6 +36,8 @@ enum SymptomTable {
   static let rows: [SymptomRow] = [
     // `--ignore postgres/auth-failed` names it.
     Row("ignored", .ignored) { $0.symptom.isIgnored },
+    // Since an edit, a request that got 200 gets only 404.
+    Row("unlike-good-state", .current) { $0.symptom.kind == .departure },
     // `server process (PID 51) was terminated by signal 9`, then PostgreSQL's ready line.
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
     // An hourly error, with an ordinary line every five minutes.

@@ -20,6 +20,8 @@ package struct Symptom: Equatable, Sendable {
     case refusedRequests
     /// A supervisor no longer restarts the program: `entered FATAL state`.
     case gaveUp
+    /// Since a change it behaves otherwise than while it worked; the text is a phrase that says how.
+    case departure
   }
 
   /// How long the fault holds after it was logged.

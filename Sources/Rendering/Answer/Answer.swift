@@ -9,7 +9,7 @@ struct Answer {
   /// One labelled sentence beside the verdict.
   struct Remark: Equatable {
     enum Label: String {
-      case note, risk, help
+      case note, risk, help, changed
     }
 
     var label: Label
@@ -81,7 +81,12 @@ struct Answer {
     let past = assessment.verdict == .recovered ? episodes : []
     let notes = (unsettled + past + background.working + gaps + background.unjudged)
       .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
-    return capped(risks.prefix(1) + notes + risks.dropFirst())
+    let changed = report.changes.prefix(1).map { change in
+      let others = report.changes.dropFirst().map(\.place)
+      let more = others.isEmpty ? "" : "; also \(Phrase.list(others))"
+      return Remark(label: .changed, text: change.sentence + change.removal + more)
+    }
+    return changed + capped(risks.prefix(1) + notes + risks.dropFirst())
   }
 
   private static func beside(_ faults: [Fault], _ report: TriageReport) -> [Remark] {

@@ -14,10 +14,13 @@ extension Fault {
   mutating func addWorkspace(of report: TriageReport, _ status: ServiceStatus?) {
     for index in quotes.indices { quotes[index].location = report.citation(quotes[index].evidence) }
     guard let status else { return }
-    // A line that is marked as wrong, or a state of compose, says more than a hint.
-    if excerpts.isEmpty, cause?.isComposeState != true {
-      changes = report.changes.filter { $0.service == status.name }
+    // A line that is marked as wrong, or a state of compose, says more than a mere hint.
+    let isTakenBack = remedy?.takenBack.isEmpty == false
+    let wantsHints = isTakenBack || excerpts.isEmpty && cause?.isComposeState != true
+    changes = report.changes.filter {
+      $0.service == status.name && (wantsHints || $0.workedUntil != nil)
     }
+    if isTakenBack { return excerpts.removeAll() }
     guard let code = report.code.first(where: { $0.service == status.name }), excerpts.isEmpty
     else { return }
     if cause == nil || cause?.title == code.error {
@@ -108,6 +111,12 @@ extension TriageReport {
 extension RecentChange {
   private static let maxRows = 6
 
+  /// A clause with the first line of a deletion, which the reader cannot look up in the file.
+  var removal: String {
+    guard let line = lines.first, !lines.contains(where: \.isAdded) else { return "" }
+    return "; removed: " + Wrapping.cut(SanitizedText.line(line.text.trimmingBlanks), width: 60)
+  }
+
   /// The changed lines with their numbers and signs.
   var rows: [(text: String, isAdded: Bool?)] {
     let shown = lines.prefix(Self.maxRows)
@@ -118,6 +127,6 @@ extension RecentChange {
       let text = SanitizedText.line(String(line.text.dropFirst(indent)))
       return ("\(number) \(line.isAdded ? "+" : "-") \(text)", line.isAdded)
     }
-    return rows + (lines.count > shown.count ? [("git has more changed lines", nil)] : [])
+    return rows + (lines.count > shown.count ? [("more lines have changed", nil)] : [])
   }
 }

@@ -21,8 +21,9 @@ enum JSONWorkspace {
     return .members([
       "service": .string(change.service), "kind": .string(change.kind.rawValue),
       "name": .string(change.name), "time": .time(change.time),
-      "secondsBefore": .integer(change.secondsBefore), "commit": .optional(change.commit),
-      "lines": .array(lines),
+      "secondsBefore": .integer(change.secondsBefore ?? 0), "commit": .optional(change.commit),
+      "lines": .array(lines), "workedUntil": .time(change.workedUntil),
+      "workedSince": .bool(change.hasWorkedSince),
     ])
   }
 }

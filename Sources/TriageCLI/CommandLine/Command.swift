@@ -1,3 +1,4 @@
+import Collecting
 import Analysis
 import EvidenceFiles
 import Live
@@ -65,6 +66,9 @@ extension Command {
   ) -> CommandLineProgram.Outcome {
     var commandContext = commandContext
     commandContext.terminal.color = words["--color"] ?? "auto"
+    if words.has("--no-remember") {
+      commandContext.terminal.environment[MemoryStore.offVariable] = "1"
+    }
     let writesItself = syntax.options.contains { $0.name == "--output" }
     let path = writesItself ? nil : words["--output"]
     if path != nil {

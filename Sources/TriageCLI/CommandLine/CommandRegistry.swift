@@ -6,7 +6,7 @@ enum CommandRegistry {
 
   private static let general: [any Command.Type] = [
     AnalyzeCommand.self, FixCommand.self, WatchCommand.self, CollectCommand.self,
-    CompareCommand.self, ExplainCommand.self, MCPCommand.self,
+    CompareCommand.self, ExplainCommand.self, MCPCommand.self, MemoryCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
     InspectInputCommand.self, RedactCommand.self, EditCommand.self,

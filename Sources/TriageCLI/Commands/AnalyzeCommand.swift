@@ -34,7 +34,7 @@ struct AnalyzeCommand: Command {
         "--threads", .integer("N", 1...LogReading.maxThreads),
         summary: "number of threads that read logs (default: one per CPU); does not affect the "
           + "report"),
-      OptionSyntax.exec,
+      OptionSyntax.exec, OptionSyntax.noRemember,
       OptionSyntax(
         "--no-project",
         summary: "analyse piped lines alone, even if they are those of this folder's project"),

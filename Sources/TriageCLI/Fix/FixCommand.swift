@@ -24,7 +24,7 @@ struct FixCommand: Command {
         "--timeout", .seconds(1...3600),
         summary:
           "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
-      OptionSyntax.exec,
+      OptionSyntax.exec, OptionSyntax.noRemember,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
       OptionSyntax.patterns,
     ] + ProjectChoice.Options.syntax,

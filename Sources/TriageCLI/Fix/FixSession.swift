@@ -71,6 +71,7 @@ struct FixSession {
       // From here on Ctrl-C ends the command between two steps, with a word on what was done.
       Interruption.hold()
       guard !Interruption.isRequested else { return interrupted() }
+      if !remedy.trials.isEmpty { return try takeBack(remedy: index, of: diagnosis, site) }
       // The files are compared again, since the prompt may have waited a long time.
       try edit(try files(of: remedy, site), remedy, site)
       let cause = RepairedCause(
@@ -118,7 +119,10 @@ struct FixSession {
 
   /// The remedy to apply: the first automatic one of an incident that has not been tried.
   static func next(in diagnosis: FixDiagnosis, after tried: [RepairedCause]) -> Int? {
-    diagnosis.leadingRemedies.first { index in
+    // The other incidents may follow from a change, so that is taken back first.
+    let leading = diagnosis.leadingRemedies
+    return (leading.filter { !diagnosis.assessment.remedies[$0].trials.isEmpty } + leading).first {
+      index in
       diagnosis.canApply(remedy: index)
         && !tried.contains { diagnosis.cause(ofRemedy: index).map($0.matches) ?? true }
     }
@@ -147,7 +151,7 @@ struct FixSession {
     return .found
   }
 
-  private func files(of remedy: Remedy, _ site: ProjectSite) throws(FixFailure)
+  func files(of remedy: Remedy, _ site: ProjectSite) throws(FixFailure)
     -> [FixJournal.Entry.File]
   {
     var files: [FixJournal.Entry.File] = []
@@ -167,7 +171,7 @@ struct FixSession {
     return files
   }
 
-  private func isAgreed(_ remedy: Remedy, _ site: ProjectSite) throws(FixFailure) -> Bool {
+  func isAgreed(_ remedy: Remedy, _ site: ProjectSite) throws(FixFailure) -> Bool {
     guard needsConfirmation else { return true }
     if let agreement { return agreement(remedy) }
     guard commandContext.terminal.inputIsTerminal, commandContext.writeOutput != nil else {
@@ -196,7 +200,7 @@ struct FixSession {
   }
 
   /// Says what was done before Ctrl-C, and which commands finish a remedy that was begun.
-  private mutating func interrupted(_ begun: Remedy? = nil) -> ExitStatus {
+  mutating func interrupted(_ begun: Remedy? = nil) -> ExitStatus {
     printLine("\nINTERRUPTED  " + (done.isEmpty ? "Nothing was changed." : "This was done:"))
     for change in done { printLine("  " + change) }
     if let command = begun.flatMap({ ContainerOperation.command(of: $0.operations) }) {

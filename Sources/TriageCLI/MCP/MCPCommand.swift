@@ -16,7 +16,7 @@ enum MCPCommand: Command {
     operands: .paths("FOLDER", 0...100),
     options: [
       OptionSyntax("--allow-fix", summary: "offer the tool apply_fix, which changes the stack"),
-      OptionSyntax.exec, OptionSyntax.patterns,
+      OptionSyntax.exec, OptionSyntax.noRemember, OptionSyntax.patterns,
     ],
     discussion: [
       "A server of the Model Context Protocol on standard input and output; the assistant starts "

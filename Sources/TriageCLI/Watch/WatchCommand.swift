@@ -16,7 +16,9 @@ enum WatchCommand: Command {
   static let syntax = CommandSyntax(
     "watch", summary: "follow containers and report problems as they happen",
     operands: .words("CONTAINER", 0...200),
-    options: ProjectChoice.Options.syntax + WatchOptions.syntax + ClusterKeyOptions.syntax,
+    options: ProjectChoice.Options.syntax + WatchOptions.syntax + ClusterKeyOptions.syntax + [
+      .noRemember
+    ],
     discussion: [
       "Follows Docker events and the logs of all containers, or only of the containers or "
         + "compose services that you name. -p, -f, --env-file and --profile select one project, as "
@@ -74,6 +76,9 @@ enum WatchCommand: Command {
     knowledge.ignored = words.all("--ignore")
     CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
     Interruption.holdAll()
+    if !options.readsInput, options.names.isEmpty, options.queriesNodes {
+      MemoryKeeper.start(project: options.choice.project, source, knowledge)
+    }
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")

@@ -1,3 +1,4 @@
+package import Diagnosis
 package import Docker
 package import EvidenceFiles
 package import LogStream
@@ -55,6 +56,10 @@ package struct CollectedStack: Sendable {
   let members: [Member]
   /// One message for each member that could not be read.
   package let problems: [String]
+  /// The earlier texts of changed files; a log may still hold their secrets.
+  package var formerTexts: [String] = []
+  /// Tells the collector the result, so that it can keep a good state; returns its notes.
+  package var remember: @Sendable (Assessment) -> [String] = { _ in [] }
 
   package init(name: String, members: [Member], problems: [String]) {
     (self.name, self.members, self.problems) = (name, members, problems)

@@ -1,0 +1,94 @@
+import ReportModel
+import Analysis
+import Findings
+
+/// Finds what a service does since a change, and did not do in its good state.
+struct Departures {
+  let service: String
+  let good: GoodState
+  let log: [TailLine]
+  /// The changes of the service itself.
+  let changes: [Difference.Change]
+  /// The first change in the stack, and its last change or start.
+  let changed: Timestamp
+  let settled: Timestamp
+  let now: Timestamp
+
+  private static let minRepeats = 3
+  /// A proxy answers so while its server starts; the health table judges these by their runs.
+  private static let ofGateways = 502...504
+  /// An edit with one of these may be meant to end the lines of regular work.
+  private static let quietingWords = ["log", "debug", "verbos", "quiet", "interval", "sleep"]
+
+  var first: Difference.Departure? { namedComplaint ?? answer ?? repeatedComplaint ?? silence }
+
+  /// The lines since a time by their kind, the earliest kind first.
+  private func kinds(since start: Timestamp) -> [[TailLine]] {
+    let recent = log.filter { $0.time >= start }
+    var groups = Dictionary(grouping: recent, by: \.kind)
+    return recent.compactMap { groups.removeValue(forKey: $0.kind) }
+  }
+
+  private func newComplaints(since start: Timestamp) -> [[TailLine]] {
+    let meanwhile = log.filter { $0.time > good.lastSeen && $0.time < changed }
+    let known = Set(good.behaviour.lines + meanwhile.map(\.kind))
+    return kinds(since: start).filter { !known.contains($0[0].kind) && $0[0].isComplaint }
+  }
+
+  /// A request that was served, and has only been refused since.
+  private var answer: Difference.Departure? {
+    let lines = kinds(since: settled).first { same in
+      // Where some clients were always refused, a few refusals say nothing.
+      let needed = good.behaviour.refused.contains(same[0].kind) ? 2 * Self.minRepeats : 2
+      return good.behaviour.served.contains(same[0].kind) && !same.contains(where: \.isSuccess)
+        && same.count { !Self.ofGateways.contains($0.status ?? 0) } >= needed
+    }
+    return departure(
+      "answers \(lines?.last?.status ?? 0) to a request that it served before", lines)
+  }
+
+  /// A complaint with a changed word counts even once: `unknown key "timout" (ignored)`.
+  private var namedComplaint: Difference.Departure? {
+    guard let start = changes.map(\.effective).max() else { return nil }
+    let words = Set(changes.flatMap(\.changedWords).filter { $0.contains(where: \.isLetter) })
+    let lines = newComplaints(since: start).first { same in
+      // A client also names its new server while it waits for it, and then works.
+      !Difference.words(in: same[0].text).isDisjoint(with: words)
+        && !good.behaviour.isShown(by: log, since: same[same.count - 1].time)
+    }
+    return departure("complains of a changed setting", lines)
+  }
+
+  private var repeatedComplaint: Difference.Departure? {
+    let lines = newComplaints(since: settled).first { same in
+      let last = same[same.count - 1].time
+      let later = log.filter { $0.time.seconds(since: last) > Behaviour.startSeconds }
+      return same.count >= Self.minRepeats && last.seconds(since: same[0].time) >= 5
+        && last.seconds(since: settled) > Behaviour.startSeconds
+        && !good.behaviour.isShown(by: later, since: last)
+    }
+    return departure("keeps logging a complaint that it did not log before", lines)
+  }
+
+  private var silence: Difference.Departure? {
+    let edited = changes.flatMap(\.shown.lines).map { $0.text.lowercased() }.joined()
+    guard let period = good.behaviour.period, (0...60).contains(period),
+      now.seconds(since: settled) > 2 * Behaviour.startSeconds + 5 * period,
+      !log.contains(where: { $0.time.seconds(since: settled) > Behaviour.startSeconds }),
+      !Self.quietingWords.contains(where: { edited.contains($0) })
+    else { return nil }
+    return Difference.Departure(
+      service: service,
+      phrase: "no longer logs the work that it did every \(max(1, Int(period.rounded()))) s",
+      line: Evidence(source: source, time: now), first: settled)
+  }
+
+  private var source: String { "logs/\(SupportBundle.fileName(service)).log" }
+
+  private func departure(_ phrase: String, _ lines: [TailLine]?) -> Difference.Departure? {
+    guard let first = lines?.first, let last = lines?.last else { return nil }
+    return Difference.Departure(
+      service: service, phrase: phrase,
+      line: Evidence(source: source, time: last.time, text: last.text), first: first.time)
+  }
+}

@@ -1,0 +1,136 @@
+import StackModel
+import Analysis
+import Basics
+import ComposeFile
+import ComposePatch
+import Redaction
+import ReportModel
+
+/// Compares the files of a project with earlier texts, each pair once for all services.
+final class FileComparison {
+  /// Changed lines that can be taken back by themselves.
+  struct Hunk {
+    let undo: Difference.Undo
+    /// Without secrets.
+    let lines: [RecentChange.Line]
+    let isHidden: Bool
+    /// For a compose or env file, the project with this hunk alone taken back.
+    let reverted: ComposeProject?
+  }
+
+  private let project: ComposeProject
+  private let folder: ProjectFolder
+  private var texts: [String: String?] = [:]
+  private var hunks: [[String]: [Hunk]?] = [:]
+  private var bytesLeft = 1 << 20
+  /// The earlier texts that differ, whose secrets a log may still hold.
+  private(set) var formerTexts: [String] = []
+  /// The project as the files alone give it, so that the shell's variables make no difference.
+  private(set) lazy var written: ComposeProject = load([:])
+  private lazy var redactor: Redactor = texts.sorted { $0.key < $1.key }
+    .reduce(into: Redactor(isNumbered: false)) { $0.learn($1.value ?? "") }
+
+  private static let maxFileBytes = 128 << 10
+  private static let maxHunks = 24
+  /// Comparing takes quadratic time in the lines between the first and the last change.
+  private static let maxComparedLines = 2500
+
+  init(_ project: ComposeProject, _ folder: ProjectFolder) {
+    (self.project, self.folder) = (project, folder)
+  }
+
+  /// The present text of a small text file, as it was when it was first asked for.
+  func text(of path: String) -> String? {
+    if let known = texts[path] { return known }
+    let bytes = folder.bytes(of: path, limit: min(Self.maxFileBytes, bytesLeft))
+    let text = bytes.flatMap { $0.contains(0) ? nil : String(validating: $0, as: UTF8.self) }
+    bytesLeft -= text?.utf8.count ?? 0
+    texts[path] = .some(text)
+    return text
+  }
+
+  private func load(_ edited: [String: [UInt8]]) -> ComposeProject {
+    ComposeProject(
+      files: project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
+    ) { path in edited[path] ?? text(of: path).map { Array($0.utf8) } }
+  }
+
+  /// The changes of a file apart from comments; nil if it is gone, or too much of it differs.
+  func hunks(of path: String, since former: String, isSettings: Bool) -> [Hunk]? {
+    guard text(of: path) != former else { return [] }
+    if let known = hunks[[path, former]] { return known }
+    formerTexts.append(former)
+    let found = text(of: path).flatMap { compare(path, former, $0, isSettings: isSettings) }
+    hunks[[path, former]] = .some(found)
+    return found
+  }
+
+  private func compare(_ path: String, _ former: String, _ present: String, isSettings: Bool)
+    -> [Hunk]?
+  {
+    let (old, new, bytes) = (Self.lines(former), Self.lines(present), Array(present.utf8))
+    let same =
+      zip(old, new).prefix { $0 == $1 }.count
+      + zip(old.reversed(), new.reversed()).prefix { $0 == $1 }.count
+    guard max(old.count, new.count) - same <= Self.maxComparedLines else { return nil }
+    var (pairs, shift): ([(old: Range<Int>, new: Range<Int>)], Int) = ([], 0)
+    for change in LineChange.all(from: bytes, to: Array(former.utf8)) {
+      let (range, count) = (change.range, change.lines.count)
+      if range.count == count, count <= 4 {
+        // Neighbouring settings are separate edits.
+        for line in range { pairs.append(((line + shift)..<(line + shift + 1), line..<(line + 1))) }
+      } else {
+        pairs.append(((range.lowerBound + shift)..<(range.lowerBound + shift + count), range))
+      }
+      shift += count - range.count
+    }
+    pairs = pairs.map { ($0.old.clamped(to: old.indices), $0.new.clamped(to: new.indices)) }
+    pairs.removeAll { (old[$0.old] + new[$0.new]).allSatisfy(Self.isRemark) }
+    guard pairs.count <= Self.maxHunks else { return nil }
+    redactor.learn(former)
+    redactor.learn(present)
+    let (shownOld, shownNew) = (shown(former, of: path), shown(present, of: path))
+    return pairs.map { gone, added in
+      let undo = Difference.Undo(
+        start: added.lowerBound, present: new[added].joined(), former: old[gone].joined())
+      return Hunk(
+        undo: undo,
+        lines: Self.rows(shownOld[gone], isAdded: false)
+          + Self.rows(shownNew[added], isAdded: true),
+        isHidden: shownOld[gone] != old[gone] || shownNew[added] != new[added],
+        reverted: isSettings ? undo.applied(to: bytes).map { load([path: $0]) } : nil)
+    }
+  }
+
+  /// The lines without secrets; only a whole file shows which of them are secret.
+  private func shown(_ text: String, of path: String) -> [String] {
+    let (lines, redacted) = (Self.lines(text), Self.lines(redactor.redact(text)))
+    let isSecret =
+      SecretFiles.isSecret(path)
+      || project.services.flatMap(\.volumes).contains { mount in
+        mount.target.hasPrefix("/run/secrets") && mount.projectSource.map(path.isWithin) == true
+      }
+    guard !isSecret, redacted.count == lines.count else { return lines.map { _ in "<secret>" } }
+    guard ["users", "passwd"].contains(where: path.hasSuffix) else { return redacted }
+    return redacted.map { "\($0.prefix { $0 != ":" && $0 != "=" && !$0.isWhitespace }) <secret>" }
+  }
+
+  /// The lines of a text with their ends.
+  private static func lines(_ text: String) -> [String] {
+    let parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
+    return parts.dropLast().map { $0 + "\n" } + parts.suffix(1)
+  }
+
+  private static func isRemark(_ line: String) -> Bool {
+    let text = line.trimmingBlanks + " "
+    return [" ", "# ", "// "].contains(where: text.hasPrefix)
+  }
+
+  private static func rows(_ lines: ArraySlice<String>, isAdded: Bool) -> [RecentChange.Line] {
+    lines.indices.filter { !lines[$0].allSatisfy(\.isWhitespace) }.prefix(12).map { index in
+      let text = lines[index].prefix(300).prefix { !$0.isNewline }
+      return RecentChange.Line(number: index + 1, isAdded: isAdded, text: String(text))
+    }
+  }
+}

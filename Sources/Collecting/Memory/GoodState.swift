@@ -1,0 +1,69 @@
+import Findings
+
+/// The files, image and behaviour of one service at a time when nothing was wrong with it.
+struct GoodState: Codable, Equatable, Sendable {
+  /// A hash of its resolved settings, mounted files and image; equal states have the same.
+  var identity: UInt64
+  /// The key in `ProjectMemory.texts` of each file, by its path in the project.
+  var files: [String: String]
+  var container: String
+  var image: String
+  var imageID: String
+  /// What stays the same when an unchanged image is built again.
+  var imageContent: String
+  /// The volumes and host paths to which it could write.
+  var mounts: [String]
+  var behaviour: Behaviour
+  var firstSeen: Timestamp
+  var lastSeen: Timestamp
+  /// Whether the service has shown work, and not merely no fault.
+  var isProven: Bool
+}
+
+/// The good states of one project's services; one file of the store.
+struct ProjectMemory: Codable, Equatable, Sendable {
+  static let schemaPrefix: String = "logtriage.good-states/"
+  private static let maxStates = 3
+  /// A service that never shows work is compared with a state that has lasted so many seconds.
+  private static let lastingSeconds = 86_400.0
+
+  var schema: String = Self.schemaPrefix + "1"
+  var project: String
+  var folder: String
+  /// The oldest first.
+  var services: [String: [GoodState]] = [:]
+  /// The files of all states, each text once.
+  var texts: [String: String] = [:]
+
+  /// The stored form of a present state, and the best state before it.
+  func states(of service: String, around identity: UInt64) -> (same: GoodState?, before: GoodState?)
+  {
+    let all = services[service] ?? []
+    let earlier = all.prefix { $0.identity != identity }
+    let lasting = earlier.last {
+      $0.isProven || $0.lastSeen.seconds(since: $0.firstSeen) >= Self.lastingSeconds
+    }
+    return (all.dropFirst(earlier.count).first, lasting ?? earlier.first)
+  }
+
+  /// Adds a state; a return to an earlier one forgets those between, which were given up.
+  mutating func add(_ state: GoodState, of service: String) {
+    var state = state
+    let (same, before) = states(of: service, around: state.identity)
+    if let same {
+      (state.firstSeen, state.isProven) = (same.firstSeen, same.isProven || state.isProven)
+      state.behaviour.add(same.behaviour)
+    }
+    var kept = Array((services[service] ?? []).prefix { $0.identity != state.identity })
+    while kept.count >= Self.maxStates, let oldest = kept.firstIndex(where: { $0 != before }) {
+      kept.remove(at: oldest)
+    }
+    services[service] = kept + [state]
+  }
+
+  /// Keeps exactly the texts that a state needs.
+  mutating func keepTexts(adding new: [String: String]) {
+    let used = Set(services.values.joined().flatMap(\.files.values))
+    texts = texts.merging(new) { $1 }.filter { used.contains($0.key) }
+  }
+}

@@ -1,0 +1,112 @@
+import Basics
+package import Findings
+import LogStream
+import Platform
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The folder of good states: one private file for each project, replaced as a whole.
+package struct MemoryStore: Sendable {
+  /// What is kept of one project.
+  package struct Entry {
+    package let path: String
+    /// Nil for a file that cannot be read.
+    package let project: (name: String, folder: String)?
+    package let services: [(name: String, states: Int, seen: Timestamp, isProven: Bool)]
+  }
+
+  enum Reading {
+    case missing, damaged, laterVersion
+    case memory(ProjectMemory)
+  }
+
+  /// With any value but 0, no analysis reads or writes the store.
+  package static let offVariable: String = "LOGTRIAGE_NO_REMEMBER"
+  private static let maxProjects = 64
+  private static let maxBytes = 16 << 20
+  /// The age in seconds at which a draft is taken for that of a killed run.
+  private static let draftSeconds = 60.0
+
+  package let folder: String
+  /// One folder may be deployed to several engines.
+  private let engine: String
+
+  /// Nil without a home folder.
+  package init?(_ environment: [String: String]) {
+    guard let state = StateFolder.path(environment) else { return nil }
+    folder = state + "/good"
+    engine = environment["DOCKER_HOST"] ?? environment["DOCKER_CONTEXT"] ?? ""
+  }
+
+  /// The store for an analysis; nil if it is switched off.
+  package static func active(_ environment: [String: String]) -> MemoryStore? {
+    ["", "0"].contains(environment[offVariable] ?? "") ? MemoryStore(environment) : nil
+  }
+
+  func path(of memory: ProjectMemory) -> String {
+    let hash = FNV.hash("\(memory.project)\n\(memory.folder)\n\(engine)".utf8)
+    return "\(folder)/\(String(hash, radix: 16)).json"
+  }
+
+  func read(_ path: String) -> Reading {
+    struct Head: Decodable { var schema: String }
+    guard FileSystem.kind(of: path) == .file else { return .missing }
+    let data = Data((try? DescriptorSource(path: path).bytes(limit: Self.maxBytes)) ?? [])
+    let memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
+    let schema = memory?.schema ?? (try? JSONDecoder().decode(Head.self, from: data))?.schema ?? ""
+    if schema == ProjectMemory.schemaPrefix + "1" { return memory.map(Reading.memory) ?? .damaged }
+    return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
+  }
+
+  /// Returns whether the file was written; of two runs at once, the later one stays.
+  func write(_ memory: ProjectMemory) -> Bool {
+    do {
+      let data = try JSONEncoder().encode(memory)
+      guard data.count <= Self.maxBytes else { return false }
+      try FileSystem.makeFolders(folder)
+      try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: folder)
+      try NewFile.write(Array(data), to: path(of: memory), isPrivate: true)
+    } catch {
+      return false
+    }
+    let drafts = files(ending: ".new").filter { $0.age > Self.draftSeconds }
+    for file in drafts + files(ending: ".json").dropFirst(Self.maxProjects) { remove(file.path) }
+    return true
+  }
+
+  /// The projects, the last seen first.
+  package var entries: [Entry] {
+    files(ending: ".json").map { path, _ in
+      guard case .memory(let memory) = read(path) else {
+        return Entry(path: path, project: nil, services: [])
+      }
+      return Entry(
+        path: path, project: (memory.project, memory.folder),
+        services: memory.services.sorted { $0.key < $1.key }.compactMap { name, states in
+          states.last.map { (name, states.count, $0.lastSeen, $0.isProven) }
+        })
+    }
+  }
+
+  /// Deletes a project's file and all drafts, and returns whether the file is gone.
+  package func forget(_ entry: Entry) -> Bool {
+    for path in files(ending: ".new").map(\.path) + [entry.path] { remove(path) }
+    return FileSystem.kind(of: entry.path) == nil
+  }
+
+  private func remove(_ path: String) { try? FileManager.default.removeItem(atPath: path) }
+
+  private func files(ending: String) -> [(path: String, age: Double)] {
+    let names = (try? FileSystem.names(in: folder, limit: 4096)) ?? []
+    let now = Date().timeIntervalSince1970
+    let files = names.filter { $0.hasSuffix(ending) }.map { name -> (path: String, age: Double) in
+      let path = "\(folder)/\(name)"
+      return (path, now - ((try? FileMetadata(path: path))?.modified ?? now))
+    }
+    return files.sorted { $0.age < $1.age }
+  }
+}

@@ -1,0 +1,180 @@
+import Analysis
+import Basics
+import ComposeFile
+import Docker
+import Findings
+import Platform
+import ReportModel
+import StackModel
+
+/// A service as it is now: the state that may be remembered, and its changes since another.
+struct PresentService {
+  /// An earlier text of a file, with the commit that changed it.
+  typealias Former = (text: String, commit: String?)
+
+  let container: ContainerInspection
+  let log: [TailLine]
+  let files: [Workspace.File]
+  private(set) var state: GoodState
+  /// Whether the container was made from the present settings.
+  let hasSettings: Bool
+  private let service: ComposeService
+  private let survey: WorkspaceSurvey
+  private let comparison: FileComparison
+
+  /// The engine notes a start when the program has already written.
+  private static let startDelay: Int64 = 1_000_000_000
+
+  var name: String { service.name }
+  var started: Timestamp { container.state.started ?? container.created ?? state.lastSeen }
+  /// Whether a mounted file was saved after the start, so that the program may not have read it.
+  var hasUnreadFiles: Bool { files.contains { $0.role == .mounted && $0.saved > started } }
+
+  init(
+    _ service: ComposeService, _ container: ContainerInspection, _ known: Workspace.Service?,
+    _ survey: WorkspaceSurvey, _ comparison: FileComparison, log: [TailLine], now: Timestamp
+  ) {
+    (self.service, self.container, self.log) = (service, container, log)
+    (self.survey, self.comparison) = (survey, comparison)
+    let files = ServiceFiles(of: service, in: survey.project, survey.folder)
+      .remembered(in: survey.project).filter { comparison.text(of: $0.path) != nil }
+    self.files = files
+    let isEdited = files.contains { $0.role == .settings && $0.saved > container.created ?? now }
+    hasSettings =
+      !isEdited || known?.hasOtherSettings == false
+      || known?.hasOtherSettings == nil
+        && PendingChanges(of: RunningContainer(container, written: service), in: survey.project)
+          .changes.isEmpty
+    var keys: [String: String] = [:]
+    for file in files where file.role != .built || file.saved <= known?.imageTime ?? now {
+      keys[file.path] = comparison.text(of: file.path).map { String(FNV.hash($0.utf8), radix: 16) }
+    }
+    let content = container.manifestDigest ?? container.imageID
+    let parts =
+      Self.settings(of: service.name, in: comparison.written).sorted() + [content]
+      + files.filter { $0.role == .mounted }.compactMap { keys[$0.path] }
+    let start = container.state.started ?? now
+    state = GoodState(
+      identity: FNV.hash(parts.joined(separator: "\n").utf8), files: keys, container: container.id,
+      image: container.image, imageID: container.imageID, imageContent: content,
+      mounts: container.mounts.filter(\.isWritable).map(\.identity),
+      behaviour: Behaviour(log.filter { $0.time.seconds(since: start) > -1 }, now: now),
+      firstSeen: now, lastSeen: now, isProven: false)
+  }
+
+  /// The resolved settings as `path=value`, with those of the networks and volumes that it names.
+  private static func settings(of name: String, in project: ComposeProject) -> Set<String> {
+    func flat(_ node: ComposeNode) -> [String] {
+      [node.text ?? ""] + node.items.flatMap(flat)
+        + node.entries.flatMap { [$0.key] + flat($0.value) }
+    }
+    guard let service = project[service: name] else { return [] }
+    // Only a program that asks the engine reads labels.
+    let readsLabels = project.services.flatMap(\.volumes).contains { $0.target.hasSuffix(".sock") }
+    let own = service.settings.filter { readsLabels || !$0.path.hasPrefix("labels") }
+    let volumes = project.volumes.filter { service.volumes.map(\.source).contains($0.name) }
+    let networks = project.networks.filter { service.node["networks"]?[$0.name] != nil }
+    return Set(
+      own.map { "\($0.path)=\($0.value)" }
+        + volumes.map { "volumes.\($0.name)=\(flat($0.node))" }
+        + networks.map { "networks.\($0.name)=\(flat($0.node))" })
+  }
+
+  /// Whether it has done the work of a good state since its last start or edit.
+  func showsWork(of good: GoodState?) -> Bool {
+    let usual = good.flatMap { $0.isProven ? $0.behaviour : nil } ?? state.behaviour
+    let since = files.filter { $0.role == .mounted }.map(\.saved).reduce(started, max)
+    let passes = container.state.health?.status == "healthy" && since == started
+    return container.state.isRunning
+      && (usual.isShown(by: log, since: since) || passes && usual.served.isEmpty)
+  }
+
+  // MARK: Changes
+
+  /// The changes since a good state, or without one since the texts that git has.
+  func changes(since good: GoodState?, _ former: (Workspace.File) -> Former?) -> [Difference.Change]
+  {
+    let isNewImage = good?.imageContent != state.imageContent
+    var changes = files.flatMap { file -> [Difference.Change] in
+      let isTaken: Bool =
+        switch file.role {
+        case .settings: good.map { $0.container != container.id } ?? hasSettings
+        case .built: isNewImage && state.files[file.path] != nil
+        case .mounted: true
+        }
+      guard isTaken else { return [] }
+      if let former = former(file) { return self.changes(in: file, since: former, good) }
+      let isNew = file.role == .mounted && file.saved > good?.lastSeen ?? file.saved
+      return isNew ? [change(file, hold: .wholeFile)] : []
+    }
+    guard let good else { return changes }
+    for path in good.files.keys.sorted() where survey.folder.timeOfSaving(path) == nil {
+      changes.append(change(.init(path: path, role: .mounted, saved: started), hold: .wholeFile))
+    }
+    if isNewImage, good.image == state.image, !changes.contains(where: { $0.hold == .source }) {
+      let old = EngineImages.bareID(good.imageID[...]).prefix(12)
+      let gone = survey.hasImage(good.imageID) ? "" : ", which is gone"
+      let shown = RecentChange(
+        service: name, kind: .image, name: "\(state.image) (before: \(old)\(gone))",
+        time: container.created ?? started)
+      var change = Difference.Change(shown, effective: shown.time)
+      change.hold = !state.mounts.isEmpty ? .imageWithData : gone.isEmpty ? .sameTag : .imageGone
+      changes.append(change)
+    }
+    return changes
+  }
+
+  private func changes(in file: Workspace.File, since former: Former, _ good: GoodState?)
+    -> [Difference.Change]
+  {
+    guard
+      let hunks = comparison.hunks(
+        of: file.path, since: former.text, isSettings: file.role == .settings)
+    else { return [change(file, hold: .wholeFile)] }
+    let present = Self.settings(of: name, in: comparison.written)
+    return hunks.compactMap { hunk in
+      let settings = hunk.reverted.map { Self.settings(of: name, in: $0) }
+      guard settings != present else { return nil }
+      var change = change(
+        file, hold: settings.map { hold(of: $0.symmetricDifference(present), good) } ?? hold(file))
+      (change.shown.lines, change.shown.commit) = (hunk.lines, former.commit)
+      (change.undo, change.isHidden) = (hunk.undo, hunk.isHidden)
+      return change
+    }
+  }
+
+  private func change(_ file: Workspace.File, hold: Difference.Hold?) -> Difference.Change {
+    let created = container.created ?? started
+    let start = Timestamp(nanoseconds: max(0, started.nanoseconds) - Self.startDelay)
+    // A later edit of a shared file was that of another service.
+    let saved = file.role == .mounted ? file.saved : min(file.saved, created)
+    var change = Difference.Change(
+      RecentChange(service: name, kind: .file, name: file.path, time: saved),
+      effective: file.role == .mounted ? max(saved, start) : created)
+    change.hold = hold
+    return change
+  }
+
+  private func hold(_ file: Workspace.File) -> Difference.Hold? {
+    if file.role == .built || ServiceFiles.isSourceCode(file.path) { return .source }
+    let isSetting = ServiceFiles.isWrittenByHand(file.path) || !file.path.contains(".")
+    return ServiceFiles.isWritable(file.path, in: survey.project)
+      && (file.saved > started || !isSetting) ? .writtenByProgram : nil
+  }
+
+  private func hold(of settings: Set<String>, _ good: GoodState?) -> Difference.Hold? {
+    func has(_ key: String) -> Bool { settings.contains { $0.hasPrefix(key) } }
+    if has("build") { return .source }
+    if has("image="), !state.mounts.isEmpty { return .imageWithData }
+    if has("image="), let good, !survey.hasImage(good.image) { return .imageGone }
+    // Only a single file or an empty folder of this machine is known to hold no data.
+    let hasNewData = state.mounts.contains { mount in
+      let isHarmless =
+        mount.isWithin(survey.folder.path)
+        && (FileSystem.kind(of: mount) == .file
+          || (try? FileSystem.names(in: mount, limit: 4))?.isEmpty == true)
+      return good?.mounts.contains(mount) != true && !isHarmless
+    }
+    return hasNewData && has("volumes") ? .dataWritten : nil
+  }
+}

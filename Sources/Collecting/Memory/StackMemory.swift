@@ -1,0 +1,155 @@
+import Analysis
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import ReportModel
+
+/// Compares a running project with its good states, and keeps the present ones once they are judged.
+struct StackMemory: Sendable {
+  private(set) var difference = Difference()
+  /// The earlier texts of the changed files, with their secrets.
+  private(set) var formerTexts: [String] = []
+  private var store: MemoryStore?
+  private var memory: ProjectMemory
+  private var notes: [String] = []
+  /// The states of the services that run with the present files, and the texts of those.
+  private var present: [String: GoodState] = [:]
+  private var texts: [String: String] = [:]
+
+  /// For how many seconds behaviour is compared after a change: with work seen, and without.
+  private static let trialSeconds = (proven: 900.0, unproven: 86_400.0)
+  /// Changed lines may wait for the next start, so git is asked for files as old as this.
+  private static let gitSeconds = 7 * 86_400.0
+  private static let maxChanges = 200
+
+  init(_ survey: WorkspaceSurvey, _ workspace: Workspace, now: Timestamp = .systemTime) {
+    memory = ProjectMemory(
+      project: survey.containers.first?.project ?? "", folder: survey.folder.path)
+    store = MemoryStore.active(survey.source.environment)
+    load()
+    let comparison = FileComparison(survey.project, survey.folder)
+    let git = GitHistory(survey.folder, survey.source.environment)
+    guard store != nil || git != nil else { return }
+    let services = survey.services.compactMap { service in
+      survey.container(of: service.name).map { container in
+        PresentService(
+          service, container, workspace.services[service.name], survey, comparison,
+          log: TailLine.all(in: survey.logs[container.id] ?? []), now: now)
+      }
+    }
+    for service in services {
+      compare(service, git, now: now)
+      for (path, key) in service.state.files { texts[key] = comparison.text(of: path) }
+    }
+    // A part of a stack does not show whether its clients work.
+    let count = survey.ports.containers.count { $0.project == memory.project }
+    if count > survey.containers.count || workspace.isAccepted == false { present = [:] }
+    let names = Set(survey.project.services.map(\.name))
+    memory.services = memory.services.filter { names.contains($0.key) }
+    difference.changes = Array(difference.changes.prefix(Self.maxChanges))
+    difference.departure = departure(among: services, now: now)
+    formerTexts = comparison.formerTexts
+    for (index, change) in difference.changes.enumerated() where change.undo != nil {
+      if workspace.isLive {
+        difference.texts[change.shown.name] = comparison.text(of: change.shown.name)
+      } else if change.isHidden || change.hold != nil {
+        difference.changes[index].undo = nil
+      }
+    }
+  }
+
+  private mutating func load() {
+    guard let path = store?.path(of: memory) else { return }
+    switch store?.read(path) {
+    case .memory(let stored): memory = stored
+    case .damaged: notes = ["\(path) is damaged; the next good state replaces it"]
+    case .laterVersion: (store, notes) = (nil, ["\(path) is of a later version, and is not used"])
+    case .missing, nil: break
+    }
+  }
+
+  private mutating func compare(_ service: PresentService, _ git: GitHistory?, now: Timestamp) {
+    let (same, before) = memory.states(of: service.name, around: service.state.identity)
+    var state = service.state
+    state.isProven = service.showsWork(of: before)
+    let isKnown = same != nil || before != nil
+    if service.hasSettings, !service.hasUnreadFiles || same != nil || !isKnown && state.isProven {
+      present[service.name] = state
+    }
+    guard isKnown else {
+      var tracked = difference.comparedFiles
+      difference.changes += service.changes(since: nil) { file in
+        guard now.seconds(since: file.saved) < Self.gitSeconds,
+          !ServiceFiles.isSourceCode(file.path), let former = git?.former(file.path)
+        else { return nil }
+        tracked.append(file.path)
+        return former
+      }
+      difference.comparedFiles = tracked.distinct()
+      return
+    }
+    difference.comparedServices.append(service.name)
+    guard let before,
+      same.map({ Self.isOnTrial(since: $0.firstSeen, isProven: $0.isProven, now) }) ?? true
+    else { return }
+    let changes = service.changes(since: before) { [memory] file in
+      before.files[file.path].flatMap { memory.texts[$0] }.map { ($0, nil) }
+    }
+    for var change in changes {
+      change.isProven = same?.isProven ?? false
+      change.shown.workedUntil = before.lastSeen
+      change.shown.hasWorkedSince = change.isProven || state.isProven
+      difference.changes.append(change)
+    }
+  }
+
+  private static func isOnTrial(since: Timestamp, isProven: Bool, _ now: Timestamp) -> Bool {
+    now.seconds(since: since) < (isProven ? trialSeconds.proven : trialSeconds.unproven)
+  }
+
+  /// The first departure of a changed service, or else of any other.
+  private mutating func departure(among services: [PresentService], now: Timestamp)
+    -> Difference.Departure?
+  {
+    let recent = difference.changes.filter {
+      $0.shown.workedUntil != nil
+        && Self.isOnTrial(since: $0.effective, isProven: $0.shown.hasWorkedSince, now)
+    }
+    guard let changed = recent.map(\.shown.time).min() else { return nil }
+    let running = services.filter(\.container.state.isRunning)
+    let settled = (recent.map(\.effective) + running.map(\.started)).reduce(changed, max)
+    var all: [Departures] = []
+    for service in running {
+      let own = recent.filter { $0.shown.service == service.name }
+      let (same, before) = memory.states(of: service.name, around: service.state.identity)
+      guard let good = own.isEmpty ? same ?? before : before else { continue }
+      // What a change does to other services must not become their usual behaviour.
+      if own.isEmpty { present[service.name]?.behaviour = good.behaviour }
+      let departures = Departures(
+        service: service.name, good: good, log: service.log, changes: own, changed: changed,
+        settled: settled, now: now)
+      all.insert(departures, at: own.isEmpty ? all.count : 0)
+    }
+    return all.compactMap(\.first).first
+  }
+
+  /// Stores the states of the services that work, and returns notes on the store.
+  func remember(_ assessment: Assessment) -> [String] {
+    let isWell = [.healthy, .recovered].contains(assessment.verdict)
+    var new = memory
+    for status in assessment.services
+    where [.healthy, .recovered, .completed].contains(status.state) {
+      // Beside a fault, a changed service may be its cause.
+      guard let state = present[status.name],
+        isWell || state.isProven && memory.services[status.name] == nil
+      else { continue }
+      new.add(state, of: status.name)
+    }
+    guard let store, new.services != memory.services else { return notes }
+    new.keepTexts(adding: texts)
+    return store.write(new)
+      ? notes : ["\(store.folder) cannot be written, so this state is not remembered"]
+  }
+}

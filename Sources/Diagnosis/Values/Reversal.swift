@@ -1,0 +1,13 @@
+/// Some of the user's changes, taken back.
+package struct Reversal {
+  /// Each change as `FILE:LINE`.
+  package let places: [String]
+  /// The files without those changes.
+  package let files: [String: [UInt8]]
+  /// Whether the lines hold a secret, so that no diff is printed.
+  package let isHidden: Bool
+
+  package init(places: [String], files: [String: [UInt8]], isHidden: Bool) {
+    (self.places, self.files, self.isHidden) = (places, files, isHidden)
+  }
+}

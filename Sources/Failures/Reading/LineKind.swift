@@ -1,0 +1,12 @@
+/// What stays the same when a program logs a line again, or answers a request again.
+package struct LineKind {
+  /// A hash of the wording, or of a request's method and path; it is stored in good states.
+  package let id: UInt64
+  /// The status of a request; nil for any other line.
+  package let status: Int?
+
+  package init(_ line: UnsafeRawBufferPointer) {
+    let request = LoggedRequest(line)
+    (id, status) = (request?.kind ?? FailureTally.shape(of: line), request?.status)
+  }
+}

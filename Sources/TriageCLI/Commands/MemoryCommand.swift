@@ -1,0 +1,53 @@
+import Basics
+import Collecting
+import ReportModel
+
+/// `logtriage memory`: lists and forgets the good states.
+enum MemoryCommand: Command {
+  static let syntax = CommandSyntax(
+    "memory", summary: "list or forget the remembered good states",
+    operands: .paths("PROJECT", 0...1),
+    options: [OptionSyntax("--forget", summary: "delete them, with the copies of their files")],
+    discussion: [
+      "When logtriage sees a service work, it keeps its compose, env and small mounted files, with "
+        + "their secrets, to show and take back a later change. PROJECT is a name or a folder; "
+        + "without it, all projects are meant. \(MemoryStore.offVariable)=1 switches this off."
+    ],
+    examples: ["logtriage memory", "logtriage memory --forget shop"],
+    statuses: [
+      .init(.nothingFound, "success"), .init(.usage, "usage error"),
+      .init(.incomplete, "a file cannot be deleted"),
+    ])
+
+  static func run(
+    _ words: CommandWords, _ commandContext: CommandContext
+  ) -> CommandLineProgram.Outcome {
+    let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)
+    let entries = (store?.entries ?? []).filter { entry in
+      wanted == nil || entry.project?.name == wanted
+        || entry.project?.folder == wanted.map(FolderProject.resolved)
+    }
+    var lines = entries.isEmpty ? ["Nothing is remembered\(wanted.map { " of " + $0 } ?? "")."] : []
+    for entry in entries {
+      let title = entry.project.map { "\($0.name) in \($0.folder)" } ?? "\(entry.path) (unreadable)"
+      if words.has("--forget") {
+        guard store?.forget(entry) == true else {
+          return ExitStatus.incomplete.error("\(entry.path) cannot be deleted; check its owner")
+        }
+        lines.append("forgot " + title)
+        continue
+      }
+      lines.append(title)
+      lines += entry.services.map { name, states, seen, isProven in
+        "  \(name): \(states.counting("state")); \(isProven ? "at work" : "without a fault") at "
+          + "\(Phrase.clock(seen)) UTC"
+      }
+    }
+    return (SanitizedText.lines(lines.map { $0 + "\n" }.joined()), "", 0)
+  }
+}
+
+extension OptionSyntax {
+  static let noRemember: OptionSyntax = OptionSyntax(
+    "--no-remember", summary: "neither keep nor use the last good state")
+}
