@@ -90,7 +90,8 @@ let package = Package(
       "ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
     module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
-    module("WeaviateAdmin", ["Basics", "BuiltInPatterns", "JSON", "Platform", "Weaviate"]),
+    module(
+      "WeaviateAdmin", ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate"]),
     module(
       "Docker", ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
 

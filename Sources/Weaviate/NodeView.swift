@@ -53,7 +53,7 @@ package struct NodeView: Sendable {
   var memberNames: Set<String>? { nodes.map { Set($0.map(\.name)) } }
 
   /// The names of the collections in its own schema; nil without that schema.
-  var localCollections: Set<String>? { localSchema.map { Set($0.map(\.name)) } }
+  package var localCollections: Set<String>? { localSchema.map { Set($0.map(\.name)) } }
 
   /// Whether a count without a filter is local; from 1.37 on it covers all replicas.
   var countsLocally: Bool { VersionRange("<1.37")?.admits(version) ?? true }

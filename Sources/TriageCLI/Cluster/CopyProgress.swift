@@ -44,7 +44,10 @@ final class CopyProgress: Sendable {
     case .waiting(let reason): return reason
     case .notice(let collection, let note): return "note on \(collection): \(note)"
     case .progress(let pass, let collection, let done, let all):
-      let share = all >= done && all > 0 ? " of \(all) objects (\(done * 100 / all) %)" : " objects"
+      // Several sources can hold the same object.
+      let total = pass == .objects ? "at most \(all)" : "\(all)"
+      let share =
+        all >= done && all > 0 ? " of \(total) objects (\(done * 100 / all) %)" : " objects"
       let work =
         switch pass {
         case .objects: ""

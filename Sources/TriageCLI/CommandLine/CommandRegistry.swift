@@ -22,7 +22,8 @@ enum CommandRegistry {
 
   /// The steps of repairs for Weaviate.
   static let repairs: [any Command.Type] = [
-    ClusterWaitCommand.self, ClusterVerifyCommand.self, ClusterStartCommand.self,
+    ClusterWaitCommand.self, ClusterVerifyCommand.self, ClusterUpCommand.self,
+    ClusterStartCommand.self,
     ClusterRestartCommand.self, ClusterRejoinCommand.self, ClusterReaddressCommand.self,
     ClusterFillCommand.self, ClusterWritableCommand.self, ClusterSaveCommand.self,
     ClusterLoadCommand.self, ClusterSetAsideCommand.self, ClusterRecoverCommand.self,

@@ -41,14 +41,20 @@ enum ClusterSetAsideCommand: RepairCommand {
   static let syntax = step(
     "set-aside", "stop all nodes, and move the data of some aside",
     operands: .words("SERVICE", 1...100),
+    options: [
+      OptionSyntax(
+        "--leave", .text("COLLECTION"), isRepeatable: true,
+        summary: "do not copy it back; its files stay")
+    ],
     discussion: "Lists each collection and each shard with objects in PROJECT-SERVICE-repair.json, "
       + "stops the project's clients, saves each schema as schema-PORT.json, stops all nodes, and "
       + "moves the data of the named ones into the folder before-repair of their volumes. Nothing "
-      + "is deleted. `cluster verify` starts the clients again.",
+      + "is deleted. The other nodes are saved as SERVICE-data.tar. It refuses a cluster that is "
+      + "whole, and a repair that could not be finished. `cluster verify` starts the clients again.",
     example: "--yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    try repair.setAside(repair.nodes(words.operands))
+    try repair.setAside(repair.nodes(words.operands), leaving: words.all("--leave"))
   }
 }
 
@@ -84,7 +90,7 @@ enum ClusterRecoverCommand: RepairCommand {
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
       let progress = CopyProgress(columns: nil)
       let report = copy.run(progress.update)
-      output += CopyPage(report, copy, width: 100, isRecovery: true).text
+      output += CopyPage(report, copy, width: 80, isRecovery: true).text
       return report
     }
   }

@@ -1,3 +1,4 @@
+import Basics
 import ComposePatch
 import Findings
 import Live
@@ -47,6 +48,8 @@ struct LocalRepairHost: RepairHost {
 
   func size(of path: String) -> Int? { try? FileMetadata(path: path).size }
 
+  var freeKilobytes: Int? { FileSystem.space(at: ".").map { Int($0.freeBytes >> 10) } }
+
   func read(_ path: String) -> String? {
     (try? commandContext.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
   }
@@ -59,6 +62,7 @@ struct LocalRepairHost: RepairHost {
     let path: String = URL(filePath: path).resolvingSymlinksInPath().path(percentEncoded: false)
     let old = try? FileMetadata(path: path)
     do {
+      try FileSystem.makeFolders(path.folderPrefix)
       try NewFile.write(bytes, to: path, isPrivate: true)
     } catch {
       throw RepairError.failed("\(path) cannot be written: \(error.reason)")
@@ -96,9 +100,12 @@ struct LocalRepairHost: RepairHost {
     }
     for file in patch.files {
       let path = files.folder + file.path
-      if size(of: "\(path).before") == nil { try write(file.before, to: "\(path).before") }
+      // An earlier step may have edited the file too, so the copy is not called the original.
+      let copy: String =
+        "\(path).before" + (size(of: "\(path).before") == nil ? "" : ".\(Int(now))")
+      try write(file.before, to: copy)
       try write(file.after, to: path)
-      log("edited \(path); its first version is in \(path).before")
+      log("edited \(path); \(copy) has it as this step found it")
     }
   }
 

@@ -16,6 +16,7 @@ enum ClusterWaitCommand: RepairCommand {
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     try repair.wait(for: repair.nodes(words.operands))
     if words.has("--writable") { try repair.waitUntilWritable() }
+    output = "ready\n"
   }
 }
 
@@ -25,6 +26,8 @@ enum ClusterVerifyCommand: RepairCommand {
     "verify", "check for one cluster whose replicas agree and can be read",
     options: [
       OptionSyntax("--orphans", summary: "also fail if a folder's collection is in no schema"),
+      OptionSyntax(
+        "--lost", .text("PART"), isRepeatable: true, summary: "a known loss, for the last line"),
       OptionSyntax("--no-split", summary: "only check that there is at most one leader"),
       OptionSyntax("--names", summary: "only check that each volume fits the name of its node"),
     ],
@@ -39,7 +42,22 @@ enum ClusterVerifyCommand: RepairCommand {
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     guard !words.has("--no-split") else { return try repair.requireNoSplit() }
     guard !words.has("--names") else { return try repair.requireFittingNames() }
-    try repair.verify(orphans: words.has("--orphans"))
+    let lost: [String] = words.all("--lost").map { "data of \($0) is lost" }
+    output = try repair.verify(orphans: words.has("--orphans"), lost: lost) + "\n"
+  }
+}
+
+/// `logtriage cluster up`.
+enum ClusterUpCommand: RepairCommand {
+  static let syntax = step(
+    "up", "start the project so that nodes keep their IP addresses",
+    discussion:
+      "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
+      + "their old addresses. It refuses an image that is older than a node's container.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.upProject()
   }
 }
 
@@ -98,7 +116,8 @@ enum ClusterReaddressCommand: RepairCommand {
     options: [
       OptionSyntax("--now", summary: "do it at once, whatever the logs say")
     ],
-    discussion: "If nodes still try to join after a minute, this stops all nodes, blocks their "
+    discussion: "If addresses are swapped, or nodes still try to join after a minute, "
+      + "this stops all nodes, blocks their "
       + "addresses with temporary containers, and starts them again. If one then stays "
       + "outside, it restarts the leader.",
     example: "--yes")

@@ -7,7 +7,7 @@ enum ClusterRestoreNamesCommand: RepairCommand {
     operands: .words("NAME", 1...100),
     discussion:
       "Reads from each volume which of the old names it can have, and sets CLUSTER_HOSTNAME "
-      + "and RAFT_JOIN in the compose file. The old file is kept as FILE.before.",
+      + "and RAFT_JOIN in the compose file. FILE.before undoes only this edit.",
     example: "--yes node1 node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
@@ -28,7 +28,7 @@ enum ClusterRestoreVotersCommand: RepairCommand {
     ],
     discussion:
       "Finds the volume of each named voter, and adds a copy of the remaining service with "
-      + "that volume and name. The old file is kept as FILE.before.",
+      + "that volume and name. FILE.before undoes only this edit.",
     example: "--into compose.yaml --yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
@@ -43,7 +43,7 @@ enum ClusterCopyCredentialsCommand: RepairCommand {
     "copy-credentials", "give all nodes one node's cluster credentials",
     operands: .words("SERVICE", 1...1),
     discussion: "Sets CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD in the compose "
-      + "file, without printing them. The old file is kept as FILE.before.",
+      + "file, without printing them. FILE.before undoes only this edit.",
     example: "--yes node1")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {

@@ -3,24 +3,18 @@ import Findings
 /// Detects nodes that got each other's IP address, before their logs show it.
 ///
 /// RAFT refuses a configuration with one address twice, so the leader can register none of them.
-enum AddressCheck {
+package enum AddressCheck {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     guard cluster.groups.count == 1,
       let leader = cluster.members.values.first(where: { $0.state == "Leader" })
     else { return [] }
-    let stored = leader.configuration
-    let moved = stored.compactMap { own -> (name: String, other: RaftStatistics.Server)? in
-      // A response has only the leader's current address; the engine has the others.
-      let current =
-        own.id == leader.name
-        ? [host(leader.leaderAddress)]
-        : cluster.expected.first { $0.node == own.id }?.addresses ?? []
-      guard !current.contains(host(own.address)) else { return nil }
-      return stored.first { current.contains(host($0.address)) }.map { (own.id, $0) }
+    // A response has only the leader's current address; the engine has the others.
+    let moved = moved(leader.configuration) { name in
+      name == leader.name
+        ? [host(leader.leaderAddress)] : cluster.expected.first { $0.node == name }?.addresses ?? []
     }
     // A single follower is registered as soon as the former owner of its address is.
     guard moved.count > 1 || moved.first?.name == leader.name else { return [] }
-    let next = Dictionary(moved.map { ($0.name, $0.other.id) }) { first, _ in first }
     return moved.map { name, other in
       ClusterFindings.finding(
         "addresses-swapped", .warning,
@@ -32,13 +26,33 @@ enum AddressCheck {
             cluster.statisticsSource(of: leader.name),
             "\(name) is at \(other.address), which is stored for \(other.id)"
           )
-        ], values: isInCycle(name, next) ? ["cycle": [name]] : [:])
+        ], values: isInCycle(name, moved) ? ["cycle": [name]] : [:])
+    }
+  }
+
+  /// Whether nodes have each other's stored address; `current` has their addresses by name.
+  package static func hasCycle(_ stored: RaftStatistics, current: [String: [String]]) -> Bool {
+    let moved = moved(stored.configuration) { current[$0] ?? [] }
+    return moved.contains { isInCycle($0.name, moved) }
+  }
+
+  /// A node, and the server whose stored address it has.
+  private typealias Move = (name: String, other: RaftStatistics.Server)
+
+  private static func moved(_ stored: [RaftStatistics.Server], _ addresses: (String) -> [String])
+    -> [Move]
+  {
+    stored.compactMap { own -> Move? in
+      let current = addresses(own.id)
+      guard !current.contains(host(own.address)) else { return nil }
+      return stored.first { current.contains(host($0.address)) }.map { (own.id, $0) }
     }
   }
 
   /// Whether the owners of the addresses lead back to a node; a chain to a free one heals itself.
-  private static func isInCycle(_ name: String, _ next: [String: String]) -> Bool {
-    sequence(first: name) { next[$0] }.dropFirst().prefix(next.count).contains(name)
+  private static func isInCycle(_ name: String, _ moved: [Move]) -> Bool {
+    let next = Dictionary(moved.map { ($0.name, $0.other.id) }) { first, _ in first }
+    return sequence(first: name) { next[$0] }.dropFirst().prefix(next.count).contains(name)
   }
 
   /// The host of `10.0.0.2:8300` or `[fd00::2]:8300`.

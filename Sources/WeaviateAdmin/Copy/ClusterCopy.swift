@@ -17,6 +17,8 @@ package struct ClusterCopy: Sendable {
   package var ownBearers: [String: String] = [:]
   /// Seconds for one response.
   package var responseTimeout = 120.0
+  /// Orders the versions of sources that are copied in separate runs.
+  var ledger: VersionLedger?
 
   private let transport: any NodeTransport
   private let sleep: @Sendable (Double) -> Void
@@ -93,6 +95,6 @@ package struct ClusterCopy: Sendable {
       ).withoutUnneededKey()
     }
     return try CopySession(
-      sources: from.map(server), nodes: to.map(server), collections: collections)
+      sources: from.map(server), nodes: to.map(server), collections: collections, ledger: ledger)
   }
 }

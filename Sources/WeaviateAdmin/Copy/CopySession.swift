@@ -16,8 +16,10 @@ struct CopySession {
   private static let maxRepeats = 2
 
   /// Reads both sides; `collections` is empty for all.
-  init(sources servers: [CopyServer], nodes: [CopyServer], collections: [String]) throws(CopyError)
-  {
+  init(
+    sources servers: [CopyServer], nodes: [CopyServer], collections: [String],
+    ledger: VersionLedger?
+  ) throws(CopyError) {
     guard let first = nodes.first else { throw CopyError(message: "no target is given") }
     var sources: [CopySide] = []
     for server in servers { try sources.append(CopySide(server, isSource: true)) }
@@ -28,6 +30,7 @@ struct CopySession {
     let available = Set(sources.flatMap(\.collections.keys)).sorted()
     for name in collections.isEmpty ? available : Set(collections).sorted() {
       if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
+        copy.ledger = ledger
         copies.append(copy)
         continue
       }

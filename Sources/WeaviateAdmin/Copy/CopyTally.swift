@@ -21,6 +21,8 @@ package struct CopyTally: Equatable, Sendable {
   package var absent = 0
   /// Those of `different` that another pass would write.
   var outdated = 0
+  /// Those of `different` whose version on the target may be the copy of an older one.
+  var undecided = 0
   /// Objects that differ only in a vector that the source's version does not have.
   package var extraVectors = 0
   /// References that were left out because their object exists nowhere.
@@ -52,7 +54,7 @@ package struct CopyTally: Equatable, Sendable {
 
   /// Forgets what a comparison found; `earlier` are the samples from before it.
   mutating func resetComparison(to earlier: [Sample]) {
-    (compared, different, absent, outdated) = (0, 0, 0, 0)
+    (compared, different, absent, outdated, undecided) = (0, 0, 0, 0, 0)
     (extraVectors, danglingReferences, droppedVectors) = (0, 0, 0)
     entries.removeAll { !earlier.contains($0) && !$0.isTenant }
   }
@@ -85,6 +87,7 @@ package struct CopyTally: Equatable, Sendable {
     referring += other.referring
     absent += other.absent
     outdated += other.outdated
+    undecided += other.undecided
     extraVectors += other.extraVectors
     present += other.present
     kept += other.kept

@@ -4,6 +4,7 @@ import Weaviate
 struct PartitionReader {
   let partition: CopyPartition
   let target: CopyServer
+  var ledger: VersionLedger?
   private var cursors: [SourceCursor]
   private var after = ""
   /// The id before the current page, and the number of objects on it.
@@ -48,6 +49,9 @@ struct PartitionReader {
     let listed = Dictionary((list ?? []).map { ($0.id, $0) }) { first, _ in first }
     let listedUpTo = list.map { $0.count < page.count ? after : $0.last?.id ?? "" } ?? ""
     for index in page.indices { page[index].target = listed[page[index].id] }
+    if let ledger {
+      for index in page.indices { page[index].history = ledger.entry(of: page[index]) }
+    }
     let unsettled = page.indices.filter { index in
       page[index].target == nil
         ? confirmsAbsence || page[index].id > listedUpTo : !page[index].isIdentical

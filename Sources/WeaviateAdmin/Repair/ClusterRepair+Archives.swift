@@ -11,23 +11,25 @@ extension ClusterRepair {
   package func save(_ wanted: [RepairNode], fromContainer: Bool = false) throws {
     guard !fromContainer else { return try saveFromContainers(wanted) }
     try confirm("save the data of \(wanted.list) in this folder")
-    for node in wanted {
-      let isRunning = try isRunning(node)
-      let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
-      let shards = try isInMemory ? liveShards(of: node) : reachableShards(of: node)
-      try writeArchive(of: node, holding: shards) { file in
-        let arguments = ["-C", node.dataPath, "-cf", "-", "."]
-        // A stop would empty a tmpfs.
-        guard !isInMemory else {
-          try exec(node, ["tar"] + arguments, output: file)
-          return
-        }
-        try run {
-          if isRunning { try stop([node]) }
-          try runWithVolumes(node, "tar", arguments, output: file)
-        } finally: {
-          if isRunning { try start([node]) }
-        }
+    for node in wanted { try saveVolume(of: node) }
+  }
+
+  func saveVolume(of node: RepairNode) throws {
+    let isRunning = try isRunning(node)
+    let isInMemory: Bool = try isRunning && disk(of: node).isInMemory
+    let shards = try isInMemory ? liveShards(of: node) : reachableShards(of: node)
+    try writeArchive(of: node, holding: shards) { file in
+      let arguments = ["-C", node.dataPath, "-cf", "-", "."]
+      // A stop would empty a tmpfs.
+      guard !isInMemory else {
+        try exec(node, ["tar"] + arguments, output: file)
+        return
+      }
+      try run {
+        if isRunning { try stop([node]) }
+        try runWithVolumes(node, "tar", arguments, output: file)
+      } finally: {
+        if isRunning { try start([node]) }
       }
     }
   }
@@ -146,6 +148,7 @@ extension ClusterRepair {
     guard try leaders(of: [source]).count == 1 else {
       throw RepairError.failed("\(source.service) has no leader; start the other nodes first")
     }
+    try requireNoDowngrade([node])
     try confirm("replace the raft folder of \(node.service) by that of \(source.service)")
     try run {
       try stop([node])

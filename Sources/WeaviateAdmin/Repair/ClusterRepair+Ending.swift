@@ -30,7 +30,8 @@ extension ClusterRepair {
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.
   func listLeftovers(_ journal: RepairJournal) throws {
     var items: [(what: String, command: String)] = []
-    var files: [String] = [journalPath, "full-disk.txt"]
+    // The journal stays: it tells later reports why nodes started with empty volumes.
+    var files: [String] = [ledgerPath, "full-disk.txt"]
     // The folder of a collection with this name is nothing to remove.
     let own: [String] = try collections(on: nodes[0]).map { $0.name.lowercased() }
     for node in nodes {
@@ -44,7 +45,9 @@ extension ClusterRepair {
       files += ["\(node.service)-data.tar"] + (node.port.map { ["schema-\($0).json"] } ?? [])
     }
     files = files.filter { host.size(of: $0) != nil }
-    if !files.isEmpty { items.append(("files in this folder", Self.shellLine(["rm"] + files))) }
+    if !files.isEmpty {
+      items.append(("files in this folder", Self.shellLine(["rm", "-r"] + files)))
+    }
     let key: String =
       options.keys(nodes[0]).isEmpty ? "" : #" -H "Authorization: Bearer $WEAVIATE_API_KEY""#
     for name in journal.switchedOn where NodeQuery.isPlain(name) {

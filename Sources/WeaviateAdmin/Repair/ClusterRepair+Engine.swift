@@ -43,10 +43,10 @@ extension ClusterRepair {
   /// The arguments before a verb that `docker` and `docker compose` both have.
   var prefix: [String] { isComposed ? ["compose"] + options.compose : [] }
 
-  // MARK: Starting and stopping
+  // MARK: Containers
 
   /// A minute for nodes to write their memory to disk, unless the compose file sets a time.
-  private func grace(_ nodes: [RepairNode]) -> [String] {
+  func grace(_ nodes: [RepairNode]) -> [String] {
     nodes.allSatisfy { config["services"]?[$0.service]?["stop_grace_period"] != nil }
       ? [] : ["-t", "60"]
   }
@@ -57,46 +57,6 @@ extension ClusterRepair {
 
   func restart(_ node: RepairNode) throws {
     try docker(prefix + ["restart"] + grace([node]) + [node.service])
-  }
-
-  /// Starts stopped containers, also after a signal.
-  func start(_ nodes: [RepairNode]) throws {
-    try docker(prefix + ["start"] + nodes.services, isCleanup: true)
-  }
-
-  /// Starts nodes with the settings of the compose file, also after a signal.
-  func up(_ nodes: [RepairNode], alone: Bool = false) throws {
-    guard isComposed else { return try start(nodes) }
-    let verb: [String] = ["up", "-d", "--pull", "never", "--no-build"] + grace(nodes)
-    let scale = try scaleOptions(of: alone ? Set(nodes.services) : withDependencies(nodes.services))
-    try docker(
-      prefix + verb + (alone ? ["--no-deps"] : []) + scale + nodes.services, isCleanup: true)
-  }
-
-  private func withDependencies(_ services: [String]) -> Set<String> {
-    var found = Set(services)
-    var open = services
-    while let next = open.popLast() {
-      let needed: [String: JSONValue] = config["services"]?[next]?["depends_on"]?.members ?? [:]
-      open += needed.keys.filter { config["services"]?[$0] != nil && found.insert($0).inserted }
-    }
-    return found
-  }
-
-  /// The options that keep `up` from removing the containers that `--scale` has added.
-  private func scaleOptions(of services: Set<String>) throws -> [String] {
-    let label = "com.docker.compose"
-    let list: [String] = [
-      "ps", "--all", "--filter", "label=\(label).project=\(project)", "--filter",
-      "label=\(label).oneoff=False", "--format", "{{.Label \"\(label).service\"}}",
-    ]
-    let containers = try docker(list, isCleanup: true).lines
-    return services.sorted().flatMap { name -> [String] in
-      let service: JSONValue? = config["services"]?[name]
-      let written: Int = (service?["scale"] ?? service?["deploy"]?["replicas"])?.integer ?? 1
-      let count: Int = containers.count { $0 == name }
-      return count > written ? ["--scale", "\(name)=\(count)"] : []
-    }
   }
 
   func isRunning(_ node: RepairNode) throws -> Bool {
@@ -198,15 +158,6 @@ extension ClusterRepair {
       throw RepairError.failed("df does not describe the disk of \(node.service)")
     }
     return use
-  }
-
-  /// Fails if a stop would delete the data of one of these nodes.
-  func requireDisks(_ nodes: [RepairNode]) throws {
-    let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
-    guard !inMemory.isEmpty else { return }
-    throw RepairError.failed(
-      "the data of \(inMemory.list) is on a tmpfs, which a stop empties; copy it with "
-        + "`logtriage cluster save`, and put it on a volume first")
   }
 }
 

@@ -85,7 +85,9 @@ extension ClusterRepair {
   /// The shards of the inventory that were not read, and that the cluster does not serve in place.
   func unsettledShards(asking target: RepairNode) throws -> [ShardCopy] {
     let journal = try journal()
-    let unread = journal.inventory.shards.filter { !journal.read.contains($0.key) }
+    let unread = journal.inventory.shards.filter {
+      !journal.read.contains($0.key) && !journal.isLeft($0.folder)
+    }
     guard !unread.isEmpty else { return [] }
     let placements = try placements(on: target)
     var served: [ShardCopy] = []
@@ -102,7 +104,10 @@ extension ClusterRepair {
   /// Fails unless each collection and each shard of the inventory is accounted for.
   func requireSettled(asking target: RepairNode) throws {
     let present = Set(try collections(on: target).map(\.name))
-    let absent: [String] = try journal().inventory.settings().keys.filter { !present.contains($0) }
+    let journal = try journal()
+    let absent: [String] = journal.inventory.settings().keys.filter {
+      !present.contains($0) && !journal.isLeft($0)
+    }
     let shards = try unsettledShards(asking: target)
     var problems: [String] = absent.sorted().map { "the cluster lacks the collection \($0)" }
     if !shards.isEmpty {
@@ -111,8 +116,16 @@ extension ClusterRepair {
     guard !problems.isEmpty else { return }
     throw RepairError.failed(
       "not all old data is in the cluster: \(problems.joined(separator: "; ")). Keep the volumes "
-        + "and their folders \(Self.asideFolder). A shard whose objects were all deleted looks the "
-        + "same; to end the repair without these, run `\(try abandonment())`")
+        + "and the archives in this folder, and run `logtriage` to see why. A shard whose objects "
+        + "were all deleted looks the same; \(try wayWithout(absent + shards.map(\.folder)))")
+  }
+
+  /// How to finish the repair without some collections, whose files stay.
+  func wayWithout(_ collections: [String]) throws -> String {
+    let aside: [String] = try journal().aside
+    let words: [String] = Set(collections).sorted().flatMap { ["--leave", $0] } + aside
+    let line: String = try aside.isEmpty ? abandonment() : command("set-aside --yes", words)
+    return "to go on without these, which keeps their files, run `\(line)`"
   }
 
   /// The shell command that ends an open repair by hand.

@@ -35,12 +35,13 @@ extension ClusterRepair {
     for node in emptied where try !script("ls", on: node).contains(Self.asideFolder) {
       throw RepairError.failed("\(node.service) has no folder \(Self.asideFolder)")
     }
+    try requireNoDowngrade(nodes)
     let clients = try runningClients()
     try confirm(
       Self.pausePlan(clients) + "open the old data of \(emptied.list), and copy it into the cluster"
     )
-    try pause(clients)
-    if begun.stage == .started, try !nodes.allSatisfy(isRunning) { try up(nodes) }
+    if !clients.isEmpty || !begun.isOpen { try pause(clients) }
+    if begun.stage == .started, try !nodes.allSatisfy(isRunning) { try startAll() }
     try wait(for: nodes)
     if !begun.isOpen || Set(begun.aside) != Set(emptied.services) {
       try takeLateInventory(of: emptied, asking: target)
@@ -48,16 +49,17 @@ extension ClusterRepair {
     try record {
       ($0.stage, $0.accepted) = (.started, Set($0.accepted + recovery.accepted).sorted())
     }
-    try requireOldSettings(on: target)
+    try requireOldSettings(on: target, recovery)
+    try recordShardsNeverStored(asking: target, owners: nodes.filter { !emptied.contains($0) })
     if recovery.isShared { try restoreShards(on: emptied, asking: target) }
     let taken = Set(nodes.compactMap(\.port))
     let ports = (recovery.port...).lazy.filter { !taken.contains("\($0)") }
     let sources = zip(emptied, ports).map { OldData(repair: self, owner: $0, port: $1) }
     defer { for source in sources { source.close() } }
-    var rounds = RecoveryRounds(repair: self, sources: sources, target: target)
+    var rounds = try RecoveryRounds(repair: self, sources: sources, target: target)
     try rounds.run(recovery, copy: copy)
     try createEmptyCollections(on: target)
-    try requireOldSettings(on: target)
+    try requireOldSettings(on: target, recovery)
     try requireSettled(asking: target)
     try record { $0.stage = .recovered }
     host.log("each collection and each shard of the inventory is accounted for")
@@ -87,26 +89,49 @@ extension ClusterRepair {
   }
 
   /// Fails if a collection that was set aside is in the cluster with other settings.
-  func requireOldSettings(on target: RepairNode) throws {
+  func requireOldSettings(on target: RepairNode, _ recovery: Recovery) throws {
     let journal = try journal()
     let kept = journal.inventory.settings { !journal.aside.contains($0) }
     let old = journal.inventory.settings()
     for current in try require(target, "/v1/schema")["classes"]?.elements ?? [] {
       guard let name = current["class"]?.string, kept[name] == nil,
-        !journal.accepted.contains(name)
+        !journal.accepted.contains(name), !journal.isLeft(name)
       else { continue }
       let differences = Inventory.differences(
         of: current, from: old[name] ?? [], nodes: nodes.count)
       guard !differences.isEmpty else { continue }
-      let again = command(
-        "recover --yes", ["--to", target.service, "--into-existing", name] + journal.aside)
+      var words: [String] = ["--to", target.service, "--port", "\(recovery.port)"]
+      words += (recovery.isShared ? ["--shared"] : []) + (recovery.hasOrphans ? ["--orphans"] : [])
+      let again = command("recover --yes", words + ["--into-existing", name] + journal.aside)
       throw RepairError.failed(
         "the cluster has \(name) with other settings than before: "
           + "\(differences.prefix(10).joined(separator: "; ")). Auto-schema does that when a "
-          + "client writes during the repair; stop that client. For the old settings, export what "
-          + "it wrote, delete the collection (DELETE \(try base(of: target))/v1/schema/\(name)), "
-          + "run the script again, and import the export. To keep the new settings and objects, "
-          + "run `\(again)`, and then the script")
+          + "client writes during the repair; stop that client. To keep all objects, with the new "
+          + "settings, run `\(again)`, and go on with the repair. \(journalPath) has the old settings"
+      )
+    }
+  }
+
+  /// Notes the shards of an old cluster's replicated collections that lay outside and hold nothing.
+  ///
+  /// Nodes that do not know a collection acknowledge its writes without storing them.
+  func recordShardsNeverStored(asking node: RepairNode, owners: [RepairNode]) throws {
+    let inventory = try journal().inventory
+    let stored = Set(inventory.shards.map(\.path))
+    let known = inventory.settings(on: owners.services.contains)
+    for collection in try collections(on: node)
+    where collection.factor > 1 && !collection.hasTenants && known[collection.name] != nil {
+      let placement = try placement(of: collection, on: node)
+      let knowing = nodes.filter { inventory.names(on: $0.service).contains(collection.name) }
+      let shards: [String] = Array(placement.holders.keys)
+      let empty = shards.filter { !stored.contains("\(collection.name.lowercased())/\($0)") }
+      let foreign: Int = empty.count { shard in
+        !knowing.contains { placement.serves(shard, on: $0.name) }
+      }
+      guard foreign > 0, empty.count < shards.count else { continue }
+      try recordLoss(
+        "\(collection.name) has lost whatever was written to \(foreign) of its \(shards.count) "
+          + "shards during the split, which no node stored")
     }
   }
 

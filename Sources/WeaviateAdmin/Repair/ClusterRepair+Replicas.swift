@@ -44,22 +44,23 @@ extension ClusterRepair {
         || replicaProblem(of: partition) != nil
     }
     try readAtAll(unequal)
-    for partition in unequal { try readDifferences(of: partition) }
+    let undecided: [String] = try unequal.filter(hasMissedDeletes).map(\.displayName)
+    guard !undecided.isEmpty else { return }
+    throw RepairError.failed(
+      "some replicas of \(undecided.joined(separator: "; ")) have missed deletes, which no read "
+        + "mends. To let the latest change win, set replicationConfig.deletionStrategy of the "
+        + "collection to TimeBasedResolution, and run this command again")
   }
 
   /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
-  private func readDifferences(of partition: CopyPartition) throws {
+  private func hasMissedDeletes(_ partition: CopyPartition) throws -> Bool {
     var deleted = 0
     try forEachDifference(in: partition) { difference in
       let path = "/v1/objects/\(partition.collection)/\(difference.id)?consistency_level=ALL"
       let response = try send(nodes[0], path + partition.tenantQuery)
       if response.message.contains("deleted on another replica") { deleted += 1 }
     }
-    guard deleted > 0 else { return }
-    host.log(
-      "warning: \(deleted) objects of \(partition.displayName) are deleted on some replicas only. "
-        + "To let the latest change win, set replicationConfig.deletionStrategy of the collection "
-        + "to TimeBasedResolution, and run this command again")
+    return deleted > 0
   }
 
   /// Reads every object at consistency ALL through each node, which passes on what it holds.
@@ -137,6 +138,7 @@ extension ClusterRepair {
   /// Recreates nodes, which resets their shards; on a tmpfs it only sets the shards to READY.
   package func recreateWritable(_ wanted: [RepairNode]) throws {
     let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
+    try requireNoDowngrade(onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
     for node in onDisk { try up([node], alone: true) }
     try rejoin(onDisk)

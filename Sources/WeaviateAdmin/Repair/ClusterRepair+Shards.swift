@@ -31,7 +31,7 @@ extension ClusterRepair {
         .map { Segment(node: node, path: $0) }
     }
     guard !segments.isEmpty else { return host.log("the damaged files are no longer there") }
-    try requireDisks(damaged)
+    try requireRestartable(damaged)
     let others = nodes.filter { !damaged.contains($0) }
     let schema = try collections(on: readyNode())
     var (replicas, lastCopies) = ([Segment](), [Segment]())
@@ -90,7 +90,7 @@ extension ClusterRepair {
     guard !holders.isEmpty, holders.values.allSatisfy({ $0.count > 1 }) else {
       throw RepairError.failed("nothing was moved: not each shard of \(name) has a second replica")
     }
-    try requireDisks([node])
+    try requireRestartable([node])
     try confirm("move the replica of \(name) on \(node.service) into damaged, and fill it again")
     try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
     try rejoin([node])
@@ -161,7 +161,7 @@ extension ClusterRepair {
         if collection.factor > 1 {
           guard isClosed else { continue }
           try requireCopy(of: collection, on: nodes.filter { $0 != node })
-          try requireDisks([node])
+          try requireRestartable([node])
           try confirm("move the replica of \(collection.name) on \(node.service) into damaged")
           try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
         } else {
@@ -214,7 +214,7 @@ extension ClusterRepair {
         "to rebuild the vector index of \(collection), set ASYNC_INDEXING and "
           + "DEBUG_ENDPOINTS_ENABLED to true on \(node.service), and run this command again")
     }
-    try requireDisks([node])
+    try requireRestartable([node])
     try confirm("rebuild the vector index of \(collection) on \(node.service)")
     var moved: [String] = []
     try run {

@@ -6,37 +6,44 @@ extension ClusterRepair {
   static let asideFolder = "before-repair"
 
   /// Takes the inventory, stops clients and nodes, and moves some data into `before-repair`.
-  package func setAside(_ wanted: [RepairNode]) throws {
+  ///
+  /// The collections in `leaving` will not be copied back.
+  package func setAside(_ wanted: [RepairNode], leaving: [String] = []) throws {
     guard isComposed else {
       throw RepairError.failed("nothing was changed: `recover` needs a compose project")
     }
-    try requireDisks(nodes)
-    var journal = try journal()
-    if journal.stage == .finished, try isWhole() ?? hasBegun(journal) {
+    try requireRestartable(nodes)
+    let earlier = try journal()
+    if earlier.stage == .finished, try isWhole(settingAside: wanted) ?? hasBegun(earlier) {
       return host.log("the repair in \(journalPath) is finished; nothing to do")
     }
-    if try journal.isOpen && (journal.stage == .listed || hasBegun(journal)) {
-      let added: [RepairNode] = wanted.filter { !journal.aside.contains($0.service) }
-      guard added.isEmpty else {
-        throw RepairError.failed(
-          "the open repair keeps the data of \(added.list); run its script again, or end it with "
-            + "`\(try abandonment())`")
-      }
+    var journal = earlier
+    /// The nodes whose folder `before-repair` is settled, and has to make room for a new one.
+    var settled: [RepairNode] = []
+    let goesOn: Bool = try earlier.isOpen && hasBegun(earlier)
+    if goesOn, wanted.services.allSatisfy(earlier.aside.contains) {
+      journal.leave(leaving)
       guard journal.stage < .moved else {
+        if options.isConfirmed { try record { $0 = journal } }
         return host.log("the data of \(wanted.list) is set aside")
       }
     } else {
-      guard let begun = try plan(settingAside: wanted) else {
+      if goesOn { try requireCopied(earlier) }
+      if goesOn || earlier.stage == .finished { settled = try nodes(earlier.aside) }
+      guard let planned = try plan(settingAside: wanted, leaving: leaving, settled: settled) else {
         if options.isConfirmed { try record { $0.stage = .none } }
         return host.log("the data of \(wanted.list) is set aside")
       }
-      (journal.stage, journal.aside, journal.inventory) = (.listed, wanted.services, begun)
-      (journal.read, journal.restored, journal.accepted, journal.losses) = ([], [], [], [])
+      journal = planned
     }
     let (moved, clients) = (try nodes(journal.aside), try runningClients())
     try confirm(
       Self.pausePlan(clients) + "save the schemas, stop \(nodes.list), and move the data of "
         + "\(moved.list) into \(Self.asideFolder)")
+    for node in settled where moved.contains(node) {
+      try script("[ ! -e $1 ] || mv $1 $1.$(date +%s)", on: node, [Self.asideFolder])
+    }
+    if !goesOn { host.remove(ledgerPath) }
     try record { $0 = journal }
     try pause(clients)
     if journal.stage == .listed { try saveSchemas() }
@@ -44,6 +51,7 @@ extension ClusterRepair {
     if journal.stage == .listed {
       // Only the files of a stopped node are complete.
       let shards: [ShardCopy] = try nodes.flatMap { try storedShards(of: $0) }
+      for node in nodes where !moved.contains(node) { try saveVolume(of: node) }
       try record {
         ($0.stage, $0.inventory.shards) = (.stopped, $0.inventory.withoutDamaged(shards))
       }
@@ -62,41 +70,20 @@ extension ClusterRepair {
       || nodes(journal.aside).contains { try script("ls", on: $0).contains(Self.asideFolder) }
   }
 
-  /// Whether the nodes have one leader and the same collections; nil if not all of them tell.
-  private func isWhole() throws -> Bool? {
-    let names: [Set<String?>] = try nodes.compactMap(ownSchema).map {
-      Set($0.classes.map { $0["class"]?.string })
+  /// Fails unless the data that an open repair has set aside is in the cluster.
+  private func requireCopied(_ journal: RepairJournal) throws {
+    let isCopied: Bool = journal.inventory.shards.allSatisfy {
+      !journal.aside.contains($0.service) || journal.read.contains($0.key)
+        || journal.restored.contains($0.key) || journal.isLeft($0.folder)
     }
-    guard try leaders(of: nodes).count < 2, Set(names).count < 2 else { return false }
-    return names.count == nodes.count ? true : nil
-  }
-
-  /// The inventory, if the repair can be finished; nil if the data was moved by other means.
-  private func plan(settingAside wanted: [RepairNode]) throws -> Inventory? {
-    let listings: [[String]] = try wanted.map { try script("ls -A", on: $0) }
-    if listings.allSatisfy({ $0 == [Self.asideFolder] }) { return nil }
-    for (node, entries) in zip(wanted, listings) {
-      guard node.name != nil else {
-        throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its old name")
-      }
-      guard entries.contains(Self.asideFolder) else { continue }
-      throw RepairError.failed(
-        "nothing was changed: \(node.service) has the folder \(Self.asideFolder) of a repair that "
-          + "is not open in this folder. If that repair is not finished, go on with its step "
-          + "`recover`. Only if this is a new split, give \(Self.asideFolder) another name")
-    }
-    var inventory = Inventory()
-    for node in nodes { inventory.schemas[node.service] = try ownSchema(of: node)?.classes }
-    let shards: [ShardCopy] = try nodes.flatMap(reachableShards)
-    inventory.shards = inventory.withoutDamaged(shards)
-    let orphans = inventory.orphans(outside: wanted.services)
-    guard orphans.isEmpty else {
-      throw RepairError.failed(
-        "nothing was changed: no node that would keep its data knows the collection of "
-          + "\(orphans.summary). To get it back, set all nodes aside with "
-          + "`\(command("set-aside --yes", nodes.services))`, and run the script again")
-    }
-    return inventory
+    guard journal.stage < .started || !isCopied else { return }
+    let kept: String = nodes.services.first { !journal.aside.contains($0) } ?? nodes[0].service
+    let next: String =
+      journal.stage < .started
+      ? "logtriage fix --apply" : command("recover --yes", ["--to", kept] + journal.aside)
+    throw RepairError.failed(
+      "nothing was changed: more nodes can be set aside only when the old data of "
+        + "\(journal.aside.joined(separator: ", ")) is copied. Run `\(next)`, then this again")
   }
 
   /// The schema that a node holds itself; nil if it does not send it.
@@ -150,7 +137,7 @@ extension ClusterRepair {
       try !script("ls -A", on: $0, in: Self.asideFolder).contains(".shards-restored")
     }
     guard !pending.isEmpty else { return }
-    try requireDisks(nodes)
+    try requireRestartable(nodes)
     let (shards, placements) = (try journal().inventory.shards, try placements(on: target))
     host.log("stopping all nodes to restore shards on \(pending.list)")
     try stop(nodes)
@@ -161,15 +148,9 @@ extension ClusterRepair {
       let restored = Set(try script(Self.restore, on: node, reading: own.map(\.path)))
       try record { $0.restored.formUnion(own.filter { restored.contains($0.path) }.map(\.key)) }
       try script("touch .shards-restored", on: node, in: Self.asideFolder)
-      for copy in own {
-        host.log(
-          restored.contains(copy.path)
-            ? "restored \(copy.path) on \(node.service)"
-            : "\(copy.path) on \(node.service) has taken writes since the start, and stays")
-      }
+      host.log("restored \(restored.count) of \(own.count) shards in place on \(node.service)")
     }
-    try up(nodes)
-    try wait(for: nodes)
+    try startAll()
   }
 
   /// A shard is put in place by a rename, so that no node ever opens half of it.

@@ -12,10 +12,7 @@ extension ClusterRepair {
         crash = watch.crash(at: host.now) { try? inspection(of: node) }
         return crash == nil ? "\(node.service) is not \(state)" : nil
       }
-      guard problem != nil || crash != nil else {
-        host.log("\(node.service) is \(state)")
-        continue
-      }
+      guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
         "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout)) s"); its last "
@@ -28,11 +25,33 @@ extension ClusterRepair {
   func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double = .infinity) throws
     -> Bool
   {
-    let problem = try poll(for: seconds) {
-      try isReady(node, state) ? nil : "\(node.service) is not \(state)"
+    try poll(for: seconds) { try isReady(node, state) ? nil : "\(node.service) is not \(state)" }
+      == nil
+  }
+
+  /// Does what `docker compose up -d` does, with the nodes first and at their old addresses.
+  package func upProject() throws {
+    try requireNoDowngrade(nodes)
+    let journal = try journal()
+    if journal.isOpen, journal.stage < .recovered {
+      throw RepairError.failed("a repair is open; `logtriage fix --apply` goes on with it")
     }
-    if problem == nil { host.log("\(node.service) is \(state)") }
-    return problem == nil
+    try confirm("apply the compose file, and start the nodes with their old addresses")
+    try up(nodes, wholeProject: true)
+    try mendSwap()
+  }
+
+  /// Starts all nodes, and waits until they are ready.
+  func startAll() throws {
+    try up(nodes)
+    try mendSwap()
+    try wait(for: nodes)
+  }
+
+  /// Gives nodes that have just started new addresses, if they got each other's.
+  private func mendSwap() throws {
+    for node in nodes where node.base != nil { _ = try waitUntil("live", node, within: 20) }
+    if try areAddressesSwapped() { try readdress(isCertain: true) }
   }
 
   /// Starts the first node, then a majority, then all, so that `kept` becomes the leader's side.
@@ -43,10 +62,15 @@ extension ClusterRepair {
     try requireMoved(journal)
     let hasStarted: Bool = journal.stage >= .started
     if hasStarted, try nodes.allSatisfy(isRunning) { return try wait(for: nodes) }
+    try requireNoDowngrade(nodes)
     // No order is needed once the nodes are one cluster, or if none has kept its data.
     if hasStarted || journal.isOpen && nodes.services.allSatisfy(journal.aside.contains) {
       try confirm("start all nodes")
     } else {
+      guard !journal.isOpen || !journal.aside.contains(kept.service) else {
+        throw RepairError.failed(
+          "the data of \(kept.service) is set aside; go on with `logtriage fix --apply`")
+      }
       let next: [RepairNode] = majority.filter { $0 != first }
       let then: String = next.isEmpty ? "" : ", then \(next.list)"
       try confirm("start \(first.service)\(then), then all nodes")
@@ -55,8 +79,7 @@ extension ClusterRepair {
       try up(majority)
       try wait(for: [kept])
     }
-    try up(nodes)
-    try wait(for: nodes)
+    try startAll()
     if journal.stage == .moved { try record { $0.stage = .started } }
   }
 
@@ -74,7 +97,7 @@ extension ClusterRepair {
 
   /// Applies the compose file to one node after the other, each when the last one is back.
   package func rollingRestart() throws {
-    try requireDisks(nodes)
+    try requireRestartable(nodes)
     for node in nodes { _ = try base(of: node) }
     try confirm("apply the compose file to \(nodes.list), one at a time")
     for node in nodes {
@@ -100,11 +123,11 @@ extension ClusterRepair {
     try logs(of: nodes, "--since", "5s").contains { $0.contains(Self.joinAttempt) }
   }
 
-  /// Gives all nodes addresses that they never had, if they still try to join after a minute.
+  /// Gives all nodes addresses that they never had, if these are swapped or joins go on.
   ///
   /// With `isCertain` the swap is already known, and nothing is waited for.
   package func readdress(isCertain: Bool) throws {
-    if !isCertain {
+    if try !isCertain && !areAddressesSwapped() {
       let problem = try poll(for: options.isConfirmed ? 60 : 0) {
         if try isJoining() { return "nodes are still trying to join" }
         return try nodes.first { try $0.base != nil && !isReady($0) }
@@ -114,13 +137,14 @@ extension ClusterRepair {
         return host.log("no node is trying to join; the addresses stay as they are")
       }
     }
-    try requireDisks(nodes)
+    try requireRestartable(nodes)
     try confirm("stop \(nodes.list), and start them with new IP addresses")
     var isStarted = false
+    let highest = addresses(of: nodes).last
     try run {
       try stop(nodes)
       try withPlaceholders(for: nodes, seconds: 120) {
-        try startFounderFirst()
+        try blockingAddresses(through: highest, except: [], startFounderFirst)
         isStarted = true
         try waitOrRestartLeader()
       }
@@ -138,10 +162,10 @@ extension ClusterRepair {
   private func startFounderFirst() throws {
     let founders: [RepairNode] = nodes.filter { !$0.hasJoin }
     if !founders.isEmpty, founders.count < nodes.count {
-      try start(founders)
+      try startAnywhere(founders)
       for node in founders where node.base != nil { _ = try waitUntil("live", node, within: 20) }
     }
-    try start(nodes)
+    try startAnywhere(nodes)
   }
 
   /// Waits for the nodes, and restarts the leader if it is still connected to an old address.

@@ -6,14 +6,20 @@ extension ClusterRepair {
   /// Fails unless the nodes form one cluster that has all its data; then it ends the repair.
   ///
   /// Replicas fill in bursts, so it waits as long as the problem changes within two minutes.
-  package func verify(orphans: Bool = false) throws {
+  /// `lost` are losses that a report has found. The result is the last word on the repair.
+  package func verify(orphans: Bool = false, lost: [String] = []) throws -> String {
     let journal = try journal()
     guard !journal.isOpen || journal.stage == .recovered else {
       throw RepairError.failed(
         "the repair is not complete: the old data of \(journal.aside.joined(separator: ", ")) is "
-          + "not in the cluster yet. Run its script again, or end it with `\(try abandonment())`")
+          + "not in the cluster yet. `logtriage fix --apply` goes on with it")
     }
     try wait(for: nodes)
+    guard try !areAddressesSwapped() else {
+      throw RepairError.failed(
+        "the repair is not complete: nodes have each other's IP address; "
+          + "`\(command("readdress --yes"))` mends that")
+    }
     var check = DataCheck()
     var (last, since) = ("", host.now)
     let problem = try poll {
@@ -27,25 +33,26 @@ extension ClusterRepair {
     if orphans { try requireNoOrphans() }
     let losses = try shardLosses(&check)
     try resumeClients()
-    if journal.isOpen { try record { $0.stage = .finished } }
-    try listLeftovers(journal)
+    if journal.isOpen { try record { ($0.stage, $0.ended) = (.finished, Int(host.now)) } }
+    let sentences: [String] = journal.losses + lost + losses.map(\.sentence)
+    // What a repair left behind may be the last copy of what is missing.
+    if sentences.isEmpty { try listLeftovers(journal) }
     for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
-    try conclude(
-      journal.losses + losses.map(\.sentence), isLost: losses.contains(where: \.isCertain))
+    return try conclude(sentences, isLost: losses.contains(where: \.isCertain))
   }
 
   /// The last word; a loss that the nodes show is a failure, one that the journal has was announced.
-  private func conclude(_ losses: [String], isLost: Bool) throws {
+  private func conclude(_ losses: [String], isLost: Bool) throws -> String {
     let result: String =
       nodes.count == 1
       ? "the node is ready, and its objects can be read"
       : "one cluster of \(nodes.count) nodes, replicas agree, objects can be read"
-    guard !losses.isEmpty else { return host.log("verified: \(result)") }
+    guard !losses.isEmpty else { return "verified: \(result)" }
     let text: String =
-      "\(result), but \(losses.joined(separator: "; ")). Only a backup or an import brings back "
-      + "what is lost"
+      "\(result), but \(losses.joined(separator: "; ")). Keep the old data and the archives; "
+      + "only they, a backup or an import bring back what is missing"
     guard !isLost else { throw RepairError.failed(text) }
-    host.log("warning: \(text)")
+    return "warning: \(text)"
   }
 
   private static func unverified(_ problem: String) -> RepairError {
@@ -86,18 +93,17 @@ extension ClusterRepair {
     return schemas.count > 1 ? "the nodes have different collections" : nil
   }
 
-  /// Fails if a node has the folder of a collection that is in no schema.
+  /// Fails if a node has objects of a collection that is in no schema.
   private func requireNoOrphans() throws {
-    let known = Set(try collections(on: readyNode()).map { $0.name.lowercased() })
-    for node in nodes {
-      let folders = try exec(node, ["sh"] + Self.shell(Self.listCollections, in: node.dataPath))
-      guard let orphan = folders.lines.first(where: { !known.contains($0) && $0 != "damaged" })
-      else { continue }
-      throw RepairError.failed(
-        "\(node.service) has the folder \(orphan), whose collection is in no schema. To get it "
-          + "back, remove \(journalPath), give each folder \(Self.asideFolder) another name, and run "
-          + "`\(command("set-aside --yes", nodes.services))` and then the script again")
-    }
+    var found = Inventory()
+    let schema: [JSONValue]? = try ownSchema(of: readyNode())?.classes
+    for node in nodes { found.schemas[node.service] = schema }
+    found.shards = found.withoutDamaged(try nodes.flatMap(liveShards))
+    let orphans = found.orphans(outside: [])
+    guard !orphans.isEmpty else { return }
+    throw RepairError.failed(
+      "no schema has the collection of \(orphans.summary). To get it back, run "
+        + "`\(command("set-aside --yes", nodes.services))`, and go on with `logtriage fix --apply`")
   }
 
   /// Prints the folders that hold shards.

@@ -82,12 +82,13 @@ package struct ClusterRepair: Sendable {
   /// Repeats a test until it finds no problem; returns the last problem when the time is up.
   func poll(for seconds: Double = .infinity, _ problem: () throws -> String?) throws -> String? {
     let end = host.now + min(seconds, options.timeout)
-    var nextMessage = host.now
+    var nextMessage = host.now + 10
     while let found = try problem() {
       guard !host.isInterrupted else { throw RepairError.interrupted }
       guard host.now < end else { return found }
       if host.now >= nextMessage {
-        host.log("waiting: \(found)")
+        // The advice behind a semicolon is for a problem that stays.
+        host.log("waiting: \(found.prefix { $0 != ";" })")
         nextMessage = host.now + 20
       }
       host.pause(min(2, options.timeout / 4))

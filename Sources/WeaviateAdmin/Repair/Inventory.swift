@@ -84,6 +84,9 @@ struct Inventory: Equatable, Sendable {
       .filter { NodeQuery.isPlain($0.key) }
   }
 
+  /// The collections that a node knows.
+  func names(on service: String) -> Set<String> { Set(settings { $0 == service }.keys) }
+
   /// How a collection differs in meaning from the nearest of its old settings.
   ///
   /// A missing property or vector does not count: a copy adds it.

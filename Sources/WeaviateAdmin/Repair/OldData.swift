@@ -2,10 +2,14 @@ import JSON
 import Weaviate
 
 /// The folder `before-repair` of one node, opened by a temporary standalone node.
-struct OldData {
+final class OldData {
   let repair: ClusterRepair
   let owner: RepairNode
-  let port: Int
+  private var port: Int
+
+  init(repair: ClusterRepair, owner: RepairNode, port: Int) {
+    (self.repair, self.owner, self.port) = (repair, owner, port)
+  }
 
   private static let folder = ClusterRepair.asideFolder
   private var container: String { "\(repair.project)-\(Self.folder)-\(owner.service)" }
@@ -35,10 +39,23 @@ struct OldData {
       if owner.environment["REPLICATION_MINIMUM_FACTOR"] != nil {
         settings.append("REPLICATION_MINIMUM_FACTOR=1")
       }
-      let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
-      let variables: [String] = settings.flatMap { ["-e", $0] }
-      try repair.composeRun(owner, ["-d", "--name", container, publish] + variables)
+      try run(with: settings.flatMap { ["-e", $0] })
       try waitUntilOpen()
+    }
+  }
+
+  /// Starts the container; if another program has its port, on one of the next.
+  private func run(with variables: [String], tries: Int = 20) throws {
+    let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
+    do {
+      try repair.composeRun(owner, ["-d", "--name", container, publish] + variables)
+    } catch RepairError.failed(let reason)
+      where tries > 1
+      && (reason.contains("already allocated") || reason.contains("address already in use"))
+    {
+      close()
+      port += repair.nodes.count
+      try run(with: variables, tries: tries - 1)
     }
   }
 
@@ -97,25 +114,6 @@ struct OldData {
     try repair.record { $0.inventory.schemas[owner.service] = original }
   }
 
-  /// Notes the shards of replicated collections that lay on other nodes only, and hold nothing.
-  ///
-  /// Nodes that do not know a collection acknowledge its writes without storing them.
-  func recordShardsNeverStored() throws {
-    let stored = Set(try repair.journal().inventory.shards.map(\.path))
-    for collection in try repair.collections(on: node)
-    where collection.factor > 1 && !collection.hasTenants {
-      let placement = try repair.placement(of: collection, on: node)
-      let shards: [String] = Array(placement.holders.keys)
-      let empty = shards.filter { !stored.contains("\(collection.name.lowercased())/\($0)") }
-      let foreign: Int = empty.count { !placement.serves($0, on: owner.name) }
-      guard foreign > 0, empty.count < shards.count else { continue }
-      try repair.recordLoss(
-        "\(collection.name) may have lost about \(100 * foreign / shards.count)% of what was "
-          + "written through \(owner.service) during the split: no node stored anything for "
-          + "\(foreign) of its \(shards.count) shards")
-    }
-  }
-
   // MARK: Collections that cannot be listed
 
   /// Makes collections readable that lack replicas, and with `orphans` those that no schema names.
@@ -131,12 +129,13 @@ struct OldData {
       String($0.dropLast(8))
     }
     let folders = try runScript(ClusterRepair.listCollections) + pending
-    let inventory = try repair.journal().inventory
+    let journal = try repair.journal()
+    let inventory = journal.inventory
     let filled = Set(inventory.shards.filter { $0.service == owner.service }.map(\.folder))
     let saved: [CollectionSettings] = inventory.settings().values.compactMap {
       $0.first.flatMap(CollectionSettings.init)
     }
-    for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) {
+    for folder in Set(folders).sorted() where NodeQuery.isPlain(folder) && !journal.isLeft(folder) {
       if let settings = known.values.first(where: { $0.name.lowercased() == folder }) {
         guard try pending.contains(folder) || lacksReplicas(settings) else { continue }
         let creation = settings.creation(without: [])
@@ -156,7 +155,7 @@ struct OldData {
         guard let name = try runScript(Self.findName, folder).first, NodeQuery.isPlain(name) else {
           throw RepairError.failed(
             "no schema and no RAFT log names the collection of the folder \(folder) in "
-              + "\(node.service); rename it to \(folder).unknown to copy the rest without it")
+              + "\(node.service); \(try repair.wayWithout([folder]))")
         }
         let shards = try runScript(Self.keepOriginal, folder).count
         try repair.recordLoss(

@@ -3,12 +3,13 @@ import Weaviate
 
 /// Serves each shard of the inventory through a temporary node, and copies it into the cluster.
 ///
-/// The first round opens all old data at once, so that the newest version of an object wins. Later
-/// rounds take what had no place in it, such as a second replica of a shard.
+/// The first round opens all old data at once, and later rounds take what had no place in it, such
+/// as a second replica of a shard. The ledger lets the newest version win across all of them.
 struct RecoveryRounds {
   private let repair: ClusterRepair
   private let sources: [OldData]
   private let target: RepairNode
+  private let ledger: VersionLedger
   /// By service and folder, the shards that its temporary node serves.
   private var slots: [String: [String: ShardGathering.Slots]] = [:]
   /// The shards that had their turn; one that stays unread is not tried again.
@@ -16,7 +17,8 @@ struct RecoveryRounds {
   /// The shards whose files are no longer where the inventory found them.
   private var gone: Set<ShardCopy> = []
 
-  init(repair: ClusterRepair, sources: [OldData], target: RepairNode) {
+  init(repair: ClusterRepair, sources: [OldData], target: RepairNode) throws {
+    ledger = try repair.ledger()
     (self.repair, self.sources, self.target) = (repair, sources, target)
   }
 
@@ -32,6 +34,10 @@ struct RecoveryRounds {
       tried.formUnion(own.filter { rebuilt.contains($0.folder) })
       gone.formUnion(ClusterRepair.missing(own, in: stored).filter { !rebuilt.contains($0.folder) })
     }
+    for node in repair.nodes where !sources.contains(where: { $0.owner == node }) {
+      let own: [ShardCopy] = unsettled.filter { $0.service == node.service }
+      gone.formUnion(ClusterRepair.missing(own, in: try repair.liveShards(of: node)))
+    }
     tried.formUnion(gone)
     var served: [ShardCopy] = []
     for source in sources {
@@ -39,14 +45,14 @@ struct RecoveryRounds {
         try source.open()
         slots[source.owner.service] = try source.slots()
         try source.recordSettings()
-        try source.recordShardsNeverStored()
+        try repair.recordShardsNeverStored(asking: source.node, owners: [source.owner])
         source.close()
         served += try gather(into: source, from: unsettled, usesAnySlot: false)
       }
       try source.open()
       if !recovery.isShared {
         try source.recordSettings()
-        try source.recordShardsNeverStored()
+        try repair.recordShardsNeverStored(asking: source.node, owners: [source.owner])
       }
       try source.makeReadable(orphans: recovery.hasOrphans, target: target)
       slots[source.owner.service] = try source.slots()
@@ -54,8 +60,8 @@ struct RecoveryRounds {
       tried.formUnion(own)
       served += own
     }
-    try repair.requireOldSettings(on: target)
-    try settle(served, from: sources, collections: [], copy: copy)
+    try repair.requireOldSettings(on: target, recovery)
+    try settle(served, from: sources, folders: nil, copy: copy)
     while true {
       unsettled = try repair.unsettledShards(asking: target)
       guard !tried.isSuperset(of: unsettled) else { return }
@@ -72,10 +78,7 @@ struct RecoveryRounds {
         opened.append(source)
       }
       guard !opened.isEmpty else { return }
-      let folders = Set(served.map(\.folder))
-      let names: [String] = try opened.flatMap { try repair.collections(on: $0.node).map(\.name) }
-      let affected: [String] = Set(names.filter { folders.contains($0.lowercased()) }).sorted()
-      try settle(served, from: opened, collections: affected, copy: copy)
+      try settle(served, from: opened, folders: Set(served.map(\.folder)), copy: copy)
     }
   }
 
@@ -103,26 +106,39 @@ struct RecoveryRounds {
 
   /// Copies, and notes the shards as read where objects of their collection were compared.
   private func settle(
-    _ served: [ShardCopy], from opened: [OldData], collections: [String],
+    _ served: [ShardCopy], from opened: [OldData], folders: Set<String>?,
     copy: (ClusterCopy) -> CopyReport
   ) throws {
     let host = repair.host
     var all = ClusterCopy(
       from: opened.compactMap(\.node.base), to: [try repair.base(of: target)],
       transport: repair.transport, sleep: { host.pause($0) }, isInterrupted: { host.isInterrupted })
-    all.collections = collections
+    let journal = try repair.journal()
+    if folders != nil || !journal.left.isEmpty {
+      all.collections = try opened.flatMap { try repair.collections(on: $0.node).map(\.name) }
+        .filter { !journal.isLeft($0) && folders?.contains($0.lowercased()) != false }
+      guard !all.collections.isEmpty else { return }
+    }
+    all.ledger = ledger
     for node in opened.map(\.node) + [target] {
       all.ownBearers[try repair.base(of: node)] = try repair.acceptedKey(of: node)
     }
     let report = copy(all)
     guard report.isRecovered else {
+      let failed: [String] = report.collections
+        .filter { report.stopped == nil && !CopyReport(collections: [$0]).isRecovered }.map(\.name)
       throw RepairError.failed(
         "not all old data is in the cluster; it stays in \(ClusterRepair.asideFolder). Mend what "
-          + "is named above, and run the script again")
+          + "the copy names, and go on with the repair"
+          + (try failed.isEmpty ? "" : "; or, \(repair.wayWithout(failed))"))
     }
     var read: [ShardCopy] = []
     for collection in report.collections where collection.tally.compared > 0 {
       read += served.filter { $0.folder == collection.name.lowercased() }
+      guard collection.tally.undecided > 0 else { continue }
+      try repair.recordLoss(
+        "\(collection.tally.undecided) objects of \(collection.name) may have a newer version in "
+          + ClusterRepair.asideFolder)
     }
     try repair.record { $0.read.formUnion(read.map(\.key)) }
   }

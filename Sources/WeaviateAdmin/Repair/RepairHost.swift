@@ -5,7 +5,9 @@ package protocol RepairHost: Sendable {
   /// The size of a file in bytes; nil if it does not exist.
   func size(of path: String) -> Int?
   func read(_ path: String) -> String?
-  /// Replaces a file as a whole.
+  /// The free space of the current folder; nil if unknown.
+  var freeKilobytes: Int? { get }
+  /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
   func rename(_ path: String, to newPath: String) throws
   func remove(_ path: String)

@@ -1,20 +1,21 @@
 import JSON
+import Synchronization
 import Weaviate
 
 /// What the commands of one repair tell each other, through a file in the current folder.
-struct RepairJournal: Equatable, Sendable {
+package struct RepairJournal: Equatable, Sendable {
   /// How far the repair of a split has come; each value says what is done.
-  enum Stage: String, CaseIterable, Comparable, Sendable {
+  package enum Stage: String, CaseIterable, Comparable, Sendable {
     case none, listed, stopped, moved, started, recovered, finished
 
-    static func < (left: Self, right: Self) -> Bool {
+    package static func < (left: Self, right: Self) -> Bool {
       allCases.prefix { $0 != right }.contains(left)
     }
   }
 
-  var stage: Stage = .none
+  package var stage: Stage = .none
   /// The services whose data is set aside.
-  var aside: [String] = []
+  package var aside: [String] = []
   var inventory = Inventory()
   /// The shards that a temporary node served to a copy that compared them.
   var read: Set<ShardCopy.Key> = []
@@ -23,14 +24,46 @@ struct RepairJournal: Equatable, Sendable {
   /// The collections that the user accepts with the settings they have in the cluster.
   var accepted: [String] = []
   /// The containers that the repair stopped and has to start again, each with its service.
-  var clients: [String: String] = [:]
+  package var clients: [String: String] = [:]
   /// The collections whose async replication the repair switched on.
   var switchedOn: [String] = []
   /// What is lost, or may be, each as a sentence.
   var losses: [String] = []
+  /// The collections that the user leaves in the old data.
+  var left: [String] = []
+  /// The number of voters in the cluster that is kept; nil if unknown.
+  package var voters: Int?
+  /// Whether separate clusters had a collection of the same name.
+  package var isShared = false
+  /// When the repair was finished, in seconds since 1970; nil in journals of older releases.
+  package var ended: Int?
+
+  /// The file's name: a folder can hold several projects, and a project several clusters.
+  package static func path(project: String, firstService: String) -> String {
+    "\(project)-\(firstService)-repair.json"
+  }
+
+  /// The text without the inventory, as evidence for a report.
+  package var progress: String {
+    var short = self
+    (short.inventory, short.read, short.restored) = (Inventory(), [], [])
+    return short.text
+  }
+
+  /// Accounts for collections without copying them; the repair then ends with a warning.
+  mutating func leave(_ names: [String]) {
+    for name in names where !left.contains(name) {
+      left.append(name)
+      losses.append(
+        "old objects of \(name) were left in the volumes, and may not be in the cluster")
+    }
+  }
+
+  /// Whether a collection, given by its name or its folder, is left in the old data.
+  func isLeft(_ name: String) -> Bool { left.contains { $0.lowercased() == name.lowercased() } }
 
   /// Whether there is an inventory that is not settled yet.
-  var isOpen: Bool { stage != .none && stage != .finished }
+  package var isOpen: Bool { stage != .none && stage != .finished }
 
   /// Opens an inventory of data that leaves a node and has to return to it, for `verify` to settle.
   mutating func expectInPlace(_ shards: [ShardCopy], _ schema: [JSONValue]?, on service: String) {
@@ -43,13 +76,15 @@ struct RepairJournal: Equatable, Sendable {
 
   var text: String {
     func list(_ texts: [String]) -> JSONValue { .array(texts.map(JSONValue.string)) }
+    func number(_ value: Int?) -> JSONValue { value.map { .number(Double($0)) } ?? .null }
     let members: [String: JSONValue] = [
       "format": .number(1), "stage": .string(stage.rawValue), "aside": list(aside),
       "schemas": .object(inventory.schemas.mapValues(JSONValue.array)),
       "shards": .array(inventory.shards.map(\.json)), "read": list(read.sorted()),
       "restored": list(restored.sorted()), "accepted": list(accepted),
       "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
-      "losses": list(losses),
+      "losses": list(losses), "left": list(left), "shared": .bool(isShared),
+      "voters": number(voters), "ended": number(ended),
     ]
     return JSONValue.object(members).line + "\n"
   }
@@ -57,7 +92,7 @@ struct RepairJournal: Equatable, Sendable {
 
 extension RepairJournal {
   /// Nil unless all of the text can be read: a shard that is left out would never be missed.
-  init?(_ text: String) {
+  package init?(_ text: String) {
     guard let value = JSONValue(text.utf8), value["format"]?.integer == 1,
       let stage = Stage(rawValue: value["stage"]?.string ?? ""), let shards = value["shards"]
     else { return nil }
@@ -70,13 +105,33 @@ extension RepairJournal {
     (aside, accepted) = (list("aside"), list("accepted"))
     (read, restored) = (Set(list("read")), Set(list("restored")))
     (switchedOn, losses) = (list("switchedOn"), list("losses"))
+    (left, voters, ended) = (list("left"), value["voters"]?.integer, value["ended"]?.integer)
+    isShared = value["shared"]?.bool ?? inventory.settings().values.contains { $0.count > 1 }
     clients = (value["clients"]?.members ?? [:]).compactMapValues(\.string)
   }
 }
 
 extension ClusterRepair {
-  /// A folder can hold several projects, and a project several clusters.
-  var journalPath: String { "\(project)-\(nodes.first?.service ?? "")-repair.json" }
+  var journalPath: String {
+    RepairJournal.path(project: project, firstService: nodes.first?.service ?? "")
+  }
+
+  /// The folder with the parts of the `VersionLedger`.
+  var ledgerPath: String { journalPath.dropLast(4) + "versions" }
+
+  func ledger() throws -> VersionLedger {
+    let (host, folder) = (host, ledgerPath)
+    let count: Int = (0...).first { host.size(of: "\(folder)/\($0 + 1)") == nil } ?? 0
+    // Older releases copied without a ledger.
+    if host.size(of: "\(folder)/state") == nil {
+      try host.write(journal().read.isEmpty ? "whole" : "partial", to: "\(folder)/state")
+    }
+    let last = Atomic<Int>(count)
+    return VersionLedger(
+      parts: (0..<count).lazy.compactMap { host.read("\(folder)/\($0 + 1)") },
+      isPartial: host.read("\(folder)/state") != "whole"
+    ) { try host.write($0, to: "\(folder)/\(last.add(1, ordering: .relaxed).newValue)") }
+  }
 
   func journal() throws -> RepairJournal {
     guard host.size(of: journalPath) != nil else { return RepairJournal() }

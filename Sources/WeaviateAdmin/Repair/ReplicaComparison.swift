@@ -47,8 +47,11 @@ extension ClusterRepair {
   /// What each node lacks or holds in an older version; nil if the replicas agree.
   func replicaProblem(of partition: CopyPartition) throws -> String? {
     var lacking = [Int](repeating: 0, count: nodes.count)
-    var older = lacking
+    var (older, surplus) = (lacking, lacking)
     try forEachDifference(in: partition) { difference in
+      // One holder among many may have missed a delete, so the others are not blamed.
+      let holders = difference.versions.indices.filter { difference.versions[$0] != nil }
+      if holders.count == 1, nodes.count > 2 { return surplus[holders[0]] += 1 }
       let newest: Int? = difference.versions.compactMap { $0 }.max()
       for (index, version) in difference.versions.enumerated() where version != newest {
         if version == nil { lacking[index] += 1 } else { older[index] += 1 }
@@ -56,8 +59,12 @@ extension ClusterRepair {
     }
     let parts: [String] = nodes.indices.flatMap { index -> [String] in
       let service = nodes[index].service
-      return (lacking[index] > 0 ? ["\(service) lacks \(lacking[index]) objects"] : [])
-        + (older[index] > 0 ? ["\(service) has \(older[index]) in an older version"] : [])
+      let phrases: [(count: Int, text: String)] = [
+        (lacking[index], "lacks \(lacking[index]) objects"),
+        (older[index], "has \(older[index]) in an older version"),
+        (surplus[index], "alone has \(surplus[index]) objects"),
+      ]
+      return phrases.filter { $0.count > 0 }.map { "\(service) \($0.text)" }
     }
     guard !parts.isEmpty else { return nil }
     return "the replicas of \(partition.displayName) differ (\(parts.joined(separator: ", ")))"

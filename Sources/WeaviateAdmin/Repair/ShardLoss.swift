@@ -16,18 +16,20 @@ struct ShardLoss: Equatable, Sendable {
     guard empty < self.total else { return nil }
   }
 
-  /// The probability that no object would have fallen into these shards.
+  /// A bound on the probability that no object would have fallen into any so many shards.
   private var chance: Double {
     let miss = Double(total - empty) / Double(total)
-    return (0..<min(objects, 100_000)).reduce(1.0) { chance, _ in chance * miss }
+    let choices: Double = (0..<min(empty, total - empty)).reduce(1.0) {
+      $0 * Double(total - $1) / Double($1 + 1)
+    }
+    return (0..<min(objects, 100_000)).reduce(choices) { chance, _ in chance * miss }
   }
 
-  var isCertain: Bool { chance * Double(total) < 0.001 }
-  var isLikely: Bool { chance * Double(total) < 0.1 }
+  var isCertain: Bool { chance < 0.001 }
+  var isLikely: Bool { chance < 0.1 }
 
   var sentence: String {
-    let estimate: Int = max(1, objects * empty / (total - empty))
-    return "\(collection) \(isCertain ? "has lost" : "may have lost") about \(estimate) objects: "
-      + "\(empty) of its \(total) shards hold none on any node, and the others hold \(objects)"
+    "\(collection) \(isCertain ? "has lost" : "may have lost") \(empty) of its \(total) shards: "
+      + "they hold no object on any node, and the others hold \(objects)"
   }
 }

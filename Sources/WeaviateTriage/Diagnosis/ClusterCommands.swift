@@ -27,7 +27,8 @@ package struct ClusterCommands {
   /// The names in steps, without their braces.
   package static let names: [String] = verbs.map { "cluster:\($0)" }
   static let verbs: [String] = [
-    "wait", "verify", "start", "restart", "rejoin", "readdress", "fill", "writable", "save", "load",
+    "wait", "verify", "up", "start", "restart", "rejoin", "readdress", "fill", "writable", "save",
+    "load",
     "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "restore-names",
     "restore-voters", "copy-credentials", "shrink",
   ]

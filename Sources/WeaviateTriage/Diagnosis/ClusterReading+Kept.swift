@@ -10,7 +10,10 @@ extension ClusterReading {
     guard cluster.groups.count > 1, let name = keep.node else { return [keep.service] }
     let group = cluster.groups.first { $0.contains(name) } ?? []
     let names = Set(group + (cluster.members[name]?.voters ?? []) + [name])
-    return names.compactMap { cluster.service(of: $0) }.sorted()
+    // A member with other collections has a merged history, and cannot stay.
+    return names.compactMap { cluster.service(of: $0) }.sorted().filter {
+      [nil, keep.localCollections].contains(cluster.view(ofService: $0)?.localCollections)
+    }
   }
 
   /// How many voters of the kept cluster must run before one of them can lead.

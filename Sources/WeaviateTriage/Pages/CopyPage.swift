@@ -20,7 +20,7 @@ package struct CopyPage {
   package var text: String {
     var lines = Wrapping.lines(headline, width: width)
     for gap in report.gaps { lines += Wrapping.listItem(gap, indent: 2, width: width) }
-    for collection in report.collections {
+    for collection in report.collections where !isRecovery || !collection.isComplete {
       // No colon follows the name: `Token: 3` would be redacted as a secret.
       let state = report.isPlan ? plan(collection) : result(collection)
       lines += Wrapping.listItem(
@@ -36,7 +36,7 @@ package struct CopyPage {
     "Pause all writes to the sources and the target until the copy has ended."
 
   private var footer: [String] {
-    guard !report.collections.isEmpty else { return [] }
+    guard !report.collections.isEmpty, !isRecovery else { return [] }
     var lines = report.isPlan ? [Self.pauseWriters] : []
     let existing = report.collections.filter { !$0.isNew && $0.failure == nil }
     if existing.contains(where: { report.isPlan || $0.tally.copied > $0.tally.replaced }) {
@@ -64,9 +64,8 @@ package struct CopyPage {
         ? "nothing was copied yet: add --yes to copy from \(sources) to \(copy.to[0])"
         : "there is nothing to copy in \(sources)"
     }
-    if isRecovery, report.isRecovered, !report.isComplete {
-      return "recovered: \(counts); keep before-repair until you have read the notes below"
-    }
+    // One round of a recovery does not know whether all is there.
+    if isRecovery, report.isRecovered { return counts }
     return report.isComplete
       ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
   }

@@ -31,7 +31,7 @@ private final class FakeHost: RepairHost, NodeTransport {
     if words[0] == "config" { return #"{"services":{"a":\#(node),"b":\#(node),"db":{}}}"# }
     if words.contains("df") { return "Filesystem\n\(fileSystem) 100 10 90 10% /data\n" }
     if words.contains("--filter") { return containers.joined(separator: "\n") }
-    if words[0] == "logs" || words[0] == "ps" { return "" }
+    if ["logs", "ps", "image"].contains(words[0]) { return "" }
     if words.contains("--help") { return "--pull" }
     let change = words.contains("sleep") ? "hold" : words.joined(separator: " ")
     changes.withLock { $0.append(change) }
@@ -42,6 +42,7 @@ private final class FakeHost: RepairHost, NodeTransport {
     requests.map { _ in HTTPResponse(status: 200) }
   }
   func size(of path: String) -> Int? { nil }
+  var freeKilobytes: Int? { nil }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
   func rename(_ path: String, to newPath: String) {}

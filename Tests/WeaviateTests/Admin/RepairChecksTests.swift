@@ -23,11 +23,26 @@ private func json(_ text: String) -> JSONValue { JSONValue(text.utf8) ?? .null }
 
   @Test func anEmptyShardBesideFullOnesIsALoss() {
     let loss = ShardLoss(collection: "Docs", empty: 1, total: 3, objects: 60)
-    #expect(loss?.sentence.hasPrefix("Docs has lost about 30 objects") == true)
+    #expect(loss?.sentence.hasPrefix("Docs has lost 1 of its 3 shards") == true)
   }
 
   @Test func anEmptyShardOfASmallCollectionIsChance() {
     #expect(ShardLoss(collection: "Docs", empty: 1, total: 3, objects: 4)?.isLikely == false)
+  }
+
+  @Test(arguments: [(8, false), (40, true)])
+  func anyHalfOfManyShardsMayBeEmptyByChance(objects: Int, isLoss: Bool) {
+    #expect(
+      ShardLoss(collection: "Docs", empty: 6, total: 12, objects: objects)?.isLikely == isLoss)
+  }
+
+  @Test(arguments: [("int", true), ("text[]", true), ("uuid", false), ("text", false)])
+  func onlyTypesOfAnotherFormConflict(type: String, isConflict: Bool) throws {
+    let both = try [type, "text"].map { type in
+      let text = #"{"class":"A","properties":[{"name":"p","dataType":["\#(type)"]}]}"#
+      return try #require(CollectionSettings(json(text)))
+    }
+    #expect((both[0].typeConflict(with: both[1]) != nil) == isConflict)
   }
 
   @Test(arguments: [(4, true), (2, false)])

@@ -11,6 +11,7 @@ struct ObjectComparison {
       let label = resolver.partition.label(object.id)
       if let difference = try difference(object) {
         tally.different += 1
+        if object.isUndecided { tally.undecided += 1 }
         tally.addSample(label, difference)
       } else if !object.extraVectors.isEmpty {
         let names = object.extraVectors.map(StoredObject.label(ofVector:)).joined(separator: ", ")

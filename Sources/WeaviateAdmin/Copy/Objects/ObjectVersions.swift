@@ -9,6 +9,8 @@ struct ObjectVersions {
   var target: StoredObject?
   /// An earlier version of the sources that this run wrote a moment ago.
   var justWritten: StoredObject?
+  /// What earlier copies of the same repair wrote under this id.
+  var history = VersionLedger.Entry()
 
   var id: String { newest.id }
 
@@ -37,9 +39,20 @@ struct ObjectVersions {
     target?.differences(from: newest).isEmpty == true && differentLists.isEmpty
   }
 
+  /// When the target's content was written first: for a known copy, the time of its original.
+  var targetTime: Int {
+    target?.updated == history.written ? history.original : target?.updated ?? 0
+  }
+
+  /// Whether the target's version stays although it may be the copy of an older one.
+  var isUndecided: Bool {
+    !isReplaceable && target?.updated != history.written && history.pending > 0
+      && history.pending < newest.updated
+  }
+
   /// Whether the target's version may be replaced: it is absent, or older than the newest.
   var isReplaceable: Bool {
-    guard let target, target.updated >= newest.updated else { return true }
+    guard target != nil, targetTime >= newest.updated else { return true }
     return isCopyOfOlderSource || justWritten.map(hasContent) == true
   }
 
@@ -48,7 +61,9 @@ struct ObjectVersions {
   /// A copy gets the time of the write, so it is recognized by its content. An edit that leads to
   /// the same content is an application's.
   var isCopyOfOlderSource: Bool {
-    guard let target, target.updated >= newest.updated, !target.isEdited else { return false }
+    guard let target, target.updated >= newest.updated, !target.isEdited,
+      target.updated != history.written
+    else { return false }
     return older.contains(where: hasContent)
   }
 

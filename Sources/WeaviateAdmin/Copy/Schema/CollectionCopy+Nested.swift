@@ -35,9 +35,18 @@ extension CollectionCopy {
     compareSettings(of: sourceSettings, with: existing, isBeforeCopy: true)
     throw CopyError(
       message: "the target lacks nested properties and would guess their types wrongly: "
-        + "\(wrong.sorted().listed(max: 10)); no request adds them, so make the collection there "
-        + "anew with them, or copy to a target that does not have it",
+        + "\(wrong.sorted().listed(max: 10)). Keep the collection: a server adds a nested "
+        + "property with the first object that has it. For an int, start the target with "
+        + "AUTOSCHEMA_DEFAULT_NUMBER=int; for a text, use a plain word. Write and delete one such "
+        + "object, take the setting out, and give the same command again",
       isPartial: true)
+  }
+
+  /// The nested properties that a target lacks, and whose type auto-schema never chooses.
+  static func unguessable(_ source: CollectionSettings, in target: CollectionSettings) -> [String] {
+    missing(source.properties, in: target.properties, below: [])
+      .filter { $0.path.count > 1 && ["int", "int[]", "blob"].contains($0.type) }
+      .map { $0.path.joined(separator: ".") }
   }
 
   private static func missing(

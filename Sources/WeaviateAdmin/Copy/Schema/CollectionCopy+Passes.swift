@@ -14,13 +14,15 @@ extension CollectionCopy {
     for stage in 0...deferredVectors.count {
       if stage > 0 { try addVector(deferredVectors[stage - 1]) }
       try forEachPartition { partition throws(CopyError) in
-        if stage == 0, let source = sources(of: partition).first {
+        // A tenant can be counted only while it is active, so tenants have no total.
+        for source in sources where stage == 0 && partition.tenant == nil {
           expected += min(max(0, try OwnCount.fetch(source.server, partition) ?? 0), 1 << 40)
         }
         var reader = reader(partition)
         var writer = ObjectWriter(partition, to: target.server)
         defer { report.tally.add(writer.tally) }
         while let page = try reader.next(confirmsAbsence: false) {
+          try ledger?.announce(page)
           let written = try writer.write(page.filter { self.stage(of: $0.newest) == stage })
           try followChanges(of: written, reader, withReferences: false)
           let done = report.tally.read + writer.tally.read
@@ -50,6 +52,7 @@ extension CollectionCopy {
       var writer = ObjectWriter(partition, to: target.server)
       defer { addRewrites(writer.tally) }
       while let page = try reader.next(confirmsAbsence: false) {
+        try ledger?.announce(page)
         try followChanges(of: writer.write(page), reader, withReferences: false)
         done += page.count
         notify(.progress(.objects, collection: name, done: done, expected: report.tally.read))
@@ -117,6 +120,7 @@ extension CollectionCopy {
       defer { report.tally.add(comparison.tally) }
       while let page = try reader.next() {
         try comparison.compare(page)
+        try ledger?.confirm(page)
         replicas.check(page)
         let done = report.tally.compared + comparison.tally.compared
         notify(.progress(.comparison, collection: name, done: done, expected: report.tally.read))

@@ -77,8 +77,7 @@ extension CollectionCopy {
     compareSettings(of: [wanted], with: found, isBeforeCopy: true)
     throw CopyError(
       message: "somebody made it on the target meanwhile, with other settings, so nothing was "
-        + "copied into it; pause the writers, save what they wrote, delete the collection there, "
-        + "and give the same command again",
+        + "copied into it; pause the writers. The same command then copies into it as it is",
       isPartial: true)
   }
 

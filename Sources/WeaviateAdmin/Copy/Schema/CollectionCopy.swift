@@ -19,6 +19,7 @@ final class CollectionCopy {
   var replicaFindings: [String] = []
   /// Whether a source was seen to change during the copy.
   var hasSeenChanges = false
+  var ledger: VersionLedger?
 
   var name: String { settings.name }
 
@@ -108,7 +109,10 @@ final class CollectionCopy {
   // MARK: Partitions
 
   func reader(_ partition: CopyPartition) -> PartitionReader {
-    PartitionReader(partition, from: sources(of: partition).map(\.server), to: target.server)
+    var reader = PartitionReader(
+      partition, from: sources(of: partition).map(\.server), to: target.server)
+    reader.ledger = ledger
+    return reader
   }
 
   func resolver(_ partition: CopyPartition) -> ReferenceResolver {

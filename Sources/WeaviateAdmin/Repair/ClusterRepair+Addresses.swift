@@ -1,0 +1,162 @@
+import Findings
+import JSON
+import Weaviate
+
+/// The one way to start nodes: each gets the IP address that it had, which RAFT has stored.
+///
+/// The engine gives a container the lowest free address, and compose starts containers in any order.
+extension ClusterRepair {
+  /// The IPv4 address that a node has, or had in its last run.
+  struct NodeAddress {
+    var node: RepairNode
+    var octets: [Int]
+    /// The network that assigns it; nil if it is fixed, or the node has several.
+    var network: String?
+  }
+
+  /// Starts stopped containers, also after a signal.
+  func start(_ nodes: [RepairNode]) throws {
+    try startInOrder(addresses(of: nodes))
+    try startAnywhere(nodes)
+  }
+
+  func startAnywhere(_ nodes: [RepairNode]) throws {
+    try docker(prefix + ["start"] + nodes.services, isCleanup: true)
+  }
+
+  /// Starts nodes with the settings of the compose file, also after a signal.
+  ///
+  /// `wholeProject` starts all other services after them, and pulls missing images.
+  func up(_ wanted: [RepairNode], alone: Bool = false, wholeProject: Bool = false) throws {
+    guard isComposed else { return try start(wanted) }
+    let images: [String] =
+      wholeProject ? ["--pull", "missing"] : ["--pull", "never", "--no-build"]
+    func call(_ mode: String, _ services: [String]) throws {
+      let named: [String] =
+        services.isEmpty ? Array((config["services"]?.members ?? [:]).keys) : services
+      let scale = try scaleOptions(of: alone ? Set(named) : withDependencies(named))
+      let flags: [String] = images + grace(wanted) + (alone ? ["--no-deps"] : []) + scale
+      try docker(prefix + ["up", mode] + flags + services, isCleanup: true)
+    }
+    let needed: Set<String> = alone ? Set(wanted.services) : withDependencies(wanted.services)
+    let old = addresses(of: nodes.filter { needed.contains($0.service) })
+    if !old.isEmpty {
+      let others: [String] = needed.subtracting(nodes.services).sorted()
+      if !others.isEmpty { try call("-d", others) }
+      try call("--no-start", wanted.services)
+      try startInOrder(old)
+    }
+    try call("-d", wholeProject ? [] : wanted.services)
+  }
+
+  /// The known addresses, the lowest first; a node without peers needs none.
+  func addresses(of wanted: [RepairNode]) -> [NodeAddress] {
+    guard nodes.count > 1 else { return [] }
+    return wanted.compactMap { node -> NodeAddress? in
+      guard let container = try? inspection(of: node),
+        let address = Self.addresses(in: container).first ?? loggedAddress(of: container),
+        case let octets = Self.octets(address), octets.count == 4
+      else { return nil }
+      let networks = container["NetworkSettings"]?["Networks"]?.members ?? [:]
+      let assigning = networks.first {
+        $0.key != "host" && $0.value["IPAMConfig"]?["IPv4Address"] == nil
+      }
+      return NodeAddress(
+        node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil)
+    }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
+  }
+
+  private static func addresses(in container: JSONValue?) -> [String] {
+    (container?["NetworkSettings"]?["Networks"]?.members ?? [:]).sorted { $0.key < $1.key }
+      .compactMap { $0.value["IPAddress"]?.string }.filter { !$0.isEmpty }
+  }
+
+  private static func octets(_ address: String) -> [Int] {
+    address.prefix { $0 != ":" }.split(separator: ".").compactMap { Int($0) }
+  }
+
+  /// The engine forgets the address of a stopped container; the node has logged it at its start.
+  private func loggedAddress(of container: JSONValue) -> String? {
+    guard let id = container["Id"]?.string, let text = container["State"]?["StartedAt"]?.string,
+      let start = Timestamp(rfc3339: text).map({ $0.nanoseconds / 1_000_000_000 })
+    else { return nil }
+    let arguments = ["logs", "--since", "\(start - 5)", "--until", "\(start + 600)", id]
+    let log = try? host.docker(EngineCall(arguments: arguments, joinsErrors: true))
+    return log?.lines.last { $0.contains("tcp transport") }?.split(separator: "\"")
+      .map(String.init).first { Self.octets($0).count == 4 }
+  }
+
+  /// Starts containers one after the other, without waiting for any.
+  private func startInOrder(_ old: [NodeAddress]) throws {
+    let stopped = old.filter { (try? isRunning($0.node)) == false }
+    let ids: [String] = stopped.compactMap { (try? inspection(of: $0.node))?["Id"]?.string }
+    try blockingAddresses(through: stopped.last, except: stopped) {
+      for id in ids { try docker(["start", id], isCleanup: true) }
+    }
+  }
+
+  /// Runs some work while idle containers hold free addresses, such as those of stopped clients.
+  func blockingAddresses(
+    through last: NodeAddress?, except free: [NodeAddress], _ work: () throws -> Void
+  ) throws {
+    guard let last, let network = last.network else { return try work() }
+    func remove(_ ids: [String]) {
+      if !ids.isEmpty { _ = try? docker(["rm", "-f"] + ids, isCleanup: true) }
+    }
+    let label = "logtriage.placeholder=\(project)"
+    // A run that was killed leaves its containers for two minutes.
+    remove((try? docker(["ps", "--all", "--quiet", "--filter", "label=\(label)"]))?.lines ?? [])
+    let idle: [String] = [
+      "run", "-d", "--rm", "--pull", "never", "--label", label, "--network", network,
+      "--entrypoint", "sleep", last.node.image, "120",
+    ]
+    var (held, released) = ([String](), [String]())
+    defer { remove(held) }
+    while held.count < 32, let id = (try? docker(idle))?.lines.last {
+      let container = (try? docker(["container", "inspect", id])).flatMap { JSONValue($0.utf8) }
+      let own = Self.octets(Self.addresses(in: container?.elements.first).first ?? "")
+      if free.contains(where: { $0.octets == own }) { released.append(id) } else { held.append(id) }
+      guard own.starts(with: last.octets.prefix(2)), own.lexicographicallyPrecedes(last.octets)
+      else { break }
+    }
+    remove(released)
+    try work()
+  }
+
+  /// Whether running nodes have the addresses that RAFT stores for each other.
+  func areAddressesSwapped() throws -> Bool {
+    let members = nodes.flatMap { (try? statistics(of: $0)) ?? [] }.filter { $0.members.count > 1 }
+    guard let stored = members.first(where: { $0.state == "Leader" }) ?? members.first else {
+      return false
+    }
+    var current: [String: [String]] = [:]
+    for node in nodes { current[node.name ?? ""] = Self.addresses(in: try inspection(of: node)) }
+    return AddressCheck.hasCycle(stored, current: current)
+  }
+
+  private func withDependencies(_ services: [String]) -> Set<String> {
+    var found = Set(services)
+    var open = services
+    while let next = open.popLast() {
+      let needed: [String: JSONValue] = config["services"]?[next]?["depends_on"]?.members ?? [:]
+      open += needed.keys.filter { config["services"]?[$0] != nil && found.insert($0).inserted }
+    }
+    return found
+  }
+
+  /// The options that keep `up` from removing the containers that `--scale` has added.
+  private func scaleOptions(of services: Set<String>) throws -> [String] {
+    let label = "com.docker.compose"
+    let list: [String] = [
+      "ps", "--all", "--filter", "label=\(label).project=\(project)", "--filter",
+      "label=\(label).oneoff=False", "--format", "{{.Label \"\(label).service\"}}",
+    ]
+    let containers = try docker(list, isCleanup: true).lines
+    return services.sorted().flatMap { name -> [String] in
+      let service: JSONValue? = config["services"]?[name]
+      let written: Int = (service?["scale"] ?? service?["deploy"]?["replicas"])?.integer ?? 1
+      let count: Int = containers.count { $0 == name }
+      return count > written ? ["--scale", "\(name)=\(count)"] : []
+    }
+  }
+}

@@ -1,0 +1,179 @@
+import Basics
+import Findings
+import JSON
+import Weaviate
+
+/// What a repair finds out before its first change; each refusal names a way on.
+extension ClusterRepair {
+  private static func refusal(_ reason: String) -> RepairError {
+    .failed("nothing was changed: \(reason)")
+  }
+
+  /// Fails unless these nodes come back with their data after a stop.
+  func requireRestartable(_ nodes: [RepairNode]) throws {
+    try requireNoDowngrade(nodes)
+    for image in nodes.map(\.image).distinct() where !image.isEmpty {
+      do { try docker(["image", "inspect", image]) } catch RepairError.failed {
+        let pull: String = Self.shellLine(["docker", "pull", image])
+        throw Self.refusal("the engine lacks the image of a node; run `\(pull)` first")
+      }
+    }
+    let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
+    guard !inMemory.isEmpty else { return }
+    throw RepairError.failed(
+      "the data of \(inMemory.list) is on a tmpfs, which a stop empties; copy it with "
+        + "`logtriage cluster save`, and put it on a volume first")
+  }
+
+  /// Fails if the compose file names an older minor release than a node's container has.
+  func requireNoDowngrade(_ nodes: [RepairNode]) throws {
+    func release(_ image: String) -> ArraySlice<Int>? {
+      ImageReference(image).version.flatMap { SoftwareVersion($0) }?.numbers.prefix(2)
+    }
+    for node in nodes {
+      guard let used = try inspection(of: node)?["Config"]?["Image"]?.string,
+        let newer = release(used), release(node.image)?.lexicographicallyPrecedes(newer) == true
+      else { continue }
+      throw Self.refusal(
+        "the compose file gives \(node.service) the older image \(node.image), which can destroy "
+          + "the data of a newer release. Set its image to \(used) again")
+    }
+  }
+
+  /// Whether the nodes are one working cluster with the same collections; nil if they do not tell.
+  func isWhole(settingAside wanted: [RepairNode]) throws -> Bool? {
+    var found = Inventory()
+    for node in nodes { found.schemas[node.service] = try ownSchema(of: node)?.classes }
+    let responding = nodes.filter { found.schemas[$0.service] != nil }
+    guard let first = responding.first else { return nil }
+    guard try leaders(of: nodes).count < 2, try responding.allSatisfy({ try isReady($0) }),
+      Set(responding.services.map(found.names)).count == 1
+    else { return false }
+    // Only a repair that keeps no node brings back a collection that is in no schema.
+    if wanted.count == nodes.count {
+      found.shards = found.withoutDamaged(try responding.flatMap(liveShards))
+      guard found.orphans(outside: []).isEmpty else { return false }
+    }
+    let members: Int = try statistics(of: first).map(\.members.count).max() ?? 0
+    return max(responding.count, members) >= nodes.count ? true : nil
+  }
+
+  /// The journal of a repair that can be finished; nil if the data was moved by other means.
+  func plan(settingAside wanted: [RepairNode], leaving: [String], settled: [RepairNode]) throws
+    -> RepairJournal?
+  {
+    let listings: [[String]] = try wanted.map { try script("ls -A", on: $0) }
+    if listings.allSatisfy({ $0 == [Self.asideFolder] }) { return nil }
+    for (node, entries) in zip(wanted, listings) {
+      guard node.name != nil else {
+        throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its old name")
+      }
+      guard entries.contains(Self.asideFolder), !settled.contains(node) else { continue }
+      throw Self.refusal(
+        "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open in this "
+          + "folder. Run the script's step `recover`, which copies it, and then this command again")
+    }
+    let earlier = try journal()
+    guard try isWhole(settingAside: wanted) != true else {
+      throw Self.refusal(
+        "the nodes are one cluster with the same collections, so this repair is not needed; "
+          + "run `\(try earlier.isOpen ? abandonment() : command("verify"))`")
+    }
+    // A run that was killed while it stopped the nodes knows more than they tell now.
+    var journal = earlier.stage == .listed ? earlier : RepairJournal()
+    (journal.stage, journal.aside) = (.listed, wanted.services)
+    (journal.clients, journal.switchedOn) = (earlier.clients, earlier.switchedOn)
+    if earlier.isOpen { journal.losses = earlier.losses }
+    journal.leave(leaving)
+    let leaders = try survey(into: &journal)
+    try requireUnion(journal, leaders: leaders)
+    try requireSpace(settingAside: wanted)
+    return journal
+  }
+
+  /// Adds what the nodes hold to a journal, and returns the leader of each service that has one.
+  private func survey(into journal: inout RepairJournal) throws -> [String: String] {
+    var leaders: [String: String] = [:]
+    var clusters: [String: Set<String>] = [:]
+    for node in nodes {
+      if let own = try ownSchema(of: node) { journal.inventory.schemas[node.service] = own.classes }
+      guard let own = try statistics(of: node).first(where: { $0.name == node.name }),
+        !own.leader.isEmpty
+      else { continue }
+      leaders[node.service] = own.leader
+      if !journal.aside.contains(node.service) { journal.voters = own.voters.count }
+      for name in journal.inventory.names(on: node.service) {
+        clusters[name, default: []].insert(own.leader)
+      }
+    }
+    if clusters.values.contains(where: { $0.count > 1 }) { journal.isShared = true }
+    journal.inventory.shards = journal.inventory.withoutDamaged(try nodes.flatMap(reachableShards))
+    return leaders
+  }
+
+  /// Fails unless the nodes that keep their data agree, and can take the objects of the others.
+  private func requireUnion(_ journal: RepairJournal, leaders: [String: String]) throws {
+    func way(_ aside: [String], leaving: [String] = []) -> String {
+      let words: [String] = (journal.left + leaving).flatMap { ["--leave", $0] } + aside
+      return "`\(command("set-aside --yes", words))`, and go on with `logtriage fix --apply`"
+    }
+    let inventory = journal.inventory
+    let kept = nodes.services.filter { !journal.aside.contains($0) && inventory.schemas[$0] != nil }
+    if Set(kept.map(inventory.names)).count > 1 || Set(kept.compactMap { leaders[$0] }).count > 1 {
+      let best = kept.max { inventory.names(on: $0).count < inventory.names(on: $1).count }
+      throw Self.refusal(
+        "\(kept.joined(separator: ", ")) would keep their data, but differ in their leader or "
+          + "collections. Keep one of them: run \(way(nodes.services.filter { $0 != best }))")
+    }
+    let orphans = inventory.orphans(outside: journal.aside)
+    guard orphans.isEmpty else {
+      throw Self.refusal(
+        "no node that would keep its data knows the collection of \(orphans.summary). To get it "
+          + "back, set all nodes aside with \(way(nodes.services))")
+    }
+    let existing = inventory.settings(on: kept.contains)
+    for (name, all) in inventory.settings(on: journal.aside.contains).sorted(by: { $0.key < $1.key }
+    )
+    where !journal.isLeft(name) {
+      let target = existing[name]?.first.flatMap(CollectionSettings.init)
+      let sources = all.compactMap(CollectionSettings.init)
+      let hasObjects: Bool = inventory.shards.contains { $0.folder == name.lowercased() }
+      for source in sources {
+        let other = target ?? sources[0]
+        let type: String? = hasObjects ? source.typeConflict(with: other) : nil
+        if let reason = source.blocker ?? source.conflict(with: other) ?? type {
+          throw Self.refusal(
+            "\(name) cannot be copied into the cluster: \(reason). To repair the rest and keep its "
+              + "files in \(Self.asideFolder), run \(way(journal.aside, leaving: [name]))")
+        }
+        guard hasObjects, let target,
+          let path = CollectionCopy.unguessable(source, in: target).first
+        else { continue }
+        throw Self.refusal(
+          "\(name) lacks the nested property \(path) on \(kept.joined(separator: ", ")), and no "
+            + "request adds it. To copy all objects into a collection with all properties, set all "
+            + "nodes aside with \(way(nodes.services))")
+      }
+    }
+  }
+
+  /// Fails without room for the archives of kept nodes, and for a second copy of the other data.
+  private func requireSpace(settingAside wanted: [RepairNode]) throws {
+    func require(_ needed: Int, of free: Int?, _ place: String) throws {
+      guard let free, free < needed else { return }
+      throw Self.refusal(
+        "the repair needs \(needed >> 10 + 1) MB \(place), where \(free >> 10) MB are free. Make "
+          + "room, and run this command again")
+    }
+    var archives = 0
+    for node in nodes {
+      let size = Int(try script("du -sk . | cut -f 1", on: node).first?.prefix(15) ?? "") ?? 0
+      if wanted.contains(node) {
+        try require(size, of: disk(of: node).available, "on the volume of \(node.service)")
+      } else {
+        archives += size
+      }
+    }
+    try require(archives, of: host.freeKilobytes, "in this folder")
+  }
+}

@@ -1,0 +1,76 @@
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import WeaviateAdmin
+
+/// Sources with versions of one object, each copied in a run of its own.
+private final class Rounds: Sendable {
+  let cluster: CopyCluster
+  let parts = Mutex<[String]>([])
+  let id = CopyCluster.id(1)
+
+  init() throws { cluster = try CopyCluster() }
+
+  /// Copies a version; the ledger is read anew, as after a kill.
+  @discardableResult
+  func copy(version: Int, title: String? = nil, isPartial: Bool = false) throws -> CopyTally {
+    let source = try ObjectNode(version: "1.32.5", time: version * 1_000)
+    let property: ObjectNode.Fields = ["name": "title", "dataType": ["text"]]
+    source.add("Notes", ["properties": [property]])
+    source.put(id, in: "Notes", ["properties": ["title": title ?? "v\(version)"]])
+    let ledger = VersionLedger(parts: parts.withLock { $0 }, isPartial: isPartial) { part in
+      self.parts.withLock { $0.append(part) }
+    }
+    defer { withExtendedLifetime(source) {} }
+    return cluster.run { ($0.from, $0.ledger) = ([source.base], ledger) }.total
+  }
+
+  var title: String? {
+    (cluster.target.object(id, in: "Notes")?["properties"] as? ObjectNode.Fields)?["title"]
+      as? String
+  }
+}
+
+@Suite struct VersionLedgerTests {
+  @Test(arguments: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]])
+  func theNewestVersionWinsInAnyOrder(order: [Int]) throws {
+    let rounds = try Rounds()
+    for version in order { #expect(try rounds.copy(version: version).undecided == 0) }
+    #expect(rounds.title == "v3")
+  }
+
+  @Test func aVersionThatReturnsToOldContentWins() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1)
+    try rounds.copy(version: 3, title: "v1")
+    try rounds.copy(version: 2)
+    #expect(rounds.title == "v1")
+  }
+
+  @Test func aWriteOfAClientBetweenRoundsStays() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1)
+    rounds.cluster.target.put(rounds.id, in: "Notes", ["properties": ["title": "client"]])
+    #expect(try rounds.copy(version: 2).undecided == 0)
+    #expect(rounds.title == "client")
+  }
+
+  @Test(arguments: [(true, "v2", 0), (false, "v1", 1)])
+  func aKilledRoundIsUndecidedUntilItIsRepeated(isRepeated: Bool, title: String, count: Int) throws
+  {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1)
+    rounds.parts.withLock { $0.removeLast(1) }
+    if isRepeated { try rounds.copy(version: 1) }
+    #expect(try rounds.copy(version: 2).undecided == count)
+    #expect(rounds.title == title)
+  }
+
+  @Test func aCopyWithoutALedgerIsUndecided() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1)
+    rounds.parts.withLock { $0 = [] }
+    #expect(try rounds.copy(version: 2, isPartial: true).undecided == 1)
+  }
+}
