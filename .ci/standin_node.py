@@ -5,12 +5,13 @@ leads a cluster of its own but spreads shards over all nodes; a node stores a fo
 knows a collection of that name; a shard's folder appears at the first read; a listing shows the asked
 node's own replicas; a write to an unknown collection makes it with guessed settings.
 """
-import http.server, json, os, pathlib, re, secrets, signal, threading, time, urllib.error, urllib.parse, urllib.request, zlib
+import http.server, json, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
 
 ENV = os.environ
 NAME, DATA = ENV["CLUSTER_HOSTNAME"], pathlib.Path(ENV["PERSISTENCE_DATA_PATH"])
 IS_ALONE = ENV.get("RAFT_FORCE_ONE_NODE_RECOVERY") == "true"
 MEMBERS = [NAME] if IS_ALONE else ENV["LAB_MEMBERS"].split(",")
+ADDRESS = f"{socket.gethostbyname(socket.gethostname())}:8300"
 RAFT, LOCK = DATA / "raft/raft.db", threading.Lock()
 state = json.loads(RAFT.read_text()) if RAFT.exists() else None
 
@@ -79,6 +80,8 @@ def join():
         if others: state = next(iter(others.values()))
         elif NAME == MEMBERS[0] and time.monotonic() > BEGAN + 5: state = {"leader": NAME, "classes": {}}
         else: time.sleep(0.3)
+    # The stored address is the first one, so that the lab sees every swap.
+    state.setdefault("addresses", {}).setdefault(NAME, ADDRESS)
     save()
     if ENV.get("RAFT_JOIN") and len({own["leader"] for own in states().values()}) > 1: (DATA / "merged").touch()
 
@@ -156,7 +159,7 @@ def respond(method, path, query, body):
         case "GET", ["meta"]: return {"version": "1.32.5", "modules": {}}
         case "GET", ["cluster", "statistics"]:
             found = states()
-            def voters(leader): return [{"id": node, "address": f"{node}:8300", "suffrage": 0} for node, own in found.items() if own["leader"] == leader]
+            def voters(leader): return [{"id": node, "address": own.get("addresses", {}).get(node, ""), "suffrage": 0} for node, own in found.items() if own["leader"] == leader]
             return {"statistics": [{"name": node, "status": "HEALTHY", "ready": True, "isVoter": True, "leaderId": own["leader"], "leaderAddress": f"{'alone' if IS_ALONE else own['leader']}:8300", "raft": {"state": "Leader" if own["leader"] == node else "Follower", "latestConfiguration": voters(own["leader"])}} for node, own in found.items()]}
         case "GET", ["nodes", *names]:
             def held(node, own): return [{"class": name, "name": shard, "loaded": True, "vectorIndexingStatus": "READY"} for name, one in own["classes"].items() for shard, holders in one["shards"].items() if node in holders and name in (names or [name])]
@@ -192,6 +195,7 @@ class Server(http.server.ThreadingHTTPServer):
 
 
 BEGAN = time.monotonic()
+print(json.dumps({"address": ADDRESS, "level": "info", "msg": "tcp transport"}), flush=True)
 signal.signal(signal.SIGTERM, lambda *_: (LOCK.acquire(), os._exit(0)))
 if IS_ALONE: join()
 server = Server(("", 8080), Handler)

@@ -47,6 +47,9 @@ class Stack:
     tmpfs = full = alone = down = ()   # services
     stale = unindexed = ()      # services with old versions of objects, or an empty vector index
     joining = stays_full = read_only = unreadable = split = False
+    was_split = False           # whether the nodes follow several leaders until the first change
+    image = None                # that of the containers, if the compose file has another
+    has_images = True
     enlarged = False            # whether a full tmpfs gets room
     emptied = False             # whether the volumes start empty
     room, factor, fails, content = 9000, 3, None, "objects"
@@ -130,7 +133,7 @@ class Stack:
         command = re.sub(r"\b18080\b", str(self.free_port), command)
         environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home), **self.variables}
         result = subprocess.run(["sh", "-c", command], cwd=self.home, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180)
-        self.output += result.stdout + result.stderr
+        self.output += result.stderr + result.stdout
         self.note()
         return result.returncode
 
@@ -198,9 +201,10 @@ class Stack:
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
+        if verb == "image": return {"status": int(not self.has_images)}
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
-        if verb == "container": return {"out": json.dumps([{"Id": rest[1], "Config": {"Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "container": return {"out": json.dumps([{"Id": rest[1], "Config": {"Image": self.image, "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
@@ -279,7 +283,7 @@ class Stack:
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
-        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or 'cluster'}:8300", "leaderId": name if self.split else names[-1]} for name in names]}
+        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or 'cluster'}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
         if path.startswith("nodes"):
             def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]
             return 200, {"nodes": [{"name": name, "shards": shards(name), "status": "HEALTHY"} for name in names]}

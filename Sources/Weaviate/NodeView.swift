@@ -32,6 +32,8 @@ package struct NodeView: Sendable {
   package var counts: [String: Int] = [:]
   /// Objects per collection that this node holds itself, where it was queried with a filter.
   package var ownCounts: [String: Int] = [:]
+  /// The later count of each collection whose first counts differed.
+  var recounts: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
   var hasObject: [String: Bool] = [:]
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
@@ -122,7 +124,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live:
+    case .ready, .live, .repair:
       break
     case .meta:
       version = value["version"]?.string
@@ -167,13 +169,15 @@ extension NodeView {
       } else {
         addGraphQLError(value, for: response)
       }
-    case .count(let collection), .ownCount(let collection):
+    case .count(let collection), .ownCount(let collection), .recount(let collection, _):
       let row = value["data"]?["Aggregate"]?[collection]?.elements.first
       guard let count = row?["meta"]?["count"]?.integer else {
         return addGraphQLError(value, for: response)
       }
       if case .ownCount = response.request {
         ownCounts[collection] = count
+      } else if case .recount = response.request {
+        recounts[collection] = count
       } else {
         counts[collection] = count
       }

@@ -26,6 +26,25 @@ package struct Placement: Sendable {
     var source: String
     /// The number of shards that its settings ask for.
     var desiredShards: Int?
+    /// By node, its count a moment later.
+    var recounts: [String: Int] = [:]
+
+    /// Whether the counts differ by more than writes in flight explain.
+    ///
+    /// Nodes count at different moments. Between two counts each, equal replicas pass through a
+    /// common number. A single reading may be off by one object in a hundred, up to one batch.
+    package var countsDiffer: Bool {
+      guard let least = counts.values.min(), let most = counts.values.max(), least < most else {
+        return false
+      }
+      let pairs: [(Int, Int)] = counts.compactMap { node, first in
+        recounts[node].map { (first, $0) }
+      }
+      guard pairs.count == counts.count else {
+        return least <= 0 || most - least > min(100, 1 + most / 100)
+      }
+      return pairs.contains { low in pairs.contains { max(low.0, low.1) < min($0.0, $0.1) } }
+    }
 
     /// The nodes that hold at least one of its shards, sorted.
     package var shardsOn: [String] { Set(shards.flatMap(\.nodes)).sorted() }
@@ -38,6 +57,7 @@ package struct Placement: Sendable {
     var schemaOn: [String: Set<String>] = [:]
     var counts: [String: [String: Int]] = [:]
     var ownCounts: [String: [String: Int]] = [:]
+    var recounts: [String: [String: Int]] = [:]
     let countsLocally = cluster.views.allSatisfy(\.countsLocally)
     for view in cluster.views {
       let name = view.displayName
@@ -46,6 +66,7 @@ package struct Placement: Sendable {
         if view.localSchema != nil { schemaOn[collection.name, default: []].insert(name) }
       }
       for (collection, count) in view.counts { counts[collection, default: [:]][name] = count }
+      for (collection, count) in view.recounts { recounts[collection, default: [:]][name] = count }
       for (collection, count) in view.ownCounts {
         ownCounts[collection, default: [:]][name] = count
       }
@@ -66,7 +87,7 @@ package struct Placement: Sendable {
             mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
         }, counts: ownCounts[schema.name] ?? counts[schema.name] ?? [:],
         areCountsOwn: ownCounts[schema.name] != nil || countsLocally, source: held.source,
-        desiredShards: schema.desiredShards)
+        desiredShards: schema.desiredShards, recounts: recounts[schema.name] ?? [:])
     }
   }
 

@@ -62,7 +62,7 @@ struct LossAndLagTests {
     let view = cluster(nodes, factor: factor)
     let losses = LossChecks.neverStored(view, Placement(view)).flatMap { $0.values["loss"] ?? [] }
     #expect(
-      losses.map { $0.contains("Notes (1 of 3 shards, about 33 %") } == (isLost ? [true] : []))
+      losses.map { $0.contains("Notes (1 of 3 shards)") } == (isLost ? [true] : []))
   }
 
   /// The node b starts without state at second 100.

@@ -47,8 +47,7 @@ remedy:
       otherwise:
         - do: Give {compose/weaviate/basic-auth-differs} the CLUSTER_BASIC_AUTH values of the other nodes
     - do: Recreate that node's container; a restart would keep the old value
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Read every object once at consistency level ALL, through each node
       why: this copies missing objects to the other replicas at once, on every version
       command: '{cluster:fill} --read --yes'

@@ -36,6 +36,7 @@ remedy:
         If the project was renamed, or a node was once started by hand, its old container may still
         have the data. Copy its data path with docker cp into an archive in this folder, named after
         the service and ending in -old.tar
+      optional: true
       when: [weaviate/api/holds-nothing]
       why: >-
         only you can tell such a container from one of another project. Compose removes the
@@ -55,7 +56,7 @@ remedy:
       command: '{cluster:load} --into {found.mounts} --yes {service}'
       otherwise: []
     - do: Start the nodes with the new settings
-      command: '{compose} up -d'
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

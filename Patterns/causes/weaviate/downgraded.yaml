@@ -42,8 +42,7 @@ remedy:
     - do: Set the image back to the version that wrote the data
       set: {}
     - do: Start the nodes
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -27,8 +27,7 @@ remedy:
       set: {}
       when: [compose/weaviate/minimum-factor-above-nodes]
     - do: Start the nodes with the new settings; their volumes are kept
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
       when: [compose/weaviate/minimum-factor-above-nodes]
     - do: Give the nodes new IP addresses if they still try to join after a minute
       when: [compose/weaviate/minimum-factor-above-nodes]

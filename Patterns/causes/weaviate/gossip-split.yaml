@@ -49,8 +49,7 @@ remedy:
         target is not up yet, so it needs a restart policy
       when: [compose/weaviate/join-unset-founder]
     - do: Start the nodes with the new settings
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
       when: [compose/weaviate/join-unset-founder]
     - do: Restart the node that the others do not list
       for-each: weaviate.missing

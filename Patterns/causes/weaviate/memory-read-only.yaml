@@ -34,7 +34,7 @@ remedy:
       command: '{cluster:writable} --yes {weaviate.read-only.services}'
       otherwise:
         - do: Recreate the container; the start sets the shards to READY
-          command: '{compose} up -d'
+          command: '{cluster:up}'
     - do: Fill the replicas
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches

@@ -56,11 +56,11 @@ remedy:
   steps:
     - do: >-
         If `docker stats` shows {weaviate/silent-with-memory-limit} at its memory limit, raise the
-        limit in the compose file
+        limit in the compose file first
+      optional: true
       when: [weaviate/silent-with-memory-limit]
     - do: Start it
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Wait until it is ready
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
       command: '{cluster:rejoin} --yes {weaviate.missing.services}'

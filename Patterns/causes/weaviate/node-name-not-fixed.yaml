@@ -60,8 +60,7 @@ remedy:
             In the compose file, restore the old names in each CLUSTER_HOSTNAME, and in RAFT_JOIN if
             it is set. Each node lists them under latestConfiguration in /v1/cluster/statistics
     - do: Recreate the containers, with the same volumes
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -1,6 +1,9 @@
-title: Objects are lost, although they are still counted
+title: Objects are lost
 explanation:
-  - text: >-
+  - when: [weaviate/shards-emptied]
+    text: A node started with an empty volume, and some of its shards had no replica.
+  - when: [weaviate/api/objects-lost]
+    text: >-
       Every node lists ids for {weaviate/api/objects-lost:collection}, but none returns an object.
   - when: [weaviate/downgrade-reverted]
     text: >-
@@ -9,9 +12,12 @@ explanation:
 class: data-damaged
 applies-to: weaviate
 evidence:
-  - {finding: weaviate/api/objects-lost, decisive: true, expected: true}
+  - {finding: weaviate/api/objects-lost, decisive: true}
+  - {finding: weaviate/shards-emptied, decisive: true}
   - {finding: weaviate/downgrade-reverted, counts: 2}
-requires: [weaviate/api/objects-lost]
+requires:
+  - [weaviate/api/objects-lost, weaviate/shards-emptied]
+  - [weaviate/api/objects-lost, weaviate/api/whole]
 risk-when:
   - finding: weaviate/shards-emptied
     explanation: '{weaviate/shards-emptied:loss}'
@@ -31,4 +37,6 @@ remedy:
     - do: Check for one cluster whose replicas agree and whose objects can be read
       command: '{cluster:verify}'
       otherwise: []
+    - do: Then, or to accept the loss, pass --ignore weaviate/objects-lost
+      when: [weaviate/shards-emptied]
 source: a downgrade from 1.39.0 to 1.27.27 and back on three live nodes

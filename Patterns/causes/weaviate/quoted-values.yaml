@@ -22,8 +22,7 @@ remedy:
     - do: Remove the quotes from the values
       set: {}
     - do: Start the nodes with the new settings; their volumes are kept
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -22,7 +22,7 @@ risk-when:
     explanation: >-
       IP addresses are swapped ({weaviate/api/addresses-swapped}), so schema changes can fail and
       nodes can exit ten minutes after their start; the repair is `{weaviate.readdress} --yes`. That
-      command waits a minute. If the nodes still try to join, it stops all of them and
+      command stops all nodes if the swap cannot heal by itself, and
       starts them with new addresses. A plain restart does not help. RAFT_BOOTSTRAP_TIMEOUT sets
       the time until the exit.
   - finding: weaviate/rejoin/one-without-end

@@ -30,8 +30,7 @@ remedy:
       set: {}
       otherwise: []
     - do: Start all nodes
-      command: |-
-        {compose} up -d
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

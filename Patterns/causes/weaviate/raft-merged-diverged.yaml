@@ -72,7 +72,7 @@ remedy:
     - do: Start all nodes as a new cluster
       when: [weaviate/api/schema-empty-while-led]
       why: no node has a schema to keep, and each may hold objects that are in no schema
-      command: '{compose} up -d --pull missing {weaviate.services}'
+      command: '{cluster:start} --first {weaviate.first.service} --kept {weaviate.kept.service} --yes {weaviate.services}'
     - do: Start the nodes in order
       unless: [weaviate/api/schema-empty-while-led]
       why: the leader must be a node that kept its data, not an emptied one

@@ -73,7 +73,7 @@ remedy:
         Write the services of {weaviate.lost-voters} into {compose-file} again, as copies of
         {weaviate.left.service}
       when: [weaviate/api/voters-without-service]
-      why: each gets its old volume, its old name and its own host port. The old file is kept
+      why: each gets its old volume, its old name and its own host port
       command: '{cluster:restore-voters} --into {compose-file} --port {weaviate.free-port} --yes {weaviate.lost-voters}'
       otherwise:
         - do: >-
@@ -81,7 +81,7 @@ remedy:
             CLUSTER_HOSTNAME and its own host port, and must join {service}. List all of them in
             RAFT_JOIN on every node
     - do: Start all nodes, with their volumes as they are
-      command: '{compose} up -d'
+      command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
       command: '{cluster:readdress} --yes'

@@ -3,6 +3,8 @@ explanation:
   - text: >-
       Some replicas missed writes while a node was down, disconnected, out of space or emptied, so
       results depend on which node you query.
+      A single node with a higher count may instead have missed deletes, or count wrongly; the last
+      step compares the ids and says which.
   - when: [weaviate/api/counts-differ]
     text: "Counts per node: {weaviate/api/counts-differ:counts}."
   - when: [weaviate/api/replica-empty]
@@ -25,6 +27,7 @@ refuted-by:
   - finding: weaviate/api/gossip-differs
     because: the nodes do not reach all shards, so counts say nothing about the copies
 over-when: []
+leads-to: [weaviate/objects-lost]
 explains: [weaviate/api/counts-differ-by-node, weaviate/gossip/*, weaviate/raft/*]
 confused-with:
   - cause: weaviate/node-down

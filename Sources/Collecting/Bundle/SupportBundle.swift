@@ -154,7 +154,7 @@ package struct SupportBundle {
       knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
     let files = ProjectMembers.all(of: evidence, folder: source.projectFiles(inspections)?.folder)
-    let responses = readResponses() + unreachedNodes()
+    let responses = readResponses(progress) + unreachedNodes()
     let (engineMembers, info) = engine.read()
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
@@ -188,8 +188,9 @@ package struct SupportBundle {
     return [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json, content: .checks(checks))]
   }
 
-  private func readResponses() -> [Member] {
-    source.responses(of: inspections, timeout: 10).flatMap { response -> [Member] in
+  private func readResponses(_ progress: @escaping @Sendable (String) -> Void) -> [Member] {
+    source.responses(of: inspections, timeout: 10, progress: progress).flatMap {
+      response -> [Member] in
       let stem = "api/\(Self.fileName(response.service))/\(Self.fileName(response.request.name))"
       let kind = (200..<300).contains(response.status) ? "json" : "txt"
       return [

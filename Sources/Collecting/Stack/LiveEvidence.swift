@@ -119,18 +119,27 @@ package struct LiveEvidence {
     }
   }
 
-  /// The responses of the running nodes, with a timeout in seconds for each.
-  func responses(of inspections: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+  /// The responses of the running nodes, each with a timeout, and the progress of their repair.
+  func responses(
+    of inspections: [ContainerInspection], timeout: Double,
+    progress: @escaping @Sendable (String) -> Void = { _ in }
+  ) -> [SavedResponse] {
     let endpoints = nodes(inspections).compactMap(\.endpoint)
-    guard !endpoints.isEmpty else { return [] }
+    let files = projectFiles(inspections)
+    let repairs = inspections.compactMap { container in
+      RepairEvidence.response(
+        project: container.labels["com.docker.compose.project"] ?? "", service: container.service
+      ) { files?.read($0, maxBytes: 64 << 20) }
+    }
+    guard !endpoints.isEmpty else { return repairs }
     var query = NodeQuery(
       endpoints, transport: WebTransport(environment: environment), bearer: bearer)
-    query.timeout = timeout
+    (query.timeout, query.progress) = (timeout, progress)
     if usesContainerKeys {
       query.ownKeys = { [environment] in
         ClusterContainerKeys.keys(for: $0, inspections, environment)
       }
     }
-    return query.run().responses
+    return query.run().responses + repairs
   }
 }

@@ -46,9 +46,11 @@ package struct LocalProjectFiles {
     paths = labelled?.paths.filter { labelled?.environmentFiles?.contains($0.key) == true } ?? [:]
   }
 
-  package func read(_ name: String) -> [UInt8]? {
+  package func read(_ name: String) -> [UInt8]? { read(name, maxBytes: 4 << 20) }
+
+  func read(_ name: String, maxBytes: Int) -> [UInt8]? {
     let path = paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
     guard limit.contains(path) else { return nil }
-    return (try? DescriptorSource(path: path).bytes(limit: 4 << 20)).map(PlainText.utf8)
+    return (try? DescriptorSource(path: path).bytes(limit: maxBytes)).map(PlainText.utf8)
   }
 }

@@ -77,6 +77,9 @@ extension EngineRecords {
       container.publishedPorts.allSatisfy({ Self.tcpPort($0.containerPort) != nil })
     else { return nil }
     let hidden = ports.intersection(sockets.map(\.port))
+    // A server that is told to use this port has not opened it yet; its other ports are for peers.
+    let told = zip(container.command, container.command.dropFirst()).first { $0.0 == "--port" }
+    if hidden.isEmpty, let port = told.flatMap({ Int($0.1) }), ports.contains(port) { return nil }
     let wrong = (hidden.isEmpty ? ports : hidden).sorted().map(String.init)
     return checkFinding(
       hidden.isEmpty ? "published-port-closed" : "published-port-on-loopback",

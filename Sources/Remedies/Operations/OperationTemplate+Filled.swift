@@ -57,7 +57,7 @@ extension StepScope {
     }
     // Any verb may follow `{compose}`.
     if name == "compose" { return each(.update, .stop, where: \.isComposed) }
-    if name == "up-all" { return each(.update, where: \.isComposed) }
+    if name == "up-all" || name == "cluster:up" { return each(.update, where: \.isComposed) }
     if name.hasPrefix("cluster:") {
       let verb = String(name.dropFirst("cluster:".count))
       let nodes = stack.names["weaviate.services"] ?? []

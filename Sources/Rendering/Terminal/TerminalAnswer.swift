@@ -87,6 +87,9 @@ struct TerminalAnswer {
         details(of: step, outline, on: &page)
       }
     }
+    if let fixCommand, canApply, remedy.isClusterRepair, remedy.obstacles.isEmpty {
+      return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
+    }
     guard !outline.showsCommands else { return }
     if let (sentence, rows) = outline.settings {
       page.prose(sentence)

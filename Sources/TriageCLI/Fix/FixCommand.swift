@@ -14,6 +14,7 @@ struct FixCommand: Command {
         "--apply", summary: "edit the files, recreate or restart what must be, and check the result"
       ),
       OptionSyntax("--yes", summary: "apply without asking"),
+      FixSession.clusterOption,
       OptionSyntax(
         "--with-other-changes",
         summary: "go on although a new container gets other edits or another image too"),
@@ -80,7 +81,8 @@ struct FixCommand: Command {
     var session = FixSession(
       source: source, commandContext: commandContext, needsConfirmation: !words.has("--yes"),
       timeout: words["--timeout"].flatMap(Double.init))
-    return session.apply(diagnosis)
+    let hasConsent = words.has(FixSession.clusterOption.name)
+    return try session.repairCluster(diagnosis, hasConsent: hasConsent) ?? session.apply(diagnosis)
   }
 }
 

@@ -72,7 +72,8 @@ struct FixSource {
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
       let collected: CollectedStack
       do {
-        collected = try stack.collect()
+        defer { terminal.showProgress("") }
+        collected = try stack.collect(progress: terminal.showProgress)
       } catch {
         guard let fallback else { throw FixFailure(reason: error.reason) }
         return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)

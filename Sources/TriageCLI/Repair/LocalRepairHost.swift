@@ -23,11 +23,13 @@ struct LocalRepairHost: RepairHost {
   private static let maxOutput = 256 << 20
 
   func docker(_ call: EngineCall) throws -> String {
+    // The variable would make `up` delete the containers of services that the files lack.
+    let environment = commandContext.environment.merging(["COMPOSE_REMOVE_ORPHANS": "false"]) { $1 }
     var bytes: [UInt8] = []
     do {
       let file = try call.output.map { try NewFile(path: $0, isPrivate: true) }
       try DockerProgram(environment: commandContext.environment).transfer(
-        call.arguments, environment: commandContext.environment, input: call.input,
+        call.arguments, environment: environment, input: call.input,
         joinsErrors: call.joinsErrors
       ) { chunk in
         if let file { return try file.write(chunk) }
@@ -98,15 +100,17 @@ struct LocalRepairHost: RepairHost {
     } catch {
       throw RepairError.failed("the compose file cannot be edited (\(error)); edit it by hand")
     }
-    for file in patch.files {
-      let path = files.folder + file.path
-      // An earlier step may have edited the file too, so the copy is not called the original.
-      let copy: String =
-        "\(path).before" + (size(of: "\(path).before") == nil ? "" : ".\(Int(now))")
-      try write(file.before, to: copy)
-      try write(file.after, to: path)
-      log("edited \(path); \(copy) has it as this step found it")
-    }
+    for file in patch.files { try replace(files.folder + file.path, file.before, by: file.after) }
+  }
+
+  /// Edits a file, and keeps a copy; an earlier step may have edited it too.
+  func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) throws {
+    let copy: String = "\(path).before" + (size(of: "\(path).before") == nil ? "" : ".\(Int(now))")
+    try write(before, to: copy)
+    try write(after, to: path)
+    log(
+      "edited \(path.lastPathPart ?? path); \(copy.lastPathPart ?? copy) has it as this step found it"
+    )
   }
 
   var now: Double { Date().timeIntervalSince1970 }

@@ -36,6 +36,12 @@ package enum AddressCheck {
     return moved.contains { isInCycle($0.name, moved) }
   }
 
+  /// The numbers of the first IPv4 address in a text, such as a log line; empty without one.
+  package static func octets(in text: String) -> [Int] {
+    text.split { !$0.isNumber && $0 != "." }
+      .map { $0.split(separator: ".").compactMap { Int($0) } }.first { $0.count == 4 } ?? []
+  }
+
   /// A node, and the server whose stored address it has.
   private typealias Move = (name: String, other: RaftStatistics.Server)
 

@@ -43,6 +43,13 @@ enum CountChecks {
           samples: samples)
       ]
     }
+    guard collection.countsDiffer else {
+      return [
+        ClusterFindings.finding(
+          "counts-in-flux", .info, "The counts differ by no more than writes in flight explain",
+          about: subject, samples: samples)
+      ]
+    }
     var result = [
       ClusterFindings.finding(
         areReplicas ? "counts-differ" : "counts-differ-by-node", .error,
@@ -54,7 +61,8 @@ enum CountChecks {
           : "The nodes do not all reach the shards of the others.",
         about: subject, samples: samples,
         values: [
-          "counts": [text], "collection": [collection.name], "behind": behind(collection.counts),
+          "counts": [text], "collection": [collection.name], "odd": odd(collection.counts),
+          "behind": collection.counts.filter { $0.value == distinct.min() }.keys.sorted(),
         ])
     ]
     let empty = collection.counts.filter { $0.value == 0 }.keys.sorted()
@@ -67,9 +75,12 @@ enum CountChecks {
     return result
   }
 
-  /// The nodes with the fewest objects.
-  private static func behind(_ counts: [String: Int]) -> [String] {
-    counts.filter { $0.value == counts.values.min() }.keys.sorted()
+  /// The nodes with the fewest objects, or the one that counts more than several that agree.
+  private static func odd(_ counts: [String: Int]) -> [String] {
+    let fewest = counts.filter { $0.value == counts.values.min() }
+    let others = counts.filter { fewest[$0.key] == nil }
+    let isOutvoted: Bool = others.count == 1 && fewest.count > 1 && counts.values.min() != 0
+    return (isOutvoted ? others : fewest).keys.sorted()
   }
 
   /// Where the counts of a collection were read.

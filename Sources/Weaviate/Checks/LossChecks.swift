@@ -67,18 +67,20 @@ enum LossChecks {
         title: "The node started with an empty volume, and has shards without replicas",
         proves: "What these shards held before is on no other node.", subject: start.subject,
         samples: start.samples,
-        values: ["loss": ["Data is lost: \(loss), a backup or a new import can bring that back."]])
+        values: [
+          "parts": parts,
+          "loss": ["Data is lost: \(loss), a backup or a new import can bring that back."],
+        ])
     }
   }
 
-  /// A part of a collection; ids are spread evenly over its shards.
+  /// A part of a collection, in shards: how many objects they held is unknown.
   private static func share(_ lost: Int, of total: Int, in collection: Placement.Collection)
     -> String
   {
     if collection.hasTenants { return "\(collection.name) (\(lost) of its active tenants)" }
     if lost >= total { return "\(collection.name) (all of its objects)" }
-    let percent = Int((Double(lost) / Double(total) * 100).rounded())
-    return "\(collection.name) (\(lost) of \(total) shards, about \(percent) % of its objects)"
+    return "\(collection.name) (\(lost) of \(total) shards)"
   }
 
   /// When shards were made, on a node that started empty and on its peers.

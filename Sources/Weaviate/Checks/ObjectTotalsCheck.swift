@@ -51,7 +51,7 @@ enum ObjectTotalsCheck {
       ]
     }
     let areAlike = collections.allSatisfy { collection in
-      Set(collection.counts.values).count == 1
+      !collection.countsDiffer
         && (collection.factor == 1 || CountChecks.areReplicas(collection, nodes: nodes))
     }
     guard areAlike else { return [] }

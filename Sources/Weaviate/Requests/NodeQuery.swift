@@ -1,10 +1,11 @@
 import Basics
 import Findings
+import Platform
 
 /// Queries every node of a cluster, with read-only requests.
 ///
 /// Readiness comes first, so that a dead node costs one timeout; then the cluster; then each
-/// collection. A slow or dead node delays no other.
+/// collection. Failing requests take one and a half timeouts in all; then nothing more is asked.
 package struct NodeQuery: Sendable {
   package let endpoints: [NodeEndpoint]
   /// The API key or OIDC token; nil for none.
@@ -13,6 +14,12 @@ package struct NodeQuery: Sendable {
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one response; a server gives up on its peers after 30.
   package var timeout = 15.0
+  /// Is told before each round which nodes it waits for.
+  package var progress: @Sendable (String) -> Void = { _ in }
+  /// The seconds that failing requests may still take.
+  private var patience = 0.0
+  /// The nodes that let all requests of one round time out.
+  private var silent: Set<NodeEndpoint> = []
   private let transport: any NodeTransport
   /// The maximum number of collections that are queried individually.
   private static let maxCollections = 60
@@ -33,6 +40,12 @@ package struct NodeQuery: Sendable {
   }
 
   package func run() -> Outcome {
+    var query = self
+    query.patience = timeout * 1.5
+    return query.ask()
+  }
+
+  private mutating func ask() -> Outcome {
     var outcome = Outcome()
     let ready = send(endpoints.map { Exchange($0, .ready, bearer: nil) })
     outcome.responses += ready.map(\.saved)
@@ -54,7 +67,29 @@ package struct NodeQuery: Sendable {
     let detailed = send(
       details.map { Exchange($0.endpoint, $0.request, bearer: keys[$0.endpoint] ?? nil) })
     outcome.responses += (detailed + send(detailed.compactMap(Self.readAfterCount))).map(\.saved)
+    outcome.responses += recounts(of: detailed, schemas: completed)
     return outcome
+  }
+
+  /// Counts again where the counts differ, until writes explain that or a second has passed.
+  private mutating func recounts(of detailed: [Exchange], schemas: [Exchange]) -> [SavedResponse] {
+    let counted = detailed.filter { $0.request.countedCollection != nil && $0.saved.status == 200 }
+    var latest: [SavedResponse] = []
+    for round in 0..<3 {
+      let view = ClusterView(expected: [], responses: (schemas + counted).map(\.saved) + latest)
+      let open: [String] = Placement(view).collections
+        .filter { round == 0 ? Set($0.counts.values).count > 1 : $0.countsDiffer }.map(\.name)
+      let again = counted.compactMap { item -> Exchange? in
+        guard let name = item.request.countedCollection, open.contains(name) else { return nil }
+        return Exchange(
+          item.endpoint, .recount(name, isOwn: item.request != .count(name)), bearer: item.bearer)
+      }
+      guard !again.isEmpty else { break }
+      Poller.sleep(seconds: 0.3)
+      latest.removeAll { saved in again.contains { $0.request == saved.request } }
+      latest += send(again).map(\.saved)
+    }
+    return latest
   }
 
   // MARK: Sending
@@ -63,37 +98,52 @@ package struct NodeQuery: Sendable {
     var endpoint: NodeEndpoint
     var request: SavedResponse.APIRequest
     var bearer: String?
-    var saved: SavedResponse
-    var response = HTTPResponse(status: 0)
+    var response = HTTPResponse(status: 0, failure: .broken(reason: "not asked, after timeouts"))
 
     init(_ endpoint: NodeEndpoint, _ request: SavedResponse.APIRequest, bearer: String?) {
-      self.endpoint = endpoint
-      self.request = request
-      self.bearer = bearer
-      saved = SavedResponse(
-        service: endpoint.service, request: request, status: 0, body: [],
+      (self.endpoint, self.request, self.bearer) = (endpoint, request, bearer)
+    }
+
+    var saved: SavedResponse {
+      SavedResponse(
+        service: endpoint.service, request: request, status: response.status,
+        body: response.status == 0 ? Array(response.problem.utf8) : response.body,
         source: endpoint.base + request.path)
     }
   }
 
-  private func send(_ exchanges: [Exchange]) -> [Exchange] {
-    let responses = transport.send(
-      exchanges.map { item in
-        item.request.httpRequest(
-          at: item.endpoint.base, bearer: item.bearer,
-          timeout: item.request == .ready ? min(5, timeout) : timeout)
-      })
-    return zip(exchanges, responses).map { item, response in
-      var item = item
-      item.response = response
-      item.saved.status = response.status
-      item.saved.body = response.status == 0 ? Array(response.problem.utf8) : response.body
-      return item
+  /// Sends in rounds of as many requests as a node gets at once, so that timeouts do not add up.
+  private mutating func send(_ exchanges: [Exchange]) -> [Exchange] {
+    var result = exchanges
+    var queues = Dictionary(grouping: exchanges.indices) { exchanges[$0].endpoint }
+    while patience > timeout / 10 {
+      let round: [Int] = queues.filter { !silent.contains($0.key) }.flatMap { $0.value.prefix(4) }
+      guard !round.isEmpty else { break }
+      progress(
+        "waiting for the API of "
+          + Set(round.map { exchanges[$0].endpoint.service }).sorted().listed(max: 2))
+      queues = queues.mapValues { Array($0.dropFirst(4)) }
+      let (limit, start) = (patience / 1.5, ContinuousClock.now)
+      let responses = transport.send(
+        round.map { exchanges[$0] }.map { item in
+          item.request.httpRequest(
+            at: item.endpoint.base, bearer: item.bearer,
+            timeout: item.request == .ready ? min(5, limit) : limit)
+        })
+      for (index, response) in zip(round, responses) { result[index].response = response }
+      if responses.contains(where: { $0.status == 0 || $0.status >= 500 && $0.seconds > 1 }) {
+        patience -= (ContinuousClock.now - start) / .seconds(1)
+      }
+      for (node, own) in Dictionary(grouping: round.map { result[$0] }, by: \.endpoint)
+      where own.count > 2 && own.allSatisfy({ $0.response.failure == .timedOut }) {
+        silent.insert(node)
+      }
     }
+    return result
   }
 
   /// Repeats the requests of some nodes with another key.
-  private func resend(
+  private mutating func resend(
     _ exchanges: inout [Exchange], to nodes: Set<NodeEndpoint>, key: (NodeEndpoint) -> String?
   ) {
     guard !nodes.isEmpty else { return }

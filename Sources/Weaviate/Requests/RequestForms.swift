@@ -27,14 +27,15 @@ extension SavedResponse.APIRequest {
     case .shardingState(let collection):
       "/v1/replication/sharding-state?collection=\(collection)"
     case .operations: "/v1/replication/replicate/list"
-    case .count, .ownCount, .firstObject: "/v1/graphql"
+    case .count, .ownCount, .recount, .firstObject: "/v1/graphql"
+    case .repair: ""
     }
   }
 
   /// The maximum response size; it is small for requests that are sent per collection.
   private var maxResponseBytes: Int {
     switch self {
-    case .ready, .live, .firstObject: 1 << 16
+    case .ready, .live, .firstObject, .recount, .repair: 1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20
     case .tenants, .operations: 4 << 20
     case .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal: 32 << 20
@@ -44,8 +45,9 @@ extension SavedResponse.APIRequest {
   /// The GraphQL query; nil for a request to the REST API.
   private var graphQL: String? {
     switch self {
-    case .count(let collection): "{ Aggregate { \(collection) { meta { count } } } }"
-    case .ownCount(let collection):
+    case .count(let collection), .recount(let collection, false):
+      "{ Aggregate { \(collection) { meta { count } } } }"
+    case .ownCount(let collection), .recount(let collection, true):
       "{ Aggregate { \(collection)(\(HTTPRequest.matchAllFilter)) { meta { count } } } }"
     case .firstObject(let collection): "{ Get { \(collection)(limit:1) { _additional { id } } } }"
     default: nil

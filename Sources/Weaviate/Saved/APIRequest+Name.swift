@@ -17,6 +17,8 @@ extension SavedResponse.APIRequest {
       collection.isEmpty ? "sharding-state" : "sharding-state-\(collection)"
     case .count(let collection): "count-\(collection)"
     case .ownCount(let collection): "count-own-\(collection)"
+    case .recount(let collection, let isOwn): "recount-\(isOwn ? "own-" : "")\(collection)"
+    case .repair: "repair"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
     }
@@ -26,13 +28,14 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""),
+      .shardingState(""), .repair,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [
       "shards-": Self.shards, "sharding-state-": Self.shardingState, "count-own-": Self.ownCount,
       "count-": Self.count, "first-object-": Self.firstObject, "nodes-verbose-": Self.nodesOf,
       "tenants-": Self.tenants,
+      "recount-own-": { .recount($0, isOwn: true) }, "recount-": { .recount($0, isOwn: false) },
     ]
     if let request = name == "statistics" ? .statistics : fixed.first(where: { $0.name == name }) {
       self = request

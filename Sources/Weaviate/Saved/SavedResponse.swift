@@ -15,6 +15,8 @@ package struct SavedResponse: Sendable {
     case count(String)
     /// The same with a filter that every object passes: the node counts what it holds itself.
     case ownCount(String)
+    /// The same count a moment later, where the first ones differed.
+    case recount(String, isOwn: Bool)
     /// The id of one stored object of a collection, without its properties (GraphQL Get).
     case firstObject(String)
     /// The nodes with the shards of one collection only.
@@ -23,6 +25,8 @@ package struct SavedResponse: Sendable {
     case tenants(String)
     /// The moves and copies of replicas that run or ran (1.31 and later).
     case operations
+    /// How far a repair has come; it is read from its journal, and never sent.
+    case repair
   }
 
   /// The service whose API responded.
@@ -36,6 +40,12 @@ package struct SavedResponse: Sendable {
 }
 
 extension SavedResponse {
+  /// The progress of a repair, so that it is saved and read with the responses.
+  package init(repair text: String, service: String, source: String) {
+    self.init(
+      service: service, request: .repair, status: 200, body: Array(text.utf8), source: source)
+  }
+
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///
   /// Files with other names are recognised by their content (`recognise(path:bytes:)`).

@@ -121,7 +121,7 @@ package struct CollectionSurvey: Equatable, Sendable {
         isUnknown = true
         issues.append("replicas on nodes that could not be asked")
       }
-      checkCounts(&differs, &isUnknown)
+      checkCounts(collection, &differs, &isUnknown)
     }
     if factor > nodes, nodes > 0 { issues.append("factor \(factor) on \(nodes) nodes") }
     agreement = differs ? .no : isUnknown ? .unknown : .yes
@@ -147,10 +147,12 @@ package struct CollectionSurvey: Equatable, Sendable {
     }
   }
 
-  private mutating func checkCounts(_ differs: inout Bool, _ isUnknown: inout Bool) {
+  private mutating func checkCounts(
+    _ collection: Placement.Collection, _ differs: inout Bool, _ isUnknown: inout Bool
+  ) {
     if objects.isEmpty {
       if shards > 0 || !schemaOn.isEmpty { isUnknown = true }
-    } else if Set(objects.values).count > 1 {
+    } else if collection.countsDiffer {
       differs = true
       let lacksRepair = factor > 1 && isAsync != true
       issues.append(

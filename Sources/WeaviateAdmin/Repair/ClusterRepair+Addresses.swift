@@ -54,8 +54,8 @@ extension ClusterRepair {
     guard nodes.count > 1 else { return [] }
     return wanted.compactMap { node -> NodeAddress? in
       guard let container = try? inspection(of: node),
-        let address = Self.addresses(in: container).first ?? loggedAddress(of: container),
-        case let octets = Self.octets(address), octets.count == 4
+        let address = Self.addresses(in: container).first ?? lineWithAddress(of: container),
+        case let octets = AddressCheck.octets(in: address), octets.count == 4
       else { return nil }
       let networks = container["NetworkSettings"]?["Networks"]?.members ?? [:]
       let assigning = networks.first {
@@ -71,19 +71,14 @@ extension ClusterRepair {
       .compactMap { $0.value["IPAddress"]?.string }.filter { !$0.isEmpty }
   }
 
-  private static func octets(_ address: String) -> [Int] {
-    address.prefix { $0 != ":" }.split(separator: ".").compactMap { Int($0) }
-  }
-
   /// The engine forgets the address of a stopped container; the node has logged it at its start.
-  private func loggedAddress(of container: JSONValue) -> String? {
+  private func lineWithAddress(of container: JSONValue) -> String? {
     guard let id = container["Id"]?.string, let text = container["State"]?["StartedAt"]?.string,
       let start = Timestamp(rfc3339: text).map({ $0.nanoseconds / 1_000_000_000 })
     else { return nil }
     let arguments = ["logs", "--since", "\(start - 5)", "--until", "\(start + 600)", id]
     let log = try? host.docker(EngineCall(arguments: arguments, joinsErrors: true))
-    return log?.lines.last { $0.contains("tcp transport") }?.split(separator: "\"")
-      .map(String.init).first { Self.octets($0).count == 4 }
+    return log?.lines.last { $0.lowercased().contains("tcp transport") }
   }
 
   /// Starts containers one after the other, without waiting for any.
@@ -114,7 +109,7 @@ extension ClusterRepair {
     defer { remove(held) }
     while held.count < 32, let id = (try? docker(idle))?.lines.last {
       let container = (try? docker(["container", "inspect", id])).flatMap { JSONValue($0.utf8) }
-      let own = Self.octets(Self.addresses(in: container?.elements.first).first ?? "")
+      let own = AddressCheck.octets(in: Self.addresses(in: container?.elements.first).first ?? "")
       if free.contains(where: { $0.octets == own }) { released.append(id) } else { held.append(id) }
       guard own.starts(with: last.octets.prefix(2)), own.lexicographicallyPrecedes(last.octets)
       else { break }

@@ -28,8 +28,8 @@ struct ClusterAnswer {
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
     hints["weaviate/data-not-persistent"] =
       hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
-    let behind = found.all("weaviate/api/counts-differ").flatMap { $0.values["behind"] ?? [] }
-    services["weaviate/replicas-diverged"] = behind.first.flatMap { cluster.service(of: $0) }
+    let odd = found.all("weaviate/api/counts-differ").flatMap { $0.values["odd"] ?? [] }
+    services["weaviate/replicas-diverged"] = odd.first.flatMap { cluster.service(of: $0) }
     let away = ["node-missing", "unreachable", "node-unavailable"]
       .flatMap { found.all("weaviate/api/\($0)") }.compactMap(\.service)
     // A node that is cut off misses the others too, so the one with most signs is taken.
@@ -38,10 +38,13 @@ struct ClusterAnswer {
     services["weaviate/node-down"] = most.count == 1 ? most.first : nil
   }
 
-  /// A cause with the node that it is about.
+  /// A cause with the node that it is about, and with a known loss in its title.
   func located(_ cause: DiagnosedCause) -> DiagnosedCause {
-    guard let service = services[cause.score.id] else { return cause }
     var located = cause
+    if !losses.isEmpty, cause.score.group == .weaviate, cause.score.id != "weaviate/objects-lost" {
+      located.score.title += ", and data is lost"
+    }
+    guard let service = services[cause.score.id] else { return located }
     (located.score.service, located.isServiceCertain) = (service, true)
     return located
   }

@@ -10,9 +10,11 @@ package struct ClusterCommands {
   let nodes: [ClusterNode]
   /// False if the schemas show that no collection has a factor above 1.
   let mayHaveReplicas: Bool
+  /// The parts of collections that are known to be lost, which `verify` has to name.
+  var lost: [String] = []
 
   private static let withoutAPI: Set<String> = [
-    "save", "load", "readdress", "restore-names", "restore-voters", "copy-credentials",
+    "up", "save", "load", "readdress", "restore-names", "restore-voters", "copy-credentials",
   ]
   private static let withoutCompose: Set<String> = [
     "wait", "verify", "rejoin", "fill", "writable", "save", "copy-raft", "repair-shards",
@@ -43,8 +45,9 @@ package struct ClusterCommands {
   var texts: [String: String] {
     let texts = Self.verbs.map { verb -> String in
       switch command(verb) {
-      case .line(let line): line
-      case .lacking(let name): "{\(name)}"
+      // `{cluster:up}` is a whole command, since compose can stand in for it.
+      case .line(let line): verb == "up" ? line + " --yes" : line
+      case .lacking(let name): verb == "up" ? "{up-all}" : "{\(name)}"
       }
     }
     return Dictionary(uniqueKeysWithValues: zip(Self.names, texts))
@@ -68,13 +71,15 @@ package struct ClusterCommands {
     }
     // Voters that lost their services are back when these commands run.
     let grows = stack.names["weaviate.lost-voters"] != nil
-    if verb == "readdress", !grows, stack.names["weaviate.together"] == nil {
+    if verb == "readdress" || verb == "up", !grows, stack.names["weaviate.together"] == nil {
       return .lacking("weaviate.together")
     }
     if verb == "fill", nodes.count < 2 && !grows || !mayHaveReplicas {
       return .lacking("weaviate.no.replicas")
     }
-    return .line((["logtriage", "cluster", verb] + options).joined(separator: " "))
+    let losses: [String] =
+      verb == "verify" ? lost.prefix(5).flatMap { option("--lost", [$0]) ?? [] } : []
+    return .line((["logtriage", "cluster", verb] + options + losses).joined(separator: " "))
   }
 
   /// The project, and the services where the command would not choose these by their images.

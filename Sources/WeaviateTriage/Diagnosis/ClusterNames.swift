@@ -11,13 +11,15 @@ struct ClusterNames {
   private let nodes: [ClusterNode]
   private let reading: ClusterReading
   private let findings: FindingSet
+  private let repair: RepairEvidence?
   /// The name of the compose project, where it is known.
   private let project: String?
 
   init(
     _ reading: ClusterReading, _ layout: ClusterLayout, _ findings: FindingSet,
-    _ evidence: StackEvidence
+    _ evidence: StackEvidence, _ repair: RepairEvidence?
   ) {
+    self.repair = repair
     self.reading = reading
     self.findings = findings
     let inspections = evidence.engine.inspections.values
@@ -36,7 +38,9 @@ struct ClusterNames {
     let collections = reading.placement.collections
     let commands = ClusterCommands(
       stack: stack, nodes: nodes,
-      mayHaveReplicas: collections.isEmpty || collections.contains { $0.factor > 1 })
+      mayHaveReplicas: repair?.progress != nil || collections.isEmpty
+        || collections.contains { $0.factor > 1 },
+      lost: findings.all("weaviate/shards-emptied").flatMap { $0.values["parts"] ?? [] })
     stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil).merging(commands.texts) { $1 }
     if let files = stack.names["weaviate.damaged.segments"] {
       let values = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
@@ -147,14 +151,17 @@ struct ClusterNames {
   ///
   /// Without schemas the founder is kept: the others' data is copied back anyway.
   private func kept(_ stack: inout KnownStack) -> [String: [String]?] {
-    let services = reading.keptServices
-    let kept = nodes.filter { services.isEmpty ? $0.isFounder : services.contains($0.service) }
+    let open = repair?.kept(of: nodes.map(\.service), reading.cluster, findings)
+    let (services, majority) = open ?? (reading.keptServices, reading.keptMajority)
+    let kept = nodes.filter {
+      services.isEmpty && open == nil ? $0.isFounder : services.contains($0.service)
+    }
     let aside = nodes.filter { node in !kept.contains { $0.service == node.service } }
     stack.lists["weaviate.aside"] = aside.map(\.row)
     var early = kept
     for node in nodes.filter(\.isFounder) + aside
     where !early.contains(where: { $0.service == node.service })
-      && (node.isFounder || early.count < reading.keptMajority)
+      && (node.isFounder || early.count < majority)
     {
       early.append(node)
     }
@@ -162,7 +169,7 @@ struct ClusterNames {
     let keepsNone = !findings.all("weaviate/api/schema-empty-while-led").isEmpty
     return [
       "merged.services": (keepsNone ? nodes : aside).map(\.service),
-      "kept.service": kept.first.map { [$0.service] },
+      "kept.service": (kept.first ?? early.first).map { [$0.service] },
       "kept.port": kept.lazy.compactMap(\.port).first.map { [$0] },
       "aside.services": aside.map(\.service), "aside.pairs": all(aside, \.named),
       "majority.services": early.map(\.service),
@@ -190,7 +197,7 @@ struct ClusterNames {
   private var collections: [String: [String]?] {
     let every = reading.placement.collections
     let all = every.filter { !$0.hasTenants }
-    let unequal = all.filter { $0.factor > 1 && Set($0.counts.values).count > 1 }
+    let unequal = all.filter { $0.factor > 1 && $0.countsDiffer }
     return [
       // The collections without replicas, which no peer can restore on an emptied node.
       "single": every.isEmpty

@@ -62,7 +62,7 @@ struct ClusterReading {
     guard names.count > 1 else { return [] }
     let isUneven = placement.collections.contains { collection in
       (!collection.schemaOn.isEmpty && collection.schemaOn.count < names.count)
-        || (collection.factor > 1 && Set(collection.counts.values).count > 1)
+        || (collection.factor > 1 && collection.countsDiffer)
         || (collection.factor > 1 && !collection.hasTenants
           && collection.shards.contains { $0.nodes.count < min(collection.factor, names.count) })
     }
@@ -71,7 +71,9 @@ struct ClusterReading {
       cluster.view(ofService: $0.service)?.localSchema == nil
     }
     .map { $0.node ?? $0.service }
-    let rows = placement.collections.prefix(20).map { collection in
+    let all = placement.collections
+    let rows = (all.filter(\.countsDiffer) + all.filter { !$0.countsDiffer }).prefix(20).map {
+      collection in
       [
         collection.name, String(collection.factor),
         Self.list(collection.schemaOn, of: names), Self.list(collection.shardsOn, of: names),

@@ -16,6 +16,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   private var layout = ClusterLayout()
   private var reading = ClusterReading(ClusterView(expected: [], responses: []))
   private var answer = ClusterAnswer()
+  private var starts = NodeStarts()
+  private var repair: RepairEvidence?
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
 
@@ -69,6 +71,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package mutating func examine(
     _ evidence: StackEvidence, logs: [ServiceLog], logged: FindingSet, stated: FindingSet
   ) -> FindingSet {
+    repair = RepairEvidence(responses) ?? repair
+    responses.removeAll { $0.request == .repair }
     let inspections = evidence.engine.inspections.values
     otherProjects = OtherClusters.services(
       inspections, members: evidence.project?.services.map(\.name) ?? [])
@@ -95,6 +99,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
     findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings).findings))
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
+    findings = repair?.applied(to: findings) ?? findings
+    starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
   }
@@ -130,7 +136,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   ) {
     if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
     base.facts = reading.facts(layout, logged: base.products[name] ?? [])
-    let commands = ClusterNames(reading, layout, findings, evidence).add(to: &base.stack)
+    let commands = ClusterNames(reading, layout, findings, evidence, repair).add(to: &base.stack)
     // The text of a risk can hold facts, but no commands of steps.
     base.facts["weaviate.readdress"] = commands.line("readdress")
     // A ready node counts as serving even if it belongs to no cluster of this stack.
@@ -139,21 +145,35 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   }
 
   package func complete(_ diagnosis: inout StackDiagnosis) {
+    // The remedy of any other cause would start nodes or clients in the middle of the repair.
+    if let progress = repair?.progress,
+      let open = diagnosis.entries.first(where: { $0.score.id == RepairEvidence.causeID })
+    {
+      (diagnosis.entries, diagnosis.effects) = ([open], [Effect(text: progress)])
+      return
+    }
     if [.faulty, .unknown].contains(diagnosis.verdict) {
       diagnosis.effects += reading.effects + answer.effects(of: diagnosis.causes)
     }
     diagnosis.entries = diagnosis.entries.map(answer.located)
+    diagnosis.recovered = diagnosis.recovered.map(starts.explained)
     if let denied = DeniedAPIAccess(reading.cluster) { diagnosis.caveats.append(denied.caveat) }
   }
 
   package func permitted(_ remedy: Remedy) -> Remedy {
-    DeniedAPIAccess(reading.cluster)?.permitted(remedy) ?? remedy
+    DeniedAPIAccess(reading.cluster)?.permitted(remedy)
+      ?? RepairEvidence.permitted(starts.ordered(remedy))
   }
 
   package var notices: [String] {
-    guard !otherProjects.isEmpty else { return [] }
     let names = otherProjects.sorted().joined(separator: ", ")
-    return ["\(names): another project's cluster; analyse it alone to learn its causes"]
+    return reading.placement.collections.filter {
+      !$0.countsDiffer && Set($0.counts.values).count > 1
+    }.prefix(3).map {
+      "the counts of \($0.name) differ slightly, as during writes; logtriage cluster verify decides"
+    }
+      + (names.isEmpty
+        ? [] : ["\(names): another project's cluster; analyse it alone to learn its causes"])
   }
 
   package var clusterMap: ClusterMap? { responses.isEmpty ? nil : ClusterMap(reading) }

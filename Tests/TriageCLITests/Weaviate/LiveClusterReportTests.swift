@@ -44,6 +44,17 @@ struct LiveClusterReportTests {
     #expect(text.contains(right) && !text.contains(wrong), "\(text)")
   }
 
+  @Test(arguments: [
+    ("well-writer", "HEALTHY", "replicas-diverged"),
+    ("wrong-count", "FAULTY  weaviate-node3", "FAULTY  weaviate-node1"),
+    ("loss-called-healthy", "objects are lost", "%"),
+    ("gossip-port-advised", "[docker/volume-shared]", "published-port-wrong"),
+  ])
+  func `A bundle of a repair gets its answer`(name: String, right: String, wrong: String) throws {
+    let text = report(try path("../weaviate-repairs/\(name)/bundle"))
+    #expect(text.contains(right) && !text.contains(wrong), "\(text)")
+  }
+
   @Test func `A disk that is still above its limit stays a risk`() throws {
     let text = try report(path("disk-freed"), "checks.json", "114757632", "94757632")
     #expect(text.contains("DISK_USE_READONLY_PERCENTAGE"))
@@ -64,6 +75,7 @@ struct LiveClusterReportTests {
 
   @Test(arguments: [
     ("orphans-on-the-kept-node", "--orphans --yes weaviate-node1 weaviate-node2 weaviate-node3"),
+    ("../weaviate-repairs/split-and-merged/bundle", "--yes weaviate-node2 weaviate-node3"),
     ("fill-left-out", "cluster fill"),
   ])
   func `The steps are those that worked`(name: String, step: String) throws {

@@ -1,0 +1,55 @@
+title: A repair of the cluster is not finished
+explanation: >-
+  {weaviate/repair-open:progress} Stopped services and missing objects are to be expected until it ends.
+prior: normal
+class: cluster-membership
+applies-to: weaviate
+evidence:
+  - finding: weaviate/repair-open
+    strength: always
+    decisive: true
+requires: [weaviate/repair-open]
+explains: [weaviate/*, container/*, a-stopped-service]
+remedy:
+  title: Go on with the repair, unless it still runs; what is done is skipped
+  danger: >-
+    Do not start nodes or clients by hand, and keep the folders before-repair. The nodes start with
+    the compose file as it is now.
+  apply-fixes-of:
+    - compose/weaviate/raft-join-unset
+    - compose/weaviate/raft-join-differs
+    - compose/weaviate/raft-join-incomplete
+    - compose/weaviate/raft-expect-low
+    - compose/weaviate/raft-expect-differs
+  steps:
+    - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside
+      why: it stays in the folder before-repair of the same volume; nothing is deleted
+      command: '{cluster:set-aside} --yes {weaviate.aside.services}'
+    - do: Give all nodes the same RAFT settings
+      set: {}
+      otherwise: []
+    - do: Start the nodes in order
+      why: the leader must be a node that kept its data, not an emptied one
+      command: '{cluster:start} --first {weaviate.first.service} --kept {weaviate.kept.service} --yes {weaviate.majority.services}'
+    - do: Copy the old data of the other nodes into the cluster
+      unless: [weaviate/repair-of-shared]
+      why: temporary nodes open the folders while the cluster runs. The newest version of an object wins
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --orphans --yes {weaviate.aside.services}'
+    - do: Copy the old data of the other nodes into the cluster
+      when: [weaviate/repair-of-shared]
+      why: nodes stored objects for each other, so these shards are put back first
+      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --orphans --yes {weaviate.aside.services}'
+    - do: Fill the replicas
+      why: >-
+        before 1.38, a replica does not get the objects that it missed by itself. This switches
+        async replication on, for good, in each collection with a factor above 1
+      command: '{cluster:fill} --yes'
+      otherwise: []
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster that has all the listed data, and start the clients again
+      command: '{cluster:verify}'
+      otherwise: []
+source: the journal of `logtriage cluster set-aside`

@@ -1,0 +1,93 @@
+import Diagnosis
+import Findings
+package import Weaviate
+import WeaviateAdmin
+
+/// What the journal of a split's repair tells the diagnosis.
+package struct RepairEvidence: Sendable {
+  private let journal: RepairJournal
+  private let source: String
+
+  static let causeID: String = "weaviate/repair-unfinished"
+
+  /// The progress of the repair that a project's folder has for a service, as a response.
+  package static func response(project: String, service: String, read: (String) -> [UInt8]?)
+    -> SavedResponse?
+  {
+    let path = RepairJournal.path(project: project, firstService: service)
+    return read(path).flatMap { RepairJournal(String(decoding: $0, as: UTF8.self)) }
+      .map { SavedResponse(repair: $0.progress, service: service, source: path) }
+  }
+
+  /// Nil unless the responses have a repair that set data aside.
+  init?(_ responses: [SavedResponse]) {
+    guard let saved = responses.first(where: { $0.request == .repair }),
+      let journal = RepairJournal(String(decoding: saved.body, as: UTF8.self)),
+      !journal.aside.isEmpty, journal.stage != .none
+    else { return nil }
+    (self.journal, source) = (journal, saved.source)
+  }
+
+  /// How far an open repair has come, as a sentence; nil for a finished one.
+  var progress: String? {
+    let data = "The data of \(journal.aside.joined(separator: ", "))"
+    return switch journal.stage {
+    case .none, .finished: nil
+    case .listed, .stopped: "\(data) is listed, and not yet set aside."
+    case .moved: "\(data) is set aside, and the nodes have to be started in order."
+    case .started: "\(data) is set aside, and not yet copied back."
+    case .recovered: "\(data) is copied back, and not yet verified."
+    }
+  }
+
+  /// The findings with those of an open repair, and without losses that are its own work.
+  func applied(to found: FindingSet) -> FindingSet {
+    var all = found.all.filter { finding in
+      guard finding.id == "weaviate/shards-emptied", journal.aside.contains(finding.service ?? "")
+      else { return true }
+      let start = found.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?.last
+      return (start?.nanoseconds ?? 0) / 1_000_000_000 > Int64(journal.ended ?? .max)
+    }
+    guard let progress else { return FindingSet(all) }
+    all.append(
+      Finding(
+        id: "weaviate/repair-open", kind: .api, severity: .error, title: "A repair is open",
+        subject: .service(journal.aside[0]),
+        samples: [Evidence(source: source, text: progress)], values: ["progress": [progress]]))
+    if journal.isShared {
+      let title = "Before the repair, separate clusters had collections of the same name"
+      all.append(
+        Finding(
+          id: "weaviate/repair-of-shared", kind: .api, severity: .neutral, title: title,
+          samples: [Evidence(source: source, text: title)]))
+    }
+    return FindingSet(all)
+  }
+
+  /// The services that keep their data in an open repair, and how many must run to elect one.
+  ///
+  /// If those that were kept turn out to differ, only the one with most collections stays.
+  func kept(of services: [String], _ cluster: ClusterView, _ found: FindingSet) -> (
+    services: [String], majority: Int
+  )? {
+    guard journal.isOpen else { return nil }
+    let kept = services.filter { !journal.aside.contains($0) }
+    func names(_ service: String) -> Set<String>? {
+      cluster.view(ofService: service)?.localCollections
+    }
+    guard journal.stage >= .started, Set(kept.compactMap(names)).count > 1,
+      found.contains("weaviate/api/schema-differs-under-one-leader"),
+      let best = kept.max(by: { names($0)?.count ?? 0 < names($1)?.count ?? 0 })
+    else { return (kept, (journal.voters ?? services.count) / 2 + 1) }
+    return ([best], services.count / 2 + 1)
+  }
+
+  /// A remedy that goes on with a repair, to which that repair's own edits are no obstacle.
+  static func permitted(_ remedy: Remedy) -> Remedy {
+    var remedy = remedy
+    for index in remedy.steps.indices where remedy.cause == causeID {
+      remedy.steps[index].operations.removeAll { $0.action != .verify }
+    }
+    return remedy
+  }
+}
