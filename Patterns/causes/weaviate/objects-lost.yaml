@@ -1,4 +1,4 @@
-title: Objects are lost
+title: Some objects are lost
 explanation:
   - when: [weaviate/shards-emptied]
     text: A node started with an empty volume, and some of its shards had no replica.

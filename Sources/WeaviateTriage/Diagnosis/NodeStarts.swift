@@ -31,10 +31,13 @@ struct NodeStarts {
     let containers: [String] = starts.compactMap(\.service.container).filter(ShellWord.isSafe)
     guard starts.count > 1, containers.count == starts.count,
       remedy.steps.first?.kind == .automatic,
-      remedy.operations.allSatisfy({ $0.action == .start }),
-      starts.allSatisfy(\.service.finishedJobs.isEmpty)
+      remedy.operations.allSatisfy({ $0.action == .start })
     else { return remedy }
-    for index in starts.indices { starts[index].invocation = nil }
+    for index in starts.indices {
+      var plain = KnownService(starts[index].service.service)
+      plain.container = containers[index]
+      (starts[index].service, starts[index].invocation) = (plain, nil)
+    }
     var step = Remedy.Step(
       "Start the nodes in the order of their old IP addresses",
       why: "nodes that start together can get each other's address",

@@ -147,9 +147,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func complete(_ diagnosis: inout StackDiagnosis) {
     // The remedy of any other cause would start nodes or clients in the middle of the repair.
     if let progress = repair?.progress,
-      let open = diagnosis.entries.first(where: { $0.score.id == RepairEvidence.causeID })
+      var open = diagnosis.entries.first(where: { $0.score.id == RepairEvidence.causeID })
     {
-      (diagnosis.entries, diagnosis.effects) = ([open], [Effect(text: progress)])
+      open.score.confidence = .confirmed
+      (diagnosis.entries, diagnosis.risks) = ([open], [])
+      diagnosis.effects = [Effect(text: progress)]
       return
     }
     if [.faulty, .unknown].contains(diagnosis.verdict) {
@@ -157,6 +159,13 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
     diagnosis.entries = diagnosis.entries.map(answer.located)
     diagnosis.recovered = diagnosis.recovered.map(starts.explained)
+    let changing = reading.placement.collections.first {
+      !$0.countsDiffer && Set($0.counts.values).count > 1
+    }
+    if let changing {
+      diagnosis.caveats.append(
+        "The counts of \(changing.name) differ slightly, as they do during writes.")
+    }
     if let denied = DeniedAPIAccess(reading.cluster) { diagnosis.caveats.append(denied.caveat) }
   }
 
@@ -166,14 +175,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   }
 
   package var notices: [String] {
+    guard !otherProjects.isEmpty else { return [] }
     let names = otherProjects.sorted().joined(separator: ", ")
-    return reading.placement.collections.filter {
-      !$0.countsDiffer && Set($0.counts.values).count > 1
-    }.prefix(3).map {
-      "the counts of \($0.name) differ slightly, as during writes; logtriage cluster verify decides"
-    }
-      + (names.isEmpty
-        ? [] : ["\(names): another project's cluster; analyse it alone to learn its causes"])
+    return ["\(names): another project's cluster; analyse it alone to learn its causes"]
   }
 
   package var clusterMap: ClusterMap? { responses.isEmpty ? nil : ClusterMap(reading) }

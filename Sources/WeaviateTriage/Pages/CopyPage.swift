@@ -20,7 +20,7 @@ package struct CopyPage {
   package var text: String {
     var lines = Wrapping.lines(headline, width: width)
     for gap in report.gaps { lines += Wrapping.listItem(gap, indent: 2, width: width) }
-    for collection in report.collections where !isRecovery || !collection.isComplete {
+    for collection in report.collections where !isRecovery || needsAttention(collection) {
       // No colon follows the name: `Token: 3` would be redacted as a secret.
       let state = report.isPlan ? plan(collection) : result(collection)
       lines += Wrapping.listItem(
@@ -29,6 +29,13 @@ package struct CopyPage {
     }
     lines += footer.flatMap { Wrapping.lines($0, width: width) }
     return lines.map { SanitizedText.line($0) + "\n" }.joined()
+  }
+
+  /// Whether a collection lacks more than the versions that the target has newer ones of.
+  private func needsAttention(_ collection: CopyReport.Collection) -> Bool {
+    var rest = collection
+    if rest.tally.different <= rest.tally.kept { rest.tally.different = 0 }
+    return !rest.isComplete
   }
 
   /// What a user must do before a copy writes.
@@ -65,7 +72,9 @@ package struct CopyPage {
         : "there is nothing to copy in \(sources)"
     }
     // One round of a recovery does not know whether all is there.
-    if isRecovery, report.isRecovered { return counts }
+    if isRecovery, report.isRecovered {
+      return counts + (total.kept > 0 ? ", \(total.kept) newer ones stay" : "")
+    }
     return report.isComplete
       ? "all there: \(counts)" : "MISSING: not everything is there; \(counts)"
   }
