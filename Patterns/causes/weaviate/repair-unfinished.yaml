@@ -4,6 +4,7 @@ explanation: >-
 prior: normal
 class: cluster-membership
 applies-to: weaviate
+open-repair: true
 evidence:
   - finding: weaviate/repair-open
     strength: always

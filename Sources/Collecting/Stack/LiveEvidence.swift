@@ -126,7 +126,7 @@ package struct LiveEvidence {
   ) -> [SavedResponse] {
     let endpoints = nodes(inspections).compactMap(\.endpoint)
     let files = projectFiles(inspections)
-    let repairs = inspections.compactMap { container in
+    let repairs = inspections.filter { !$0.isOneOff }.compactMap { container in
       RepairEvidence.response(
         project: container.labels["com.docker.compose.project"] ?? "", service: container.service
       ) { files?.read($0, maxBytes: 64 << 20) }
