@@ -1,14 +1,11 @@
 title: A repair of the cluster is not finished
 explanation: >-
   {weaviate/repair-open:progress} Stopped services and missing objects are to be expected until it ends.
-prior: normal
 class: cluster-membership
 applies-to: weaviate
 open-repair: true
 evidence:
-  - finding: weaviate/repair-open
-    strength: always
-    decisive: true
+  - {finding: weaviate/repair-open, decisive: true, expected: true}
 requires: [weaviate/repair-open]
 explains: [weaviate/*, container/*, a-stopped-service]
 remedy:
