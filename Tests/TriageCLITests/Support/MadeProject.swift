@@ -12,6 +12,13 @@ final class MadeProject {
 
   /// The project folder, whose name is the project's.
   let path: String
+  /// Whether runs have a state folder.
+  var remembers = false
+  /// The mounts of the next containers, as objects of JSON.
+  var mounts = ""
+  private var idSuffix = ""
+
+  var statePath: String { root.path + "/state" }
 
   private static let docker = """
     #!/bin/sh
@@ -62,13 +69,16 @@ final class MadeProject {
       "git init -q . && git add . && git -c user.name=a -c user.email=a@b.test commit -qm a")
   }
 
+  /// Forgets all containers; the next ones have other ids.
+  func removeContainers() { (listed, inspected, idSuffix) = ([], [], idSuffix + "x") }
+
   /// Adds a container that runs, or has ended at 210 with a status; its log is from 205.
   func add(
     _ service: String, project: String = "shop", image: String = "shop:1", exit: Int? = nil,
     error: String = "", mount: String = "",
     variables: [String] = [], port: Int? = nil, log: String = "listening on :8000"
   ) throws {
-    let id = project + service
+    let id = project + service + idSuffix
     let folder = project == "shop" ? path : "/srv/\(project)"
     let labels = [
       ("project", project), ("service", service), ("project.working_dir", folder),
@@ -106,7 +116,10 @@ final class MadeProject {
   var terminal: Terminal {
     let search = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
     return Terminal(
-      environment: ["LOGTRIAGE_DOCKER": root.path + "/engine/docker", "PATH": search],
+      environment: [
+        "LOGTRIAGE_DOCKER": root.path + "/engine/docker", "PATH": search,
+        "XDG_STATE_HOME": remembers ? statePath : "",
+      ],
       outputIsTerminal: false)
   }
 

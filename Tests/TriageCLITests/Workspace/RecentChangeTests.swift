@@ -47,6 +47,21 @@ import Testing
     #expect(try project.json("changes").first?["kind"] as? String == kind)
   }
 
+  @Test(arguments: [("[cache]", "cache.conf"), ("[]", "app.py")])
+  func theLaterFileOfAServerIsNamed(needed: String, file: String) throws {
+    let project = try MadeProject(
+      """
+      services:
+        api: {image: 'shop:1', depends_on: \(needed), volumes: ['./app.py:/app.py']}
+        cache: {image: 'shop:1', volumes: ['./cache.conf:/cache.conf']}
+      """)
+    try project.save("app.py", "serve()\n", at: 100)
+    try project.save("cache.conf", "size 0\n", at: 197)
+    try project.add("api", exit: 1, log: "FATAL: giving up")
+    try project.add("cache")
+    #expect(try project.json("changes").map { $0["name"] as? String } == [file])
+  }
+
   @Test func filesOfOneAgeAreNoChange() throws {
     #expect(try Self.project(isCommitted: false).json("changes").isEmpty)
   }

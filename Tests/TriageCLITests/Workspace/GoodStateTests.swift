@@ -1,0 +1,156 @@
+@testable import TriageCLI
+import Foundation
+import Testing
+
+/// A stack that was seen well is compared with that state after an edit.
+@Suite struct GoodStateTests {
+  private static let compose = """
+    services:
+      api:
+        image: shop:1
+        volumes: ['./shop.conf:/etc/shop.conf:ro', './shop.py:/app/shop.py:ro']
+    """
+  private static let settings = "workers = 2\ncolour = red\npassword = Kx93hiddenPw\n"
+  private static let served = #"10.0.0.1 - - "GET /items HTTP/1.1" 200 15"#
+
+  private let project: MadeProject
+
+  init() throws {
+    project = try MadeProject(Self.compose)
+    project.remembers = true
+    try project.save("shop.conf", Self.settings)
+    try project.save("shop.py", "serve(1)\n")
+    try project.add("api", log: Self.served)
+    _ = project.report()
+  }
+
+  private func deploy(_ old: String, _ new: String, exit: Int? = 1, log: String = "giving up")
+    throws
+  {
+    try project.save("shop.conf", Self.settings.replacing(old, with: new), at: 197)
+    project.removeContainers()
+    try project.add("api", exit: exit, log: log)
+  }
+
+  private var storeFile: String {
+    get throws {
+      let folder = project.statePath + "/logtriage/good/"
+      return folder + (try #require(FileManager.default.contentsOfDirectory(atPath: folder).first))
+    }
+  }
+
+  @Test func theChangedLineIsTheCause() throws {
+    try deploy("= 2", "= 0")
+    let report = project.report()
+    #expect(report.contains("1 - workers = 2\n  1 + workers = 0\n"), "\(report)")
+    #expect(
+      report.contains("worked until") && report.contains("Take back the change of shop.conf:1"))
+  }
+
+  @Test func aCommentIsNoChange() throws {
+    try deploy("workers", "# two are enough\nworkers")
+    #expect(try project.json("changes").isEmpty)
+  }
+
+  @Test func theChangeThatTheErrorNamesComesFirst() throws {
+    try deploy("2\ncolour = red", "3\ncolour = mauve", log: "FATAL: what is mauve?")
+    #expect(project.report().contains("Take back the change of shop.conf:2"))
+  }
+
+  @Test(arguments: [(143, "bye"), (1, "FATAL: write /data/x: No space left on device")])
+  func aStopOrAFullDiskIsNotBlamedOnAnEdit(exit: Int, log: String) throws {
+    try deploy("red", "blue", exit: exit, log: log)
+    let report = project.report()
+    #expect(!report.contains("Take back") && !report.contains("compose/changed"), "\(report)")
+  }
+
+  @Test func sourceCodeIsOnlyShown() throws {
+    try project.save("shop.py", "serve(0)\n", at: 197)
+    try deploy("red", "red")
+    let report = project.report()
+    #expect(report.contains("+ serve(0)") && !report.contains("Take back"), "\(report)")
+  }
+
+  @Test(arguments: [
+    ("shop:1", "shop:2", "migrated"), ("volumes: [", "volumes: ['/srv/new:/data', ", "new mount"),
+  ])
+  func aChangeThatConcernsDataIsOnlyShown(old: String, new: String, reason: String) throws {
+    try project.save("compose.yaml", Self.compose.replacing(old, with: new) + "\n", at: 197)
+    project.mounts = #"{"Type":"bind","Source":"/srv/new","Destination":"/data","RW":true}"#
+    try deploy("red", "red")
+    let report = project.report()
+    #expect(report.contains(reason) && !report.contains("Take back"), "\(report)")
+  }
+
+  @Test func anOldSecretIsHiddenInTheChangeAndInTheLog() throws {
+    try deploy("Kx93", "Zq41", log: "FATAL: got Kx93hiddenPw")
+    let report = project.report("--json")
+    #expect(report.contains("password = <") && !report.contains("hiddenPw"), "\(report)")
+  }
+
+  @Test func aBundleHasTheDifferenceWithoutSecrets() throws {
+    try deploy("Kx93", "Zq41", log: "FATAL: got Kx93hiddenPw")
+    let bundle = project.path + "/../bundle.tar.gz"
+    _ = CollectCommand.run(arguments: ["-p", "shop", "-o", bundle], terminal: project.terminal)
+    #expect(try project.shell("tar xzOf ../bundle.tar.gz | grep -q hiddenPw") == 1)
+    let report = AnalyzeCommand.run(arguments: [bundle], terminal: project.terminal).output
+    #expect(report.contains("changed: shop.conf:3"), "\(report)")
+  }
+
+  @Test(arguments: [("/items", true), ("/other", false)])
+  func onlyARequestThatWasServedMustNotBeRefused(path: String, isFault: Bool) throws {
+    let line = Self.served.replacing("200", with: "404").replacing("/items", with: path)
+    try deploy("red", "blue", exit: nil, log: line + "\n" + line)
+    #expect(project.report().hasPrefix("FAULTY") == isFault)
+  }
+
+  @Test(arguments: [("unknown key colur (ignored)", true), ("colur is set", false)])
+  func onlyAComplaintOfTheChangeIsAFault(line: String, isFault: Bool) throws {
+    try deploy("colour", "colur", exit: nil, log: line)
+    #expect(project.report().hasPrefix("FAULTY") == isFault)
+  }
+
+  @Test func aStateWithoutWorkDoesNotReplaceAProvenOne() throws {
+    try deploy("= 2", "= 3", exit: nil, log: "listening on :80")
+    #expect(project.report().contains("api has shown no work since"))
+    try deploy("= 2", "= 4")
+    #expect(project.report().contains("- workers = 2"))
+  }
+
+  @Test func aStateWithWorkIsTheNewGoodOne() throws {
+    try deploy("= 2", "= 3", exit: nil, log: Self.served)
+    _ = project.report()
+    try deploy("= 2", "= 4")
+    #expect(project.report().contains("- workers = 3"))
+  }
+
+  @Test func theStoreIsPrivate() throws {
+    let attributes = try FileManager.default.attributesOfItem(atPath: storeFile)
+    #expect(attributes[.posixPermissions] as? Int == 0o600)
+  }
+
+  @Test(arguments: [
+    ("{", "damaged", false), (#"{"schema":"logtriage.good-states/2"}"#, "later", true),
+  ])
+  func anUnreadableStoreIsANote(text: String, note: String, isKept: Bool) throws {
+    try text.write(toFile: storeFile, atomically: false, encoding: .utf8)
+    let outcome = project.run()
+    #expect(outcome.status == 0 && outcome.errors.contains(note))
+    #expect(try (String(contentsOfFile: storeFile, encoding: .utf8) == text) == isKept)
+  }
+
+  @Test func anUnwritableStoreIsANote() throws {
+    try project.shell("rm -r ../state && touch ../state")
+    let outcome = project.run()
+    #expect(outcome.status == 0 && outcome.errors.contains("cannot be written"))
+  }
+
+  @Test func nothingIsKeptOnRequest() {
+    func memory(_ words: String...) -> String {
+      MemoryCommand.run(arguments: words, terminal: project.terminal).output
+    }
+    #expect(memory("--forget", "shop").hasPrefix("forgot shop"))
+    _ = project.report("--no-remember")
+    #expect(memory() == "Nothing is remembered.\n")
+  }
+}
