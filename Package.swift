@@ -155,10 +155,10 @@ let package = Package(
     module(
       "TriageCLI",
       [
-        "Analysis", "Basics", "Collecting", "ComposeChecks", "ComposeFile", "ComposePatch",
-        "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing", "JSON", "Live",
-        "LogStream", "Matching", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering",
-        "ReportModel", "Rules", "StackModel", "Templates", "Weaviate", "WeaviateAdmin",
+        "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
+        "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
+        "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction", "Remedies",
+        "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Weaviate", "WeaviateAdmin",
         "WeaviateTriage", "YAML",
       ]),
     .executableTarget(

@@ -37,7 +37,8 @@ package struct EvidenceBase: Sendable {
   /// The decisive line of each service that has one.
   package var decisive: [String: DecisiveLine] = [:]
   /// The names and settings that remedies can use.
-  package var stack = KnownStack()
+  package var stack: Deployment = Deployment()
+  package var values: StepValues = StepValues()
 
   package init(
     findings: FindingSet = FindingSet(), coverage: [Coverage] = [],

@@ -1,3 +1,4 @@
+import StackModel
 package import Analysis
 import Basics
 package import Diagnosis

@@ -1,3 +1,4 @@
+import StackModel
 import Collecting
 import Analysis
 package import Diagnosis

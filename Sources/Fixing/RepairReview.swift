@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 package import Diagnosis
 import Docker

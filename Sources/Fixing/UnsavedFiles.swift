@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Diagnosis
 import Docker

@@ -74,7 +74,7 @@ struct Activation {
   {
     guard !names.isEmpty else { return nil }
     let operations = names.map {
-      evidence.stack.operation(action, on: evidence.stack[$0] ?? KnownService($0))
+      evidence.stack.operation(action, on: evidence.stack[$0] ?? DeployedService($0))
     }
     return Remedy.Step("\(verb) \(names.joined(separator: ", "))", operations: operations)
   }

@@ -1,12 +1,13 @@
+package import StackModel
 package import Diagnosis
 
 /// The remedy for an error in source code, which only its author can correct.
 package struct CodeRemedy {
-  private let stack: KnownStack
+  private let stack: Deployment
   private let service: String
   private let cause: String
 
-  package init(stack: KnownStack, service: String, cause: String) {
+  package init(stack: Deployment, service: String, cause: String) {
     (self.stack, self.service, self.cause) = (stack, service, cause)
   }
 
@@ -18,7 +19,7 @@ package struct CodeRemedy {
     let verb = isBuilt ? "Build and recreate" : "Restart"
     let start = Remedy.Step(
       "\(verb) \(service)" + (isEdited ? ", so that it runs the saved file" : ""),
-      operations: [stack.operation(action, on: stack[service] ?? KnownService(service))])
+      operations: [stack.operation(action, on: stack[service] ?? DeployedService(service))])
     let correction =
       location.map { "Correct \($0)" } ?? "Check the values that reach this line, or else the code"
     let steps = isEdited ? [start] : [Remedy.Step(correction), start]

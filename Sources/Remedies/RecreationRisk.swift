@@ -58,7 +58,7 @@ struct RecreationRisk {
   }
 
   /// What else a new container would pick up from the files.
-  private func otherChanges(_ known: KnownService) -> Remedy.Obstacle? {
+  private func otherChanges(_ known: DeployedService) -> Remedy.Obstacle? {
     // The analysed files say nothing about a container that was made from others.
     let isComparable = known.invocation.flatMap { evidence.stack.invocation?.hasSameFiles(as: $0) }
     let hasVariables =

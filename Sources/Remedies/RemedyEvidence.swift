@@ -1,10 +1,10 @@
-package import Diagnosis
+import Diagnosis
 package import Findings
 package import StackModel
 
 /// The evidence about a stack other than its files.
 package struct RemedyEvidence {
-  package var stack: KnownStack
+  package var stack: Deployment
   package var findings: FindingSet
   package var containers: [RunningContainer]
   /// The model of the stack; causes refer to the mismatches of its settings by position.
@@ -19,7 +19,7 @@ package struct RemedyEvidence {
   }
 
   package init(
-    stack: KnownStack, findings: FindingSet, containers: [RunningContainer] = [],
+    stack: Deployment, findings: FindingSet, containers: [RunningContainer] = [],
     logTail: @escaping (_ service: String) -> [String] = { _ in [] }
   ) {
     self.stack = stack

@@ -7,10 +7,10 @@ package import StackModel
 package struct RenewalRemedy {
   private let container: RunningContainer
   private let project: ComposeProject
-  private let stack: KnownStack
+  private let stack: Deployment
 
   package init(
-    of container: RunningContainer, in project: ComposeProject, _ stack: KnownStack
+    of container: RunningContainer, in project: ComposeProject, _ stack: Deployment
   ) {
     (self.container, self.project, self.stack) = (container, project, stack)
   }
@@ -28,7 +28,8 @@ package struct RenewalRemedy {
     }
     let operations = ([name] + project.sharers(of: name)).map { service in
       stack.operation(
-        service == name ? action : .recreate(.named), on: stack[service] ?? KnownService(service))
+        service == name ? action : .recreate(.named), on: stack[service] ?? DeployedService(service)
+      )
     }
     var remedy = Remedy(
       cause: cause, title: title, steps: [Remedy.Step(title, operations: operations)])

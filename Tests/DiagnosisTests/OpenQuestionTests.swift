@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Testing
 
@@ -111,10 +112,10 @@ import Testing
   }
 
   private static func check(_ causes: [Cause]) -> NextCheck? {
-    var service = KnownService("a")
+    var service = DeployedService("a")
     service.container = "stack_a_1"
     var base = EvidenceBase(findings: FindingSet([finding("f")]), inputs: ["logs"])
-    base.stack = KnownStack(services: [service])
+    base.stack = Deployment(services: [service])
     return Diagnostician(CauseLibrary(causes)).assess(base).nextCheck
   }
 

@@ -1,3 +1,4 @@
+import StackModel
 import Analysis
 @testable import Diagnosis
 import Docker
@@ -46,7 +47,8 @@ import Testing
     var step = Remedy.Step("Recreate api")
     step.operations = [
       ContainerOperation(
-        action: .recreate(.same), service: KnownService("api"), invocation: containers[0].invocation
+        action: .recreate(.same), service: DeployedService("api"),
+        invocation: containers[0].invocation
       )
     ]
     let remedy = Remedy(cause: "a/b", title: "", steps: [step])

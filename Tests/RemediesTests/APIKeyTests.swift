@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Testing
 
@@ -6,17 +7,18 @@ import Testing
 
 @Suite struct APIKeyTests {
   private static var scope: StepScope {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.container = "shop-db-1"
-    var stack = KnownStack(services: [service])
-    stack.apiKey = APIKey(variable: "KEY", service: "db", setting: "ALLOWED_KEYS", position: 2)
-    stack.shell = ["curl-db": "curl -H \"Authorization: Bearer $KEY\""]
-    return StepScope(stack: stack, services: ["db"])
+    let stack = Deployment(services: [service])
+    var steps = StepValues()
+    steps.apiKey = APIKey(variable: "KEY", service: "db", setting: "ALLOWED_KEYS", position: 2)
+    steps.shell = ["curl-db": "curl -H \"Authorization: Bearer $KEY\""]
+    return StepScope(stack: stack, values: steps, services: ["db"])
   }
 
   private static func steps(_ command: String) -> [Remedy.Step] {
     let step = Remedy.Step("Ask it", command: scope.command(command))
-    return scope.stack.apiKey?.prependingExport(to: [step], scope) ?? []
+    return scope.values.apiKey?.prependingExport(to: [step], scope) ?? []
   }
 
   @Test func aStepThatNeedsTheKeyHasOneBeforeItThatReadsIt() {
@@ -38,7 +40,7 @@ import Testing
   }
 
   @Test func aSingleCommandReadsItFirst() {
-    let key = Self.scope.stack.apiKey
+    let key = Self.scope.values.apiKey
     #expect(key?.prependingExport(to: "curl $KEY", Self.scope).split(separator: "\n").count == 2)
     #expect(key?.prependingExport(to: "docker ps", Self.scope) == "docker ps")
   }

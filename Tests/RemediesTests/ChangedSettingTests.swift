@@ -1,3 +1,4 @@
+import StackModel
 import Foundation
 import TestSupport
 import Testing
@@ -16,7 +17,7 @@ import Testing
       ("pgvector/pgvector:0.8.0-pg16", "pgvector/pgvector:0.8.0-pg14"), ("acme/db:main", nil),
     ] as [(String, String?)])
   func anImageKeepsItsVariant(image: String, wanted: String?) {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.image = image
     #expect(service.postgresImage(major: "14") == wanted)
   }
@@ -26,7 +27,7 @@ import Testing
       ("80", "80"), ("5432", "127.0.0.1::5432"), ("53", "[::1]::53/udp"), ("9", nil), (nil, nil),
     ] as [(String?, String?)])
   func theTakenPortKeepsItsAddressAndProtocol(taken: String?, wanted: String?) {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.ports = [
       .init(address: nil, published: "80", inner: "80", networkProtocol: "tcp"),
       .init(address: "127.0.0.1", published: "5432", inner: "5432", networkProtocol: "tcp"),
@@ -41,7 +42,7 @@ import Testing
     ], [("new", "new"), ("a&b|c", "old")])
   func aPasswordChangesInOneLineOrNotAtAll(line: String, word: (given: String, set: String)) throws
   {
-    var stack = KnownStack()
+    var stack = Deployment()
     stack.composeFile = "compose.yaml"
     let scope = StepScope(
       stack: stack, services: [], found: ["client-setting": ["DB"], "client-line": ["2"]])

@@ -1,10 +1,11 @@
+import StackModel
 import Testing
 
 @testable import Diagnosis
 @testable import Remedies
 
 @Suite struct ClosedMountsTests {
-  typealias Mount = KnownService.Mount
+  typealias Mount = DeployedService.Mount
 
   /// A mount for user 1000; with an owner, a check has seen it.
   private static func mount(
@@ -22,10 +23,10 @@ import Testing
   }
 
   private static func scope(_ mounts: [Mount], path: String = "/srv/data/x") -> StepScope {
-    var service = KnownService("app")
+    var service = DeployedService("app")
     (service.container, service.runningImage, service.mounts) = ("app-1", "app", mounts)
     return StepScope(
-      stack: KnownStack(services: [service]), services: ["app"], found: ["path": [path]])
+      stack: Deployment(services: [service]), services: ["app"], found: ["path": [path]])
   }
 
   private static func actions(_ mounts: Mount...) -> [ContainerOperation.Action] {

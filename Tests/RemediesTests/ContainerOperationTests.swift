@@ -1,3 +1,4 @@
+import StackModel
 import Testing
 
 @testable import Diagnosis
@@ -43,11 +44,11 @@ import Testing
   }
 
   private static func command(
-    _ action: ContainerOperation.Action, change: (inout KnownStack) -> Void = { _ in }
+    _ action: ContainerOperation.Action, change: (inout Deployment) -> Void = { _ in }
   ) -> String? {
-    var service = KnownService("api")
+    var service = DeployedService("api")
     (service.isComposed, service.container, service.runningImage) = (true, "shop-api-1", "api:1")
-    var stack = KnownStack(services: [service])
+    var stack = Deployment(services: [service])
     change(&stack)
     return ContainerOperation.command(of: [stack.operation(action, on: stack.services[0])])
   }
@@ -100,9 +101,9 @@ import Testing
     ("command: '{exec} true', automatic: true", .manual),
   ])
   func onlyAnOperationIsAutomatic(keys: String, kind: Remedy.StepKind) throws {
-    var service = KnownService("api")
+    var service = DeployedService("api")
     service.isComposed = true
-    var writer = StepWriter(StepScope(stack: KnownStack(services: [service]), services: ["api"]))
+    var writer = StepWriter(StepScope(stack: Deployment(services: [service]), services: ["api"]))
     let step = try #require(writer.steps(try Self.steps(keys)).first)
     #expect(step.kind == kind && step.command != nil)
   }
@@ -131,14 +132,14 @@ import Testing
 
   @Test(arguments: [([], "start api"), (["seed"], "--no-deps api db")])
   func aStartRunsNoFinishedJobAgain(finished: [String], ending: String) {
-    var api = KnownService("api")
+    var api = DeployedService("api")
     (api.dependencies, api.finishedJobs) = (["db", "seed"], Set(finished))
     let start = ContainerOperation(action: .start, service: api, invocation: Self.invocation([:]))
     #expect(ContainerOperation.command(of: [start])?.hasSuffix(ending) == true)
   }
 
   @Test func aServiceIsRecreatedWithItsProvider() {
-    var api = KnownService("api")
+    var api = DeployedService("api")
     api.providers = ["cloud"]
     let up = ContainerOperation(
       action: .recreate(.same), service: api, invocation: Self.invocation([:]))

@@ -57,9 +57,9 @@ struct PlannedStack {
     -> Remedy
   {
     let project = ComposeProject(readFile: read)
-    var stack = KnownStack(
+    var stack = Deployment(
       services: project.services.map { written in
-        var known = KnownService(written.name)
+        var known = DeployedService(written.name)
         known.isComposed = true
         known.product = written.image?.value
         known.names["memory-setting"] = ["mem_limit"]

@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Testing
 
@@ -7,7 +8,7 @@ import Testing
 @Suite struct RemedyWriterTests {
   private static func commands(_ steps: StepTemplate..., file: String? = nil) -> [String?] {
     var base = EvidenceBase(findings: FindingSet([]))
-    base.stack = KnownStack(services: [KnownService("db")])
+    base.stack = Deployment(services: [DeployedService("db")])
     base.stack.services[0].container = "db"
     base.stack.composeFile = file
     let plan = Cause.RemedyPlan(title: "Repair it", steps: steps)
@@ -45,7 +46,7 @@ import Testing
       id: "compose/data-path-not-on-volume", kind: .compose, severity: .info, title: "t",
       subject: .service("db"), values: ["in-container": ["/data"]])
     var base = EvidenceBase(findings: FindingSet([finding]))
-    base.stack = KnownStack(services: [KnownService("db")])
+    base.stack = Deployment(services: [DeployedService("db")])
     base.stack.services[0].isComposed = true
     let plan = Cause.RemedyPlan(
       title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])

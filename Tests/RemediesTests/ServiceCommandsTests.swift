@@ -1,14 +1,16 @@
+import StackModel
 import Testing
 
 @testable import Diagnosis
 @testable import Remedies
 
 @Suite struct ServiceCommandsTests {
-  private static func command(_ name: String, _ change: (inout KnownService) -> Void) -> String? {
-    var service = KnownService("db")
+  private static func command(_ name: String, _ change: (inout DeployedService) -> Void) -> String?
+  {
+    var service = DeployedService("db")
     service.container = "db"
     change(&service)
-    return StepScope(stack: KnownStack(services: [service]), services: ["db"]).command("{\(name)}")
+    return StepScope(stack: Deployment(services: [service]), services: ["db"]).command("{\(name)}")
   }
 
   @Test func theUserOfTheDatabaseIsThatOfItsEnvironment() {
@@ -39,9 +41,9 @@ import Testing
   }
 
   @Test func recreatingNamesTheProjectAndSparesDependencies() {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.isComposed = true
-    var stack = KnownStack(services: [service])
+    var stack = Deployment(services: [service])
     stack.project = "shop"
     stack.invocation = ComposeInvocation(project: stack.project, files: ["a b.yml"])
     #expect(
@@ -54,10 +56,10 @@ import Testing
     (".", "/data", false), ("/home/me", "/data", false), ("./../db", "/data", false),
   ])
   func onlyADataMountMayChangeItsOwner(source: String, target: String, isData: Bool) {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.mounts = [.init(source: source, target: target, isReadOnly: false)]
     let scope = StepScope(
-      stack: KnownStack(services: [service]), services: ["db"],
+      stack: Deployment(services: [service]), services: ["db"],
       found: ["path": [target + "/x"], "data": ["/data"]])
     #expect((scope.command("{mount-data}") != nil) == isData)
   }

@@ -1,3 +1,4 @@
+import StackModel
 import Testing
 
 @testable import Diagnosis
@@ -5,11 +6,11 @@ import Testing
 
 @Suite struct StepTextTests {
   private static func scope(_ name: String) -> StepScope {
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.isComposed = true
     service.names = ["database": [name]]
     return StepScope(
-      stack: KnownStack(services: [service]), services: ["db"], found: ["path": [name]])
+      stack: Deployment(services: [service]), services: ["db"], found: ["path": [name]])
   }
 
   private static func command(_ text: String, _ value: String) -> String? {
@@ -58,7 +59,9 @@ import Testing
 
   private static func shell(_ text: String) -> Result<String, UnknownName> {
     var scope = scope("a b")
-    scope.stack.shell = ["define:show": "show() { cat {found.path}; }", "define:lost": "{missing}"]
+    scope.values.shell = [
+      "define:show": "show() { cat {found.path}; }", "define:lost": "{missing}",
+    ]
     return Result { () throws(UnknownName) in try StepText(text).command(scope) }
   }
 

@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Testing
 
@@ -5,11 +6,11 @@ import Testing
 @testable import Remedies
 
 @Suite struct StepWriterTests {
-  private static func stack(composed: Bool = true) -> KnownStack {
-    var services = [KnownService("db"), KnownService("app")]
+  private static func stack(composed: Bool = true) -> Deployment {
+    var services = [DeployedService("db"), DeployedService("app")]
     services[0].product = "postgres"
     for index in services.indices { services[index].isComposed = composed }
-    var stack = KnownStack(services: services)
+    var stack = Deployment(services: services)
     stack.composeFile = composed ? "compose.yaml" : nil
     return stack
   }
@@ -39,7 +40,7 @@ import Testing
     (true, Remedy.Step("Migrate", command: "docker compose exec app migrate")),
     (false, Remedy.Step("Migrate: `docker compose exec SERVICE migrate`")),
   ])
-  func aProductsFixHasACommandOnlyForAKnownService(composed: Bool, step: Remedy.Step) {
+  func aProductsFixHasACommandOnlyForADeployedService(composed: Bool, step: Remedy.Step) {
     let fix = ProductFix("Migrate: `docker compose -f {compose-file} exec {service} migrate`")
     #expect(fix.step(StepScope(stack: Self.stack(composed: composed), services: ["app"])) == step)
   }

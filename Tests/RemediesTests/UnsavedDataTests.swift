@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Testing
 
@@ -15,11 +16,11 @@ import Testing
     let finding = Finding(
       id: id, kind: .compose, severity: .info, title: "t", subject: .service("db"),
       values: ["in-container": ["/data"]], fixes: [fix])
-    var service = KnownService("db")
+    var service = DeployedService("db")
     service.container = "shop-db-1"
     service.isComposed = true
     var base = EvidenceBase(findings: FindingSet([finding]))
-    base.stack = KnownStack(services: [service])
+    base.stack = Deployment(services: [service])
     var changes = changes
     let text = PassageText(base: base, observations: Observations(base))
     var writer = StepWriter(StepScope(stack: base.stack, services: ["db"]))

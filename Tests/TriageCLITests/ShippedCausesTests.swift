@@ -1,3 +1,4 @@
+import StackModel
 @testable import Diagnosis
 @testable import Remedies
 import Rules
@@ -81,9 +82,9 @@ import Testing
       "app", "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
       "elasticsearch", "haproxy", "prometheus", "mosquitto",
     ]
-    var stack = KnownStack(
+    var stack = Deployment(
       services: products.map { name in
-        var service = KnownService(name)
+        var service = DeployedService(name)
         service.isComposed = composed
         service.container = name
         service.environment = ["PERSISTENCE_DATA_PATH": "/data"]
@@ -101,7 +102,8 @@ import Testing
         return service
       })
     stack.composeFile = composed ? "compose.yaml" : nil
-    stack.shell = ClusterShell.texts(wantsKey: true)
+    var steps = StepValues()
+    steps.shell = ClusterShell.texts(wantsKey: true)
     let values = [
       "path", "file", "source", "mount", "port", "volume", "variable", "module", "command", "peer",
       "listening", "unresolved", "user", "database", "old", "stored", "before",
@@ -109,7 +111,7 @@ import Testing
       "server-setting", "client-setting", "client-line", "server", "peer-port", "heap-room",
     ]
     return StepScope(
-      stack: stack, services: ["app"], peer: "redis",
+      stack: stack, values: steps, services: ["app"], peer: "redis",
       found: Dictionary(uniqueKeysWithValues: values.map { ($0, ["/data/x"]) })
         .merging(["data": ["/data"]]) { $1 },
       other: {

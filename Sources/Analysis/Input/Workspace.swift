@@ -1,4 +1,5 @@
-package import Diagnosis
+package import StackModel
+import Diagnosis
 package import Findings
 package import ReportModel
 

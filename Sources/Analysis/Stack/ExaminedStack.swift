@@ -28,10 +28,9 @@ struct ExaminedStack {
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
       stated: Self.stateFindings(evidence, model, knowledge.library))
-    var facts = StackFacts(
+    let facts = StackFacts(
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
-    facts.checks = evidence.engine.checks.values
     ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
     causes = ignored.remaining(of: knowledge.causes)
     (self.evidence, self.pass) = (evidence, pass)

@@ -10,7 +10,6 @@ package struct StackFacts {
   package let inspections: [ContainerInspection]
   /// The services of the stack with their aliases.
   package let services: [ServiceIdentity]
-  var checks: [ContainerCheck] = []
   /// The logs that are named after their input: the only file, or lines without a prefix.
   let unnamedLogs: Set<String>
 

@@ -130,8 +130,7 @@ struct AssessedFindings {
     let groups = Dictionary(grouping: failures.keys.sorted()) {
       health.services[$0]?.incident ?? $0
     }
-    let owners = ServiceOwner(
-      engine: timelines.evidence.engine, project: timelines.evidence.project)
+    let owners = ServiceOwner(model: timelines.model)
     for (root, names) in groups {
       let mayBorrow =
         health.services[root]?.isDown == false && failures[root]?.namesOwnFault != true

@@ -21,6 +21,7 @@ struct StackTimelines {
   let now: Timestamp?
 
   let evidence: StackEvidence
+  let model: Stack
   let signatures: FindingSymptoms
   private let inspections: [String: ContainerInspection]
   private let composed: [String: ComposeService]
@@ -29,7 +30,7 @@ struct StackTimelines {
     let (evidence, pass, findings) = (stack.evidence, stack.pass, stack.findings)
     let clusterNodes = stack.clusterNodes
     let engine = evidence.engine
-    (self.evidence, self.signatures) = (evidence, signatures)
+    (self.evidence, self.signatures, model) = (evidence, signatures, stack.model)
     now = engine.now
     let own = engine.inspections.values.filter { !$0.isOneOff }
     inspections = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }

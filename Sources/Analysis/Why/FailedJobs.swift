@@ -1,3 +1,4 @@
+import StackModel
 import Docker
 import Basics
 import ComposeFile
@@ -70,7 +71,7 @@ struct FailedJobs: CauseSource {
       failureClass: line.failureClass)
     cause.quote(line.evidence)
     let isBuilt = stack.project?[service: name]?.build != nil
-    let known = ([name] + waiting).map { stack.known[$0] ?? KnownService($0) }
+    let known = ([name] + waiting).map { stack.known[$0] ?? DeployedService($0) }
     let operations =
       (isBuilt ? [stack.known.operation(.recreate(.built), on: known[0])] : [])
       + known.dropFirst().map { stack.known.operation(.create, on: $0) }

@@ -11,7 +11,7 @@ import StackModel
 struct ObservedStack {
   let evidence: StackEvidence
   let model: Stack
-  let known: KnownStack
+  let known: Deployment
   /// The stack traces of each service, each with the line of its error.
   let traces: [String: [(error: Evidence, trace: StackTrace)]]
   let decisive: [String: DecisiveLine]
@@ -22,7 +22,7 @@ struct ObservedStack {
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]
 
-  init(_ stack: ExaminedStack, _ known: KnownStack, _ assessed: AssessedFindings) {
+  init(_ stack: ExaminedStack, _ known: Deployment, _ assessed: AssessedFindings) {
     (evidence, model, self.known, findings) = (stack.evidence, stack.model, known, assessed.all)
     (traces, decisive) = (assessed.traces, assessed.decisive)
     (incidents, clusterNodes) = (assessed.health.incidents, stack.clusterNodes)

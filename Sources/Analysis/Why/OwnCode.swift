@@ -1,3 +1,4 @@
+import StackModel
 import Health
 import Basics
 package import ComposeFile

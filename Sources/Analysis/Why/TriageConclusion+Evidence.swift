@@ -29,7 +29,8 @@ extension TriageConclusion {
     (base.clusterNodes, base.isStopExpected) = (stack.clusterNodes, evidence.isStopExpected)
     (base.mismatches, base.decisive) = (stack.model.mismatches.ofSettings, assessed.decisive)
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
-    base.stack = stack.facts.known(assessed.all)
+    base.stack = stack.model.deployment(
+      of: base.services, unnamedLogs: stack.facts.unnamedLogs, assessed.all)
     stack.product.complete(&base, assessed.all, evidence)
     return base
   }

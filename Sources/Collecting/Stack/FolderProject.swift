@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 package import Docker
 
@@ -14,7 +15,7 @@ package enum FolderProject {
 
   /// The compose file that it would take, as a name in the folder.
   package static func file(in folder: String) -> String? {
-    KnownStack.standardFiles.first { FileManager.default.isReadableFile(atPath: "\(folder)/\($0)") }
+    Deployment.standardFiles.first { FileManager.default.isReadableFile(atPath: "\(folder)/\($0)") }
   }
 
   /// The project whose containers were started from the folder; nil where there is none.

@@ -1,3 +1,4 @@
+package import StackModel
 package import Analysis
 import Basics
 import Diagnosis

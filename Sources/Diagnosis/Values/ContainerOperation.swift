@@ -1,3 +1,4 @@
+package import StackModel
 /// One thing that a repair does to a service.
 ///
 /// Whether a repair is safe is decided on these values; shell text is only their printed form.
@@ -38,7 +39,7 @@ package struct ContainerOperation: Equatable, Sendable {
   }
 
   package var action: Action
-  package var service: KnownService
+  package var service: DeployedService
   /// Nil for a container that compose did not make.
   package var invocation: ComposeInvocation?
 
@@ -67,9 +68,9 @@ package struct ContainerOperation: Equatable, Sendable {
   }
 }
 
-extension KnownStack {
+extension Deployment {
   /// An operation on a service, with the compose options of that service's own container.
-  package func operation(_ action: ContainerOperation.Action, on service: KnownService)
+  package func operation(_ action: ContainerOperation.Action, on service: DeployedService)
     -> ContainerOperation
   {
     ContainerOperation(

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 import Findings
 
@@ -23,7 +24,7 @@ enum PlaceEditor: Editor {
         $0.path == place.file
       }
       let start = stack.operation(
-        isMounted ? .restart : .recreate(.named), on: stack[name] ?? KnownService(name))
+        isMounted ? .restart : .recreate(.named), on: stack[name] ?? DeployedService(name))
       remedy.title = "Correct \(place.location)"
       remedy.steps = [
         Remedy.Step(remedy.title),

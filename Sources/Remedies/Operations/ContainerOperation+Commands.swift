@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 package import Diagnosis
 
@@ -139,7 +140,7 @@ extension ContainerOperation {
 
 extension ComposeInvocation {
   /// The options of `up` that decide on pulling and building, against the files' `pull_policy`.
-  func options(for image: ContainerOperation.Image, _ services: [KnownService]) -> [String] {
+  func options(for image: ContainerOperation.Image, _ services: [DeployedService]) -> [String] {
     // In podman-compose, `--pull` takes no value.
     func pull(_ policy: String) -> [String] { program == .podman ? [] : ["--pull", policy] }
     switch image {
@@ -159,7 +160,7 @@ extension ComposeInvocation {
   }
 }
 
-extension KnownService {
+extension DeployedService {
   /// `run` with the options for a passing container of this service alone.
   var composeRun: [String] {
     // Older releases of compose lack `run --pull`, so it is given only where it is needed.

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 
 extension OperationTemplate {
@@ -48,7 +49,7 @@ extension StepScope {
 
   /// What a placeholder of a `command` does to containers; the text around it is never read.
   func operations(ofPlaceholder name: String) -> [ContainerOperation] {
-    func each(_ actions: ContainerOperation.Action..., where isMeant: (KnownService) -> Bool)
+    func each(_ actions: ContainerOperation.Action..., where isMeant: (DeployedService) -> Bool)
       -> [ContainerOperation]
     {
       stack.services.filter(isMeant).flatMap { service in
@@ -60,8 +61,8 @@ extension StepScope {
     if name == "up-all" || name == "cluster:up" { return each(.update, where: \.isComposed) }
     if name.hasPrefix("cluster:") {
       let verb = String(name.dropFirst("cluster:".count))
-      let nodes = stack.names["weaviate.services"] ?? []
-      let isNode: (KnownService) -> Bool = { nodes.contains($0.service) }
+      let nodes = values.names["weaviate.services"] ?? []
+      let isNode: (DeployedService) -> Bool = { nodes.contains($0.service) }
       if verb == "verify" { return each(.verify, where: isNode) }
       return Self.volumeCommands.contains(verb) ? each(.useVolumes, .update, where: isNode) : []
     }

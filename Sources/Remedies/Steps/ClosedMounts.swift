@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Diagnosis
 
@@ -5,12 +6,12 @@ import Diagnosis
 ///
 /// A program ends at the first such mount, so the log names one and the others would follow.
 struct ClosedMounts {
-  private let service: KnownService
+  private let service: DeployedService
   private let scope: StepScope
   /// The mount that holds the path at fault, then the others; none if the first may not be changed.
-  private let mounts: [KnownService.Mount]
+  private let mounts: [DeployedService.Mount]
 
-  init(of service: KnownService, _ scope: StepScope) {
+  init(of service: DeployedService, _ scope: StepScope) {
     (self.service, self.scope) = (service, scope)
     guard let named = service.mount(holding: scope.found["path"]?.first),
       scope.isData(named, of: service)
@@ -34,7 +35,7 @@ struct ClosedMounts {
   /// The user who writes to the mount at fault.
   var writer: String? { mounts.first.flatMap(writer(of:)) }
 
-  private func writer(of mount: KnownService.Mount) -> String? {
+  private func writer(of mount: DeployedService.Mount) -> String? {
     mount.writer ?? scope.found["owner"]?.first ?? service.names["user"]?.first
   }
 
@@ -57,7 +58,7 @@ extension StepScope {
   ///
   /// That is an unshared volume, or a folder below the project such as `./db` that is mounted where
   /// the product keeps its data. A change reaches the mounts inside it too, so they must be data.
-  func isData(_ mount: KnownService.Mount, of service: KnownService) -> Bool {
+  func isData(_ mount: DeployedService.Mount, of service: DeployedService) -> Bool {
     let isShared = stack.services.contains { other in
       other.service != service.service
         && other.mounts.contains { $0.source == mount.source && !$0.isReadOnly }
@@ -72,7 +73,7 @@ extension StepScope {
   }
 
   /// The path at fault, if it lies in a mount that a repair may change.
-  func changeablePath(of service: KnownService) -> String? {
+  func changeablePath(of service: DeployedService) -> String? {
     guard let path = found["path"]?.first, !path.split(separator: "/").contains(".."),
       service.mount(holding: path)?.isChangeable == true
     else { return nil }
@@ -80,7 +81,7 @@ extension StepScope {
   }
 }
 
-extension KnownService.Mount {
+extension DeployedService.Mount {
   /// Whether it is writable, and a volume or a path below the project folder.
   fileprivate var isChangeable: Bool {
     let parts = source.split(separator: "/")

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 
 /// The `fix:` of a product file: a sentence that may hold commands in backquotes.

@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Diagnosis
 import Findings
@@ -12,7 +13,7 @@ struct RemedyWriter {
       score?.supporting ?? [], subjects: score?.subjects ?? [], faulty: score?.service, text)
     guard let command = scope.command(check.command), ReadOnlyCommand.isReadOnly(command)
     else { return nil }
-    return scope.stack.apiKey?.prependingExport(to: command, scope) ?? command
+    return scope.values.apiKey?.prependingExport(to: command, scope) ?? command
   }
 
   func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore, _ text: PassageText)
@@ -48,7 +49,7 @@ struct RemedyWriter {
     }
     let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)
-    steps = Self.applyingDiffOnce(scope.stack.apiKey?.prependingExport(to: steps, scope) ?? steps)
+    steps = Self.applyingDiffOnce(scope.values.apiKey?.prependingExport(to: steps, scope) ?? steps)
     let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }
       .joined(separator: " ")
     return Remedy(
@@ -59,7 +60,7 @@ struct RemedyWriter {
   /// Restarts a service whose folders get a new owner, in place of recreating it unchanged.
   ///
   /// With each new container, the engine gives an empty volume the owner that the image has there.
-  static func keepingNewOwners(_ steps: [Remedy.Step], _ stack: KnownStack) -> [Remedy.Step] {
+  static func keepingNewOwners(_ steps: [Remedy.Step], _ stack: Deployment) -> [Remedy.Step] {
     let changed: [String] = steps.flatMap(\.operations).compactMap { operation in
       switch operation.action {
       case .changeOwner, .changeMode: operation.service.service

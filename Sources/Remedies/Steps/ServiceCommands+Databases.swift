@@ -1,3 +1,4 @@
+import StackModel
 import BuiltInPatterns
 import Diagnosis
 

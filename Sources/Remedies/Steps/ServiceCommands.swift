@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 
 /// Builds the commands for one service.
@@ -5,8 +6,8 @@ import Diagnosis
 /// With a compose file or its labels they use `docker compose`, else the container's name. A log's
 /// name is no container name, so a log alone gives no command.
 struct ServiceCommands {
-  let stack: KnownStack
-  let service: KnownService
+  let stack: Deployment
+  let service: DeployedService
 
   /// The shell text for a placeholder; nil for an unknown one.
   subscript(name: String) -> ShellPiece? { text(name).map(ShellPiece.command) }

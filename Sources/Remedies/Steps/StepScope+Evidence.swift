@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Diagnosis
 import Findings
@@ -40,7 +41,7 @@ extension StepScope {
     services.removeAll { $0 == ServiceTimeline.composeName }
     if let volume = found["volume"]?.first {
       // The first service loses a shared volume, so the one that works with it sorts last.
-      let serving = text.base.stack.names["serving"] ?? []
+      let serving = text.base.values.names["serving"] ?? []
       let logging = findings.filter { $0.kind == .log }.compactMap(\.subject?.name)
       func claim(_ service: String) -> (Int, Int, Int) {
         (
@@ -51,13 +52,14 @@ extension StepScope {
       services.sort { claim($0) < claim($1) }
     }
     self.init(
-      stack: text.base.stack, services: services, peer: peer, found: found,
+      stack: text.base.stack, values: text.base.values, services: services, peer: peer,
+      found: found,
       other: { text.values($0) })
   }
 
   /// The service that these services connect to, according to the findings.
   private static func peer(
-    _ found: [String: [String]], _ services: [String], _ stack: KnownStack
+    _ found: [String: [String]], _ services: [String], _ stack: Deployment
   ) -> String? {
     let names = ["service", "peer", "other", "wanted"].flatMap { found[$0] ?? [] }
     let hosts = names.map { name in String(name.prefix { $0 != ":" }) }

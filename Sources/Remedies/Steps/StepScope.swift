@@ -1,8 +1,10 @@
+package import StackModel
 package import Diagnosis
 
 /// The placeholder values for the steps of one remedy.
 package struct StepScope {
-  package var stack: KnownStack
+  package var stack: Deployment
+  package var values: StepValues
   /// The affected services; `{service}` is the first.
   package var services: [String]
   /// The server, if the affected services are clients.
@@ -12,13 +14,14 @@ package struct StepScope {
   /// Looks up any other placeholder.
   package var other: (String) -> [String]?
   /// The values of the current `for-each` repetition.
-  var row: KnownStack.Row = [:]
+  var row: StepValues.Row = [:]
 
   package init(
-    stack: KnownStack, services: [String], peer: String? = nil, found: [String: [String]] = [:],
+    stack: Deployment, values: StepValues = StepValues(), services: [String], peer: String? = nil,
+    found: [String: [String]] = [:],
     other: @escaping (String) -> [String]? = { _ in nil }
   ) {
-    self.stack = stack
+    (self.stack, self.values) = (stack, values)
     self.services = services
     self.peer = peer
     self.found = found
@@ -38,14 +41,15 @@ package struct StepScope {
       }
     }
     if name == "up-all" || name == "start-all" {
-      return ServiceCommands(stack: stack, service: KnownService(""))[name]
+      return ServiceCommands(stack: stack, service: DeployedService(""))[name]
     }
+    if name == "services" { return piece(stack.services.map(\.service)) }
     if name == "compose" {
       guard stack.isComposed, !stack.compose.isEmpty else { return nil }
       return ShellWord.line(stack.compose).map(ShellPiece.command)
     }
     if let service = service(as: nil), let value = self[name, of: service] { return value }
-    return piece(stack.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
+    return piece(values.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
   }
 
   private var file: [String]? { stack.composeFile.map { [$0] } }
@@ -54,7 +58,7 @@ package struct StepScope {
     words.isEmpty ? nil : .words(Array(words))
   }
 
-  private subscript(name: String, of service: KnownService) -> ShellPiece? {
+  private subscript(name: String, of service: DeployedService) -> ShellPiece? {
     if name == "service" { return service.isNamed ? .words([service.service]) : nil }
     if let words = service.names[name] { return piece(words) }
     if name == "closed-mounts" { return piece(ClosedMounts(of: service, self).paths) }
@@ -69,7 +73,7 @@ package struct StepScope {
   }
 
   /// Placeholders that combine the service's settings with captured values.
-  private func derived(_ name: String, of service: KnownService) -> String? {
+  private func derived(_ name: String, of service: DeployedService) -> String? {
     switch name {
     case "taken-inner-port": service.port(published: found["port"]?.first)?.inner
     case "taken-port-moved": service.port(published: found["port"]?.first)?.onAnyPort
@@ -87,7 +91,7 @@ package struct StepScope {
   ///
   /// The latter describe the mount that holds the path at fault. `file-source` is the source of the
   /// first bind mount whose target looks like a file, such as `/etc/nginx/conf.d/default.conf`.
-  private func mount(_ name: String, of service: KnownService) -> String? {
+  private func mount(_ name: String, of service: DeployedService) -> String? {
     if name == "file-source" {
       return service.mounts.first {
         $0.isOfHost && ($0.target.split(separator: "/").last ?? "").contains(".")
@@ -119,11 +123,11 @@ package struct StepScope {
   ]
 
   /// The service with a role in the fault: nil (the affected one), `peer`, `client` or a product.
-  func service(as role: String?) -> KnownService? {
-    if let name = row["service"]?.first, role == nil { return stack[name] ?? KnownService(name) }
+  func service(as role: String?) -> DeployedService? {
+    if let name = row["service"]?.first, role == nil { return stack[name] ?? DeployedService(name) }
     let concerned = services.compactMap { stack[$0] }
     switch role {
-    case nil: return concerned.first ?? services.first.map(KnownService.init)
+    case nil: return concerned.first ?? services.first.map(DeployedService.init)
     case "peer": return peer.flatMap { stack[$0] }
     case "client": return concerned.first { $0.service != peer && !Self.isServer($0) }
     default:
@@ -134,15 +138,15 @@ package struct StepScope {
   }
 
   /// Whether it runs a known product other than a proxy.
-  private static func isServer(_ service: KnownService) -> Bool {
+  private static func isServer(_ service: DeployedService) -> Bool {
     service.product.map { $0 != "nginx" && $0 != "haproxy" } ?? false
   }
 
   // MARK: Repetition
 
   /// The rows of a `for-each` list.
-  func rows(_ list: String) -> [KnownStack.Row] {
-    if let rows = stack.lists[list] { return rows }
+  func rows(_ list: String) -> [StepValues.Row] {
+    if let rows = values.lists[list] { return rows }
     if Self.products.contains(list) {
       return stack.services.filter { $0.product == list }.map { ["service": [$0.service]] }
     }
@@ -155,7 +159,7 @@ package struct StepScope {
     }
   }
 
-  func with(row: KnownStack.Row) -> StepScope {
+  func with(row: StepValues.Row) -> StepScope {
     var scope = self
     scope.row = row
     return scope

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 
 extension StepText {
@@ -34,7 +35,7 @@ extension StepText {
         quotes.consume(text)
         result += text
       case .name(let name):
-        if let text = scope.stack.shell[name] ?? ClientPassword.texts[name], !quotes.isOpen {
+        if let text = scope.values.shell[name] ?? ClientPassword.texts[name], !quotes.isOpen {
           result += try StepText(text).command(scope)
           continue
         }

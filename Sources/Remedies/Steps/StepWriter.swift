@@ -1,3 +1,4 @@
+import StackModel
 package import Diagnosis
 package import Findings
 
@@ -136,7 +137,7 @@ package struct StepWriter {
   }
 
   /// The changes as a sentence.
-  private static func prose(_ action: String, _ changes: [SettingChange], _ stack: KnownStack)
+  private static func prose(_ action: String, _ changes: [SettingChange], _ stack: Deployment)
     -> String
   {
     let list = changes.map { change in

@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import Diagnosis
 import Findings
@@ -6,14 +7,14 @@ import Findings
 struct UnsavedData {
   /// A data path inside a service's container.
   private struct DataLocation {
-    var service: KnownService
+    var service: DeployedService
     var path: String
     /// The changes that another way of saving it needs.
     var fixes: [SettingChange]
   }
 
   private let locations: [DataLocation]
-  private let stack: KnownStack
+  private let stack: Deployment
   /// Services whose data is on a tmpfs.
   private let inMemory: [String]
 
@@ -105,7 +106,7 @@ struct UnsavedData {
   }
 
   /// Whether a step may create the service again, or looks for its data in another container.
-  private static func recreates(_ step: Remedy.Step, _ service: KnownService) -> Bool {
+  private static func recreates(_ step: Remedy.Step, _ service: DeployedService) -> Bool {
     step.operations.contains { operation in
       operation.service.service == service.service
         && (operation.recreates || [.update, .useVolumes].contains(operation.action))

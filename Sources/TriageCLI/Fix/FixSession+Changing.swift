@@ -1,3 +1,4 @@
+import StackModel
 import Collecting
 import Diagnosis
 import Findings

@@ -1,3 +1,4 @@
+import StackModel
 import Analysis
 import Basics
 import Diagnosis

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 import WeaviateAdmin
 
@@ -6,7 +7,8 @@ import WeaviateAdmin
 /// A command that cannot work or is not needed stands for a name without a value, so that its step
 /// takes its `otherwise`.
 package struct ClusterCommands {
-  let stack: KnownStack
+  let stack: Deployment
+  let values: StepValues
   let nodes: [ClusterNode]
   /// False if the schemas show that no collection has a factor above 1.
   let mayHaveReplicas: Bool
@@ -70,8 +72,8 @@ package struct ClusterCommands {
       return .lacking("weaviate.ports")
     }
     // Voters that lost their services are back when these commands run.
-    let grows = stack.names["weaviate.lost-voters"] != nil
-    if verb == "readdress" || verb == "up", !grows, stack.names["weaviate.together"] == nil {
+    let grows = values.names["weaviate.lost-voters"] != nil
+    if verb == "readdress" || verb == "up", !grows, values.names["weaviate.together"] == nil {
       return .lacking("weaviate.together")
     }
     if verb == "fill", nodes.count < 2 && !grows || !mayHaveReplicas {

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 
 /// Finds the API key with the most rights in the settings of a Weaviate node.
@@ -6,7 +7,7 @@ package enum ClusterKey {
   private static let keysSetting = "AUTHENTICATION_APIKEY_ALLOWED_KEYS"
 
   /// Where the key of the first node that uses keys is set; nil if no node does.
-  static func key(of nodes: [ClusterNode], _ stack: KnownStack) -> APIKey? {
+  static func key(of nodes: [ClusterNode], _ stack: Deployment) -> APIKey? {
     for node in nodes {
       let settings = stack[node.service]?.environment ?? [:]
       guard let index = index({ settings[$0] }) else { continue }

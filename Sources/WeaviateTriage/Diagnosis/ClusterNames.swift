@@ -1,3 +1,4 @@
+import StackModel
 import Analysis
 import ComposeFile
 import Diagnosis
@@ -32,30 +33,30 @@ struct ClusterNames {
   }
 
   /// Adds the names to those of the stack, and returns the stack's repair commands.
-  func add(to stack: inout KnownStack) -> ClusterCommands {
-    stack.apiKey = ClusterKey.key(of: nodes, stack)
-    if !nodes.isEmpty { addNodes(to: &stack) }
+  func add(to stack: inout Deployment, _ steps: inout StepValues) -> ClusterCommands {
+    steps.apiKey = ClusterKey.key(of: nodes, stack)
+    if !nodes.isEmpty { addNodes(to: &stack, &steps) }
     let collections = reading.placement.collections
     let commands = ClusterCommands(
-      stack: stack, nodes: nodes,
+      stack: stack, values: steps, nodes: nodes,
       mayHaveReplicas: repair?.progress != nil || collections.isEmpty
         || collections.contains { $0.factor > 1 },
       lost: findings.all("weaviate/shards-emptied").flatMap { $0.values["parts"] ?? [] })
-    stack.shell = ClusterShell.texts(wantsKey: stack.apiKey != nil).merging(commands.texts) { $1 }
-    if let files = stack.names["weaviate.damaged.segments"] {
+    steps.shell = ClusterShell.texts(wantsKey: steps.apiKey != nil).merging(commands.texts) { $1 }
+    if let files = steps.names["weaviate.damaged.segments"] {
       let values = files.compactMap(ShellWord.quoted).map { "--segment \($0)" }
-      stack.shell["weaviate.segment-options"] = values.joined(separator: " ")
+      steps.shell["weaviate.segment-options"] = values.joined(separator: " ")
     }
     return commands
   }
 
-  private func addNodes(to stack: inout KnownStack) {
+  private func addNodes(to stack: inout Deployment, _ steps: inout StepValues) {
     let founder = nodes.first(where: \.isFounder)
     // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
     let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
     let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
     let canStopAll = !nodes.contains { inMemory.contains($0.service) }
-    stack.names["serving"] = serving
+    steps.names["serving"] = serving
     for index in stack.services.indices {
       guard let node = nodes.first(where: { $0.service == stack.services[index].service }) else {
         continue
@@ -64,12 +65,12 @@ struct ClusterNames {
       // Only the node without CLUSTER_JOIN needs a peer to contact it after a restart.
       if !node.hasJoin, let joiner { stack.services[index].names["fetcher"] = [joiner.service] }
     }
-    stack.lists["weaviate.nodes"] = nodes.map(\.row)
+    steps.lists["weaviate.nodes"] = nodes.map(\.row)
     for (name, ids) in Self.affected {
       let services = Set(ids.flatMap { findings.all($0) }.compactMap { $0.subject?.name })
       let affected = nodes.filter { services.contains($0.service) }
-      stack.lists["weaviate.\(name)"] = affected.map(\.row)
-      stack.names["weaviate.\(name).services"] = affected.map(\.service)
+      steps.lists["weaviate.\(name)"] = affected.map(\.row)
+      steps.names["weaviate.\(name).services"] = affected.map(\.service)
     }
     var names: [String: [String]?] = [
       "services": nodes.map(\.service), "ports": all(nodes, \.port), "pairs": all(nodes, \.pair),
@@ -83,7 +84,7 @@ struct ClusterNames {
       "any.port": (working ?? nodes.first)?.port.map { [$0] },
     ]
     if let paths = all(nodes, \.dataPath), Set(paths).count == 1 { names["data-path"] = [paths[0]] }
-    names.merge(kept(&stack)) { $1 }
+    names.merge(kept(&steps)) { $1 }
     names.merge(working?.names("sound") ?? [:]) { $1 }
     names.merge(collections) { $1 }
     names.merge(damage) { $1 }
@@ -91,7 +92,7 @@ struct ClusterNames {
     if old.count > 1 { names["old-names"] = old.sorted() }
     names.merge(lostVoters(stack)) { $1 }
     for (name, values) in names {
-      if let values, !values.isEmpty { stack.names["weaviate.\(name)"] = values }
+      if let values, !values.isEmpty { steps.names["weaviate.\(name)"] = values }
     }
   }
 
@@ -120,13 +121,13 @@ struct ClusterNames {
   }
 
   /// A port of the host that no service of the stack publishes.
-  private func freePort(_ stack: KnownStack) -> String {
+  private func freePort(_ stack: Deployment) -> String {
     let taken = Set(stack.services.flatMap { $0.names["port"] ?? [] })
     return (18_080..<18_180).lazy.map { "\($0)" }.first { !taken.contains($0) } ?? "18080"
   }
 
   /// The values for recreating the services of stored voters, taken from a remaining service.
-  private func lostVoters(_ stack: KnownStack) -> [String: [String]?] {
+  private func lostVoters(_ stack: Deployment) -> [String: [String]?] {
     let found = findings.all("weaviate/api/voters-without-service")
     let lost = Set(found.flatMap { $0.values["voters"] ?? [] }).sorted()
     guard !lost.isEmpty, let remaining = nodes.first, let service = stack[remaining.service] else {
@@ -150,14 +151,14 @@ struct ClusterNames {
   /// The nodes that keep their data, and those whose data is set aside.
   ///
   /// Without schemas the founder is kept: the others' data is copied back anyway.
-  private func kept(_ stack: inout KnownStack) -> [String: [String]?] {
+  private func kept(_ steps: inout StepValues) -> [String: [String]?] {
     let open = repair?.kept(of: nodes.map(\.service), reading.cluster, findings)
     let (services, majority) = open ?? (reading.keptServices, reading.keptMajority)
     let kept = nodes.filter {
       services.isEmpty && open == nil ? $0.isFounder : services.contains($0.service)
     }
     let aside = nodes.filter { node in !kept.contains { $0.service == node.service } }
-    stack.lists["weaviate.aside"] = aside.map(\.row)
+    steps.lists["weaviate.aside"] = aside.map(\.row)
     var early = kept
     for node in nodes.filter(\.isFounder) + aside
     where !early.contains(where: { $0.service == node.service })

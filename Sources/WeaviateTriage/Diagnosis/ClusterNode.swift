@@ -47,7 +47,7 @@ struct ClusterNode {
   var named: String? { name.map { "\(service):\($0)" } }
 
   /// Its values for a step that is repeated for each node.
-  var row: KnownStack.Row {
+  var row: StepValues.Row {
     var row = ["service": [service]]
     row["node"] = name.map { [$0] }
     row["port"] = port.map { [$0] }

@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 import Findings
 import Weaviate
@@ -34,7 +35,7 @@ struct NodeStarts {
       remedy.operations.allSatisfy({ $0.action == .start })
     else { return remedy }
     for index in starts.indices {
-      var plain = KnownService(starts[index].service.service)
+      var plain = DeployedService(starts[index].service.service)
       plain.container = containers[index]
       (starts[index].service, starts[index].invocation) = (plain, nil)
     }

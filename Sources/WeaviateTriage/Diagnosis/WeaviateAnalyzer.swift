@@ -136,12 +136,13 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   ) {
     if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
     base.facts = reading.facts(layout, logged: base.products[name] ?? [])
-    let commands = ClusterNames(reading, layout, findings, evidence, repair).add(to: &base.stack)
+    let commands = ClusterNames(reading, layout, findings, evidence, repair).add(
+      to: &base.stack, &base.values)
     // The text of a risk can hold facts, but no commands of steps.
     base.facts["weaviate.readdress"] = commands.line("readdress")
     // A ready node counts as serving even if it belongs to no cluster of this stack.
-    if !readyServices.isEmpty { base.stack.names["serving"] = readyServices }
-    base.stack.names["weaviate.endpoints"] = reading.endpoints(layout)
+    if !readyServices.isEmpty { base.values.names["serving"] = readyServices }
+    base.values.names["weaviate.endpoints"] = reading.endpoints(layout)
   }
 
   package func complete(_ diagnosis: inout StackDiagnosis) {

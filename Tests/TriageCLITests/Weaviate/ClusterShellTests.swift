@@ -1,3 +1,4 @@
+import StackModel
 import Diagnosis
 @testable import Remedies
 @testable import WeaviateTriage
@@ -10,11 +11,12 @@ import Testing
   private static func run(
     _ command: String, curl: String = "return 7", wantsKey: Bool = false
   ) throws -> String {
-    var stack = KnownStack(services: [KnownService("db")])
+    var stack = Deployment(services: [DeployedService("db")])
     stack.composeFile = "compose.yaml"
-    stack.names["weaviate.count"] = ["2"]
-    stack.shell = ClusterShell.texts(wantsKey: wantsKey)
-    let scope = StepScope(stack: stack, services: ["db"])
+    var steps = StepValues()
+    steps.names["weaviate.count"] = ["2"]
+    steps.shell = ClusterShell.texts(wantsKey: wantsKey)
+    let scope = StepScope(stack: stack, values: steps, services: ["db"])
     let text = try #require(scope.command(command))
     let folder = try TemporaryFolder()
     let process = Process()

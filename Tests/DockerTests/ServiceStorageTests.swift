@@ -1,5 +1,4 @@
-@testable import Analysis
-import Diagnosis
+@testable import StackModel
 import Docker
 import Testing
 
@@ -7,7 +6,7 @@ import Testing
   private static func mount(
     _ target: String, image: String, environment: [String] = [], owner: UInt32 = 0,
     entries: [FileStatus]? = nil
-  ) -> KnownService.Mount {
+  ) -> DeployedService.Mount {
     var container = ContainerInspection()
     (container.image, container.environment) = (image, environment)
     var check = ContainerCheck(container: container.name)
@@ -18,7 +17,7 @@ import Testing
     folder.entries = entries
     check.paths[target] = folder
     return ServiceStorage(nil, container, check: check)
-      .described(KnownService.Mount(source: "./x", target: target, isReadOnly: false))
+      .described(DeployedService.Mount(source: "./x", target: target, isReadOnly: false))
   }
 
   @Test(

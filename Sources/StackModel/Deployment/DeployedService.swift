@@ -1,7 +1,7 @@
 import Basics
 
-/// The facts about one service that commands need; unknown ones are nil or empty.
-package struct KnownService: Equatable, Sendable {
+/// One service by its files, its container and its log; unknown facts are nil or empty.
+package struct DeployedService: Equatable, Sendable {
   /// The compose service, or the name of its log.
   package var service: String
   package var container: String?
@@ -108,65 +108,4 @@ package struct KnownService: Equatable, Sendable {
     return mounts.filter { path.isWithin($0.target) }
       .max { $0.target.utf8.count < $1.target.utf8.count }
   }
-}
-
-/// The facts about a stack that fill the placeholders of steps.
-package struct KnownStack: Equatable, Sendable {
-  /// The placeholder values for one repetition of a step.
-  package typealias Row = [String: [String]]
-
-  package var services: [KnownService] = []
-  /// The main compose file; nil where none was there.
-  package var composeFile: String?
-  /// The name of the compose project, where labels or the compose file give it.
-  package var project: String?
-  /// How compose made the containers whose files were analysed; nil without labels.
-  package var invocation: ComposeInvocation?
-  /// The active profiles, and the services that run more containers than written.
-  package var profiles: [String] = []
-  package var scale: [String: Int] = [:]
-  /// Placeholder values for the whole stack.
-  package var names: [String: [String]] = [:]
-  /// Shared shell snippets by name; they may contain placeholders.
-  package var shell: [String: String] = [:]
-  /// The key that the stack's API requires; nil if none is needed.
-  package var apiKey: APIKey?
-  /// Further lists for `for-each`, besides services and captured values.
-  package var lists: [String: [Row]] = [:]
-
-  package init(services: [KnownService] = []) {
-    self.services = services
-  }
-
-  /// The service of that name, or the one whose container or node is called so.
-  package subscript(name: String) -> KnownService? {
-    services.first { $0.service == name } ?? services.first { $0.container == name }
-      ?? services.first { $0.names["node"] == [name] }
-  }
-
-  /// The arguments before a compose subcommand for the whole project; empty if one is unsafe.
-  package var compose: [String] { compose(for: nil) }
-
-  /// The same for one service.
-  package func compose(for service: KnownService?) -> [String] {
-    invocation(of: service).options().map { ["docker", "compose"] + $0 } ?? []
-  }
-
-  /// How compose made a service's container, or else would make it.
-  package func invocation(of service: KnownService?) -> ComposeInvocation {
-    var result = service?.invocation ?? invocation ?? ComposeInvocation(project: project)
-    if result.files.isEmpty, let composeFile, !Self.standardFiles.contains(composeFile) {
-      result.files = [composeFile]
-    }
-    (result.profiles, result.scale) = (profiles, scale)
-    return result
-  }
-
-  /// Whether a compose file or a label identifies the project.
-  package var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
-
-  /// The names under which compose finds its file without `-f`.
-  package static let standardFiles: [String] = [
-    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
-  ]
 }

@@ -1,6 +1,4 @@
-import ComposeChecks
 import Findings
-import StackModel
 
 /// Detects the product of a service from its log lines, when its image does not identify it.
 enum LoggedProducts {

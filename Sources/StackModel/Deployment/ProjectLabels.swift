@@ -1,7 +1,6 @@
 import Basics
 import Findings
 package import ComposeFile
-package import Diagnosis
 package import Docker
 
 extension ContainerInspection {
@@ -71,7 +70,7 @@ package struct ProjectLabels {
   /// Finds some of the labelled files in a bundle or a copy of the project folder.
   ///
   /// - Returns: Their paths in the input; nil for one that is not there.
-  func paths(of files: [String], in copy: String, exists: (String) -> Bool) -> [String?] {
+  package func paths(of files: [String], in copy: String, exists: (String) -> Bool) -> [String?] {
     let names = invocation?.bundleNames ?? [:]
     return files.map { file in [names[file] ?? file, file].map { copy + $0 }.first(where: exists) }
   }

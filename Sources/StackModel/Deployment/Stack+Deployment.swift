@@ -1,17 +1,30 @@
 import Basics
 import BuiltInPatterns
-import ComposeChecks
 import ComposeFile
-import Diagnosis
 import Docker
-import Findings
-import StackModel
+package import Findings
 
-extension StackFacts {
-  /// The names available to commands, taken from the compose file, then inspect, then logs and API.
-  func known(_ findings: FindingSet) -> KnownStack {
+extension Stack {
+  private var inspections: [ContainerInspection] { engine.inspections.values }
+  private var checks: [ContainerCheck] { engine.checks.values }
+
+  /// The user that a service is set to work as, as chown takes it; nil for root.
+  package func user(of service: String) -> String? { storage(of: service).user }
+
+  private func storage(of name: String) -> ServiceStorage {
+    let container = inspections.first { $0.service == name }
+    return ServiceStorage(
+      service(named: name), container, check: checks.first { $0.container == container?.name })
+  }
+
+  /// Describes services by the compose file, then by inspect, then by their logs and API.
+  ///
+  /// `unnamedLogs` are those that are only named after their input.
+  package func deployment(
+    of services: [ServiceIdentity], unnamedLogs: Set<String>, _ findings: FindingSet
+  ) -> Deployment {
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
-    let written = Dictionary((project?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
+    let written = Dictionary(project.services.map { ($0.name, $0) }) { first, _ in first }
     // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(Product.family(ofImage:)))
@@ -21,22 +34,20 @@ extension StackFacts {
       let state = containers[job.service]?.state
       return job.condition == .completed && state?.status == "exited" && state?.exitCode == 0
     }.map(\.service)
-    var stack = KnownStack(
+    var stack = Deployment(
       services: services.map { identity in
         let name = identity.service
         var service = Self.service(name, written[name], containers[name], logged: products[name])
         if logged[name] != service.product, written[name].map(usesImageAsClient) == true {
           service.product = nil
         }
-        let storage = ServiceStorage(
-          written[name], containers[name],
-          check: checks.first { $0.container == containers[name]?.name })
+        let storage = storage(of: name)
         service.mounts = service.mounts.map(storage.described)
         service.names["user"] =
           service.names["user"] ?? storage.defaultUser(ofProduct: service.product).map { [$0] }
         service.isNamed = !unnamedLogs.contains(name)
         service.keepsDataInMemory =
-          written[name].flatMap { project?.keepsDataInMemory($0) } ?? false
+          written[name].map(project.keepsDataInMemory) ?? false
         service.dependencies = Self.dependencies(of: name, in: written)
           .filter { written[$0]?.isActive != false || written[name]?.isActive == false }
         service.finishedJobs = service.dependencies.intersection(jobs)
@@ -48,13 +59,13 @@ extension StackFacts {
         if let endpoint = identity.endpoint { service.names["endpoint"] = [endpoint] }
         return service
       })
-    stack.composeFile = project?.mainFiles.first.map { $0.lastPathPart ?? $0 }
+    stack.composeFile =
+      written.isEmpty ? nil : project.mainFiles.first.map { $0.lastPathPart ?? $0 }
     let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })
-    stack.project = labels.name ?? project?.name?.value
+    stack.project = labels.name ?? project.name?.value
     stack.invocation = labels.name == nil ? nil : labels.invocation
-    stack.profiles = project.map(labels.profiles) ?? []
+    stack.profiles = labels.profiles(in: project)
     stack.scale = labels.scale(in: project)
-    stack.names["services"] = services.map(\.service)
     return stack
   }
 
@@ -63,7 +74,7 @@ extension StackFacts {
     guard service.product == nil,
       let own = service.image.flatMap({ Product(image: $0.value, atLeast: .repackaged) })
     else { return false }
-    return project?.services.contains { $0.product?.kind == own.kind } == true
+    return project.services.contains { $0.product?.kind == own.kind }
   }
 
   private static func dependencies(of name: String, in services: [String: ComposeService])
@@ -82,7 +93,7 @@ extension StackFacts {
   /// The path of the only volume with a fixed size, which a new size empties.
   private func sizedMount(of service: ComposeService) -> String? {
     let sized = service.volumes.filter { mount in
-      project?.volumes.first { $0.name == mount.source }?.driverOptions["o"]?.contains("size=")
+      project.volumes.first { $0.name == mount.source }?.driverOptions["o"]?.contains("size=")
         ?? false
     }
     return sized.count == 1 ? sized[0].target : nil
@@ -102,8 +113,8 @@ extension StackFacts {
 
   private static func service(
     _ name: String, _ written: ComposeService?, _ container: ContainerInspection?, logged: String?
-  ) -> KnownService {
-    var service = KnownService(name)
+  ) -> DeployedService {
+    var service = DeployedService(name)
     service.container = container?.name ?? written?.containerName?.value
     // `docker compose` in this folder does not know the services of other projects.
     service.isComposed = (written != nil || container?.project != nil) && !name.contains("/")
@@ -124,7 +135,7 @@ extension StackFacts {
     service.hasReadOnlyRoot = written?.isReadOnly?.value ?? container?.hasReadOnlyRoot ?? false
     service.ports = (written?.ports ?? []).compactMap { port in
       guard let published = port.published, port.target.count == 1 else { return nil }
-      return KnownService.Port(
+      return DeployedService.Port(
         address: port.hostAddress, published: "\(published.lowerBound)",
         inner: "\(port.target.lowerBound)", networkProtocol: port.networkProtocol)
     }
@@ -186,17 +197,18 @@ extension StackFacts {
   /// The mounts that belong to the service: not the sockets and folders of the host's system.
   private static func mounts(
     _ written: ComposeService?, _ container: ContainerInspection?
-  ) -> [KnownService.Mount] {
+  ) -> [DeployedService.Mount] {
     let all =
       written.map { written in
         written.volumes.compactMap { mount in
           mount.source.map {
-            KnownService.Mount(source: $0, target: mount.target, isReadOnly: mount.isReadOnly)
+            DeployedService.Mount(source: $0, target: mount.target, isReadOnly: mount.isReadOnly)
           }
         }
       }
       ?? container?.mounts.map {
-        KnownService.Mount(source: $0.identity, target: $0.destination, isReadOnly: !$0.isWritable)
+        DeployedService.Mount(
+          source: $0.identity, target: $0.destination, isReadOnly: !$0.isWritable)
       } ?? []
     let system = ["run", "var/run", "etc", "usr", "bin", "lib", "proc", "sys", "dev", "boot"]
     return all.filter { mount in

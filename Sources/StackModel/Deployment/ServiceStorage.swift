@@ -1,9 +1,7 @@
 import Basics
 import BuiltInPatterns
 import ComposeFile
-import Diagnosis
 import Docker
-import StackModel
 
 /// Who writes to the mounts of one service, and whether that user may.
 struct ServiceStorage {
@@ -48,7 +46,7 @@ struct ServiceStorage {
   }
 
   /// A mount with its writer, and with what the product file and the checks say about it.
-  func described(_ mount: KnownService.Mount) -> KnownService.Mount {
+  func described(_ mount: DeployedService.Mount) -> DeployedService.Mount {
     var mount = mount
     let folder =
       folders.first { $0.path == mount.target } ?? folders.first { mount.target.isWithin($0.path) }
@@ -65,7 +63,7 @@ struct ServiceStorage {
     guard let status, status.isFolder, let process = mount.writer.flatMap(process) else {
       return mount
     }
-    mount.access = KnownService.Mount.Access(
+    mount.access = DeployedService.Mount.Access(
       owner: status.uid, writer: process.uid, isWritable: status.isWritable(by: process),
       isOpenToOwner: status.mode & 0o700 == 0o700)
     return mount

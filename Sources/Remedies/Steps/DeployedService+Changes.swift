@@ -1,7 +1,8 @@
+import StackModel
 import Diagnosis
 
 /// Settings of a service with one part changed and all else kept.
-extension KnownService {
+extension DeployedService {
   /// The mapping of a host port; nil where an edit by its inner port could hit another one.
   func port(published: String?) -> Port? {
     let matches = ports.filter { published == nil || $0.published == published }
@@ -35,7 +36,7 @@ extension KnownService {
   }
 }
 
-extension KnownService.Port {
+extension DeployedService.Port {
   /// The mapping with a host port of the engine's choice.
   ///
   /// Without its address a private port would become public.

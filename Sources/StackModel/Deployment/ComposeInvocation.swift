@@ -68,28 +68,6 @@ package struct ComposeInvocation: Hashable, Sendable {
     path.hasPrefix("/") || folder.isEmpty ? path : "\(folder)/\(path)"
   }
 
-  /// The options between `docker compose` and its verb; nil if a value is unsafe in a command.
-  ///
-  /// The files are always named, since compose would add an override file that it finds.
-  ///
-  /// - Parameter isAbsolute: Whether they must work in any folder, not only in the project's.
-  /// - Returns: The options, each followed by its value.
-  package func options(isAbsolute: Bool = false) -> [String]? {
-    func path(_ file: String) -> String { isAbsolute ? absolute(file) : file }
-    var pairs: [(option: String, value: String)] = []
-    if let project, ShellWord.isPlain(project) { pairs.append(("-p", project)) }
-    // Compose takes the folder of the first file; podman-compose has no option for another.
-    if files.first?.contains("/") == true, !folder.isEmpty, program != .podman {
-      pairs.append(("--project-directory", isAbsolute ? folder : "."))
-    }
-    pairs += files.map { ("-f", path($0)) }
-    pairs += (environmentFiles ?? []).map { ("--env-file", path($0)) }
-    pairs += profiles.map { ("--profile", $0) }
-    guard pairs.allSatisfy({ ShellWord.isSafe($0.value) }) else { return nil }
-    return (hasOldNames ? ["--compatibility"] : [])
-      + pairs.flatMap { [$0.option, $0.value] }
-  }
-
   /// The name in a bundle of each compose file and env file, by its path.
   ///
   /// A bundle is the project folder with the first compose file at its top, so that relative paths
