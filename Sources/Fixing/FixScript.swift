@@ -184,7 +184,7 @@ package struct FixScript {
   /// Prose as comment lines; a line break of the input cannot end the comment.
   private static func comment(_ text: String, indent: String = "") -> [String] {
     var lines = ["#" + indent]
-    for word in text.split(whereSeparator: \.isWhitespace) {
+    for word in Placeholder.masking(text).text.split(whereSeparator: \.isWhitespace) {
       if lines[lines.count - 1].count + word.count >= width { lines.append("#   ") }
       lines[lines.count - 1] += " " + word
     }

@@ -47,7 +47,9 @@ extension SecretScanner {
   /// The word after an option, unless it is the next option, a path or prose:
   /// `use --password to give one`.
   func optionValue(after end: Int, kind: SecretKind) -> SecretSpan? {
-    guard let word = words(after: end, max: 1).first, !SecretValues.isPath(bytes[word]) else {
+    guard let word = words(after: end, max: 1).first, !SecretValues.isPath(bytes[word]),
+      !ReadableText.isSourceLocation(bytes[word])
+    else {
       return nil
     }
     let isQuoted = bytes.at(word.lowerBound - 1).isQuote

@@ -22,8 +22,9 @@ import Testing
       "map $host $ok {\n  \"maple-otter\" 1;\n}"
     ),
     ("restored authorized/6ekGpfpXOU50 on node2", "restored author/6ekGpfpXOU50 on node2"),
-    ("Token on node1 (6ekGpfpXOU50)", "Token on node1 (531 bytes of objects in 6ekGpfpXOU50)"),
+    ("Token on node1 (try 6ekGpfpXOU50)", "Token on node1 (531 bytes of objects in 6ekGpfpXOU50)"),
     ("ines:{PLAIN}otter::", "ines:{PLAIN}${WORD}"),
+    ("requirepass, otter:2", "requirepass, redis.conf:2"),
     ("tool -c Xk29fjqL7w", "tr -c A-Za-z0-9"),
     ("TOKEN_PROD=redis", "TOKEN_CACHE=redis"),
     ("TOKEN_CACHE=Xk29fjqL7w", "TOKEN_REGION=eu-west-1"),
