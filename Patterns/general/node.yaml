@@ -52,6 +52,7 @@ rules:
       - 'Cannot find package ''{module}'' imported from'
     unless:
       - 'Cannot find module ''/'
+      - 'Cannot find module ''node:'
     source: 'Node.js'
     examples:
       match:
@@ -59,6 +60,12 @@ rules:
         - 'Error [ERR_MODULE_NOT_FOUND]: Cannot find package ''express'' imported from /app/server.js'
       no-match:
         - 'npm notice New minor version of npm available!'
+
+  - match: ["Error: Cannot find module 'node:{}'", 'No such built-in module: node:{}']
+    class: module-missing
+    title: 'This Node.js is too old for a built-in module'
+    fix: Use an image with a newer Node.js.
+    source: Node.js
 
   - id: node/native-module
     title: 'A native module was built for another platform or Node.js'

@@ -112,6 +112,9 @@ rules:
   - match: 'Elasticsearch built-in security features are not enabled'
     role: noise
     meaning: A hint; it runs without login.
+  - match: 'Unable to lock JVM Memory: error=12, reason=Cannot allocate memory'
+    role: noise
+    meaning: The limit memlock is too low, and no memory is lacking. If that stops the node, a bootstrap check says so.
   - match: 'unable to install syscall filter'
     role: noise
     meaning: Ordinary in some containers; it runs.

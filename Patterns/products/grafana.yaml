@@ -88,8 +88,8 @@ rules:
     meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
   - role: noise
     match:
-      - "can't read alert notification provisioning files from directory{}no such file or directory"
-      - "no such file or directory{}can't read alert notification provisioning files from directory"
+      - "can't read alert{} provisioning files from directory{}no such file or directory"
+      - "no such file or directory{}can't read alert{} provisioning files from directory"
     meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
   - role: noise
     match:

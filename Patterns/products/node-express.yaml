@@ -7,6 +7,11 @@ rules:
     meaning: The program or one of its packages is not in the image, or a bind mount hides node_modules.
     fix: Run npm install in the image. If the code is mounted, add the volume /app/node_modules so that the packages of the image stay visible.
     source: seen in public reports
+  - match: "Error: Cannot find module 'node:{}'"
+    class: module-missing
+    meaning: The module is built into newer versions of Node.js, and cannot be installed.
+    fix: Use an image with a newer Node.js.
+    source: seen in public reports
   - match: 'getaddrinfo ENOTFOUND {host}'
     class: name-not-resolved
     any-program: true

@@ -411,7 +411,7 @@ rules:
         meaning: The data folder was written by another major version than the one of this image; the DETAIL line names both.
         fix: Put the old major version back in the image tag, dump with pg_dumpall, then load the dump into the new version on a fresh volume; deleting the volume instead loses all data.
         source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; PostgreSQL manual, Upgrading a PostgreSQL Cluster
-      - 'these Docker images are configured to store database data in a'
+      - 'in {layout:int}+, these Docker images are configured to store database data in a'
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:

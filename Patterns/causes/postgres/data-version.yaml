@@ -29,8 +29,10 @@ remedy:
       set: {image: '{postgres.old-image}'}
       of: postgres
       otherwise:
-        do: 'Check which version created the data, and set the image to that major version'
-        command: "{postgres.run:sh} -c 'cat /dev/null $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
+        - do: 'Check which version created the data, and set the image to it. If there is no data yet, mount the volume at /var/lib/postgresql, as {found.layout} and later need'
+          command: &version "{postgres.run:sh} -c 'cat /dev/null $(find /var/lib/postgresql -name PG_VERSION | head -1)'"
+        - do: 'Check which version created the data, and set the image to that major version'
+          command: *version
     - do: 'Recreate the container; the volume is kept'
       operation: recreate
       of: postgres

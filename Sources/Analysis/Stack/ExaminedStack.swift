@@ -63,6 +63,19 @@ struct ExaminedStack {
     let outdated = model.mismatches.ofRunning.compactMap(\.finding)
     findings.merge(FindingSet(misplaced))
     findings.merge(FindingSet(outdated))
+    if inspections.isEmpty { findings.merge(FindingSet(model.services.compactMap(hidingMount))) }
     return findings
+  }
+
+  /// The mount of a service's build context, where no container shows its working folder.
+  private static func hidingMount(of service: ComposeService) -> Finding? {
+    guard let context = service.build?.context,
+      let mount = service.volumes.first(where: { $0.kind == .bind && $0.source == context })
+    else { return nil }
+    return Finding(
+      id: "container/mount-over-workdir", kind: .compose, severity: .neutral,
+      title: "This hides what the build put there", subject: .service(service.name),
+      samples: [mount.origin.evidence(text: "- \(context):\(mount.target)")],
+      values: ["value": [mount.target], "marked": [mount.target]])
   }
 }
