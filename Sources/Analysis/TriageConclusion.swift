@@ -62,7 +62,7 @@ package struct TriageConclusion {
     -> AssessedFindings
   {
     let (evidence, engine) = (stack.evidence, stack.evidence.engine)
-    var assessed = AssessedFindings(stack.findings, timelines, health, ServicePlaces(stack))
+    var assessed = AssessedFindings(stack.findings, timelines, health, stack.places)
     assessed.addDerived { findings in
       let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)

@@ -1,5 +1,5 @@
 import Basics
-import Findings
+package import Findings
 
 /// The search for what a program lacks, which by its nature is not in the files as it is named.
 extension PlaceSearch {
@@ -60,6 +60,15 @@ extension PlaceSearch {
       }
     }
     return []
+  }
+
+  /// The line that makes the service listen on a port which nothing else in the stack names.
+  package func unusedPort(among ports: Set<Int>) -> Place? {
+    let hits = ports.map { port in
+      index.hits(of: "\(port)").filter { !$0.line.isComment && $0.text == "\(port)" }
+    }.filter { $0.count == 1 && $0[0].line.owner == .service }.joined()
+    guard hits.count == 1, let hit = hits.first else { return nil }
+    return hit.line.place(hit.text, "\(service) has the port \(hit.text) from \(hit.line.location)")
   }
 
   /// The mount that holds a path of the error, or that puts a missing file elsewhere.

@@ -12,6 +12,7 @@ struct ExaminedStack {
   let evidence: StackEvidence
   let pass: LogPass
   let model: Stack
+  let places: ServicePlaces
   /// The product analyzer, once it has chosen its cluster.
   let product: any ProductAnalyzer
   let findings: FindingSet
@@ -25,6 +26,7 @@ struct ExaminedStack {
     let logged = pass.matcher.findings
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
     model = evidence.model(logged: logged, logs: pass.logs)
+    places = ServicePlaces(model, evidence)
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
       stated: Self.stateFindings(evidence, model, knowledge.library))

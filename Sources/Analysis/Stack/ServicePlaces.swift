@@ -1,6 +1,8 @@
 import Basics
 import ComposeFile
+import Diagnosis
 import Docker
+import Findings
 import Places
 import Remedies
 import StackModel
@@ -22,11 +24,12 @@ struct ServicePlaces {
     "environment", "command", "entrypoint", "labels", "volumes", "user", "working_dir",
   ]
 
-  init(_ stack: ExaminedStack) {
-    (model, engine) = (stack.model, stack.evidence.engine)
-    secretFiles = Set(ProjectFile.all(of: model.project, paths: stack.evidence.paths).filter(\.isSecret).map(\.path))
+  init(_ model: Stack, _ evidence: StackEvidence) {
+    (self.model, engine) = (model, evidence.engine)
+    secretFiles = Set(
+      ProjectFile.all(of: model.project, paths: evidence.paths).filter(\.isSecret).map(\.path))
     text = ProjectText(
-      model.project, paths: stack.evidence.paths, readFile: stack.evidence.readFile)
+      model.project, paths: evidence.paths, readFile: evidence.readFile)
   }
 
   /// Nil for a service that the compose files do not have.
@@ -75,6 +78,17 @@ struct ServicePlaces {
     let program = service.commandWords.prefix(1).filter { $0.first?.isLetter == true }
     settings.ordinaryWords = Set([name] + program)
     return PlaceSearch(service: name, settings)
+  }
+
+  /// Where the server's port is set, for a cause about a closed port: either side may be wrong.
+  func facts(on cause: CauseScore) -> [String] {
+    let mismatch = cause.mismatch.map { model.mismatches.ofSettings[$0] }
+    let isClosed =
+      mismatch?.kind == .port || cause.supporting.contains("check/published-port-closed")
+    guard isClosed, let server = mismatch?.server ?? cause.service,
+      let place = search(of: server)?.unusedPort(among: model.directory.observedPorts(of: server))
+    else { return [] }
+    return [place.note]
   }
 
   /// The variables in the environment and the command, unless the container has other values.

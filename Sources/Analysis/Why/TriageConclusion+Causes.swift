@@ -28,6 +28,9 @@ extension TriageConclusion {
     }
     var findings = assessed.all
     findings.merge(FindingSet(diagnosis.ownFindings))
+    for (index, cause) in diagnosis.causes.enumerated() {
+      diagnosis.entries[index].score.facts += stack.places.facts(on: cause)
+    }
     diagnosis.risks += assessed.ignoredSettings
     let decisive = Self.decisive(assessed, for: diagnosis)
     return ExplainedStack(
