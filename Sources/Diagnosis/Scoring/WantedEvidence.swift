@@ -1,3 +1,4 @@
+import StackModel
 import Findings
 import Health
 
