@@ -20,7 +20,9 @@ struct RecentChanges {
 
   func all(in report: TriageReport) -> [RecentChange] {
     guard !report.assessment.incidents.isEmpty else {
-      let known = difference.changes.map(\.shown).filter { $0.workedUntil != nil }
+      let known = difference.changes.filter { $0.hold != .writtenByProgram }.map(\.shown).filter {
+        $0.workedUntil != nil
+      }
       let sorted = known.sorted {
         ($0.hasWorkedSince ? 0 : 1, $0.time) > ($1.hasWorkedSince ? 0 : 1, $1.time)
       }

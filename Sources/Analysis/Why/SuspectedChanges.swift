@@ -1,3 +1,4 @@
+import ComposeFile
 import Basics
 import Diagnosis
 import Docker
@@ -96,7 +97,9 @@ struct SuspectedChanges: CauseSource {
       let hasLasted =
         change.isProven && departure(of: root) == nil
         || shown.hasWorkedSince && onset?.seconds(since: change.effective) ?? 0 > Self.maxDelay
-      if isRelated, !hasLasted { suspect.link = isNamed ? .named : isLater ? nil : .followsChange }
+      if isRelated, !hasLasted, isNamed || change.hold != .writtenByProgram {
+        suspect.link = isNamed ? .named : isLater ? nil : .followsChange
+      }
       return suspect
     }
     let ranked = all.sorted { ($0.rank, $0.change.shown.time) > ($1.rank, $1.change.shown.time) }
@@ -153,7 +156,7 @@ struct SuspectedChanges: CauseSource {
     // From the end, so that the lines above keep their numbers.
     for change in changes.sorted(by: { $0.undo?.start ?? 0 > $1.undo?.start ?? 0 }) {
       let path = change.shown.name
-      guard let undo = change.undo,
+      guard let undo = change.undo, ProjectPath.joined("", path) == path,
         stack.workspace?.isLive == true || !Placeholder.occurs(in: undo.former),
         let edited = (files[path] ?? stack.evidence.editableFile(path)).flatMap(undo.applied)
       else { return nil }

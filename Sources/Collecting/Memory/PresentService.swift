@@ -105,7 +105,7 @@ struct PresentService {
       guard isTaken else { return [] }
       if let former = former(file) { return self.changes(in: file, since: former, good) }
       let isNew = file.role == .mounted && file.saved > good?.lastSeen ?? file.saved
-      return isNew ? [change(file, hold: .wholeFile)] : []
+      return isNew ? [change(file, hold: hold(file) ?? .wholeFile)] : []
     }
     guard let good else { return changes }
     for path in good.files.keys.sorted() where survey.folder.timeOfSaving(path) == nil {
@@ -158,8 +158,10 @@ struct PresentService {
   private func hold(_ file: Workspace.File) -> Difference.Hold? {
     if file.role == .built || ServiceFiles.isSourceCode(file.path) { return .source }
     let isSetting = ServiceFiles.isWrittenByHand(file.path) || !file.path.contains(".")
-    return ServiceFiles.isWritable(file.path, in: survey.project)
-      && (file.saved > started || !isSetting) ? .writtenByProgram : nil
+    let isAlone = service.volumes.contains { $0.projectSource == file.path }
+    let isByUser = isSetting && (isAlone || file.saved <= started)
+    return !isByUser && ServiceFiles.isWritable(file.path, in: survey.project)
+      ? .writtenByProgram : nil
   }
 
   private func hold(of settings: Set<String>, _ good: GoodState?) -> Difference.Hold? {

@@ -100,7 +100,12 @@ struct StackMemory: Sendable {
     for var change in changes {
       change.isProven = same?.isProven ?? false
       change.shown.workedUntil = before.lastSeen
-      change.shown.hasWorkedSince = change.isProven || state.isProven
+      // A service that is down now may have worked long with the change.
+      let late = service.log.filter {
+        $0.time.seconds(since: change.effective) > Self.trialSeconds.proven
+      }
+      change.shown.hasWorkedSince =
+        change.isProven || state.isProven || late.contains(where: \.isSuccess)
       difference.changes.append(change)
     }
   }
@@ -114,7 +119,7 @@ struct StackMemory: Sendable {
     -> Difference.Departure?
   {
     let recent = difference.changes.filter {
-      $0.shown.workedUntil != nil
+      $0.shown.workedUntil != nil && $0.hold != .writtenByProgram
         && Self.isOnTrial(since: $0.effective, isProven: $0.shown.hasWorkedSince, now)
     }
     guard let changed = recent.map(\.shown.time).min() else { return nil }

@@ -32,7 +32,10 @@ struct FixOutline {
     let characters = steps.map(\.action.count).reduce(0, +)
     needed = steps.count <= Self.maxSteps && characters <= Self.maxActionCharacters ? steps : nil
     let rows = Self.changes(in: remedy.patch ?? "")
-    if FileExcerpt.showsAllEdits(of: remedy) {
+    if !remedy.takenBack.isEmpty {
+      // The changed lines stand above the fix.
+      edits = .listed([])
+    } else if FileExcerpt.showsAllEdits(of: remedy) {
       edits = .marked
     } else {
       edits = rows.count <= Self.maxDiffLines ? .listed(rows) : .tooLong
@@ -50,7 +53,7 @@ struct FixOutline {
         let parts = step.task.split(separator: ". ", maxSplits: 1).map(String.init)
         step.task = (parts.prefix(1).map { $0 + ", as marked" } + parts.dropFirst()).joined(
           separator: ". ")
-      } else if diff.isEmpty || step.kind != .edit {
+      } else if diff.isEmpty && remedy.takenBack.isEmpty || step.kind != .edit {
         step.task += ": apply the diff"
       }
       return step

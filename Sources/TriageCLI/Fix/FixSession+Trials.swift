@@ -21,7 +21,9 @@ extension FixSession {
       }
       if number > 0 {
         for change in diagnosis.changes where planned.takenBack.contains(change.place) {
-          for line in change.lines { printLine("  \(line.isAdded ? "-" : "+") \(line.text)") }
+          for line in change.lines {
+            printLine("  \(line.isAdded ? "-" : "+") \(redactor.redact(line.text))")
+          }
         }
         guard try isAgreed(planned, site) else { break }
         // The last trial may have replaced containers.

@@ -14,8 +14,6 @@ final class MadeProject {
   let path: String
   /// Whether runs have a state folder.
   var remembers = false
-  /// The mounts of the next containers, as objects of JSON.
-  var mounts = ""
   private var idSuffix = ""
 
   var statePath: String { root.path + "/state" }

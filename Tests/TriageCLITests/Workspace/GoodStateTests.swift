@@ -76,8 +76,10 @@ import Testing
   ])
   func aChangeThatConcernsDataIsOnlyShown(old: String, new: String, reason: String) throws {
     try project.save("compose.yaml", Self.compose.replacing(old, with: new) + "\n", at: 197)
-    project.mounts = #"{"Type":"bind","Source":"/srv/new","Destination":"/data","RW":true}"#
-    try deploy("red", "red")
+    project.removeContainers()
+    try project.add(
+      "api", exit: 1, mount: #"{"Type":"bind","Source":"/srv/new","Destination":"/data","RW":true}"#
+    )
     let report = project.report()
     #expect(report.contains(reason) && !report.contains("Take back"), "\(report)")
   }
