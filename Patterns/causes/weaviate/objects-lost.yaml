@@ -1,5 +1,7 @@
 title: Some objects are lost
 explanation:
+  - when: [weaviate/repair-with-loss]
+    text: The journal of a repair names data that did not reach the cluster.
   - when: [weaviate/shards-emptied]
     text: A node started with an empty volume, and some of its shards had no replica.
   - when: [weaviate/api/objects-lost]
@@ -14,9 +16,10 @@ applies-to: weaviate
 evidence:
   - {finding: weaviate/api/objects-lost, decisive: true}
   - {finding: weaviate/shards-emptied, decisive: true}
+  - {finding: weaviate/repair-with-loss, decisive: true}
   - {finding: weaviate/downgrade-reverted, counts: 2}
 requires:
-  - [weaviate/api/objects-lost, weaviate/shards-emptied]
+  - [weaviate/api/objects-lost, weaviate/shards-emptied, weaviate/repair-with-loss]
   - [weaviate/api/objects-lost, weaviate/api/whole]
 risk-when:
   - finding: weaviate/shards-emptied
@@ -38,5 +41,5 @@ remedy:
       command: '{cluster:verify}'
       otherwise: []
     - do: Then, or to accept the loss, pass --ignore weaviate/objects-lost
-      when: [weaviate/shards-emptied]
+      unless: [weaviate/api/objects-lost]
 source: a downgrade from 1.39.0 to 1.27.27 and back on three live nodes

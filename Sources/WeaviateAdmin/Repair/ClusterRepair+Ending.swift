@@ -14,7 +14,7 @@ extension ClusterRepair {
       return []
     }
     let (filled, names) = (Set(stored.map(\.path)), Set(nodes.compactMap(\.name)))
-    return try sharded.compactMap { collection -> ShardLoss? in
+    let found = try sharded.compactMap { collection -> ShardLoss? in
       let holders = try placement(of: collection, on: nodes[0]).holders
       let folder = collection.name.lowercased()
       // A holder that is none of these nodes has files that were not listed.
@@ -24,7 +24,11 @@ extension ClusterRepair {
       return ShardLoss(
         collection: collection.name, empty: empty, total: holders.count,
         objects: check.counts[collection.name] ?? 0)
-    }.filter(\.isLikely)
+    }
+    for loss in found where !loss.isLikely {
+      check.unseen.insert("whether the empty shards of \(loss.collection) ever held objects")
+    }
+    return found.filter(\.isLikely)
   }
 
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.

@@ -24,11 +24,11 @@ package struct RepairJournal: Equatable, Sendable {
   /// The collections that the user accepts with the settings they have in the cluster.
   var accepted: [String] = []
   /// The containers that the repair stopped and has to start again, each with its service.
-  package var clients: [String: String] = [:]
+  var clients: [String: String] = [:]
   /// The collections whose async replication the repair switched on.
   var switchedOn: [String] = []
   /// What is lost, or may be, each as a sentence.
-  var losses: [String] = []
+  package var losses: [String] = []
   /// The collections that the user leaves in the old data.
   var left: [String] = []
   /// The number of voters in the cluster that is kept; nil if unknown.

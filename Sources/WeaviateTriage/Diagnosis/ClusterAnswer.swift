@@ -21,8 +21,10 @@ struct ClusterAnswer {
   init() {}
 
   init(_ found: FindingSet, _ cluster: ClusterView) {
-    losses = ["weaviate/api/shards-never-stored", "weaviate/shards-emptied"]
-      .flatMap { found.all($0) }.flatMap { $0.values["loss"] ?? [] }
+    losses = [
+      "weaviate/api/shards-never-stored", "weaviate/shards-emptied", "weaviate/repair-with-loss",
+    ]
+    .flatMap { found.all($0) }.flatMap { $0.values["loss"] ?? [] }
     func hint(_ id: String) -> [String] { found.all(id).flatMap { $0.values["hint"] ?? [] } }
     let isEmpty = !found.all("weaviate/api/holds-nothing").isEmpty
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")

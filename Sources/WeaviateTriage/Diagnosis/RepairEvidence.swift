@@ -3,10 +3,10 @@ import Findings
 package import Weaviate
 import WeaviateAdmin
 
-/// What the journal of a split's repair tells the diagnosis.
+/// What the journal of a repair tells the diagnosis.
 package struct RepairEvidence: Sendable {
   private let journal: RepairJournal
-  private let source: String
+  private let saved: SavedResponse
 
   static let causeID: String = "weaviate/repair-unfinished"
 
@@ -19,17 +19,17 @@ package struct RepairEvidence: Sendable {
       .map { SavedResponse(repair: $0.progress, service: service, source: path) }
   }
 
-  /// Nil unless the responses have a repair that set data aside.
+  /// Nil unless the responses have a journal.
   init?(_ responses: [SavedResponse]) {
     guard let saved = responses.first(where: { $0.request == .repair }),
-      let journal = RepairJournal(String(decoding: saved.body, as: UTF8.self)),
-      !journal.aside.isEmpty, journal.stage != .none
+      let journal = RepairJournal(String(decoding: saved.body, as: UTF8.self))
     else { return nil }
-    (self.journal, source) = (journal, saved.source)
+    (self.journal, self.saved) = (journal, saved)
   }
 
-  /// How far an open repair has come, as a sentence; nil for a finished one.
+  /// How far the open repair of a split has come, as a sentence; nil without one.
   var progress: String? {
+    guard !journal.aside.isEmpty else { return nil }
     let data = "The data of \(journal.aside.joined(separator: ", "))"
     return switch journal.stage {
     case .none, .finished: nil
@@ -40,7 +40,7 @@ package struct RepairEvidence: Sendable {
     }
   }
 
-  /// The findings with those of an open repair, and without losses that are its own work.
+  /// The findings with those of the journal, and without the empty starts that the repair made.
   func applied(to found: FindingSet) -> FindingSet {
     var all = found.all.filter { finding in
       guard finding.id == "weaviate/shards-emptied", journal.aside.contains(finding.service ?? "")
@@ -48,18 +48,21 @@ package struct RepairEvidence: Sendable {
       let start = found.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?.last
       return (start?.nanoseconds ?? 0) / 1_000_000_000 > Int64(journal.ended ?? .max)
     }
-    guard let progress else { return FindingSet(all) }
-    all.append(
-      Finding(
-        id: "weaviate/repair-open", kind: .api, severity: .error, title: "A repair is open",
-        subject: .service(journal.aside[0]),
-        samples: [Evidence(source: source, text: progress)], values: ["progress": [progress]]))
-    if journal.isShared {
-      let title = "Before the repair, separate clusters had collections of the same name"
+    func add(_ id: String, _ severity: Severity, _ title: String, _ values: [String: [String]]) {
       all.append(
         Finding(
-          id: "weaviate/repair-of-shared", kind: .api, severity: .neutral, title: title,
-          samples: [Evidence(source: source, text: title)]))
+          id: id, kind: .api, severity: severity, title: title, subject: .service(saved.service),
+          samples: [Evidence(source: saved.source, text: title)], values: values))
+    }
+    if let progress {
+      add("weaviate/repair-open", .error, "A repair is open", ["progress": [progress]])
+      if journal.isShared {
+        add("weaviate/repair-of-shared", .neutral, "The old clusters shared a collection", [:])
+      }
+    } else if !journal.losses.isEmpty {
+      let losses: [String] = journal.losses.prefix(5).map { "The repair noted: \($0.prefix(300))." }
+      add(
+        "weaviate/repair-with-loss", .warning, "A repair could not keep all data", ["loss": losses])
     }
     return FindingSet(all)
   }
@@ -70,7 +73,7 @@ package struct RepairEvidence: Sendable {
   func kept(of services: [String], _ cluster: ClusterView, _ found: FindingSet) -> (
     services: [String], majority: Int
   )? {
-    guard journal.isOpen else { return nil }
+    guard progress != nil else { return nil }
     let kept = services.filter { !journal.aside.contains($0) }
     func names(_ service: String) -> Set<String>? {
       cluster.view(ofService: service)?.localCollections
