@@ -12,22 +12,28 @@ package enum MemoryKeeper {
   /// Analyses one project, or all, from time to time until the program ends.
   package static func start(project: String?, _ source: LiveEvidence, _ knowledge: TriageKnowledge)
   {
-    let (environment, key, usesKeys) = (source.environment, source.bearer, source.usesContainerKeys)
-    guard MemoryStore.active(environment) != nil else { return }
+    guard MemoryStore.active(source.environment) != nil else { return }
     Threads.detach { [program = source.program] in
       Poller.sleep(seconds: seconds.first)
       while true {
         let listed = ListedContainer.list((try? program.query(.list(ContainerChoice()))) ?? [])
         let names = Set(listed.filter { $0.status == "running" }.compactMap(\.project))
         for name in names.filter({ $0 == project ?? $0 }).sorted().prefix(maxProjects) {
-          guard var stack = try? RunningStack(named: name, environment) else { continue }
-          stack.logLimit = 1 << 20
-          _ = try? knowledge.analyze(
-            [.collected(stack.using(key: key, usesContainerKeys: usesKeys).collect())],
-            AnalysisOptions(), product: WeaviateAnalyzer())
+          _ = source.analysis(ofProject: name, knowledge)
         }
         Poller.sleep(seconds: seconds.later)
       }
     }
+  }
+}
+
+extension LiveEvidence {
+  /// Analyses a project with its folder and its newest lines; nil if the engine does not have it.
+  package func analysis(ofProject name: String, _ knowledge: TriageKnowledge) -> BundleReading? {
+    guard var stack = try? RunningStack(named: name, environment) else { return nil }
+    stack.logLimit = 1 << 20
+    return try? knowledge.analyze(
+      [.collected(stack.using(key: bearer, usesContainerKeys: usesContainerKeys).collect())],
+      AnalysisOptions(), product: WeaviateAnalyzer())
   }
 }

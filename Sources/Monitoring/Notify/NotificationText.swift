@@ -13,6 +13,12 @@ struct NotificationText {
   /// The bytes of one line; five of them fit into a push message.
   private static let maxLineBytes = 300
 
+  /// Hides the secrets of a report as a whole, since a line of a file alone may not show one.
+  mutating func redacted(_ report: TriageReport) -> TriageReport {
+    redactor.keep(report.meaningfulNames)
+    return report.redacted(by: &redactor)
+  }
+
   /// The incident that begins in a service.
   func trouble(of status: ServiceStatus, in project: String, _ report: TriageReport)
     -> StackCondition.Trouble

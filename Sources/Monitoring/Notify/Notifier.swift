@@ -1,3 +1,4 @@
+import Analysis
 import Collecting
 import Docker
 import Findings
@@ -16,6 +17,10 @@ final class Notifier {
   private let began = ContinuousClock.now
   private let startTime = Double(Timestamp.systemTime.nanoseconds) / 1e9
   private let delivery = BackgroundReading<String?>()
+  private let analyzeProject: @Sendable (String) -> BundleReading?
+  private let writing = BackgroundReading<[String]>()
+  /// The messages that are due, the oldest first, until they are in the outbox.
+  private var drafts: [MessageDraft] = []
   private var tracker: IncidentTracker
   private var outbox: Outbox
   private var saved: NotifierState?
@@ -28,12 +33,17 @@ final class Notifier {
   /// For how long one such event counts as a deployment; diagnoses are at most as far apart.
   private static let deploymentSeconds = 5.0
 
-  init?(_ options: WatchOptions, source: LiveEvidence, note: @escaping (String) -> Void) {
+  init?(
+    _ options: WatchOptions, _ knowledge: TriageKnowledge, source: LiveEvidence,
+    note: @escaping (String) -> Void
+  ) {
     guard let line = options.notifyCommand else { return nil }
     command = NotifyCommand(line, environment: source.environment)
     host = options.readsInput ? Machine.hostName : source.hostName
     path = NotifierState.path(options, source.environment)
     self.note = note
+    let mayLook = !options.readsInput && options.names.isEmpty && options.queriesNodes
+    analyzeProject = { mayLook && !$0.isEmpty ? source.analysis(ofProject: $0, knowledge) : nil }
     let state = NotifierState.read(path)
     tracker = IncidentTracker(
       settleTime: options.settleTime, announced: state.announced, openings: state.openings ?? [:],
@@ -51,13 +61,10 @@ final class Notifier {
   func take(_ report: TriageReport, containers: [ContainerInspection], _ redactor: Redactor?) {
     guard !isEngineLost else { return }
     deployments = deployments.filter { now - $0.value <= Self.deploymentSeconds }
-    // A line of a file is hidden as in any report.
-    var redactor = redactor ?? Redactor()
-    redactor.keep(report.meaningfulNames)
-    let report = report.redacted(by: &redactor)
+    var text = NotificationText(host: host, redactor: redactor ?? Redactor())
+    let report = text.redacted(report)
     condition = StackCondition(
-      report, containers: containers, deployed: Set(deployments.keys),
-      NotificationText(host: host, redactor: redactor))
+      report, containers: containers, deployed: Set(deployments.keys), text)
   }
 
   func engineIsLost(_ reason: String) {
@@ -75,7 +82,16 @@ final class Notifier {
 
   /// Queues the messages that are due, and starts or completes a delivery; it does not wait.
   func poll() {
-    for event in tracker.take(condition, at: now) { outbox.add(message(of: event)) }
+    let wasWriting = !drafts.isEmpty
+    drafts += tracker.take(condition, at: now).map(draft)
+    let written = writing.take()
+    for text in written ?? [] { outbox.add(text) }
+    drafts.removeFirst(written?.count ?? 0)
+    if !drafts.isEmpty, !wasWriting || written != nil {
+      _ = writing.begin { [drafts, host, analyzeProject] in
+        MessageDraft.texts(of: drafts, host: host, analyzeProject)
+      }
+    }
     takeResult()
     if let text = outbox.begin(at: now) { _ = delivery.begin { [command] in command.send(text) } }
     save()
@@ -88,14 +104,17 @@ final class Notifier {
       takeResult()
     }
     save()
-    guard !outbox.messages.isEmpty else { return }
+    guard !outbox.messages.isEmpty || !drafts.isEmpty else { return }
     note("--notify: a message is not delivered; the next watch with these options sends it")
   }
 
-  private func message(of event: IncidentTracker.Event) -> String {
+  private func draft(of event: IncidentTracker.Event) -> MessageDraft {
     switch event {
-    case .trouble(let trouble): trouble.message
-    case .recovery(let recovery): NotificationText(host: host).recovery(recovery, in: condition)
+    case .trouble(let trouble):
+      let root = condition.services.first { $1.trouble == trouble && !trouble.isStop }
+      return MessageDraft(text: trouble.message, root: root.map { ($1.project, $0, trouble.cause) })
+    case .recovery(let recovery):
+      return MessageDraft(text: NotificationText(host: host).recovery(recovery, in: condition))
     }
   }
 
@@ -109,7 +128,8 @@ final class Notifier {
 
   private func save() {
     let state = NotifierState(
-      announced: tracker.announced, unsent: outbox.messages, openings: tracker.openings)
+      announced: tracker.announced, unsent: outbox.messages + drafts.map(\.text),
+      openings: tracker.openings)
     guard state != saved else { return }
     saved = state
     guard let problem = state.write(to: path), !hasReportedState else { return }

@@ -78,19 +78,20 @@ package final class PipeWatch: Sendable {
   private func follow(_ project: String) {
     var options = WatchOptions()
     options.choice = ContainerChoice(project: project)
-    var (seen, due): ([String], ContinuousClock.Instant?) = ([], nil)
+    var (seen, due): ([String], ContinuousClock.Instant) = ([], .now)
     func answer() {
       let start = ContinuousClock.now
       let reading = analyzeProject()
       if let reading { showIfNew(reading) }
       if seen.isEmpty { seen = reading?.outcome.gist ?? [] }
-      // The two may see a change at different times. Looking again takes a tenth of the time.
-      due = reading?.outcome.gist == seen ? nil : .now + max(.seconds(2), (.now - start) * 10)
+      // The two may see a change at different times, and only the analysis knows the good state.
+      let pause = Duration.seconds(reading?.outcome.gist == seen ? 20 : 2)
+      due = .now + max(pause, (.now - start) * 10)
     }
     shown.withLock { $0 = [] }
     answer()
     watch(options, until: { false }) { outcome in
-      guard outcome.gist != seen || due.map({ $0 <= .now }) == true else { return }
+      guard outcome.gist != seen || due <= .now else { return }
       seen = outcome.gist
       answer()
     }

@@ -94,7 +94,7 @@ package final class WatchSession {
     notifications = options.findingCommand.map {
       NotificationRunner($0, environment: source.environment)
     }
-    notifier = Notifier(options, source: source, note: display.note)
+    notifier = Notifier(options, knowledge, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
     logs.stampsArrivals = options.copiedInput == nil

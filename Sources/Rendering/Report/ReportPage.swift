@@ -30,7 +30,8 @@ struct ReportPage {
     // Beside known causes, the reader has no further lines to judge.
     let isSettled =
       !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause != nil }
-    if isWhole { sections += [decisiveLines, otherChanges, troubles, timeline] }
+    if isWhole || answer.faults.isEmpty { sections.append(otherChanges) }
+    if isWhole { sections += [decisiveLines, troubles, timeline] }
     if isWhole || !isSettled { sections += [unexplained, findingList] }
     if isWhole { sections.append(inputs) }
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
@@ -110,7 +111,8 @@ struct ReportPage {
   private var otherChanges: Section {
     let shown = answer.faults.prefix(Self.maxFaults).flatMap(\.changes)
     let changes = report.changes.filter { !shown.contains($0) }.flatMap(\.blocks)
-    return Section("Other changes", rank: .folded, anchor: "changes", changes)
+    return Section(
+      "Recent changes", rank: answer.faults.isEmpty ? .open : .folded, anchor: "changes", changes)
   }
 
   // MARK: The state

@@ -87,14 +87,14 @@ struct TerminalAnswer {
         details(of: step, outline, on: &page)
       }
     }
+    if !outline.showsCommands, let (sentence, rows) = outline.settings {
+      page.prose(sentence)
+      for row in rows { page.prose(row, indent: 4, hang: 6, style: .added) }
+    }
     if let fixCommand, canApply, remedy.isClusterRepair, remedy.obstacles.isEmpty {
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     guard !outline.showsCommands else { return }
-    if let (sentence, rows) = outline.settings {
-      page.prose(sentence)
-      for row in rows { page.prose(row, indent: 4, hang: 6, style: .added) }
-    }
     let what = outline.steps.isEmpty ? "The steps" : "The commands"
     if let fixCommand {
       page.line([("\(what):  ", .plain), (SanitizedText.line(fixCommand), .note)], indent: 2)

@@ -40,6 +40,15 @@ import Testing
     #expect(StackCondition.runsAfterOneCrash(status, [container]) == isOpen)
   }
 
+  @Test(arguments: [("api", true), ("db", false)])
+  func aDraftGivesWayOnlyToTheSameIncident(service: String, isReplaced: Bool) throws {
+    let path = Repository.root.appending(path: "samples/postgres-wrong-password").path()
+    let reading = try TriageKnowledge([:], adding: []).analyze([.path(path)], terminal: terminal)
+    let draft = MessageDraft(text: "draft", root: ("shop", service, ""))
+    #expect(
+      (MessageDraft.texts(of: [draft], host: "box") { _ in reading } != ["draft"]) == isReplaced)
+  }
+
   @Test func aHealthyStackHasNoMessage() throws {
     #expect(try messages(of: "healthy-cluster").isEmpty)
   }
