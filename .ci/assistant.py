@@ -111,7 +111,7 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
 
     same, again, other = await asyncio.gather(
         ask("file", "(?<=REDIS_PASSWORD=)<.*>", path=".env"),
-        ask("stack", "(?<=requirepass )<.*?>", "redis /data: .*owner", service="redis"),
+        ask("stack", "(?<=requirepass )<.*?>", "/data: .*owner", service="redis", patience=60),
         ask("file", "(?<=password = )<.*>", path="worker/login.conf"),
     )
     assert same == again != other, (same, again, other)

@@ -108,6 +108,8 @@ struct ToolTarget {
       FolderProject.isProject(operand) ? RunningStack(folder: operand, terminal.environment) : nil
     guard var running = stack ?? project else { return try answer(nil) }
     (running.allowsExec, running.acceptsUnstarted) = (call.options.has("--exec"), isDefault)
+    // An assistant cannot look for itself, so a busy host must not cut the checks short.
+    running.checkSeconds = 20
     let collected: CollectedStack
     do {
       collected = try running.collect(analysingBy: Background { knowledge })
