@@ -19,6 +19,7 @@ extension MCPTool {
   ) { call in
     try ToolTarget(call["target"], call).read { reading in
       var answer = ToolAnswer(sections: [report(reading)], budget: 2800)
+      answer.sections.append(fileLines(in: reading.report, missingFrom: answer.text))
       if let service = unexplainedService(in: reading.report.assessment) {
         answer.sections += [endOfRun(of: service, &reading)] + setUp(of: service, &reading)
       }
@@ -68,7 +69,27 @@ extension MCPTool {
         faults[faults.count - 1] += "\n" + line
       }
     }
-    return ToolAnswer.Section(items: faults, more: "call diagnose with one container as target")
+    return ToolAnswer.Section(
+      items: faults, more: "call diagnose with one container as target", hasPriority: true)
+  }
+
+  /// The marked and the changed lines that the short report has cut or left out.
+  private static func fileLines(in report: TriageReport, missingFrom shown: String)
+    -> ToolAnswer.Section
+  {
+    func isMissing(_ text: String) -> Bool {
+      text.contains { !$0.isWhitespace } && !shown.contains(text.trimming(while: \.isWhitespace))
+    }
+    let places = report.decisive.flatMap(\.places).filter { isMissing($0.text) }.map {
+      "\($0.file):\($0.line), named by the error: \($0.note)\n  | \($0.text)"
+    }
+    let changes = report.changes.filter { $0.lines.map(\.text).contains(where: isMissing) }.map {
+      "changed: \($0.sentence)"
+        + $0.lines.map { "\n  \($0.number) \($0.isAdded ? "+" : "-") \($0.text)" }.joined()
+    }
+    return .init(
+      title: "More lines of the project's files", items: (changes + places).distinct(),
+      more: "call file")
   }
 
   /// The verdict with what was observed, and no cause.

@@ -14,6 +14,8 @@ struct ToolAnswer {
     var keeps = End.first
     /// How to get what is left out.
     var more: String
+    /// Whether it takes its room before the others do.
+    var hasPriority = false
   }
 
   var sections: [Section] = []
@@ -53,8 +55,13 @@ struct ToolAnswer {
   /// Divides the budget evenly; what a short section does not need goes to the others.
   private func shares(of needs: [Int]) -> [Int] {
     var (shares, rest) = (needs, budget)
-    for (done, index) in needs.indices.sorted(by: { needs[$0] < needs[$1] }).enumerated() {
-      shares[index] = min(needs[index], rest / (needs.count - done))
+    for index in needs.indices where sections[index].hasPriority {
+      shares[index] = min(needs[index], rest * 2 / 3)
+      rest -= shares[index]
+    }
+    let others = needs.indices.filter { !sections[$0].hasPriority }.sorted { needs[$0] < needs[$1] }
+    for (done, index) in others.enumerated() {
+      shares[index] = min(needs[index], rest / (others.count - done))
       rest -= shares[index]
     }
     return shares
