@@ -1,3 +1,4 @@
+import StackModel
 @testable import Analysis
 import Docker
 import Findings
@@ -58,8 +59,10 @@ import Testing
       id: "failure/path-not-permitted", kind: .log, severity: .error, title: "",
       subject: .service("api"),
       values: ["fix": ["`chown {service} -R 472:0 /data`"], "data": ["/data"], "owner": ["472:0"]])
-    let values = ServiceOwner(engine: EngineRecords(inspections: .init([container])), project: nil)
-      .applied(to: finding).values
+    let values = ServiceOwner(
+      model: Stack(nil, engine: EngineRecords(inspections: .init([container])))
+    )
+    .applied(to: finding).values
     #expect(values["fix"] == ["`chown {service} -R \(owner) /data`"])
     #expect(values["owner"] == [owner])
   }
