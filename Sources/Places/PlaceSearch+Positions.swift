@@ -51,7 +51,7 @@ extension PlaceSearch {
         && abs($0.hit.line.number - position.line) <= Self.maxDistance
     }
     let blamed = here.first { $0.term.blame != nil } ?? (nearby.count == 1 ? nearby.first : nil)
-    if let match = blamed ?? (isAboutText ? here.first : nil) {
+    if let match = blamed ?? (isAboutText || !isCode ? here.first : nil) {
       var places = places(of: match, terms, complaint)
       if isAboutText, places.count == 1, !places[0].isWrong {
         (places[0].note, places[0].isWrong) = (whole.note, true)

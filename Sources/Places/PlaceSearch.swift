@@ -28,7 +28,9 @@ package struct PlaceSearch {
   package func places(of complaint: Complaint) -> [Place] {
     let own = terms(in: complaint.text)
     let around = complaint.context.flatMap(terms)
-    let blamed = around.filter { $0.isOffered || $0.weight >= Self.minWeight }
+    let blamed = around.filter {
+      $0.isOffered || $0.blame != nil || $0.weight >= Self.minWeight && !$0.isPath
+    }
     let searches: [() -> [Place]] = [
       { atPosition(complaint, own + around) },
       { ofUnsetVariable(complaint, own) },
@@ -88,13 +90,16 @@ package struct PlaceSearch {
   func matches(of term: Term, _ owner: SearchedSettings.Owner, _ complaint: Complaint) -> [Match] {
     // A message about a file's content names the file, and the line that names it too is right.
     guard !term.isOffered, file(at: String(term.text.prefix { $0 != ":" })) == nil,
+      !settings.mounts.contains(where: { $0.target == term.text }),
       let weight = weight(of: term, in: complaint)
     else { return [] }
     let mounts = Set(settings.mounts.map(\.line.location))
-    for word in [term.text] + term.pieces {
+    let isAtServer = index.hits(of: term.text).contains { $0.line.owner == .server }
+    for word in [term.text] + (isAtServer ? [] : term.pieces) {
       let hits = index.hits(of: word).filter { hit in
         hit.line.owner == owner && !hit.line.isComment && !mounts.contains(hit.line.location)
           && (term.isPath ? hit.isWholePath : hit.endsName)
+          && (!word.hasPrefix("/") || hit.line.text.contains(word))
           && (!hit.isInSecret || hit.followsURLMark)
       }
       let whole = hits.filter(\.isWholeName)
@@ -132,11 +137,13 @@ package struct PlaceSearch {
     let isRejected =
       complaint.mayBeOfSettings && hit.line.owner == .service
       && (blame == .rejected || isUnknownKey)
+      && (!match.term.text.contains("://") || hit.text.contains("://"))
     let note = isRejected ? "\(service) rejects this" : "the error names this"
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }
       .compactMap { $0.definition?.place($0.name, "its value is set here") }
-    let isSuspect = blame != nil || complaint.failureClass == .nameNotResolved
+    let isSuspect =
+      hit.line.owner == .service && (blame != nil || complaint.failureClass == .nameNotResolved)
     return (isSuspect ? respelled(place, hit, offered: terms.filter(\.isOffered)) : [place])
       + definitions
   }

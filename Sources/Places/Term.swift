@@ -57,7 +57,9 @@ struct Term {
       let phrase = following.prefix { !prose[index..<$0].contains(where: Wording.places.contains) }
       let object = phrase.first { words[$0].weight > 0 } ?? phrase.last ?? following.first
       let subject = (0..<index).suffix(4).last { isTerm[$0] }
-      for blamed in [object, followsSubject || object == nil ? subject : nil] {
+      // `"URL": unsupported scheme "x"` is about `x`, and `"x" is not allowed in "y"` about `x` too.
+      let hasOwnObject = phrase.contains { words[$0].isQuoted }
+      for blamed in [object, followsSubject && !hasOwnObject || object == nil ? subject : nil] {
         if let blamed, words[blamed].blame == nil { words[blamed].blame = blame }
       }
     }

@@ -106,6 +106,21 @@ private func places(
     #expect(places(error, in: text).isEmpty)
   }
 
+  @Test func theRejectedPartOfAnAddressIsMarked() {
+    let error = "Post \"htp://pager:9093/api\": unsupported protocol scheme \"htp\""
+    #expect(places(error, in: "target: pager:9093\nscheme: htp").map(\.line) == [2])
+  }
+
+  @Test func theFolderOfAStackFrameIsNoWord() {
+    #expect(places("it broke\nFile \"/shop/main.py\"", in: "run main:shop").isEmpty)
+  }
+
+  @Test func aPortThatNothingElseNamesIsFound() {
+    let search = PlaceSearch(service: "app", settings(["a.conf": "port 81\nadmin 90\nprobe :90"]))
+    #expect(search.unusedPort(among: [81, 90])?.line == 1)
+    #expect(search.unusedPort(among: [90]) == nil)
+  }
+
   @Test func aPasswordThatEqualsAWordIsNotGivenAway() {
     #expect(places("role \"orders\" does not exist", in: "password = orders").isEmpty)
   }

@@ -11,6 +11,9 @@ extension LogAnalysis {
 
   /// A line with the rest of its record, and with its neighbours among some other lines.
   func complaint(_ line: ClassifiedLine, among others: [ClassifiedLine] = []) -> Complaint {
+    // An excerpt may begin with the end of a trace that it has whole further down.
+    let line =
+      others.first { $0.messageText == line.messageText && $0.offset > line.offset } ?? line
     let record = line.candidate.messageText.split(separator: "\n", omittingEmptySubsequences: false)
       .dropFirst(max(0, line.offset - Self.maxDistance)).prefix(4 * Self.maxDistance)
     // A warning before an error is mostly one that every start logs.

@@ -67,6 +67,14 @@ package struct ServiceFailure: Sendable {
       guard found.first?.isWrong == true else { continue }
       (others, line, places) = ([line], analysis.classifier.classified(rival), found)
     }
+    if places.isEmpty, let meaning = line.knownError?.meaning {
+      // A rule may name the setting that the program only describes.
+      let names = meaning.split { " =,;".contains($0) }.filter { $0.contains("_") }
+      places = search.places(of: Complaint(names.map { "'\($0)'" }.joined(separator: " "))).filter {
+        !$0.isWrong
+      }
+      for index in places.indices { places[index].note = "this error depends on it" }
+    }
     guard let place = places.first, place.isWrong else { return }
     if Self.isName(place.marked), line.messageText.contains(place.marked) {
       let word = line.objects.first { $0.hasSuffix(place.marked) } ?? place.marked

@@ -25,7 +25,11 @@ enum PlaceEditor: Editor {
       }
       let start = stack.operation(
         isMounted ? .restart : .recreate(.named), on: stack[name] ?? DeployedService(name))
-      remedy.title = "Correct \(place.location)"
+      let isVariable =
+        ["$", "${"].contains { place.text.contains($0 + place.marked) } && !isMounted
+      remedy.title =
+        isVariable
+        ? "Set \(place.marked), which \(place.location) uses" : "Correct \(place.location)"
       remedy.steps = [
         Remedy.Step(remedy.title),
         Remedy.Step("\(isMounted ? "Restart" : "Recreate") \(name)", operations: [start]),
