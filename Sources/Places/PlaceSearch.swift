@@ -154,7 +154,9 @@ package struct PlaceSearch {
   ///
   /// Where one use stands against one, either may be the typing error, and both are shown.
   private func respelled(_ place: Place, _ hit: Hit, offered: [Term]) -> [Place] {
-    let valid = offered.filter { WordIndex.isNear($0.text.letters, hit.text.letters) }
+    let valid = offered.distinct(by: \.text).filter {
+      WordIndex.isNear($0.text.letters, hit.text.letters)
+    }
     if valid.count == 1 {
       return [corrected(place, hit, to: String(valid[0].text.drop { "-/".contains($0) }))]
     }

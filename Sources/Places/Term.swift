@@ -63,7 +63,7 @@ struct Term {
         if let blamed, words[blamed].blame == nil { words[blamed].blame = blame }
       }
     }
-    let terms = words.indices.filter { isTerm[$0] }.map { words[$0] }
+    let terms = words.indices.filter { isTerm[$0] || words[$0].isOffered }.map { words[$0] }
     return Array(terms.sorted { $0.weight > $1.weight }.distinct(by: \.text).prefix(maxTerms))
   }
 

@@ -52,7 +52,9 @@ enum Wording {
     }
     guard !ofRuntime.contains(next ?? "") else { return nil }
     let followsSubject = last == "is" || last == "" || next == "such" || word == "must"
-    if rejecting.contains(word) || word == "value" && next == "" {
+    if rejecting.contains(word) || word == "value" && next == ""
+      || word == "set" && words[..<index].suffix(2) == ["tried", "to"]
+    {
       return (.rejected, followsSubject)
     }
     return lacking.contains(word) ? (.missing, followsSubject) : nil

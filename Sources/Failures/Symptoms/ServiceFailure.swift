@@ -61,7 +61,8 @@ package struct ServiceFailure: Sendable {
   /// not, and shows its class without a rule.
   package mutating func locate(with search: PlaceSearch, isFailing: Bool) {
     places = search.places(of: analysis.complaint(line, among: ranked))
-    let rivals = namesOwnFault ? [] : ranked.filter(\.isError).prefix(Self.maxSearched)
+    let isSettled = namesOwnFault && line.failureClass != .settingInvalid
+    let rivals = isSettled ? [] : ranked.filter(\.isError).prefix(Self.maxSearched)
     for rival in rivals where places.isEmpty && rival.evidence != line.evidence {
       let found = search.places(of: analysis.complaint(rival, among: ranked))
       guard found.first?.isWrong == true else { continue }
