@@ -6,7 +6,7 @@ class: not-ready-yet
 evidence:
   - {finding: container/gave-up-before-peer, decisive: true}
   - {finding: container/gave-up-early, counts: 2}
-  - {finding: container/peer-came-up, counts: 2}
+  - container/peer-came-up
   - {finding: compose/depends-on-without-condition, counts: 0}
   - {finding: compose/no-restart-policy, counts: 0}
   - container/exited-nonzero

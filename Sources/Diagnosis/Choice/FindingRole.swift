@@ -11,7 +11,7 @@ enum FindingRole: String {
   /// A look at the running stack that shows a failure, even if no service complains.
   case proof
 
-  /// The findings of the engine that are not signs.
+  /// The findings of the engine whose level does not give their role; an error is a proof.
   fileprivate static let ofContainer: [String: FindingRole] = {
     let settings = [
       "shared-volume", "volume-handed-over", "variable-not-set", "memory-limit", "cpu-limit",
@@ -26,7 +26,7 @@ enum FindingRole: String {
     let proofs = [
       "container/published-port-on-loopback", "check/published-port-on-loopback",
       "check/published-port-closed", "check/data-not-writable", "check/disk-full",
-      "check/memory-used-up", "container/network-disconnected",
+      "check/memory-used-up",
     ]
     var roles: [String: FindingRole] = [:]
     for name in settings { roles["container/" + name] = .setting }
@@ -41,7 +41,8 @@ extension Finding {
     switch kind {
     case .compose: .setting
     case .api: .proof
-    case .container, .log: FindingRole.ofContainer[id] ?? .sign
+    case .log: FindingRole.ofContainer[id] ?? .sign
+    case .container: FindingRole.ofContainer[id] ?? (severity == .error ? .proof : .sign)
     }
   }
 
