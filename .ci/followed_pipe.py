@@ -127,7 +127,7 @@ def check_other_readers() -> None:
     for edit, is_own in ("", True), ("s/:[0-9][0-9]:/:61:/", False):
         result = shell(f'docker compose logs | sed "{edit}" | "$LOGTRIAGE"')
         assert ("compose.yaml:" in result.stdout) == is_own, result
-    result = shell('docker compose logs -f | timeout 8 "$LOGTRIAGE" --json')
+    result = shell('docker compose logs -f | timeout 10 "$LOGTRIAGE" --json')
     assert json.loads(result.stdout)["verdict"] == "faulty", result
     print("ok      a stranger's log stays alone, and a program gets one report at SIGTERM")
 

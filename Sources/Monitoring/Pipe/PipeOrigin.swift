@@ -31,7 +31,7 @@ package final class PipeOrigin: Sendable {
   private func name(writing sample: [UInt8]) -> String? {
     let program = DockerProgram(environment: environment)
     func ask(_ invocation: DockerInvocation) -> [UInt8] {
-      (try? program.query(invocation, seconds: 5)) ?? []
+      (try? program.query(invocation)) ?? []
     }
     let listed = ListedContainer.list(ask(.list(ContainerChoice())))
     guard let name = project.name(among: listed, environment) else { return nil }

@@ -19,7 +19,9 @@ package struct MarkdownRenderer: Sendable {
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    ReportPage(report, isWhole: isVerbose).document.markdown(budget: budget)
+    var page = ReportPage(report, isWhole: isVerbose)
+    page.listsAllFindings = false
+    return page.document.markdown(budget: budget)
   }
 }
 

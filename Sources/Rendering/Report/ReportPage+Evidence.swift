@@ -102,12 +102,14 @@ extension ReportPage {
 
   var findingList: Section {
     let listed = findings.all.filter {
-      isWhole || !findings.cited.contains($0.id) && $0.severity >= .warning
+      listsAllFindings || !findings.cited.contains($0.id) && $0.severity >= .warning
     }
     var quoted = quotedLocations
-    let items = listed.map { isWhole ? findings.entry($0) : findings.citation($0, quoted: &quoted) }
+    let items = listed.map {
+      listsAllFindings ? findings.entry($0) : findings.citation($0, quoted: &quoted)
+    }
     return Section(
-      isWhole ? "All findings" : "Other findings", rank: .folded, anchor: "findings",
+      listsAllFindings ? "All findings" : "Other findings", rank: .folded, anchor: "findings",
       [.list(.entries, items)])
   }
 

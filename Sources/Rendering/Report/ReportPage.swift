@@ -6,8 +6,10 @@ import ReportModel
 /// The whole report as a document, for `--verbose`, Markdown and HTML.
 struct ReportPage {
   let report: TriageReport
-  /// Whether it has every finding and input; a ticket has what its reader needs to act.
+  /// Whether it has every section; a ticket has what its reader needs to act.
   let isWhole: Bool
+  /// Whether it lists each finding with all samples; otherwise only the uncited problems.
+  var listsAllFindings = true
   let findings: FindingIndex
   let answer: Answer
 
@@ -229,8 +231,8 @@ extension StackIdentity {
   fileprivate var block: Block {
     let engine = engineVersion ?? (project == nil ? nil : "of unknown version")
     let facts: [Inline?] = [
-      project.map { "Project \(code: $0)" }, host.map { "host \(code: $0)" },
-      time.map { "state of \(Phrase.clock($0)) UTC" }, engine.map { "Docker \($0)" },
+      project.map { "Project \(code: $0)" }, host.map { "Host \(code: $0)" },
+      time.map { "State of \(Phrase.clock($0)) UTC" }, engine.map { "Docker \($0)" },
     ]
     let users = Dictionary(grouping: images.keys.sorted()) { images[$0] ?? "" }
     var list = users.sorted { $0.key < $1.key }.prefix(Self.maxImages).map {

@@ -69,7 +69,9 @@ struct PipeAnalysis: Sendable {
   /// The analysis of the folder's project; nil unless the pipe is proven to come from it.
   private func project(_ terminal: Terminal) -> BundleReading? {
     guard let stack, let name = origin?.provenName(),
-      var reading = try? command.reading(of: stack, terminal)
+      var reading = try? command.reading(of: stack, terminal),
+      // An engine that does not answer must not hide what the pipe shows.
+      !reading.outcome.containers.isEmpty, !reading.outcome.logs.isEmpty
     else { return nil }
     reading.outcome.report.notes.append(
       "Used the files and state of project \(name) too (off: --no-project).")

@@ -26,7 +26,7 @@ import Testing
     try #require(messages.count == 1)
     #expect(messages[0].hasPrefix("FAULTY  box: api "))
     for part in [
-      "[postgres/auth-failed]", "authentication failed", "\nplace: ", "\nfix: (danger: ",
+      "[postgres/auth-failed]", "authentication failed", "\nplace: ", "\nfix: ",
     ] {
       #expect(messages[0].contains(part), "\(messages[0])")
     }
@@ -47,6 +47,10 @@ import Testing
     let draft = MessageDraft(text: "draft", root: ("shop", service, ""))
     #expect(
       (MessageDraft.texts(of: [draft], host: "box") { _ in reading } != ["draft"]) == isReplaced)
+  }
+
+  @Test func aDangerousFixIsMarked() throws {
+    #expect(try messages(of: "async-replication-disabled").joined().contains("fix: (danger: "))
   }
 
   @Test func aHealthyStackHasNoMessage() throws {
