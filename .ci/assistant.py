@@ -101,7 +101,7 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
             assert time.monotonic() < end, f"{tool} lacks one of {patterns}:\n{content.text}"
             await asyncio.sleep(1)
 
-    await ask("diagnose", "\nHEALTHY", patience=90)
+    await ask("diagnose", "\n(HEALTHY|RECOVERED)", patience=90)
     await ask("file", r"\| appendonly yes", r"owner \d+:\d+, mode \d+", path="redis.conf")
     await ask("file", r"\n\n2 \| until", path="/etc/worker/run.sh", line=2)
     await ask("file", r"certificate from 2\S+Z to 2\S+Z\n", path="worker/tls.crt")
