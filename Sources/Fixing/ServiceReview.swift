@@ -65,11 +65,15 @@ final class ServiceReview {
       others.changes += settings.changes + removedVariables(written)
       if isSame == nil, settings.isComplete && !getsVariables || isNewerThanFiles { isSame = true }
     }
-    others.changes += newImage.map { [$0] } ?? []
+    if let change = newImage {
+      // Without an answer the image is neither the same nor known to be another.
+      if change.new != nil { others.changes.append(change) } else if isSame == true { isSame = nil }
+    }
     let obstacles = copiedFiles.compactMap(obstacle) + others.obstacles
     guard others.changes.isEmpty, isSame != true else { return obstacles }
     guard isSame == false || !obstacles.isEmpty else { return nil }
-    let warning = "Recreating \(name) would also change other settings, by compose's comparison."
+    let warning =
+      "Recreating \(name) \(isSame == nil ? "may" : "would") also change other settings."
     return obstacles + [Remedy.Obstacle(.otherChanges, service: name, warning)]
   }()
 

@@ -96,4 +96,8 @@ import Testing
       try Self.kinds("*--dry-run*) echo shop-api-1 Creating;;", settings: settings).isEmpty != isRun
     )
   }
+
+  @Test(arguments: [true, false]) func anImageWithoutAnAnswerIsNoChange(isStrict: Bool) throws {
+    #expect(try Self.kinds("image*) exit 1;;", isStrict: isStrict).isEmpty != isStrict)
+  }
 }
