@@ -13,7 +13,7 @@ evidence:
   - {finding: weaviate/startup/schema-empty, counts: 0, expected: true}
   - {finding: weaviate/request/no-schema, decisive: true}
   - weaviate/request/collection-unknown
-leads-to: [weaviate/collection-missing]
+leads-to: [weaviate/collection-missing, weaviate/objects-lost]
 requires:
   - [compose/weaviate/data-path-not-on-volume]
   - [container/recreated, weaviate/startup/schema-empty, weaviate/request/no-schema]

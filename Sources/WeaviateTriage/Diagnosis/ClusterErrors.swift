@@ -1,6 +1,7 @@
 import Analysis
 import Basics
 import ComposeChecks
+import Diagnosis
 import Docker
 import Findings
 import StackModel
@@ -35,6 +36,22 @@ enum ClusterErrors {
     return FindingSet(
       findings.all.filter {
         $0.id != NodeDataPath.notOnVolume.id || $0.subject.map(refused.contains) != true
+      })
+  }
+
+  /// The findings without the loss of a node whose old data a repair opened after its empty start.
+  ///
+  /// The events show that where the journal is missing, as in bundles of older releases.
+  static func withoutDataSetAside(_ findings: FindingSet, _ engine: EngineRecords) -> FindingSet {
+    FindingSet(
+      findings.all.filter { finding in
+        guard finding.id == "weaviate/shards-emptied", let service = finding.service,
+          let start = findings.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?
+            .last
+        else { return true }
+        return !engine.events.values.contains {
+          $0.name.hasSuffix("-before-repair-\(service)") && start < $0.time ?? start
+        }
       })
   }
 

@@ -99,6 +99,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
     findings.merge(FindingSet(NodeContainers(evidence.engine, layout, findings).findings))
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
+    findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     findings = repair?.applied(to: findings) ?? findings
     starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster)

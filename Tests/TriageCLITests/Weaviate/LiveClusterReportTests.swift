@@ -46,6 +46,7 @@ struct LiveClusterReportTests {
 
   @Test(arguments: [
     ("well-writer", "HEALTHY", "replicas-diverged"),
+    ("recover-swaps", "[weaviate/raft-address-swapped]", "lost"),
     ("wrong-count", "FAULTY  weaviate-node3", "FAULTY  weaviate-node1"),
     ("loss-called-healthy", "objects are lost", "%"),
     ("gossip-port-advised", "[docker/volume-shared]", "published-port-wrong"),

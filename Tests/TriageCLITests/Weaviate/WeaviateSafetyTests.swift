@@ -34,6 +34,7 @@ import Testing
     stack.files["compose.yaml"] = "services:\n  a: \(node)\n  b: \(node)\nvolumes:\n  data:\n"
     for service in ["a", "b"] { stack.run(service, volume: "data") }
     stack.respond(working, "ready", 200)
+    stack.respond(waiting, "ready", 0)
     let report = try stack.report()
     #expect(report.contains("Stop \(waiting),") && !report.contains("Stop \(working),"))
   }
