@@ -93,7 +93,7 @@ extension FixSession {
     }
     let isWhole = !lastWord.hasPrefix("warning")
     printWrapped(isWhole ? "REPAIRED" : "PARTLY REPAIRED", lastWord)
-    guard let fresh = try? source.diagnose(isReviewed: false), !fresh.shown.remedies.isEmpty,
+    guard let fresh = try? source.diagnose(isReviewed: false), fresh.isBroken,
       isWhole
     else { return isWhole ? .nothingFound : .found }
     printWrapped("NEXT FAULT", "\(fresh.shown.summary) See \(source.commandLine).")
