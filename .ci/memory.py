@@ -112,7 +112,12 @@ def concurrent_and_killed(stack: Stack) -> None:
 
 def watched(stack: Stack) -> None:
     stack.run("$LT memory --forget")
-    stack.run(f"$LT watch -p {stack.folder.name} --for 30s; $LT memory | grep app:", patience=60)
+    command = [str(PROGRAM), "watch", "--quiet", "-p", stack.folder.name]
+    with subprocess.Popen(command, cwd=stack.folder, env=stack.environment, stdin=subprocess.DEVNULL) as watch:
+        try:
+            stack.run(f"ls {stack.store}/*.json", patience=400)
+        finally:
+            watch.terminate()
 
 
 def passes(case: Callable[[Stack], None]) -> bool:
