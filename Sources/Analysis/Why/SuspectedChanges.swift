@@ -80,10 +80,14 @@ struct SuspectedChanges: CauseSource {
         !change.changedWords.isDisjoint(with: words)
         || shown.lines.contains { numbers.contains($0.number) }
       // A running server also reports what its clients do wrong.
+      let isInvolved =
+        incident?.affected.contains(shown.service) == true || words.contains(shown.service)
+        || decisive?.failureClass?.isAboutClient != false
+          && stack.model.dependencies(of: shown.service).contains(root)
       let isRelated =
         nearness > 0 || departure(of: root) != nil
         || container.phase == .running && container.restarts == 0
-          && (isNamed || decisive?.failureClass?.isAboutClient == true)
+          && (isNamed || isInvolved)
       let shared = min(3, change.words(isAdded: true).intersection(words).count)
       let rank = (isNamed ? 16 : 0) + (isFileNamed ? 4 : 0) + 3 * nearness + shared
       var suspect = Suspect(change: change, rank: rank)
@@ -95,7 +99,7 @@ struct SuspectedChanges: CauseSource {
       }
       let isLater = onset.map { $0 > worked && shown.time.seconds(since: $0) > 2 } ?? false
       let hasLasted =
-        change.isProven && departure(of: root) == nil
+        change.isProven && !isNamed && departure(of: root) == nil
         || shown.hasWorkedSince && onset?.seconds(since: change.effective) ?? 0 > Self.maxDelay
       if isRelated, !hasLasted, isNamed || change.hold != .writtenByProgram {
         suspect.link = isNamed ? .named : isLater ? nil : .followsChange

@@ -126,6 +126,14 @@ import Testing
     #expect(project.report().contains("- workers = 3"))
   }
 
+  @Test(arguments: [("FATAL: what is mauve?", true), ("FATAL: giving up", false)])
+  func aChangeThatHasWorkedIsBlamedOnlyByName(log: String, isBlamed: Bool) throws {
+    try deploy("red", "mauve", exit: nil, log: Self.served)
+    _ = project.report()
+    try deploy("red", "mauve", log: log)
+    #expect(project.report().contains("Take back") == isBlamed)
+  }
+
   @Test func theStoreIsPrivate() throws {
     let attributes = try FileManager.default.attributesOfItem(atPath: storeFile)
     #expect(attributes[.posixPermissions] as? Int == 0o600)
