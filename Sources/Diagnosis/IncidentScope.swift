@@ -52,7 +52,11 @@ struct IncidentScope {
 
   /// What connects a cause with a failure; that a service has a risk and also fails does not.
   func link(_ cause: CauseScore, _ evidence: [Finding]) -> Candidate.Link? {
-    guard evidence.contains(where: \.isSymptom) else { return nil }
+    guard evidence.contains(where: \.isSymptom) else {
+      // A server that waits for a lock logs nothing; its clients cannot connect.
+      let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
+      return isWaiting && concernsBlamedPeer(evidence) ? .brokenConnection : nil
+    }
     if isExplained(by: evidence) { return .sameClass }
     guard provesHiddenFault(cause, evidence) else { return nil }
     return concernsBlamedPeer(evidence) ? .sameClass : .proof
@@ -97,9 +101,9 @@ struct IncidentScope {
       if base.incidental.contains(finding) {
         return isBackedBySetting && finding.severity >= .warning && cause.isAccepted
       }
-      // A line of every start is no symptom: `Skipping initialization`.
+      // A line of every start proves no fault; with a wrong setting it leaves the question open.
       guard finding.role == .proof || finding.kind == .log && finding.severity != .info else {
-        return false
+        return isBackedBySetting && !cause.isAccepted
       }
       return cause.isAccepted || isBackedBySetting || finding.kind == .api
         || finding.severity == .error

@@ -6,7 +6,7 @@ class: name-not-resolved
 evidence:
   - {finding: container/peer-unknown-host, decisive: true}
   - {finding: compose/host-unknown, counts: 2}
-  - app/unresolved
+  - {finding: app/unresolved, expected: true}
   - nginx/host-not-found
   - nginx/could-not-resolve
   - haproxy/unresolved

@@ -4,7 +4,7 @@ explanation: >-
   waits for a lock, refuses to start, or damages the files.
 class: data-locked
 evidence:
-  - {finding: container/shared-volume, expected: true}
+  - {finding: container/shared-volume, counts: 2, expected: true}
   - {finding: compose/volume-shared, expected: true}
   - {finding: postgres/already-running, decisive: true}
   - {finding: mariadb/already-running, decisive: true}

@@ -7,7 +7,7 @@ applies-to: weaviate
 evidence:
   - {finding: compose/weaviate/raft-join-names, decisive: true, expected: true}
   - {finding: weaviate/raft/join-names-unresolvable, counts: 2, versions: '>=1.25.15 <1.31.17, >=1.32.0 <1.32.11'}
-  - {finding: weaviate/logs/no-voter-anywhere, versions: '>=1.32.11'}
+  - {finding: weaviate/logs/no-voter-anywhere, counts: 2, versions: '>=1.32.11'}
   - weaviate/api/bootstrap-without-candidates
   - {finding: weaviate/api/not-ready, counts: 0, expected: true}
   - {finding: weaviate/api/no-leader, counts: 0, expected: true}

@@ -16,7 +16,7 @@ struct CauseFileSource {
 
   private func candidate(_ match: CauseScore) -> Candidate {
     let (link, file) = (matched.link(of: match), library.cause(match.id))
-    let scored = link == .sameClass ? inIncident(match) : match
+    let scored = link == nil || link == .proof ? match : inIncident(match)
     var candidate = Candidate(.possible, link: link, scored)
     (candidate.text, candidate.isServiceCertain) = (matched.text, scored.service != nil)
     candidate.explains = Set(library.downstream(of: scored.id).map(\.id))
