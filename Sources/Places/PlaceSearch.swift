@@ -118,7 +118,9 @@ package struct PlaceSearch {
   private func weight(of term: Term, in complaint: Complaint) -> Int? {
     let isVariable = term.text.contains("_") && !term.text.contains(where: \.isLowercase)
     if isVariable || term.text.hasPrefix("--") { return term.weight + 1 }
-    if complaint.isOfFiles { return term.isCompound ? term.weight + 2 : nil }
+    // The setting that names a folder is right if only the data in it is wrong.
+    let isOfPath = [.fileMissing, .pathNotPermitted].contains(complaint.failureClass)
+    if complaint.isOfFiles { return isOfPath && term.isCompound ? term.weight + 2 : nil }
     if complaint.failureClass == .nameNotResolved { return term.isPath ? nil : term.weight + 3 }
     if complaint.isOfAddress { return term.text.contains(":") ? term.weight + 2 : nil }
     if complaint.failureClass == .wrongCredentials { return nil }

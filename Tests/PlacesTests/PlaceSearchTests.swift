@@ -121,6 +121,11 @@ private func places(
     #expect(search.unusedPort(among: [90]) == nil)
   }
 
+  @Test(arguments: [(FailureClass.pathNotPermitted, 1), (.dataDamaged, 0)])
+  func theSettingOfAFolderIsNoPlaceForItsData(failureClass: FailureClass, count: Int) {
+    #expect(places("cannot use /srv/db/a.bin", failureClass, in: "dir /srv/db").count == count)
+  }
+
   @Test func aPasswordThatEqualsAWordIsNotGivenAway() {
     #expect(places("role \"orders\" does not exist", in: "password = orders").isEmpty)
   }
