@@ -61,6 +61,7 @@ package struct TriageRun {
   /// Reads the logs and diagnoses; if `parts` are given, they replace the logs of the intake.
   package func run(_ parts: [LogPart]? = nil) -> Outcome {
     var (evidence, folders) = EvidenceReader(intake).evidence(product: product)
+    let missing = MissingAnswers(in: evidence)
     // A file of no known kind is used once the analysis asks for it, as for a mounted one.
     var asked: Set<String> = []
     evidence.readFile = { [read = evidence.readFile] path in
@@ -79,7 +80,6 @@ package struct TriageRun {
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
-    let missing = MissingAnswers(in: evidence)
     outcome.report.notes += missing.notes.prefix(4)
     // A fault that was found keeps its exit status.
     let isFound = outcome.report.assessment.isBroken
