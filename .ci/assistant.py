@@ -38,7 +38,7 @@ volumes:
     "redis.conf": "appendonly yes\n",
     ".env": "REDIS_PASSWORD=otter-shelf-63\n",
 }
-# Once the file `fail` is there, it fails five times and then hangs at the start of its next run.
+# Once the file `fail` is there, it keeps failing; its later runs have mostly just begun.
 WORKER = {
     "compose.override.yaml": f"""services:
   worker:
@@ -51,7 +51,7 @@ WORKER = {
 """,
     "worker/run.sh": """echo opening the ledger
 until [ -e /etc/worker/fail ]; do echo job done; sleep 1; done
-echo >> /tmp/runs; [ $(wc -l < /tmp/runs) -le 5 ] || exec sleep 600
+echo >> /tmp/runs; [ $(wc -l < /tmp/runs) -le 4 ] || sleep 11
 echo the tariffs of redis are out of step; exit 3
 """,
     "worker/login.conf": "password = maple-stone-17\n",
@@ -102,12 +102,14 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
             await asyncio.sleep(1)
 
     await ask("diagnose", "\n(HEALTHY|RECOVERED)", patience=90)
-    await ask("file", r"\| appendonly yes", r"owner \d+:\d+, mode \d+", path="redis.conf")
-    await ask("file", r"\n\n2 \| until", path="/etc/worker/run.sh", line=2)
-    await ask("file", r"certificate from 2\S+Z to 2\S+Z\n", path="worker/tls.crt")
-    await ask("file", "refused: it holds a key", "mode 600", path="worker/tls.key")
-    await ask("file", "refused: .* data", path="rows/people.yml")
-    await ask("file", "leads outside", path="worker/link.conf")
+    await asyncio.gather(
+        ask("file", r"\| appendonly yes", r"owner \d+:\d+, mode \d+", path="redis.conf"),
+        ask("file", r"\n\n2 \| until", path="/etc/worker/run.sh", line=2),
+        ask("file", r"certificate from 2\S+Z to 2\S+Z\n", path="worker/tls.crt"),
+        ask("file", "refused: it holds a key", "mode 600", path="worker/tls.key"),
+        ask("file", "refused: .* data", path="rows/people.yml"),
+        ask("file", "leads outside", path="worker/link.conf"),
+    )
 
     same, again, other = await asyncio.gather(
         ask("file", "(?<=REDIS_PASSWORD=)<.*>", path=".env"),

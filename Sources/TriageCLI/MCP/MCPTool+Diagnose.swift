@@ -152,7 +152,7 @@ extension MCPTool {
       .excerpt(of: service, at: place, &reading.redactor)
     return ToolAnswer.Section(
       title: "The log of \(service) where it fails (\(FoldedRecords.legend))",
-      items: excerpt.before.items + excerpt.after.items.prefix(3), keeps: .last,
+      items: excerpt.before.items + excerpt.after.items.prefix(8), keeps: .last,
       more: "call log_lines with `line`")
   }
 
@@ -177,12 +177,12 @@ extension MCPTool {
 }
 
 extension ToolTarget.Reading {
-  /// When the last run of a crash loop ended, in nanoseconds; nil unless another has begun since.
+  /// When the last run of a crash loop ended, in nanoseconds; nil without a crash loop.
   func endOfFailedRun(of service: String) -> Int64? {
     guard
       report.assessment.services.contains(where: { $0.name == service && $0.basis == .crashLoop }),
       let state = bundle.outcome.containers.first(where: { $0.service == service })?.state,
-      let finished = state.finished, let started = state.started, finished < started
+      let finished = state.finished
     else { return nil }
     // The engine may stamp a last line after the exit, and waits at least 100 ms before a restart.
     return min(finished.nanoseconds, .max - 50_000_000) + 50_000_000
