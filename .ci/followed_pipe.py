@@ -38,10 +38,11 @@ services:
     volumes: [./app:/app:ro]
     depends_on: [api]
 """
-WORKER = """import logging, os, time, urllib.request
+WORKER = """import logging, os, socket, time, urllib.request
 logging.basicConfig(level="INFO", format="%(asctime)s %(levelname)s %(message)s")
 url, password = os.environ["API_URL"], os.environ["API_PASSWORD"]
-time.sleep(2)
+while socket.socket().connect_ex(("api", 8000)):
+    time.sleep(0.2)
 while True:
     try:
         logging.info('"GET / HTTP/1.1" %d 0', urllib.request.urlopen(url).status)
@@ -127,7 +128,8 @@ def check_other_readers() -> None:
     for edit, is_own in ("", True), ("s/:[0-9][0-9]:/:61:/", False):
         result = shell(f'docker compose logs | sed "{edit}" | "$LOGTRIAGE"')
         assert ("compose.yaml:" in result.stdout) == is_own, result
-    result = shell('docker compose logs -f | timeout 10 "$LOGTRIAGE" --json')
+    shell("docker compose logs > saved")
+    result = shell('(cat saved; sleep 11) | timeout 10 "$LOGTRIAGE" --json --no-project')
     assert json.loads(result.stdout)["verdict"] == "faulty", result
     print("ok      a stranger's log stays alone, and a program gets one report at SIGTERM")
 
@@ -139,7 +141,7 @@ def walk(image: str) -> None:
     with following() as terminal:
         terminal.expect("HEALTHY|RECOVERED")
         start(image, 8001)
-        terminal.expect("FAULTY")
+        terminal.expect("FAULTY.*8001")
         terminal.expect(r"compose\.yaml:\d+")
         check_ticket(image)
         check_other_readers()
@@ -159,6 +161,7 @@ def main() -> None:
         program = os.path.abspath(sys.argv[1])
         os.environ.update(LOGTRIAGE=program, NO_COLOR="1", XDG_STATE_HOME=f"{folder}/.state")
         os.chdir(folder)
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended by SIGTERM"))
         try:
             walk(image)
         finally:
