@@ -30,8 +30,13 @@ struct ClusterAnswer {
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
     hints["weaviate/data-not-persistent"] =
       hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
-    let odd = found.all("weaviate/api/counts-differ").flatMap { $0.values["odd"] ?? [] }
-    services["weaviate/replicas-diverged"] = odd.first.flatMap { cluster.service(of: $0) }
+    let differing = found.all("weaviate/api/counts-differ").first
+    let odd = differing?.values["odd"]?.first.flatMap { cluster.service(of: $0) }
+    let behind = differing?.values["behind"]?.first.flatMap { cluster.service(of: $0) }
+    // Nodes that started empty beside one with data are behind, however many they are.
+    let emptied: [String?] = found.all("weaviate/raft/no-state-on-disk").map(\.service)
+    services["weaviate/replicas-diverged"] =
+      emptied.contains(behind) && !emptied.contains(odd) ? behind : odd
     let away = ["node-missing", "unreachable", "node-unavailable"]
       .flatMap { found.all("weaviate/api/\($0)") }.compactMap(\.service)
     // A node that is cut off misses the others too, so the one with most signs is taken.

@@ -32,6 +32,7 @@ struct LiveClusterReportTests {
     ("swap-called-merge", "[weaviate/raft-address-swapped]", "merge of"),
     ("swap-called-recovered", "FAULTY", "RECOVERED"),
     ("writes-never-stored", "no node stored what was written to Orders (1 of 3", "empty volume"),
+    ("../../recordings/safe-repair@1.32.5", "FAULTY  weaviate-node2", "FAULTY  weaviate-node1"),
     ("nine-shards", "[weaviate/raft-not-joined]", "Data is lost"),
     ("node-came-back-empty", "held of LocalOnly (1 of 3", "FAULTY  weaviate-node1"),
     ("own-restart-called-crash", "restarted to get new addresses", "crashed"),
