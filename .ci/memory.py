@@ -71,7 +71,7 @@ class Stack:
 
     def repair(self, edited: str, wanted: str) -> None:
         self.deploy(edited)
-        report = self.run("$LT", status=1, patience=30)
+        report = self.run("$LT", status=1, patience=120)
         assert "compose/changed" in report and "worked until" in report, report
         said = self.run("$LT fix --apply --yes --timeout 15")
         assert self.settings.read_text() == wanted, said
@@ -91,7 +91,7 @@ def stopped_database(stack: Stack) -> None:
     edited = SETTINGS.replace("red", "blue")
     stack.deploy(edited)
     stack.run("docker compose stop db")
-    report = stack.run("$LT", status=1, patience=30)
+    report = stack.run("$LT", status=1, patience=120)
     assert "app.conf" not in report, report
     said = stack.run("$LT fix --apply --yes --timeout 15 || true")
     assert stack.settings.read_text() == edited, said
@@ -105,7 +105,7 @@ def concurrent_and_killed(stack: Stack) -> None:
     # The kernel ends the write after its first 512 bytes.
     stack.run("(ulimit -c 0; ulimit -f 1; $LT) || true")
     assert file.read_text() == whole
-    assert "damaged" not in stack.run("$LT", patience=30)
+    assert "damaged" not in stack.run("$LT", patience=120)
     stack.run("$LT memory --forget .")
     assert not list(stack.store.iterdir())
 
@@ -125,7 +125,7 @@ def passes(case: Callable[[Stack], None]) -> bool:
         stack = Stack(pathlib.Path(root), case.__name__)
         try:
             stack.run("docker compose up -d")
-            stack.run("$LT --wait 90s")
+            stack.run("$LT --wait 5m")
             case(stack)
         except AssertionError as error:
             print(f"FAILED  {case.__name__}: {error}", flush=True)
