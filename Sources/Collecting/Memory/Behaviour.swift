@@ -21,7 +21,10 @@ struct TailLine {
     rejected invalid unknown unrecognized unauthorized forbidden incorrect missing undefined \
     unsupported exception ignored ignoring
     """.split(separator: " "))
-  private static let phrases = ["not found", "no such", "could not", "can't", "not authori"]
+  private static let phrases = [
+    "not found", "no such", "could not", "n't ", "does not", "not authori", "not allowed",
+    "not permitted", "mismatch",
+  ]
 
   var text: String { String(decoding: bytes, as: UTF8.self) }
   var isSuccess: Bool { status.map { $0 < 400 } ?? false }

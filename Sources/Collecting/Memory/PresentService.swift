@@ -82,7 +82,8 @@ struct PresentService {
 
   /// Whether it has done the work of a good state since its last start or edit.
   func showsWork(of good: GoodState?) -> Bool {
-    let usual = good.flatMap { $0.isProven ? $0.behaviour : nil } ?? state.behaviour
+    // A kind of line that came only with a change may be a complaint in unknown words.
+    let usual = state.behaviour.served.isEmpty ? (good ?? state).behaviour : state.behaviour
     let since = files.filter { $0.role == .mounted }.map(\.saved).reduce(started, max)
     let passes = container.state.health?.status == "healthy" && since == started
     return container.state.isRunning

@@ -42,7 +42,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("Tue upload rejected", true), ("Tue login failed", false), ("done, failed=0", false),
+    ("Tue upload rejected", true), ("key doesn't fit", true), ("Tue login failed", false),
+    ("done, failed=0", false),
   ])
   func onlyANewKindOfComplaintCounts(line: String, counts: Bool) {
     let found = departure(from: log("Mon login failed", at: [5]), to: log(line, at: 140..<160))
