@@ -47,7 +47,7 @@ import Testing
       let line = try #require(
         example.split(separator: "|").map { $0.split(separator: " ").map(String.init) }
           .first { $0.first == "logtriage" })
-      let call = Array(line.dropFirst().prefix { $0 != ">" })
+      let call = Array(line.dropFirst().prefix { $0 != ">" && $0 != "<" })
       let found = try #require(CommandRegistry.find(call))
       #expect(found.command.syntax.title == title)
       #expect(throws: Never.self) { try CommandWords(found.rest, of: found.command.syntax) }

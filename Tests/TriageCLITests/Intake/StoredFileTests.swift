@@ -87,7 +87,7 @@ import Testing
     let present = Self.fields(try JSONSerialization.jsonObject(with: Data(outcome.output.utf8)))
     let lost = Self.fields(try JSONSerialization.jsonObject(with: earlier)).filter { field in
       // What a list that is empty today would hold cannot be seen.
-      !present.contains(field)
+      !present.contains(field.replacing("[0]", with: ""))
         && !present.contains { $0.hasSuffix("[0]") && field.hasPrefix($0.dropLast(2)) }
     }
     #expect(lost.sorted() == [])

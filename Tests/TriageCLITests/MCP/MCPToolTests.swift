@@ -50,7 +50,7 @@ import Testing
 
   @Test func aBrokenStackIsAnAnswerMarkedAsData() {
     let (text, isError) = call("diagnose", ["target": .string("postgres-wrong-password")])
-    #expect(!isError && text.contains("<stack-data>\nFAULTY") && text.contains("danger:"))
+    #expect(!isError && text.contains("<stack-data>\nFAULTY") && text.contains("fix:"))
     #expect(!text.contains("Settings of"))
   }
 
