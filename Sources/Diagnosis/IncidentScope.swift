@@ -57,7 +57,7 @@ struct IncidentScope {
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
       return isWaiting && concernsBlamedPeer(evidence) ? .brokenConnection : nil
     }
-    if isExplained(by: evidence) { return .sameClass }
+    if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .sameClass }
     guard provesHiddenFault(cause, evidence) else { return nil }
     return concernsBlamedPeer(evidence) ? .sameClass : .proof
   }
@@ -108,6 +108,15 @@ struct IncidentScope {
       return cause.isAccepted || isBackedBySetting || finding.kind == .api
         || finding.severity == .error
     }
+  }
+
+  /// Whether a server of the crashed root logged that it turned a client away during that run.
+  private func isRefusalOfRoot(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
+    guard let root = incident.flatMap({ base.health.services[$0.root] })?.status,
+      cause.failureClass?.isAboutClient == true,
+      evidence.contains(where: { $0.role == .state && $0.service == root.name })
+    else { return false }
+    return evidence.contains { $0.kind == .log && root.dependsOn.contains($0.service ?? "") }
   }
 
   /// Whether the evidence is about a seemingly healthy service that the root cannot reach.

@@ -306,6 +306,16 @@ import Testing
     Case(
       "an error near the end of an excerpt",
       excerpt.logs(.error, at: [0]).logs(.work, every: 1, 1...7), at: 7, .current, "ends-excerpt"),
+    Case(
+      "refusals at the start, then work",
+      .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.work, every: 2, 4...60), at: 60,
+      .startup,
+      "start-then-work"),
+    Case(
+      "refusals before an error that goes on",
+      .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.error, every: 2, 4...30), at: 30,
+      .past,
+      "outlasted"),
   ]
 
   static let all: [Case] = runs + time + proportion + requests + withoutTimes + others

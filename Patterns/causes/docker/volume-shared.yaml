@@ -15,6 +15,7 @@ evidence:
   - rabbitmq/data-not-writable
   - failure/data-locked
   - weaviate/startup/not-serving
+  - weaviate/api/unreachable
 requires:
   - container/shared-volume
   - compose/volume-shared

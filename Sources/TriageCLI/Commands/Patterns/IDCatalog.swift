@@ -32,7 +32,7 @@ struct IDCatalog {
   }
 
   var ids: [String] {
-    let ofCode = checks.map(\.id) + ComposeState.allCases.map(\.rawValue)
+    let ofCode = checks.map(\.id) + ComposeState.allCases.map(\.rawValue) + [Place.riskID]
     return Set(causes.causes.map(\.id) + library.signatures.map(\.id) + ofCode).sorted()
   }
 
@@ -84,6 +84,7 @@ struct IDCatalog {
   private func title(of finding: String) -> String? {
     library.signature(finding)?.title ?? checks.first { $0.id == finding }?.summary
       ?? ComposeState(rawValue: finding)?.summary
+      ?? (finding == Place.riskID ? "A running program warns about a key of its files" : nil)
   }
 
   private func described(_ finding: String) -> String {
