@@ -26,7 +26,9 @@ import Testing
   @Test func onlyTheConfigurationOfAMountedFolderIsSaved() throws {
     let large = String(repeating: "#", count: 300_000)
     let files = ["c/a.conf": "a", "c/app.py": "a", "c/large.conf": large, "d/b.conf": "a"]
-    #expect(try Self.members("./c:/etc/app", files).map(\.name) == ["c/a.conf"])
+    #expect(try Self.members("./c:/srv/app", files).map(\.name) == ["c/a.conf"])
+    #expect(
+      try Self.members("./c:/etc/app", files).map(\.name).sorted() == ["c/a.conf", "c/app.py"])
   }
 
   @Test(arguments: [(", env_file: app.env", ["app.env"]), ("", [])])
@@ -39,7 +41,7 @@ import Testing
     #expect(try Self.members("./c:\(target)", ["c/a.conf": "a"]).map(\.isSecret) == [isSecret])
   }
 
-  @Test(arguments: [([:], ["config/a.conf"]), (["configs/data": "a"], [])])
+  @Test(arguments: [([:], ["config/a.conf"]), (["configs/data": "a"], ["configs/data"])])
   func theFolderThatWasMeantIsSavedOnlyForAnEmptySource(own: [String: String], saved: [String])
     throws
   {
