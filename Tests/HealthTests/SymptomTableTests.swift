@@ -307,6 +307,10 @@ import Testing
       "an error near the end of an excerpt",
       excerpt.logs(.error, at: [0]).logs(.work, every: 1, 1...7), at: 7, .current, "ends-excerpt"),
     Case(
+      "other behaviour than before a change",
+      server.logs(.bad("refuses a request") { $0.kind = .departure }, at: [50]), at: 99, .current,
+      "unlike-good-state"),
+    Case(
       "refusals at the start, then work",
       .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.work, every: 2, 4...60), at: 60,
       .startup,
