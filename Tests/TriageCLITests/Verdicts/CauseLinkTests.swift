@@ -113,7 +113,9 @@ import Testing
     let text = try String(contentsOfFile: recording + "/docker-compose.yaml", encoding: .utf8)
     var lines = text.components(separatedBy: "\n")
     let unused = Self.risks.filter { !text.contains($0.key) }
-    let images = lines.indices.filter { lines[$0].drop { $0 == " " }.hasPrefix("image:") }
+    let images = lines.indices.filter {
+      ["image:", "build:"].contains(where: lines[$0].drop { $0 == " " }.hasPrefix)
+    }
     let (picked, place) = (
       unused.randomElement(using: &generator), images.randomElement(using: &generator)
     )
