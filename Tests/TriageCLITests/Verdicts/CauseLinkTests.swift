@@ -82,9 +82,9 @@ import Testing
   private static let recordings: [URL] =
     [Repository.samples, Repository.shared?.appending(path: "recordings")].compactMap { $0 }
     .flatMap {
-      (try? FileManager.default.contentsOfDirectory(at: $0, includingPropertiesForKeys: nil)) ?? []
+      ((try? FileManager.default.contentsOfDirectory(at: $0, includingPropertiesForKeys: nil)) ?? [])
+        .sorted { $0.path < $1.path }
     }.filter { FileManager.default.fileExists(atPath: $0.path + "/docker-compose.yaml") }
-    .sorted { $0.path < $1.path }
 
   private static func answer(_ path: String) throws -> (verdict: String?, cause: String?) {
     let text = AnalyzeCommand.run(arguments: [path, "--json", "--no-redact"]).output
