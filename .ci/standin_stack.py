@@ -190,7 +190,7 @@ class Stack:
             while words[0] in ("-p", "-f", "--env-file", "--project-directory", "--profile", "--compatibility"): words = words[1 + (words[0] != "--compatibility"):]
         verb, rest, options = words[0], words[1:], {}
         while rest and rest[0].startswith("-"):
-            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from --pull -t".split()
+            takes = rest[0] in "--entrypoint --user --name -e --since --tail --format --filter --network -v --volumes-from --pull --label -t".split()
             options.setdefault(rest[0].split("=")[0], []).append(rest[1] if takes else rest[0]); rest = rest[1 + takes:]
         if "--help" in options: return {"out": "--pull\n"}
         if verb == "config": return {"out": json.dumps({"name": "shop", "services": self.config()})}
@@ -223,6 +223,8 @@ class Stack:
         if not self.stays_full and (self.enlarged or not self.tmpfs): self.full = ()
 
     def new_container(self, rest, options):
+        # This stack has no network in which a placeholder could hold an address; .ci/cluster-lab has one.
+        if "--label" in options: return {"status": 1}
         rest = options.get("--volumes-from", rest[:1]) + rest[1:]
         if any(word.startswith("cp -a /old/.") for word in rest):
             if self.fails == "cp": return {"status": 1}
@@ -238,6 +240,8 @@ class Stack:
         return {"out": f"id-{rest[0]}\n"}
 
     def switch(self, verb, services, options):
+        # A node with an address is started alone first, and starting a running container changes nothing.
+        if self.plain and verb == "start" and self.stopped.isdisjoint(services): return
         self.note(verb, *[option for option in options if option not in ("-d", "-t", "--pull", "--no-build")], *services)
         for service in services or list(self.config()):
             (self.stopped.add if verb == "stop" else self.stopped.discard)(service)
