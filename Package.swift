@@ -102,12 +102,12 @@ let package = Package(
       "Remedies",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
-        "Findings", "Health", "StackModel",
+        "Docker", "Findings", "Health", "StackModel",
       ]),
     module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Rendering",
-      ["Basics", "ComposePatch", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
+      ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
     module(
       "Analysis",
@@ -127,15 +127,14 @@ let package = Package(
     module(
       "Collecting",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Platform", "Redaction",
         "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
       ]),
     module(
       "Fixing",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "Findings",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
         "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
       ]),
     module(
@@ -149,8 +148,8 @@ let package = Package(
     module(
       "TriageKit",
       [
-        "Analysis", "Diagnosis", "Findings", "Platform", "Rendering", "ReportModel", "Rules",
-        "WeaviateTriage",
+        "Analysis", "Basics", "Diagnosis", "Findings", "Platform", "Rendering", "ReportModel",
+        "Rules", "WeaviateTriage",
       ]),
     module(
       "TriageCLI",

@@ -1,3 +1,4 @@
+package import Basics
 package import ComposeFile
 package import Findings
 
@@ -15,10 +16,7 @@ package struct ComposePatch: Sendable {
   /// Notes for the reader of the diff: where a value is shared, why a file was chosen.
   package private(set) var notes: [String] = []
 
-  /// The diff with `a/` and `b/` paths and three lines of context; empty when nothing changes.
-  package var diff: String {
-    files.map { UnifiedDiff.text(path: $0.path, before: $0.before, after: $0.after) }.joined()
-  }
+  package var diff: UnifiedDiff { UnifiedDiff(files.map { ($0.path, $0.before, $0.after) }) }
 
   /// The limit per patch, since each change is tried at several locations.
   private static let maxChanges = 256

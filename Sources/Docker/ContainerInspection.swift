@@ -83,6 +83,13 @@ package struct ContainerInspection: Equatable, Sendable {
     }
   }
 
+  /// The entries of the environment that have a value, in their order.
+  package var assignments: [(name: String, value: String)] {
+    environment.compactMap { entry in
+      entry.firstIndex(of: "=").map { (String(entry[..<$0]), String(entry[$0...].dropFirst())) }
+    }
+  }
+
   /// The value of an environment variable; nil where it is not set at all.
   package func variable(_ name: String) -> String? {
     environment.first { $0.hasPrefix(name + "=") }.map { String($0.dropFirst(name.utf8.count + 1)) }

@@ -21,6 +21,9 @@ package struct ContainerState: Equatable, Sendable {
   /// Nil while it has never ended.
   package var finished: Timestamp?
   package var health: ContainerHealth?
+
+  /// Whether it was never started, or has ended with an error.
+  package var hasFailed: Bool { status == "created" || status == "exited" && exitCode != 0 }
 }
 
 /// The status and last probes of a container's health check.

@@ -157,7 +157,7 @@ package struct FixScript {
   /// Every line of its input begins with a mark, so none can end the here-document.
   private func editCommand(ofRemedy index: Int) -> (lines: [String], isExact: Bool) {
     let remedy = diagnosis.assessment.remedies[index]
-    if let patch = remedy.patch, patch == diagnosis.shown.remedies[index].patch,
+    if let patch = remedy.patch?.text, remedy.patch == diagnosis.shown.remedies[index].patch,
       SanitizedText.lines(patch) == patch, !patch.contains("\u{fffd}"),
       !Placeholder.occurs(in: patch)
     {

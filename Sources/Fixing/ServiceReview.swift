@@ -52,8 +52,7 @@ final class ServiceReview {
 
   /// The obstacles that other changes make; nil if none was found, and none is ruled out.
   lazy var otherChanges: [Remedy.Obstacle]? = {
-    let known = RunningContainer(container, written: nil)
-    var others = PendingChanges(of: known, in: project ?? ComposeProject { _ in nil })
+    var others = PendingChanges(of: container, in: project ?? ComposeProject { _ in nil })
     var isSame = isSameByCompose
     if isSame == true {
       // The hash covers the name that a service calls a volume by, not the volume behind it.
@@ -131,7 +130,7 @@ final class ServiceReview {
     return container.assignments.filter { name, value in
       written[environment: name] == nil && !own.contains("\(name)=\(value)") && name != "PATH"
         && !written.unsetPassThroughs.contains { $0.value == name }
-    }.map { PendingChanges.Change($0.0, old: $0.1, new: nil) }
+    }.map { PendingChanges.Change("environment.\($0.0)", old: $0.1, new: nil) }
   }
 
   // MARK: Image

@@ -6,6 +6,3 @@ import Glibc
 
 /// The natural logarithm.
 package func logarithm(_ value: Double) -> Double { log(value) }
-
-/// The natural exponential.
-package func exponential(_ value: Double) -> Double { exp(value) }

@@ -1,3 +1,4 @@
+import Docker
 import Basics
 import ComposeFile
 import Diagnosis
@@ -25,7 +26,8 @@ struct Activation {
 
   /// Starts the services that are down and need one of some repaired services, directly or not.
   func startingDependents(of repaired: Set<String>) -> Remedy.Step? {
-    let down = Set(evidence.containers.filter(\.isDown).map(\.service)).subtracting(repaired)
+    let down = Set(evidence.containers.filter(\.state.hasFailed).map(\.service)).subtracting(
+      repaired)
     guard !down.isEmpty else { return nil }
     var reached = repaired
     let needs = text.project.services.filter(\.isActive).map { service in

@@ -1,4 +1,4 @@
-import ComposePatch
+import Basics
 import Diagnosis
 
 extension Remedy.Edit {

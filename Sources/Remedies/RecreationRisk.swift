@@ -1,3 +1,4 @@
+import Docker
 import Basics
 import ComposeChecks
 import ComposeFile
@@ -47,7 +48,7 @@ struct RecreationRisk {
     let path =
       evidence.findings.all.lazy.filter { $0.subject?.name == service.name }
       .compactMap { $0.values["in-container"]?.first }.first
-      ?? evidence.containers(of: service.name).first?.unmountedData
+      ?? unmountedData(of: service.name)
     if let path { return "A new container of \(service.name) loses the data in \(path)." }
     // These servers find their data by their node name, which defaults to the container's id.
     let variable = ["rabbitmq": "RABBITMQ_NODENAME", "weaviate": "CLUSTER_HOSTNAME"]
@@ -55,6 +56,15 @@ struct RecreationRisk {
       service.hostname == nil, service[environment: name] == nil
     else { return nil }
     return "\(service.name) has no fixed host name, so a new container does not find its data."
+  }
+
+  /// The folder in which a product keeps data, if nothing is mounted that could hold it.
+  private func unmountedData(of service: String) -> String? {
+    guard let container = evidence.containers(of: service).first,
+      let data = DataLocation(project[service: service], container), !data.hasDeclaredVolume,
+      !container.mounts.contains(where: { $0.isWritable || data.path.isWithin($0.destination) })
+    else { return nil }
+    return data.path
   }
 
   /// What else a new container would pick up from the files.

@@ -1,3 +1,4 @@
+package import Docker
 import Diagnosis
 package import Findings
 package import StackModel
@@ -6,7 +7,7 @@ package import StackModel
 package struct RemedyEvidence {
   package var stack: Deployment
   package var findings: FindingSet
-  package var containers: [RunningContainer]
+  package var containers: [ContainerInspection]
   /// The model of the stack; causes refer to the mismatches of its settings by position.
   package var model: Stack = Stack(nil)
   /// The line of the files that the error of each service is about.
@@ -14,12 +15,12 @@ package struct RemedyEvidence {
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 
-  func containers(of service: String) -> [RunningContainer] {
+  func containers(of service: String) -> [ContainerInspection] {
     containers.filter { $0.service == service }
   }
 
   package init(
-    stack: Deployment, findings: FindingSet, containers: [RunningContainer] = [],
+    stack: Deployment, findings: FindingSet, containers: [ContainerInspection] = [],
     logTail: @escaping (_ service: String) -> [String] = { _ in [] }
   ) {
     self.stack = stack

@@ -158,16 +158,16 @@ package struct RemedyPlanner {
   }
 
   private func attach(_ files: [String: [UInt8]], note: String, to remedy: inout Remedy) {
-    var patch = ""
+    var shown: [(path: String, before: [UInt8], after: [UInt8])] = []
     for (path, after) in files.sorted(by: { $0.key < $1.key }) {
       let before = text.bytes(path) ?? []
-      patch += UnifiedDiff.text(path: text.shownPath(path), before: before, after: after)
+      shown.append((text.shownPath(path), before, after))
       remedy.files.append(
         Remedy.EditedFile(path: text.projectPath(path), before: before, after: after))
       remedy.edits += Remedy.Edit.all(
         in: text.shownPath(path), before: before, after: after, note: note)
     }
-    remedy.patch = patch
+    remedy.patch = UnifiedDiff(shown)
     remedy.file = files.keys.min().map(text.shownPath)
   }
 

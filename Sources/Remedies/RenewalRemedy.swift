@@ -1,3 +1,4 @@
+package import Docker
 package import ComposeFile
 package import Diagnosis
 import Findings
@@ -5,12 +6,12 @@ package import StackModel
 
 /// The remedy that gives a service a new container, because its files are right already.
 package struct RenewalRemedy {
-  private let container: RunningContainer
+  private let container: ContainerInspection
   private let project: ComposeProject
   private let stack: Deployment
 
   package init(
-    of container: RunningContainer, in project: ComposeProject, _ stack: Deployment
+    of container: ContainerInspection, in project: ComposeProject, _ stack: Deployment
   ) {
     (self.container, self.project, self.stack) = (container, project, stack)
   }

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 package import Redaction
@@ -232,9 +233,7 @@ private final class ReportRedaction {
       let name = change.path.split(separator: ".").last.map(String.init) ?? ""
       update(&change.value) { hide(&$0, named: name) }
     }
-    if let patch = remedy.patch {
-      for line in patch.split(separator: "\n") { redactor.learn(String(line.dropFirst())) }
-    }
+    for row in remedy.patch?.rows ?? [] { redactor.learn(row.text) }
   }
 
   /// Whether redaction would change a command: with a pseudonym in it, it would do something else.

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import Rendering
@@ -86,7 +87,7 @@ public struct Report: Sendable {
         service: cause.service,
         fix: remedy.map { remedy in
           Fix(
-            title: remedy.title, danger: remedy.danger, diff: remedy.patch,
+            title: remedy.title, danger: remedy.danger, diff: remedy.patch?.text,
             steps: remedy.steps.map { Step(action: $0.action, command: $0.command) })
         })
     }

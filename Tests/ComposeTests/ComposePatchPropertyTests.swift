@@ -1,3 +1,4 @@
+import Basics
 @testable import ComposeFile
 @testable import ComposePatch
 import Findings
@@ -41,7 +42,7 @@ import Testing
         let patch = try ComposePatch(changes, readFile: read)
         cases.append(
           PatchJudge.Case(
-            id: sample.id, files: ["compose.yaml": sample.text], diff: patch.diff,
+            id: sample.id, files: ["compose.yaml": sample.text], diff: patch.diff.text,
             wanted: names.map { [$0, "RAFT_BOOTSTRAP_EXPECT", "3"] },
             settings: names.map { [$0, "mem_limit", "1500m"] }))
       } catch {
@@ -69,7 +70,8 @@ import Testing
           let patch = try ComposePatch([change], readFile: read)
           cases.append(
             PatchJudge.Case(
-              id: "\(sample.id) \(change)", files: ["compose.yaml": sample.text], diff: patch.diff,
+              id: "\(sample.id) \(change)", files: ["compose.yaml": sample.text],
+              diff: patch.diff.text,
               wanted: [[change.service, String(change.path.dropFirst(12)), change.value]]))
         } catch {
           failures.append("\(sample.id) \(change): \(error)")

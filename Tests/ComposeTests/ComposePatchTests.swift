@@ -1,3 +1,4 @@
+import Basics
 @testable import ComposePatch
 import Findings
 import Testing
@@ -21,7 +22,7 @@ import Testing
     let bytes = Array(form.before.utf8)
     let patch = try ComposePatch(form.changes) { $0 == "compose.yaml" ? bytes : nil }
     let after = patch.files.first.map { String(decoding: $0.after, as: UTF8.self) } ?? form.before
-    #expect(after == form.after, "\(patch.diff)")
+    #expect(after == form.after, "\(patch.diff.text)")
   }
 
   @Test(.enabled(if: PatchJudge.isAvailable, "needs python3 with PyYAML, patch and git"))
@@ -35,7 +36,7 @@ import Testing
       let bytes = Array(form.before.utf8)
       let patch = try ComposePatch(form.changes) { $0 == "compose.yaml" ? bytes : nil }
       return PatchJudge.Case(
-        id: form.name, files: ["compose.yaml": form.before], diff: patch.diff,
+        id: form.name, files: ["compose.yaml": form.before], diff: patch.diff.text,
         wanted: form.changes.map { [$0.service, String($0.path.dropFirst(12)), $0.value] })
     }
     let problems = try PatchJudge.problems(cases)

@@ -1,3 +1,4 @@
+import Basics
 @testable import ComposeFile
 @testable import ComposePatch
 import Findings
@@ -93,7 +94,7 @@ import Testing
             patch.files.first { $0.path == path }?.after ?? read(path)
           }
           let wanted = try WantedSetting(change)
-          #expect(wanted.isSatisfied(in: after), "\(change): \(patch.diff)")
+          #expect(wanted.isSatisfied(in: after), "\(change): \(patch.diff.text)")
         }
       }
     }

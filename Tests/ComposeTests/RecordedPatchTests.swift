@@ -1,3 +1,4 @@
+import Basics
 @testable import ComposePatch
 import Findings
 import Foundation
@@ -43,8 +44,8 @@ import Testing
       (try? Data(contentsOf: recording.appending(path: path))).map { Array($0) }
     }
     let problems = try PatchJudge.problems(
-      recording: recording, scorer: shared.appending(path: "tools/score.py"), diff: patch.diff,
+      recording: recording, scorer: shared.appending(path: "tools/score.py"), diff: patch.diff.text,
       wanted: String(decoding: JSONEncoder().encode(wanted), as: UTF8.self))
-    #expect(problems == "", "\(patch.diff)")
+    #expect(problems == "", "\(patch.diff.text)")
   }
 }

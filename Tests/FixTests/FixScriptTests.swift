@@ -1,3 +1,4 @@
+import Basics
 @testable import Diagnosis
 @testable import Fixing
 import Redaction
@@ -8,7 +9,9 @@ import Testing
     var edit = Remedy.Step("Edit")
     edit.kind = .edit
     let steps = commands.map { Remedy.Step("Do it", command: $0) }
-    return Remedy(cause: cause, title: "", steps: steps + [edit], patch: "+new\n")
+    return Remedy(
+      cause: cause, title: "", steps: steps + [edit],
+      patch: UnifiedDiff([("f", [], Array("new\n".utf8))]))
   }
 
   /// The lines that run, without those that every script has.
@@ -24,7 +27,7 @@ import Testing
     let diagnosis = FixDiagnosis(
       assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted)
     return FixScript(diagnosis).text.split(separator: "\n").filter { line in
-      !["#", "set -e", "{", "}", "echo "].contains(where: line.hasPrefix)
+      !["#", "set -e", "{", "}", "echo ", "--- ", "+++ ", "@@ "].contains(where: line.hasPrefix)
     }
   }
 

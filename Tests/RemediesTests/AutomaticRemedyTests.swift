@@ -1,3 +1,4 @@
+import Docker
 @testable import Diagnosis
 import Findings
 import Remedies
@@ -14,7 +15,7 @@ import Testing
       web: {image: web, depends_on: [api]}
       job: {image: job}
       """, files: [".env": "KEY=a\n"])
-    stack.containers = ["api", "web", "job"].map(RunningContainer.init)
+    stack.containers = ["api", "web", "job"].map(ContainerInspection.init(service:))
     change(&stack)
     return stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
   }
@@ -35,7 +36,7 @@ import Testing
   @Test(arguments: [("a", true), ("from the shell", false)])
   func aVariableThatTheFilesDoNotGiveForbidsIt(value: String, isAutomatic: Bool) {
     #expect(
-      Self.remedy { $0.containers[0].environment = ["KEY": value] }.isAutomatic == isAutomatic)
+      Self.remedy { $0.containers[0].environment = ["KEY=\(value)"] }.isAutomatic == isAutomatic)
   }
 
   @Test(arguments: [("api:latest", true), ("api:1", false)])
@@ -52,13 +53,14 @@ import Testing
     #expect(isAutomatic || remedy.danger?.contains("from 'serve --old' to 'serve --host") == true)
   }
 
-  @Test(arguments: [([], true), (["127.0.0.1:80:80/tcp"], false)])
+  @Test(arguments: [([], true), (["80"], false)])
   func aPortThatTheFileNoLongerHasForbidsIt(ports: [String], isAutomatic: Bool) {
-    #expect(Self.remedy { $0.containers[0].ports = ports }.isAutomatic == isAutomatic)
+    let ports = ports.map { PublishedPort(containerPort: "80/tcp", hostAddress: "", hostPort: $0) }
+    #expect(Self.remedy { $0.containers[0].publishedPorts = ports }.isAutomatic == isAutomatic)
   }
 
   @Test func aProductWithoutAnyMountForbidsIt() {
-    let remedy = Self.remedy { $0.containers[0].unmountedData = "/tmp/topics" }
+    let remedy = Self.remedy(image: "semitechnologies/weaviate, hostname: a") { _ in }
     #expect(remedy.obstacles.map(\.kind) == [.unsavedData])
   }
 
@@ -67,14 +69,14 @@ import Testing
     var stack = PlannedStack(
       "api: {image: api, command: serve --host 127.0.0.1, expose: [80]}\nside: {image: side, \(setting)}"
     )
-    stack.containers = ["api", "side"].map(RunningContainer.init)
+    stack.containers = ["api", "side"].map(ContainerInspection.init(service:))
     let remedy = stack.remedy("app/listens-on-loopback", .listensElsewhere, of: "api")
     #expect(remedy.commands == ["docker compose -p shop up -d --no-deps --pull never \(recreated)"])
   }
 
   @Test func onlyDependentsThatAreDownAreStarted() {
     let remedy = Self.remedy { stack in
-      for index in 1...2 { stack.containers[index].isDown = true }
+      for index in 1...2 { stack.containers[index].state.status = "created" }
     }
     #expect(remedy.commands.last == "docker compose -p shop start web")
   }
@@ -152,7 +154,10 @@ import Testing
 
   @Test(arguments: [("api:2.1", true), ("api:latest", true), ("api:1.9", false)])
   func anOlderImageIsADanger(running: String, isDanger: Bool) {
-    let remedy = Self.remedy(image: "'api:2.0'") { $0.containers[0].image = running }
+    let remedy = Self.remedy(image: "'api:2.0'") {
+      $0.containers[0].image = running
+      $0.containers[0].mount(volume: "data", at: "/data")
+    }
     #expect(remedy.isDestructive == isDanger)
     #expect(remedy.danger?.contains("older than \(running)") == isDanger)
   }
@@ -160,7 +165,6 @@ import Testing
   @Test func anOlderImageWithoutDataIsNoDanger() {
     let remedy = Self.remedy(image: "'api:1'") {
       $0.containers[0].image = "api:2"
-      $0.containers[0].mounts = []
     }
     #expect(!remedy.isDestructive)
   }

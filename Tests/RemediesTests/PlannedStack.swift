@@ -1,5 +1,5 @@
 import ComposeFile
-import Docker
+@testable import Docker
 import Findings
 import StackModel
 
@@ -11,7 +11,7 @@ struct PlannedStack {
   var files: [String: String]
   var findings: [Finding] = []
   var logs: [String: [String]] = [:]
-  var containers: [RunningContainer] = []
+  var containers: [ContainerInspection] = []
   /// The one port on which a service is seen to listen.
   var listening: [String: Int] = [:]
   var limit: Cause.Limit?
@@ -62,7 +62,6 @@ struct PlannedStack {
         var known = DeployedService(written.name)
         known.isComposed = true
         known.product = written.image?.value
-        known.names["memory-setting"] = ["mem_limit"]
         return known
       })
     stack.composeFile = "compose.yaml"
@@ -94,4 +93,16 @@ extension Remedy {
 
   /// The first edited file afterwards.
   var after: String { String(decoding: files.first?.after ?? [], as: UTF8.self) }
+}
+
+extension ContainerInspection {
+  init(service: String) {
+    self.init()
+    self.service = service
+  }
+
+  mutating func mount(volume name: String, at path: String) {
+    mounts.append(
+      ContainerMount(type: "volume", name: name, source: "", destination: path, isWritable: true))
+  }
 }

@@ -8,7 +8,7 @@ import Testing
   private static func scope(_ name: String) -> StepScope {
     var service = DeployedService("db")
     service.isComposed = true
-    service.names = ["database": [name]]
+    service.user = name
     return StepScope(
       stack: Deployment(services: [service]), services: ["db"], found: ["path": [name]])
   }
@@ -24,7 +24,7 @@ import Testing
       ("cat {found.path}", "it's", "cat 'it'\\''s'"),
       ("cat {found.path}", "$(id)", "cat '$(id)'"),
       ("curl localhost/{found.path}/x", "a b", "curl localhost/'a b'/x"),
-      ("psql -c 'select {database}'", "shop", "psql -c 'select shop'"),
+      ("psql -c 'select {user}'", "shop", "psql -c 'select shop'"),
       ("{exec} ls", "-", "docker compose exec -T db ls"),
     ])
   func valuesReachTheShellAsWords(text: String, value: String, expected: String) {
@@ -33,7 +33,7 @@ import Testing
 
   @Test(
     arguments: [
-      ("psql -c 'select {database}'", "a b"), ("psql -c \"{database}\"", "$(id)"),
+      ("psql -c 'select {user}'", "a b"), ("psql -c \"{user}\"", "$(id)"),
       ("cat {found.path}", "--help"), ("cat {found.path}", "a\nb"),
       ("cat {found.path}", "a\u{1b}[2J"),
       ("cat {found.other}", "a"), ("sh -c '{exec} ls'", "a"),

@@ -1,3 +1,4 @@
+import Docker
 import Findings
 import Remedies
 import StackModel
@@ -110,8 +111,8 @@ import Testing
   func aClientThatGaveUpWaitsForItsServer(isDown: Bool) {
     var stack = PlannedStack("app:\n  image: app\n  depends_on: [db]\ndb:\n  image: postgres")
     stack.found("container/gave-up-early", "app", ["service": ["db"]])
-    stack.containers = [RunningContainer(service: "app")]
-    stack.containers[0].isDown = isDown
+    stack.containers = [ContainerInspection(service: "app")]
+    stack.containers[0].state.status = isDown ? "created" : "running"
     #expect(stack.remedy(.notReadyYet, of: "app").after.contains("service_healthy") == isDown)
   }
 

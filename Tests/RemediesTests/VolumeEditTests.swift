@@ -1,3 +1,4 @@
+import Docker
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -45,8 +46,8 @@ import Testing
   private static func full(_ options: String, mount: String = "/data") -> Remedy {
     var stack = PlannedStack("store:\n  image: store\n  volumes:\n    - objects:/data")
     stack.files["compose.yaml"]? += "volumes:\n  objects:\n    driver_opts: {\(options)}\n"
-    stack.containers = [RunningContainer(service: "store")]
-    stack.containers[0].volumes = ["/data": "shop_objects"]
+    stack.containers = [ContainerInspection(service: "store")]
+    stack.containers[0].mount(volume: "shop_objects", at: "/data")
     stack.found("check/disk-full", "store", ["mount": [mount]])
     return stack.remedy(.diskFull, of: "store")
   }

@@ -1,3 +1,4 @@
+import Basics
 @testable import Redaction
 @testable import Rendering
 @testable import ReportModel
@@ -34,7 +35,7 @@ import Testing
       var redactor = Redactor()
       let once = redactor.redact(text)
       #expect(redactor.redact(once).utf8.count <= once.utf8.count + 64)
-      _ = PatchContext(text, holdsSecret: redactor.holdsSecret).patch
+      _ = UnifiedDiff("f", from: text, to: text + "\nx").hiding(redactor.holdsSecret)?.text
       let excerpt = LogExcerpt.of(text)
       #expect(!excerpt.isEmpty || text.isEmpty || text.first == "{")
       #expect(!SanitizedText.line(text).contains("\u{1b}"))

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 @testable import Rendering
 @testable import ReportModel
@@ -14,8 +15,9 @@ import TestSupport
       report.unexplained.append(report.unexplained[0])
       report.inputs.append(report.inputs[0])
     }
-    let hunks = (1...500).map { "@@ -\($0 * 9),2 +\($0 * 9),3 @@\n a\n+b\n c\n" }
-    report.assessment.remedies[0].patch = "--- a/x\n+++ b/x\n" + hunks.joined()
+    let lines = (1...500).map { "line \($0)\n" }
+    report.assessment.remedies[0].patch = UnifiedDiff(
+      "x", from: lines.joined(), to: lines.joined(separator: "a line that is added\n"))
     return report
   }()
 

@@ -1,3 +1,4 @@
+import Basics
 @testable import Diagnosis
 import Findings
 import ReportModel
@@ -136,7 +137,7 @@ extension TriageReport {
           Remedy(
             cause: "app/" + name, title: text, danger: text,
             steps: [Remedy.Step(text, why: text, command: "echo '\(text)'", verify: text)],
-            patch: "--- a/x\n+++ b/x\n@@ -1,2 +1,2 @@\n ```\n-\(text)\n+````\n", file: name)
+            patch: UnifiedDiff("x", from: "```\n\(text)\n", to: "```\n````\n"), file: name)
         ],
         effects: [
           Effect(
@@ -239,18 +240,7 @@ extension Remedy {
       Step("Apply the diff below.", verify: "docker compose config --quiet"),
     ],
     changes: [.environment("weaviate-node1", "RAFT_JOIN", "node1,node2,node3")],
-    patch: """
-      --- a/docker-compose.yaml
-      +++ b/docker-compose.yaml
-      @@ -16,4 +16,6 @@
-             CLUSTER_HOSTNAME: "node1"
-             CLUSTER_GOSSIP_BIND_PORT: "7100"
-      +      RAFT_JOIN: "node1,node2,node3"
-      +      RAFT_BOOTSTRAP_EXPECT: "3"
-             DISABLE_TELEMETRY: "true"
-             LOG_LEVEL: "debug"
-
-      """,
+    patch: .example,
     file: "docker-compose.yaml")
 }
 
@@ -258,4 +248,21 @@ extension DecisiveLine {
   static let example = DecisiveLine(
     service: "shop", evidence: Evidence(source: "shop.log", line: 7, text: "no till in </data>"),
     failureClass: .fileMissing, objects: ["/data"], follows: nil)
+}
+
+extension UnifiedDiff {
+  init(_ path: String, from before: String, to after: String) {
+    self.init([(path, Array(before.utf8), Array(after.utf8))])
+  }
+
+  fileprivate static var example: UnifiedDiff? {
+    let settings = [
+      #"CLUSTER_HOSTNAME: "node1""#, #"CLUSTER_GOSSIP_BIND_PORT: "7100""#,
+      #"RAFT_JOIN: "node1,node2,node3""#, #"RAFT_BOOTSTRAP_EXPECT: "3""#,
+      #"DISABLE_TELEMETRY: "true""#, #"LOG_LEVEL: "debug""#,
+    ]
+    let lines = Array(repeating: "\n", count: 15) + settings.map { "      \($0)\n" }
+    let before = lines.filter { !$0.contains("RAFT") }.joined()
+    return UnifiedDiff("docker-compose.yaml", from: before, to: lines.joined()).hiding(\.isEmpty)
+  }
 }

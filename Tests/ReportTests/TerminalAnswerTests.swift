@@ -1,3 +1,4 @@
+import Basics
 @testable import Diagnosis
 import Findings
 @testable import Rendering
@@ -136,7 +137,8 @@ extension TriageReport {
       report.assessment.remedies[0].edits = [
         .init(file: ".env", line: 4, text: "HOST=dbb", old: old, new: "db", note: "no such service")
       ]
-      report.assessment.remedies[0].patch = "--- a/.env\n+++ b/.env\n@@ -4 +4 @@\n+HOST=db\n"
+      report.assessment.remedies[0].patch = UnifiedDiff(
+        ".env", from: "\n\n\n", to: "\n\n\nHOST=db\n")
     }
     #expect(text.contains("|      ^^^ no such service; should be db\n") == isMarked)
     #expect(text.contains("  .env:4\n  +HOST=db\n") == !isMarked)

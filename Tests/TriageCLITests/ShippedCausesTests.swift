@@ -93,16 +93,16 @@ import Testing
           .init(source: "./\(name)", target: "/data", isReadOnly: false),
           .init(source: "./a.conf", target: "/a.conf", isReadOnly: true),
         ]
-        for fact in [
-          "data-path", "user", "inner-port", "network-key", "port", "heap", "written-user",
-          "memory-setting", "memory-doubled", "sized-mount",
-        ] {
-          service.names[fact] = ["x"]
-        }
         return service
       })
     stack.composeFile = composed ? "compose.yaml" : nil
     var steps = StepValues()
+    for fact in [
+      "data-path", "user", "inner-port", "network-key", "port", "heap", "written-user",
+      "memory-doubled", "sized-mount",
+    ] {
+      for name in products { steps.services[name, default: [:]][fact] = ["x"] }
+    }
     steps.shell = ClusterShell.texts(wantsKey: true)
     let values = [
       "path", "file", "source", "mount", "port", "volume", "variable", "module", "command", "peer",

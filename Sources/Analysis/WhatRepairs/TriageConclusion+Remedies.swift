@@ -28,9 +28,7 @@ extension TriageConclusion {
     guard let project = evidence.project else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
-      containers: evidence.engine.inspections.values.filter { !$0.isOneOff }.map { inspection in
-        RunningContainer(inspection, written: project[service: inspection.service])
-      }
+      containers: evidence.engine.inspections.values.filter { !$0.isOneOff }
     ) { service in
       let source = base.logs.first { $0.service == service }?.sources.last
       return (source.flatMap(evidence.readFile) ?? []).split(separator: 0x0a)

@@ -78,7 +78,7 @@ struct PendingEdits: CauseSource {
       return cause
     }
     guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
-    let list = changes.isEmpty ? "its settings" : changes.map(Self.label).listed(max: 3)
+    let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
     let older = remedy("", "", .recreate(.named))?.obstacles.first { $0.kind == .olderImage }
     return Candidate(
       risk: .notRecreated, of: name,
@@ -134,7 +134,7 @@ struct PendingEdits: CauseSource {
     let words = Set(Self.words(text))
     let gone = Self.words(of: change.old ?? "", notIn: change.new ?? "")
     let classes = incident.classes + [line?.failureClass].compactMap { $0 }
-    let isVariable = Self.path(change).hasPrefix("environment.")
+    let isVariable = change.path.hasPrefix("environment.")
     if isVariable, words.contains(change.setting) { return true }
     if gone.contains(where: { $0.count > 1 && words.contains($0) }) {
       return true
@@ -151,8 +151,8 @@ struct PendingEdits: CauseSource {
   private func notRecreated(_ change: PendingChanges.Change) -> Candidate {
     let title =
       change.old == nil
-      ? "\(name) has not got the new \(Self.label(change))"
-      : "\(name) still has the old \(Self.label(change))"
+      ? "\(name) has not got the new \(change.setting)"
+      : "\(name) still has the old \(change.setting)"
     var cause = Candidate(.notRecreated, title, link: .named, service: name)
     let path = Self.path(change)
     let setting = service.settings.first { $0.path == path || $0.path.hasPrefix(path + ".") }
@@ -175,8 +175,7 @@ struct PendingEdits: CauseSource {
     intended: PendingChanges.Change? = nil
   ) -> Remedy? {
     stack.project.map { project in
-      let running = RunningContainer(container, written: service)
-      return RenewalRemedy(of: running, in: project, stack.known)
+      RenewalRemedy(of: container, in: project, stack.known)
         .remedy(cause, title, action, intended: intended)
     }
   }
@@ -189,17 +188,9 @@ struct PendingEdits: CauseSource {
     return remedy.steps.first?.command
   }
 
-  /// The path of a change's setting below the service.
+  /// The path of a change among the resolved settings, which number the mounts.
   private static func path(_ change: PendingChanges.Change) -> String {
-    let setting = change.setting
-    if setting.hasPrefix("mount at ") { return "volumes" }
-    if setting.hasSuffix(" ports") { return "ports" }
-    let keys = ["image", "command", "entrypoint", "user", "working_dir"]
-    return keys.contains(setting) ? setting : "environment." + setting
-  }
-
-  private static func label(_ change: PendingChanges.Change) -> String {
-    path(change) == "ports" ? "ports" : change.setting
+    change.path.hasPrefix("volumes.") ? "volumes" : change.path
   }
 
   /// The parts in which the two values differ; nil if they differ only in a secret.

@@ -122,9 +122,8 @@ struct TakenPort: CauseSource {
       + "that they hold outside of volumes."
     cause.remedy?.obstacles = [Remedy.Obstacle(.unsavedData, service: serviceName(holder), warning)]
     if isNew, let project = stack.project, let container = stack.container(of: service) {
-      let running = RunningContainer(container, written: project[service: service])
       cause.remedy?.obstacles +=
-        RenewalRemedy(of: running, in: project, stack.known)
+        RenewalRemedy(of: container, in: project, stack.known)
         .remedy("", "", .recreate(.named), intended: nil).obstacles
     }
     return cause

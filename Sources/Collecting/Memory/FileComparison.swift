@@ -2,7 +2,6 @@ import StackModel
 import Analysis
 import Basics
 import ComposeFile
-import ComposePatch
 import Redaction
 import ReportModel
 
@@ -73,16 +72,13 @@ final class FileComparison {
       zip(old, new).prefix { $0 == $1 }.count
       + zip(old.reversed(), new.reversed()).prefix { $0 == $1 }.count
     guard max(old.count, new.count) - same <= Self.maxComparedLines else { return nil }
-    var (pairs, shift): ([(old: Range<Int>, new: Range<Int>)], Int) = ([], 0)
+    var pairs: [(old: Range<Int>, new: Range<Int>)] = []
     for change in LineChange.all(from: bytes, to: Array(former.utf8)) {
-      let (range, count) = (change.range, change.lines.count)
-      if range.count == count, count <= 4 {
-        // Neighbouring settings are separate edits.
-        for line in range { pairs.append(((line + shift)..<(line + shift + 1), line..<(line + 1))) }
-      } else {
-        pairs.append(((range.lowerBound + shift)..<(range.lowerBound + shift + count), range))
-      }
-      shift += count - range.count
+      let (gone, added) = (change.lines.indices, change.range)
+      // Neighbouring settings are separate edits.
+      let isLineByLine = gone.count == added.count && added.count <= 4
+      pairs +=
+        isLineByLine ? zip(gone, added).map { ($0..<($0 + 1), $1..<($1 + 1)) } : [(gone, added)]
     }
     pairs = pairs.map { ($0.old.clamped(to: old.indices), $0.new.clamped(to: new.indices)) }
     pairs.removeAll { (old[$0.old] + new[$0.new]).allSatisfy(Self.isRemark) }

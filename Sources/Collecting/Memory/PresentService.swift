@@ -43,7 +43,7 @@ struct PresentService {
     hasSettings =
       !isEdited || known?.hasOtherSettings == false
       || known?.hasOtherSettings == nil
-        && PendingChanges(of: RunningContainer(container, written: service), in: survey.project)
+        && PendingChanges(of: container, in: survey.project)
           .changes.isEmpty
     var keys: [String: String] = [:]
     for file in files where file.role != .built || file.saved <= known?.imageTime ?? now {

@@ -3,7 +3,7 @@ package struct TopLevelResource: Sendable {
   /// The name that services use.
   package var name: String
   /// `name:`, the name that the engine sees; nil for the default.
-  var givenName: String?
+  package var givenName: String?
   package var driverOptions: [String: String]
   /// Made and removed outside compose.
   package var isExternal: Bool

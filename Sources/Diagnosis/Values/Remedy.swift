@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import Findings
 
 /// The steps that repair one cause, in an order that loses no data.
@@ -94,7 +94,7 @@ package struct Remedy: Equatable, Sendable {
   /// The settings to change; the compose module turns them into a diff.
   package var changes: [SettingChange]
   /// A unified diff with paths relative to the input folder, once it was made.
-  package var patch: String?
+  package var patch: UnifiedDiff?
   /// The file that the diff changes first.
   package var file: String?
   /// The lines that the diff changes.
@@ -112,7 +112,7 @@ package struct Remedy: Equatable, Sendable {
 
   package init(
     cause: String, title: String, danger: String? = nil, steps: [Step] = [],
-    changes: [SettingChange] = [], patch: String? = nil, file: String? = nil
+    changes: [SettingChange] = [], patch: UnifiedDiff? = nil, file: String? = nil
   ) {
     self.cause = cause
     self.title = title
@@ -148,6 +148,20 @@ package struct Remedy: Equatable, Sendable {
     for index in steps.indices where steps[index].diff == .below {
       steps[index].diff = .earlierRemedy
     }
+  }
+
+  /// Cuts the diff's context around hidden lines; if a changed line is one, the diff is left out.
+  ///
+  /// - Returns: The note on a diff that was left out.
+  package mutating func cutPatch(around isHidden: (String) -> Bool) -> [String] {
+    guard let whole = patch else { return [] }
+    patch = whole.hiding(isHidden)
+    guard patch == nil else { return [] }
+    replaceDiff()
+    return [
+      "The diff of \(file ?? "the compose file") is left out: it changes a line with a secret. "
+        + "The script of logtriage fix makes the edit."
+    ]
   }
 
   /// Replaces references to the diff with prose, for a diff that cannot be made or shown.

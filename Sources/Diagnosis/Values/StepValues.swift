@@ -5,6 +5,8 @@ package struct StepValues: Sendable {
 
   /// Placeholder values for the whole stack.
   package var names: [String: [String]] = [:]
+  /// Placeholder values for single services, by their names.
+  package var services: [String: Row] = [:]
   /// Shared shell snippets by name; they may contain placeholders.
   package var shell: [String: String] = [:]
   /// The key that the stack's API requires; nil if none is needed.

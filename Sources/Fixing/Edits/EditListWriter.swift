@@ -1,5 +1,5 @@
+import Basics
 import Analysis
-import ComposePatch
 import Diagnosis
 import Redaction
 import ReportModel
@@ -52,16 +52,14 @@ struct EditListWriter {
     if file.before.contains(0x0d), !file.after.contains([0x0d, 0x0a]) {
       list.hunks.append(.init(path: file.path, line: nil))
     }
-    var shift = 0
     for change in LineChange.all(
       from: TextLines(file.before).plain, to: TextLines(file.after).plain)
     {
       let removed = Array(old[change.range])
-      let added = new.dropFirst(change.range.lowerBound + shift).prefix(change.lines.count).map {
+      let added = new.dropFirst(change.lines.startIndex).prefix(change.lines.count).map {
         line in
         line.row("+") { gap(for: $0, of: line, replacing: removed, among: all) }
       }
-      shift += added.count - removed.count
       let (above, below) = (
         old[..<change.range.lowerBound].suffix(1), old[change.range.upperBound...].prefix(1)
       )

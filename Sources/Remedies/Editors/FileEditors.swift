@@ -1,3 +1,4 @@
+import Docker
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -41,7 +42,9 @@ enum HiddenModulesEditor: Editor {
       return nil
     }
     for service in fault.services {
-      let folder = fault.evidence.containers(of: service.name).first?.workingDirectory
+      let folder = fault.evidence.containers(of: service.name).map(\.workingDirectory).first {
+        !$0.isEmpty
+      }
       guard let folder = service.workingDirectory?.value ?? folder,
         service.mount(holding: folder + "/node_modules")?.kind == .bind,
         !service.volumes.contains(where: { $0.target.hasSuffix("/node_modules") })

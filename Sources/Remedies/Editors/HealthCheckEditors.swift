@@ -1,3 +1,4 @@
+import Docker
 import Basics
 import ComposeChecks
 import ComposeFile
@@ -48,10 +49,11 @@ enum HealthCheckEditor: Editor {
     else { return nil }
     let container = fault.evidence.containers(of: service.name).first
     let start = service.commandWords
-    let texts = [service.image?.value ?? ""] + start + (container?.command ?? [])
+    let texts =
+      [service.image?.value ?? ""] + start + (container.map { $0.entrypoint + $0.command } ?? [])
     let hints = Set(texts.flatMap { $0.split { !$0.isLetter } })
     func has(_ variable: String, _ names: Substring...) -> Bool {
-      container?.environment[variable] != nil || !hints.isDisjoint(with: names)
+      container?.variable(variable) != nil || !hints.isDisjoint(with: names)
     }
     let test: [String]
     if has("PYTHON_VERSION", "python", "gunicorn", "uvicorn") {
@@ -170,7 +172,7 @@ enum StartOrderEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.notReadyYet) else { return nil }
     let named = fault.values("service", "peer").map { String($0.prefix { $0 != ":" }) }
-    let failed = Set(fault.evidence.containers.filter(\.isDown).map(\.service))
+    let failed = Set(fault.evidence.containers.filter(\.state.hasFailed).map(\.service))
     for client in fault.services where failed.contains(client.name) {
       for peer in named.compactMap({ fault.project[service: $0] }) where peer.name != client.name {
         let condition = client.dependencies.first { $0.service == peer.name }?.condition

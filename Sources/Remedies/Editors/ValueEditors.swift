@@ -15,7 +15,7 @@ enum MemoryLimitEditor: Editor {
     for service in fault.services {
       guard let limit = service.memoryLimit?.value, let program = service.programMemory,
         program.bytes < 1 << 44, program.bytes + program.bytes / 4 > limit,
-        let path = fault.evidence.stack[service.name]?.names["memory-setting"]?.first
+        let path = fault.evidence.stack[service.name]?.memorySetting
       else { continue }
       let bytes = program.bytes + program.bytes / 2
       let value = "\(max(bytes >> 20, 16))m"

@@ -1,3 +1,4 @@
+import Docker
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -53,7 +54,8 @@ enum MemoryVolumeEditor: Editor {
         full.isEmpty || full.contains(mount.target),
         fault.project.services.flatMap(\.volumes).count(where: { $0.source == name }) == 1,
         !fault.project.volumes.contains(where: { $0.name == name + "-disk" }),
-        containers.count == 1, !containers[0].isDown, let old = containers[0].volumes[mount.target],
+        containers.count == 1, !containers[0].state.hasFailed,
+        let old = containers[0].mounts.first(where: { $0.destination == mount.target })?.name,
         let known = fault.evidence.stack[service.name]
       else { continue }
       let move = Remedy.Step(

@@ -36,7 +36,7 @@ struct ClosedMounts {
   var writer: String? { mounts.first.flatMap(writer(of:)) }
 
   private func writer(of mount: DeployedService.Mount) -> String? {
-    mount.writer ?? scope.found["owner"]?.first ?? service.names["user"]?.first
+    mount.writer ?? scope.found["owner"]?.first ?? service.user
   }
 
   /// The changes of owners, then those of modes; empty if a writer is not known.

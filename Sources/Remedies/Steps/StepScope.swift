@@ -60,7 +60,7 @@ package struct StepScope {
 
   private subscript(name: String, of service: DeployedService) -> ShellPiece? {
     if name == "service" { return service.isNamed ? .words([service.service]) : nil }
-    if let words = service.names[name] { return piece(words) }
+    if let words = values.services[service.service]?[name] { return piece(words) }
     if name == "closed-mounts" { return piece(ClosedMounts(of: service, self).paths) }
     if name.hasPrefix("mount-") || name == "file-source" {
       return mount(name, of: service).map { .words([$0]) }
@@ -83,7 +83,7 @@ package struct StepScope {
     case "writer": ClosedMounts(of: service, self).writer
     case "changeable-path": changeablePath(of: service)
     case "old-image": found["old"]?.first.flatMap(service.postgresImage)
-    default: nil
+    default: service[placeholder: name]
     }
   }
 

@@ -31,7 +31,7 @@ struct FixOutline {
     let steps = remedy.steps.filter { $0.kind != .optional }
     let characters = steps.map(\.action.count).reduce(0, +)
     needed = steps.count <= Self.maxSteps && characters <= Self.maxActionCharacters ? steps : nil
-    let rows = Self.changes(in: remedy.patch ?? "")
+    let rows = (remedy.patch?.outline ?? []).flatMap(SanitizedText.block)
     if !remedy.takenBack.isEmpty {
       // The changed lines stand above the fix.
       edits = .listed([])
@@ -110,30 +110,5 @@ struct FixOutline {
   /// Whether a diff or a command is shown below a step.
   func hasDetails(_ step: Remedy.Step) -> Bool {
     !diff(below: step).isEmpty || showsCommands && step.command != nil
-  }
-
-  /// The added and removed lines of a unified diff, below `file:line` of each hunk.
-  private static func changes(in patch: String) -> [String] {
-    var rows: [String] = []
-    var file = ""
-    var number = 0
-    var isHeaded = false
-    for line in SanitizedText.block(patch) {
-      if line.hasPrefix("+++ ") {
-        file = String(line.dropFirst(line.hasPrefix("+++ b/") ? 6 : 4))
-      } else if line.hasPrefix("@@ -") {
-        number = Int(line.dropFirst(4).prefix(9).prefix(while: \.isNumber)) ?? 0
-        isHeaded = false
-      } else if line.hasPrefix("+") || line.hasPrefix("-") && !line.hasPrefix("--- ") {
-        if !isHeaded { rows.append("\(file):\(number)") }
-        isHeaded = true
-        rows.append(line)
-        if line.hasPrefix("-") { number += 1 }
-      } else if !line.hasPrefix("\\") {
-        number += 1
-        isHeaded = false
-      }
-    }
-    return rows
   }
 }

@@ -1,4 +1,4 @@
-import ComposePatch
+import Basics
 import ReportModel
 
 /// The settings that differ between two bundles.
@@ -24,7 +24,7 @@ enum SettingChanges {
       let (before, after) = (Array((old[path] ?? "").utf8), Array((new[path] ?? "").utf8))
       // The time of a diff grows with the square of its lines.
       let isShort = (before + after).count { $0 == 0x0a } <= 6000
-      return (path, isShort ? UnifiedDiff.text(path: path, before: before, after: after) : "")
+      return (path, isShort ? UnifiedDiff([(path, before, after)]).text : "")
     }
   }
 

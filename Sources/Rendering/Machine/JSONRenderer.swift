@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import JSON
@@ -167,7 +168,7 @@ extension JSONRenderer {
             "verify": .optional($0.verify),
           ])
         }),
-      "patch": .optional(remedy.patch),
+      "patch": .optional(remedy.patch?.text),
       "file": .optional(remedy.file),
       "automatic": .bool(remedy.isAutomatic),
       "edits": .array(

@@ -183,7 +183,7 @@ struct ReportPage {
   /// No step is folded, and the diff stands in its step: alone, it may lose data.
   private var fixes: [Section] {
     assessment.remedies.enumerated().map { index, remedy in
-      let diff = remedy.patch.asList.map(Block.diff)
+      let diff = (remedy.patch?.text).asList.map(Block.diff)
       let editing = remedy.steps.firstIndex(where: \.appliesEdits)
       let steps = remedy.steps.enumerated().map { Self.item($1, diff: $0 == editing ? diff : []) }
       let warning = remedy.danger.asList.map { _ in

@@ -1,9 +1,14 @@
+package import ComposeFile
+package import Docker
 import Basics
 
 /// One service by its files, its container and its log; unknown facts are nil or empty.
 package struct DeployedService: Equatable, Sendable {
   /// The compose service, or the name of its log.
   package var service: String
+  /// Its definition in the compose files, and its container as the engine describes it.
+  package var written: ComposeService?
+  package var inspection: ContainerInspection?
   package var container: String?
   /// Whether a compose file or a label defines the service under this name.
   package var isComposed = false
@@ -21,9 +26,8 @@ package struct DeployedService: Equatable, Sendable {
   package var finishedJobs: Set<String> = []
   /// The `provider` services that give it variables.
   package var providers: [String] = []
-  /// Whether the compose file can build its image, and whether it says when to pull it.
+  /// Whether the compose file can build its image.
   package var isBuilt = false
-  package var hasPullPolicy = false
   /// Nil without a compose file or inspect output.
   package var environment: [String: String]?
   /// The arguments of its start command.
@@ -33,10 +37,16 @@ package struct DeployedService: Equatable, Sendable {
   package var keepsDataInMemory = false
   /// The folder with its data, where its product is known.
   package var dataFolder: String?
-  package var hasReadOnlyRoot = false
   package var ports: [Port] = []
-  /// Further placeholder values: `port`, `endpoint`, `node`, `volume`, `data-path` and so on.
-  package var names: [String: [String]] = [:]
+  /// The user that its program works as.
+  package var user: String?
+  /// Its name in a cluster, and the address at which its API answered.
+  package var node: String?
+  package var endpoint: String?
+  /// The path of its only volume with a fixed size, which a new size empties.
+  package var sizedMount: String?
+  /// The highest limit of open files that the engine can grant.
+  package var maxOpenFiles: Int?
 
   /// A port that the service publishes.
   package struct Port: Equatable, Sendable {
@@ -100,6 +110,22 @@ package struct DeployedService: Equatable, Sendable {
 
   package init(_ service: String) {
     self.service = service
+  }
+
+  /// Two descriptions are of the same service if they name the same container.
+  package static func == (left: Self, right: Self) -> Bool {
+    (left.service, left.container) == (right.service, right.container)
+  }
+
+  package var hasPullPolicy: Bool { written?.node["pull_policy"] != nil }
+  package var hasReadOnlyRoot: Bool {
+    written?.isReadOnly?.value ?? inspection?.hasReadOnlyRoot ?? false
+  }
+
+  /// The ports of the host that lead to it.
+  package var hostPorts: [String] {
+    written?.ports.compactMap { $0.published.map { "\($0.lowerBound)" } }
+      ?? inspection?.publishedPorts.map(\.hostPort) ?? []
   }
 
   /// The mount that holds a path; without one the first that is read-only.

@@ -18,7 +18,7 @@ package struct Deployment: Equatable, Sendable {
   /// The service of that name, or the one whose container or node is called so.
   package subscript(name: String) -> DeployedService? {
     services.first { $0.service == name } ?? services.first { $0.container == name }
-      ?? services.first { $0.names["node"] == [name] }
+      ?? services.first { $0.node == name }
   }
 
   /// How compose made a service's container, or else would make it.

@@ -25,8 +25,6 @@ package struct RunningMismatch: Sendable {
 
   package let container: ContainerInspection
   package let kind: Kind
-  /// The differences that do not depend on the shell that started the container.
-  private var differences: [SettingDifference] = []
 
   /// The id of the findings on containers with other settings; one per service.
   package static let editedID: String = "compose/container-not-recreated"
@@ -42,38 +40,27 @@ package struct RunningMismatch: Sendable {
       }
       let build = written.node["develop"] == nil ? builds[written.name] : nil
       let newer = build.map { build in build.sources.filter { $0.saved > build.time } } ?? []
-      let older = Self(container: container, kind: .olderImage(sources: newer.map(\.path)))
-      return [edited(container, written, in: project), newer.isEmpty ? nil : older].compactMap {
-        $0
-      }
+      let changes = PendingChanges(of: container, in: project).changes
+      let kinds: [Kind] =
+        (changes.isEmpty ? [] : [.edited(changes)])
+        + (newer.isEmpty ? [] : [.olderImage(sources: newer.map(\.path))])
+      return kinds.map { Self(container: container, kind: $0) }
     }
-  }
-
-  private static func edited(
-    _ container: ContainerInspection, _ written: ComposeService, in project: ComposeProject
-  ) -> RunningMismatch? {
-    let running = RunningContainer(container, written: written)
-    let changes = PendingChanges(of: running, in: project).changes
-    let differences = project.differences(from: [
-      ObservedService(
-        service: container.service, environment: running.environment, image: container.image,
-        command: container.command.isEmpty ? nil : container.command, mounts: running.mounts)
-    ])
-    guard !changes.isEmpty || !differences.isEmpty else { return nil }
-    return RunningMismatch(container: container, kind: .edited(changes), differences: differences)
   }
 
   /// The finding on its other settings, without their values, which may be secrets.
   ///
   /// Advice that is read off the file alone would be about a stack that does not run.
   package var finding: Finding? {
+    guard case .edited(let changes) = kind else { return nil }
+    let differences = changes.filter { $0.origin != nil }
     guard !differences.isEmpty else { return nil }
     let paths = differences.map(\.path)
     let samples = differences.prefix(Finding.maxSamples).map { difference in
       Evidence(
         source: difference.origin?.file ?? "inspect.json", line: difference.origin?.line,
         text: "\(difference.path): the container "
-          + (difference.observed == nil ? "lacks it" : "has another value"))
+          + (difference.old == nil ? "lacks it" : "has another value"))
     }
     return Finding(
       id: Self.editedID, kind: .container, severity: .warning,

@@ -11,16 +11,14 @@ package struct DataLocation: Equatable, Sendable {
 
   /// Returns nil where the product, or its folder in this packaging, is not known.
   ///
-  /// - Parameters:
-  ///   - service: The service as written, if there is a file.
-  ///   - image: The name of its image.
-  ///   - variables: The variables of its container, which include those of the image.
-  ///   - mounts: The paths at which something is mounted.
-  package init?(
-    _ service: ComposeService?, image: String, variables: [String: String], mounts: [String]
-  ) {
+  /// The settings of the container count before those of the file.
+  package init?(_ service: ComposeService?, _ container: ContainerInspection?) {
+    let assignments = container?.assignments ?? service?.environment.map { ($0.name, $0.value) }
+    let variables = Dictionary(assignments ?? []) { $1 }
+    let mounts = container?.mounts.map(\.destination) ?? service?.volumes.map(\.target) ?? []
     let product =
-      service == nil ? Product(image: image, atLeast: .repackaged) : service?.product
+      service == nil
+      ? Product(image: container?.ownImage ?? "", atLeast: .repackaged) : service?.product
     let set = product?.store?.variable.flatMap { variables[$0] }.flatMap {
       $0.hasPrefix("/") ? $0 : nil
     }
@@ -88,17 +86,5 @@ extension ComposeProject {
     return mounts.filter { mount in
       volumes.contains { $0.name == mount.source && $0.driverOptions["type"] == "tmpfs" }
     }
-  }
-}
-
-extension DataLocation {
-  /// Where a service keeps its data; the settings of its container count before those of the file.
-  package init?(_ written: ComposeService?, _ container: ContainerInspection?) {
-    let variables =
-      container?.assignments ?? written?.environment.map { ($0.name, $0.value) } ?? []
-    self.init(
-      written, image: written?.image?.value ?? container?.ownImage ?? "",
-      variables: Dictionary(variables) { $1 },
-      mounts: container?.mounts.map(\.destination) ?? written?.volumes.map(\.target) ?? [])
   }
 }

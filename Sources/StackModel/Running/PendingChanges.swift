@@ -1,19 +1,27 @@
+import Basics
 package import ComposeFile
-import Docker
+package import Docker
 
 /// The settings in which a new container would differ from the present one before any repair.
 package struct PendingChanges: Sendable {
   /// One setting with its old and new value; nil where there is none.
   package struct Change: Equatable, Sendable {
-    package var setting: String
+    /// The setting below the service: `image`, `environment.RAFT_JOIN`, `volumes./data`.
+    package var path: String
     package var old: String?
     package var new: String?
-
+    /// The line that proves the new value, whichever shell started the container.
+    var origin: SettingOrigin?
     /// Whether a named volume is replaced by another.
     package var isOfVolume = false
 
-    package init(_ setting: String, old: String?, new: String?) {
-      (self.setting, self.old, self.new) = (setting, old, new)
+    package init(_ path: String, old: String?, new: String?, at origin: SettingOrigin? = nil) {
+      (self.path, self.old, self.new, self.origin) = (path, old, new, origin)
+    }
+
+    /// The setting as a sentence names it.
+    package var setting: String {
+      String(path.trimmingPrefix("environment.")).replacing("volumes./", with: "mount at /")
     }
   }
 
@@ -21,98 +29,137 @@ package struct PendingChanges: Sendable {
   package var changes: [Change] = []
   /// A warning if the new container would run an older image on the data of the present one.
   package private(set) var downgrade: String?
+  private let container: ContainerInspection
 
   /// Compares a container with the project that compose would make it from.
-  package init(of container: RunningContainer, in project: ComposeProject) {
-    service = container.service
+  ///
+  /// Variables that only the container has are ignored, since the image may set them.
+  package init(of container: ContainerInspection, in project: ComposeProject) {
+    (service, self.container) = (container.service, container)
     guard let written = project[service: service] else { return }
-    let arguments = Array(container.command.dropFirst(container.entrypoint.count))
-    let isNamed = !container.image.isEmpty && !container.image.hasPrefix("sha256:")
-    let observed = ObservedService(
-      service: service, image: isNamed ? container.image : nil,
-      command: arguments.isEmpty ? nil : arguments, mounts: container.mounts)
-    changes = project.differences(from: [observed]).map { difference in
-      let setting = difference.path.replacing("volumes.", with: "mount at ")
-      var change = Change(setting, old: difference.observed, new: difference.written)
-      if let mount = written.volumes.first(where: { "volumes.\($0.target)" == difference.path }),
-        mount.kind == .volume
-      {
-        change.isOfVolume = true
-        let name = mount.source.flatMap { project.root[path: ["volumes", $0, "name"]]?.text }
-        if let name { change.new = "\(name):\(mount.target)" + (mount.isReadOnly ? ":ro" : "") }
-      }
-      return change
-    }
-    changes += Self.variables(written, container) + Self.process(written, container)
-    changes += Self.removedMounts(written, container) + Self.ports(written, container)
-    downgrade = written.image.flatMap { Self.downgrade(of: container, to: $0.value) }
+    changes = variables(written) + image(written) + process(written)
+    changes += mounts(written, project) + removedMounts(written) + ports(written)
+    downgrade = written.image.flatMap { downgrade(to: $0.value) }
   }
 
-  private static func downgrade(of container: RunningContainer, to image: String) -> String? {
+  private func image(_ written: ComposeService) -> [Change] {
+    func fullName(_ image: String) -> String {
+      let name = String(image.trimmingPrefix("docker.io/").trimmingPrefix("library/"))
+      return name.lastPathPart?.contains(":") == true ? name : name + ":latest"
+    }
+    guard let image = written.image, !container.image.isEmpty,
+      !container.image.hasPrefix("sha256:"), fullName(image.value) != fullName(container.image)
+    else { return [] }
+    return [Change("image", old: container.image, new: image.value, at: image.origin)]
+  }
+
+  private func downgrade(to image: String) -> String? {
     let change = ImageChange(from: container.image, to: image)
-    let hasData = container.mounts?.contains { !$0.isReadOnly && $0.kind != "tmpfs" } ?? true
+    let hasData = container.mounts.contains { $0.isWritable && $0.type != "tmpfs" }
     guard change != .other, hasData else { return nil }
     return "\(image) \(change == .older ? "is" : "may be") older than \(container.image), and may "
       + "refuse or damage data that the newer version wrote. Back up the volumes first, or keep "
       + "the present image."
   }
 
-  private static func variables(_ written: ComposeService, _ container: RunningContainer)
-    -> [Change]
-  {
-    guard !container.environment.isEmpty else { return [] }
-    let wanted: [(name: String, value: String?)] =
-      written.environment.map { ($0.name, $0.value) }
-      + written.unsetPassThroughs.map { ($0.value, nil) }
-    return wanted.filter { container.environment[$0.name] != $0.value }.map {
-      Change($0.name, old: container.environment[$0.name], new: $0.value)
+  private func variables(_ written: ComposeService) -> [Change] {
+    let present = Dictionary(container.assignments) { $1 }
+    guard !present.isEmpty else { return [] }
+    let set = written.environment.map { variable in
+      let isInFiles = variable.origin.kind != .shell && variable.unsetVariables.isEmpty
+      return Change(
+        "environment.\(variable.name)", old: present[variable.name], new: variable.value,
+        at: isInFiles ? variable.origin : nil)
     }
+    let unset = written.unsetPassThroughs.map {
+      Change("environment.\($0.value)", old: present[$0.value], new: nil)
+    }
+    return (set + unset).filter { $0.old != $0.new }
   }
 
-  private static func process(_ written: ComposeService, _ container: RunningContainer)
-    -> [Change]
-  {
-    let entrypoint = container.entrypoint.joined(separator: " ")
+  private func process(_ written: ComposeService) -> [Change] {
+    func change(_ path: String, _ old: [String], _ new: [String]?, at origin: SettingOrigin? = nil)
+      -> Change?
+    {
+      guard let new, !old.isEmpty, old != new else { return nil }
+      return Change(
+        path, old: old.joined(separator: " "), new: new.joined(separator: " "), at: origin)
+    }
+    let folder = [container.workingDirectory].filter { !$0.isEmpty }
     return [
-      Change(
-        "entrypoint", old: entrypoint.isEmpty ? nil : entrypoint,
-        new: written.entrypoint?.value.joined(separator: " ")),
-      Change("user", old: container.user, new: written.user?.value),
-      Change("working_dir", old: container.workingDirectory, new: written.workingDirectory?.value),
-    ].filter { $0.old != nil && $0.new != nil && $0.old != $0.new }
+      change("command", container.command, written.command?.value, at: written.command?.origin),
+      change("entrypoint", container.entrypoint, written.entrypoint?.value),
+      change("user", [container.user], written.user.map { [$0.value] }),
+      change("working_dir", folder, written.workingDirectory.map { [$0.value] }),
+    ].compactMap { $0 }
+  }
+
+  private func mounts(_ written: ComposeService, _ project: ComposeProject) -> [Change] {
+    func text(_ source: String?, _ target: String, isReadOnly: Bool) -> String {
+      [source, target, isReadOnly ? "ro" : nil].compactMap { $0 }.joined(separator: ":")
+    }
+    // The engine lists no tmpfs of the short form among the mounts.
+    return written.volumes.filter { $0.kind != .tmpfs }.compactMap { mount in
+      let source = project.volumes.first { $0.name == mount.source }?.givenName ?? mount.source
+      let found = container.mounts.first {
+        $0.destination.split(separator: "/") == mount.target.split(separator: "/")
+      }
+      if let found, found.isWritable != mount.isReadOnly, found.fits(mount.kind, source) {
+        return nil
+      }
+      var change = Change(
+        "volumes.\(mount.target)",
+        old: found.map { text($0.identity, $0.destination, isReadOnly: !$0.isWritable) },
+        new: text(source, mount.target, isReadOnly: mount.isReadOnly), at: mount.origin)
+      change.isOfVolume = mount.kind == .volume
+      return change
+    }
   }
 
   /// The folders and named volumes that the files no longer mount.
-  private static func removedMounts(
-    _ written: ComposeService, _ container: RunningContainer
-  )
-    -> [Change]
-  {
+  private func removedMounts(_ written: ComposeService) -> [Change] {
     // Compose mounts these too, at paths that the service need not spell out.
     let hasOthers = ["secrets", "configs", "volumes_from"].contains { written.node[$0] != nil }
-    return (hasOthers ? [] : container.mounts ?? []).filter { mount in
-      let isAnonymous = mount.source.count == 64 && mount.source.allSatisfy(\.isHexDigit)
-      return mount.kind != "tmpfs" && !isAnonymous && written.mount(holding: mount.target) == nil
-    }.map { Change("mount at \($0.target)", old: $0.source, new: nil) }
+    return (hasOthers ? [] : container.mounts).filter { mount in
+      let isAnonymous = mount.identity.count == 64 && mount.identity.allSatisfy(\.isHexDigit)
+      return mount.type != "tmpfs" && !isAnonymous
+        && written.mount(holding: mount.destination) == nil
+    }.map { Change("volumes.\($0.destination)", old: $0.identity, new: nil) }
   }
 
-  private static func ports(_ written: ComposeService, _ container: RunningContainer)
-    -> [Change]
-  {
+  private func ports(_ written: ComposeService) -> [Change] {
     // How the engine lists a range differs between releases.
-    guard let old = container.ports.map(Set.init),
-      written.ports.allSatisfy({ $0.target.count == 1 && $0.published?.count ?? 1 == 1 })
+    guard written.ports.allSatisfy({ $0.target.count == 1 && $0.published?.count ?? 1 == 1 })
     else { return [] }
-    let new = Set(
-      written.ports.map { port in
-        RunningContainer.port(
-          address: port.hostAddress ?? "",
-          published: port.published.map { "\($0.lowerBound)" } ?? "",
-          target: "\(port.target.lowerBound)/\(port.networkProtocol)")
-      })
-    func text(_ ports: Set<String>) -> String? {
-      ports.isEmpty ? nil : ports.sorted().joined(separator: " ")
+    let wanted = written.ports.map { port in
+      PublishedPort(
+        containerPort: "\(port.target.lowerBound)/\(port.networkProtocol)",
+        hostAddress: port.hostAddress ?? "", hostPort: "\(port.published?.lowerBound ?? 0)")
     }
-    return old == new ? [] : [Change("set of ports", old: text(old), new: text(new))]
+    func text(_ ports: [PublishedPort]) -> String? {
+      ports.isEmpty ? nil : Set(ports.map(\.mapping)).sorted().joined(separator: " ")
+    }
+    let change = Change("ports", old: text(container.publishedPorts), new: text(wanted))
+    return change.old == change.new ? [] : [change]
+  }
+}
+
+extension PublishedPort {
+  /// One spelling: `127.0.0.1:8080:80/tcp`, or `:80/tcp` for any host port.
+  fileprivate var mapping: String {
+    (["", "0.0.0.0"].contains(hostAddress) ? "" : hostAddress + ":")
+      + "\(hostPort == "0" ? "" : hostPort):\(containerPort)"
+  }
+}
+
+extension ContainerMount {
+  /// Whether it can be a written mount; the volume `data` becomes `stack_data`.
+  fileprivate func fits(_ kind: VolumeMount.Kind, _ written: String?) -> Bool {
+    guard let written else { return type == "volume" }
+    switch kind {
+    case .volume: return type == "volume" && ("_" + identity).hasSuffix("_" + written)
+    case .bind: return type == "bind" && identity.hasSuffix(written.drop { $0 == "." || $0 == "~" })
+    case .tmpfs, .npipe, .cluster, .image, .anonymous: return true
+    }
   }
 }

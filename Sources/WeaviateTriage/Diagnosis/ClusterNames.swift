@@ -32,10 +32,10 @@ struct ClusterNames {
     project = ProjectLabels(containers).name ?? evidence.project?.name?.value
   }
 
-  /// Adds the names to those of the stack, and returns the stack's repair commands.
-  func add(to stack: inout Deployment, _ steps: inout StepValues) -> ClusterCommands {
+  /// Adds the names to the values of steps, and returns the stack's repair commands.
+  func add(to steps: inout StepValues, _ stack: Deployment) -> ClusterCommands {
     steps.apiKey = ClusterKey.key(of: nodes, stack)
-    if !nodes.isEmpty { addNodes(to: &stack, &steps) }
+    if !nodes.isEmpty { addNodes(to: &steps, stack) }
     let collections = reading.placement.collections
     let commands = ClusterCommands(
       stack: stack, values: steps, nodes: nodes,
@@ -50,20 +50,17 @@ struct ClusterNames {
     return commands
   }
 
-  private func addNodes(to stack: inout Deployment, _ steps: inout StepValues) {
+  private func addNodes(to steps: inout StepValues, _ stack: Deployment) {
     let founder = nodes.first(where: \.isFounder)
     // A stop empties a tmpfs, so such a node is never restarted for the sake of another.
     let inMemory = Set(stack.services.filter(\.keepsDataInMemory).map(\.service))
     let joiner = nodes.first { $0.hasJoin && !$0.isFounder && !inMemory.contains($0.service) }
     let canStopAll = !nodes.contains { inMemory.contains($0.service) }
     steps.names["serving"] = serving
-    for index in stack.services.indices {
-      guard let node = nodes.first(where: { $0.service == stack.services[index].service }) else {
-        continue
-      }
-      stack.services[index].names.merge(node.row) { $1 }
+    for node in nodes {
+      steps.services[node.service] = node.row
       // Only the node without CLUSTER_JOIN needs a peer to contact it after a restart.
-      if !node.hasJoin, let joiner { stack.services[index].names["fetcher"] = [joiner.service] }
+      if !node.hasJoin, let joiner { steps.services[node.service]?["fetcher"] = [joiner.service] }
     }
     steps.lists["weaviate.nodes"] = nodes.map(\.row)
     for (name, ids) in Self.affected {
@@ -122,7 +119,7 @@ struct ClusterNames {
 
   /// A port of the host that no service of the stack publishes.
   private func freePort(_ stack: Deployment) -> String {
-    let taken = Set(stack.services.flatMap { $0.names["port"] ?? [] })
+    let taken = Set(stack.services.flatMap(\.hostPorts))
     return (18_080..<18_180).lazy.map { "\($0)" }.first { !taken.contains($0) } ?? "18080"
   }
 

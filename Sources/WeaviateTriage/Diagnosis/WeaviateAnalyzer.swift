@@ -138,7 +138,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
     base.facts = reading.facts(layout, logged: base.products[name] ?? [])
     let commands = ClusterNames(reading, layout, findings, evidence, repair).add(
-      to: &base.stack, &base.values)
+      to: &base.values, base.stack)
     // The text of a risk can hold facts, but no commands of steps.
     base.facts["weaviate.readdress"] = commands.line("readdress")
     // A ready node counts as serving even if it belongs to no cluster of this stack.

@@ -1,3 +1,4 @@
+import Basics
 @testable import ComposeFile
 @testable import ComposePatch
 import Findings
@@ -131,7 +132,7 @@ import Testing
       file: CheckCase.single("LOG_LEVEL: info"), fixes: [])
     let diff = try ComposePatch(
       test.changes(isLogged: true), files: ["compose.yaml"], readFile: test.read
-    ).diff
+    ).diff.text
     #expect(diff.contains("${MISTRAL_API_KEY}") && !diff.contains("$$") && !diff.contains("secret"))
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Analysis
 import ComposeFile
 import ComposePatch
@@ -56,21 +57,20 @@ struct ComposeFixCommand: Command {
     }
     let patch = try ComposePatch(changes, files: parsed.names, readFile: read)
     let notes = patch.notes.map { "note: \($0)\n" }.joined()
-    guard !patch.files.isEmpty else { return (patch.diff, "nothing to change\n", 0) }
-    guard !words.has("--no-redact") else { return (patch.diff, notes, 0) }
+    guard !patch.files.isEmpty else { return ("", "nothing to change\n", 0) }
+    guard !words.has("--no-redact") else { return (patch.diff.text, notes, 0) }
     return redacted(patch.diff, notes, changes, files)
   }
 
   /// The diff with its context cut around secrets; one that changes a secret is left out, because
   /// it could not be applied with a pseudonym in it.
   private static func redacted(
-    _ diff: String, _ notes: String, _ changes: [SettingChange], _ files: SeenFiles
+    _ diff: UnifiedDiff, _ notes: String, _ changes: [SettingChange], _ files: SeenFiles
   ) -> CommandLineProgram.Outcome {
     var redactor = Redactor()
     files.learn(into: &redactor)
     for change in changes { redactor.learn("\(change.path)=\(change.value ?? "")") }
-    let context = PatchContext(diff, holdsSecret: redactor.holdsSecret)
-    guard context.exposed > 0 else { return (context.patch, notes, 0) }
+    if let shown = diff.hiding(redactor.holdsSecret) { return (shown.text, notes, 0) }
     let settings = changes.map { "\($0.service).\($0.path)" }.joined(separator: ", ")
     let why =
       "error: the diff of \(settings) changes a line with a secret, so it is not printed; use "
