@@ -45,8 +45,8 @@ struct AnalyzeCommand: Command {
       OptionSyntax.ignore,
       OptionSyntax(
         "--explain", .text("NAME"),
-        summary: "instead of the report, show which rules gave a service its state, or how the "
-          + "probability of a cause was calculated"),
+        summary: "instead of the report, show which rules gave a service its state, or why a "
+          + "cause was chosen or passed over"),
     ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax,
     discussion: [
       "PATH is a folder, a bundle, a log file, a compose file, a folder of saved API "
@@ -163,7 +163,7 @@ struct AnalyzeCommand: Command {
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
   ) -> CommandLineProgram.Outcome {
     do {
-      return deliver(try reading(of: stack, terminal), terminal)
+      return deliver(try reading(of: stack, terminal).reviewed(terminal.environment), terminal)
     } catch {
       guard let composeFile, let error = error as? DockerProgram.Failure else {
         return Self.outcome(of: error)
@@ -186,7 +186,6 @@ struct AnalyzeCommand: Command {
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
     var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
     reading.outcome.notices += collected.problems
-    reading.reviewRemedies(terminal.environment, isStrict: false)
     if options.format == .terminal { reading.outcome.report.noteFolder() }
     return reading
   }

@@ -1,3 +1,4 @@
+import Fixing
 import Analysis
 import Collecting
 import Diagnosis
@@ -40,7 +41,9 @@ struct PipeAnalysis: Sendable {
 
   func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
     let piped = try read()
-    if let project = project(context.terminal) { return command.deliver(project, context.terminal) }
+    if let project = project(context.terminal) {
+      return command.deliver(project.reviewed(context.environment), context.terminal)
+    }
     var outcome = command.deliver(piped, of: paths, context.terminal)
     if paths == ["-"], piped.outcome.mayLackStandardError {
       outcome.errors += "note: if this is docker logs without 2>&1, its errors are missing\n"
@@ -86,11 +89,18 @@ struct PipeAnalysis: Sendable {
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
       project(terminal)
     } show: { [command, terminal] reading in
-      // Ctrl-C also ends the commands that were asking the engine.
-      guard !context.isInterrupted() else { return }
-      writeHeading("so far; Ctrl-C ends with the report")
-      let paths = reading.outcome.containers.isEmpty ? paths : []
-      CommandLineProgram.writeOutput(command.deliver(reading, of: paths, terminal).output)
+      func show(_ reading: BundleReading) {
+        // Ctrl-C also ends the commands that were asking the engine.
+        guard !context.isInterrupted() else { return }
+        writeHeading("so far; Ctrl-C ends with the report")
+        let paths = reading.outcome.containers.isEmpty ? paths : []
+        CommandLineProgram.writeOutput(command.deliver(reading, of: paths, terminal).output)
+      }
+      // The engine needs seconds to list a container's files, so a danger follows the answer.
+      show(reading)
+      let both = [reading, reading.reviewed(context.environment)]
+      let dangers = both.map { $0.outcome.report.assessment.remedies.map(\.danger) }
+      if dangers[0] != dangers[1] { show(both[1]) }
     }
   }
 
