@@ -145,7 +145,7 @@ def graphql(query):
     verb, name = re.search(r"(Aggregate|Get) *\{ *(\w+)", query).groups()
     if "consistencyLevel:ALL" in query: fill(name)
     after = "".join(re.findall(r'after:"([^"]*)"', query))
-    rows = [{"meta": {"count": len(listing(name))}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in listing(name) if one["id"] > after]
+    rows = [{"meta": {"count": len(listing(name)) + len(list((DATA / name.lower()).glob("miscounted*")))}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in listing(name) if one["id"] > after]
     return {"data": {verb: {name: rows}}}
 
 

@@ -20,7 +20,8 @@ package struct Diagnostician {
     let shown = known.filter { $0.link != nil && $0.cause.isAccepted }.map(\.cause)
     let incidents = base.health.including(shown.provenFaults).incidents
     let symptoms = incidents.prefix(IncidentScope.maxDiagnosed).map { incident in
-      let own = shown.filter { $0.incident == incident.root }
+      // The cause files say what an error means; what a mismatch proposes is no symptom.
+      let own = shown.filter { $0.incident == incident.root && $0.mismatch == nil }
       return IncidentSymptoms(
         root: incident.root, classes: own.compactMap(\.failureClass).distinct(),
         objects: own.flatMap(\.objects), services: Set(own.compactMap(\.service) + [incident.root]))

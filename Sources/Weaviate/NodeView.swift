@@ -34,6 +34,8 @@ package struct NodeView: Sendable {
   package var ownCounts: [String: Int] = [:]
   /// The later count of each collection whose first counts differed.
   var recounts: [String: Int] = [:]
+  /// Per collection, how many objects all nodes list with the same ids and versions.
+  var equalObjects: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
   var hasObject: [String: Bool] = [:]
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
@@ -126,6 +128,8 @@ extension NodeView {
     switch response.request {
     case .ready, .live, .repair:
       break
+    case .equalObjects(let collection):
+      equalObjects[collection] = value["count"]?.integer
     case .meta:
       version = value["version"]?.string
       modules = Set((value["modules"]?.members ?? [:]).keys)

@@ -1,3 +1,4 @@
+import Findings
 import Synchronization
 import Testing
 
@@ -6,10 +7,13 @@ import Testing
 /// Nodes a, b and c with one replicated collection; each count takes a node's next number.
 private final class CountingNodes: NodeTransport {
   private let counts: Mutex<[String: [Int]]>
+  /// How many objects each node lists.
+  private let listed: [String: Int]
   let timedOut = Mutex(0)
 
   /// A node without numbers is ready, and lets every other request time out.
-  init(_ numbers: [[Int]]) {
+  init(_ numbers: [[Int]], listed: [String: Int] = [:]) {
+    self.listed = listed
     counts = Mutex(Dictionary(uniqueKeysWithValues: zip(["a", "b", "c"], numbers)))
   }
 
@@ -23,21 +27,27 @@ private final class CountingNodes: NodeTransport {
       return HTTPResponse(status: 0, failure: .timedOut)
     }
     var body = #"{"version":"1.32.5","classes":[{"class":"A","replicationConfig":{"factor":3}}]}"#
-    if request.body != nil {
+    if request.url.hasSuffix("&after=") {
+      let objects = (0...9).suffix(listed[node] ?? 0).map { #"{"id":"\#($0)"}"# }
+      body = #"{"objects":[\#(objects.joined(separator: ","))]}"#
+    } else if request.body != nil {
       counts.withLock { if $0[node]?.count != 1 { $0[node]?.removeFirst() } }
       body = #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#
     }
     return HTTPResponse(status: 200, body: Array(body.utf8))
   }
 
-  /// The collection after the responses were saved and read again.
   func collection(keepsRecounts: Bool = true) -> Placement.Collection? {
+    Placement(cluster(keepsRecounts: keepsRecounts)).collections.first
+  }
+
+  /// The cluster after the responses were saved and read again.
+  func cluster(keepsRecounts: Bool = true) -> ClusterView {
     let nodes = ["a", "b", "c"].map { NodeEndpoint(service: $0, node: $0, base: "http://\($0)") }
     let files = NodeQuery(nodes, transport: self).run().responses
       .filter { keepsRecounts || !$0.request.name.hasPrefix("recount") }
       .map { (path: "api/\($0.service)/\($0.request.name).json", bytes: $0.body) }
-    return Placement(ClusterView(expected: [], responses: SavedResponse.read(files).responses))
-      .collections.first
+    return ClusterView(expected: [], responses: SavedResponse.read(files).responses)
   }
 }
 
@@ -60,5 +70,11 @@ struct CountsUnderWritesTests {
     let nodes = CountingNodes([[5], [], [5]])
     #expect(nodes.collection()?.counts == ["a": 5, "c": 5])
     #expect(nodes.timedOut.withLock { $0 } == 4)
+  }
+
+  @Test(arguments: [(5, "count-wrong"), (8, "counts-differ")])
+  func `The listings tell a wrong count from missing objects`(listed: Int, id: String) {
+    let cluster = CountingNodes([[5], [5], [8]], listed: ["a": 5, "b": 5, "c": listed]).cluster()
+    #expect(CountChecks.findings(cluster, Placement(cluster)).map(\.id) == ["weaviate/api/\(id)"])
   }
 }

@@ -154,10 +154,11 @@ package struct SupportBundle {
       program: source.program, inspections: inspections, since: since, limit: logLimit,
       knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
-    let files = ProjectMembers.all(of: evidence, folder: source.projectFiles(inspections)?.folder)
     let responses = readResponses(progress) + unreachedNodes()
     let (engineMembers, info) = engine.read()
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
+    let files = ProjectMembers.all(
+      of: evidence, folder: source.projectFiles(inspections)?.folder, logs: logs.value.map(\.bytes))
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)

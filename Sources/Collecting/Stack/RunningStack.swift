@@ -1,3 +1,4 @@
+import WeaviateTriage
 package import Analysis
 import Docker
 package import Live
@@ -101,5 +102,16 @@ package struct RunningStack {
       stack.remember = { memory.remember($0) }
     }
     return stack
+  }
+}
+
+extension LiveEvidence {
+  /// Analyses a project with its folder and its newest lines; nil if the engine does not have it.
+  package func analysis(ofProject name: String, _ knowledge: TriageKnowledge) -> BundleReading? {
+    guard var stack = try? RunningStack(named: name, environment) else { return nil }
+    stack.logLimit = 1 << 20
+    return try? knowledge.analyze(
+      [.collected(stack.using(key: bearer, usesContainerKeys: usesContainerKeys).collect())],
+      AnalysisOptions(), product: WeaviateAnalyzer())
   }
 }

@@ -10,14 +10,10 @@ extension Remedy {
 
 extension Remedy.Step {
   /// The arguments of its `logtriage cluster` commands; nil if it has others, or none.
-  ///
-  /// `load` does not count: after an interruption, no diagnosis would lead back to that step.
   package var clusterCalls: [[String]]? {
     guard isResumable, let shell = command.map(ShellCommands.init), shell.isParsed,
       shell.outputFiles.isEmpty,
-      shell.commands.allSatisfy({
-        $0.starts(with: ["logtriage", "cluster"]) && $0.dropFirst(2).first != "load"
-      })
+      shell.commands.allSatisfy({ $0.starts(with: ["logtriage", "cluster"]) })
     else { return nil }
     return shell.commands.map { Array($0.dropFirst()) }
   }

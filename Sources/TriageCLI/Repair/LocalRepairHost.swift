@@ -1,3 +1,5 @@
+import Analysis
+import Collecting
 import Basics
 import ComposePatch
 import Findings
@@ -51,6 +53,15 @@ struct LocalRepairHost: RepairHost {
   func size(of path: String) -> Int? { try? FileMetadata(path: path).size }
 
   var freeKilobytes: Int? { FileSystem.space(at: ".").map { Int($0.freeBytes >> 10) } }
+
+  func isTaken(port: Int) -> Bool {
+    let name = SocketAddress.Name(host: "127.0.0.1", port: UInt16(clamping: port))
+    guard let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
+      let socket = try? Socket(connectingTo: address)
+    else { return false }
+    _ = Poller.wait(reading: [], writing: [socket.descriptor], timeout: .seconds(1))
+    return !socket.hasFailed
+  }
 
   func read(_ path: String) -> String? {
     (try? commandContext.readFile(path)).map { String(decoding: $0, as: UTF8.self) }
@@ -111,6 +122,16 @@ struct LocalRepairHost: RepairHost {
     log(
       "edited \(path.lastPathPart ?? path); \(copy.lastPathPart ?? copy) has it as this step found it"
     )
+  }
+
+  func lostParts(of project: String) -> [String] {
+    let environment = commandContext.environment
+    guard let knowledge = try? TriageKnowledge(environment, adding: [], inputs: []) else {
+      return []
+    }
+    let reading = LiveEvidence(environment: environment).analysis(ofProject: project, knowledge)
+    return (reading?.outcome.report.findings ?? []).filter { $0.id == "weaviate/shards-emptied" }
+      .flatMap { $0.values["parts"] ?? [] }.distinct()
   }
 
   var now: Double { Date().timeIntervalSince1970 }

@@ -42,8 +42,7 @@ enum ClusterVerifyCommand: RepairCommand {
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     guard !words.has("--no-split") else { return try repair.requireNoSplit() }
     guard !words.has("--names") else { return try repair.requireFittingNames() }
-    let lost: [String] = words.all("--lost").map { "data of \($0) is lost" }
-    output = try repair.verify(orphans: words.has("--orphans"), lost: lost) + "\n"
+    output = try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost")) + "\n"
   }
 }
 

@@ -43,6 +43,15 @@ enum CountChecks {
           samples: samples)
       ]
     }
+    let listed = cluster.views.compactMap { $0.equalObjects[collection.name] }.first
+    if let listed, let node = miscounting(collection, listed: listed) {
+      return [
+        ClusterFindings.finding(
+          "count-wrong", .error, "All replicas list the same objects, but one node's count differs",
+          about: .service(cluster.service(of: node) ?? node), samples: samples,
+          values: ["counts": [text], "collection": [collection.name]])
+      ]
+    }
     guard collection.countsDiffer else {
       return [
         ClusterFindings.finding(
@@ -73,6 +82,17 @@ enum CountChecks {
           samples: samples, values: ["nodes": empty]))
     }
     return result
+  }
+
+  /// The one node whose count is off, where those of the others agree and are nearer to the listing.
+  private static func miscounting(_ collection: Placement.Collection, listed: Int) -> String? {
+    let distances = collection.counts.mapValues { abs(Double($0) - Double(listed)) }
+    guard let node = distances.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key else {
+      return nil
+    }
+    var others = collection
+    others.counts[node] = nil
+    return collection.countsDiffer && !others.countsDiffer ? node : nil
   }
 
   /// The nodes with the fewest objects, or the one that counts more than several that agree.

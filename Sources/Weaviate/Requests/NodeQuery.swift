@@ -17,7 +17,7 @@ package struct NodeQuery: Sendable {
   /// Is told before each round which nodes it waits for.
   package var progress: @Sendable (String) -> Void = { _ in }
   /// The seconds that failing requests may still take.
-  private var patience = 0.0
+  private var remainingSeconds = 0.0
   /// The nodes that let all requests of one round time out.
   private var silent: Set<NodeEndpoint> = []
   private let transport: any NodeTransport
@@ -41,7 +41,7 @@ package struct NodeQuery: Sendable {
 
   package func run() -> Outcome {
     var query = self
-    query.patience = timeout * 1.5
+    query.remainingSeconds = timeout * 1.5
     return query.ask()
   }
 
@@ -67,8 +67,32 @@ package struct NodeQuery: Sendable {
     let detailed = send(
       details.map { Exchange($0.endpoint, $0.request, bearer: keys[$0.endpoint] ?? nil) })
     outcome.responses += (detailed + send(detailed.compactMap(Self.readAfterCount))).map(\.saved)
-    outcome.responses += recounts(of: detailed, schemas: completed)
+    let recounted = recounts(of: detailed, schemas: completed)
+    outcome.responses += recounted
+    if !recounted.isEmpty, alive == endpoints {
+      outcome.responses += comparisons(outcome.responses, keys)
+    }
     return outcome
+  }
+
+  /// Compares the objects of the replicas whose counts still differ, for some seconds in all.
+  private func comparisons(_ responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
+    -> [SavedResponse]
+  {
+    let deadline = ContinuousClock.now + .seconds(remainingSeconds / 3)
+    let differing = Placement(ClusterView(expected: [], responses: responses)).collections.filter {
+      $0.countsDiffer && CountChecks.areReplicas($0, nodes: endpoints.count)
+    }
+    return differing.map(\.name).compactMap { name in
+      progress("comparing the replicas of \(name)")
+      let comparison = ListingComparison(
+        collection: name, nodes: endpoints.map { ($0.base, keys[$0] ?? nil) }, transport: transport,
+        deadline: deadline)
+      guard let count = comparison.equalObjects else { return nil }
+      var result = Exchange(endpoints[0], .equalObjects(name), bearer: nil)
+      result.response = HTTPResponse(status: 200, body: Array(#"{"count":\#(count)}"#.utf8))
+      return result.saved
+    }
   }
 
   /// Counts again where the counts differ, until writes explain that or a second has passed.
@@ -116,14 +140,14 @@ package struct NodeQuery: Sendable {
   private mutating func send(_ exchanges: [Exchange]) -> [Exchange] {
     var result = exchanges
     var queues = Dictionary(grouping: exchanges.indices) { exchanges[$0].endpoint }
-    while patience > timeout / 10 {
+    while remainingSeconds > timeout / 10 {
       let round: [Int] = queues.filter { !silent.contains($0.key) }.flatMap { $0.value.prefix(4) }
       guard !round.isEmpty else { break }
       progress(
         "waiting for the API of "
           + Set(round.map { exchanges[$0].endpoint.service }).sorted().listed(max: 2))
       queues = queues.mapValues { Array($0.dropFirst(4)) }
-      let (limit, start) = (patience / 1.5, ContinuousClock.now)
+      let (limit, start) = (remainingSeconds / 1.5, ContinuousClock.now)
       let responses = transport.send(
         round.map { exchanges[$0] }.map { item in
           item.request.httpRequest(
@@ -132,7 +156,7 @@ package struct NodeQuery: Sendable {
         })
       for (index, response) in zip(round, responses) { result[index].response = response }
       if responses.contains(where: { $0.status == 0 || $0.status >= 500 && $0.seconds > 1 }) {
-        patience -= (ContinuousClock.now - start) / .seconds(1)
+        remainingSeconds -= (ContinuousClock.now - start) / .seconds(1)
       }
       for (node, own) in Dictionary(grouping: round.map { result[$0] }, by: \.endpoint)
       where own.count > 2 && own.allSatisfy({ $0.response.failure == .timedOut }) {

@@ -18,6 +18,7 @@ extension SavedResponse.APIRequest {
     case .count(let collection): "count-\(collection)"
     case .ownCount(let collection): "count-own-\(collection)"
     case .recount(let collection, let isOwn): "recount-\(isOwn ? "own-" : "")\(collection)"
+    case .equalObjects(let collection): "equal-objects-\(collection)"
     case .repair: "repair"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -34,7 +35,7 @@ extension SavedResponse.APIRequest {
     let prefixes: KeyValuePairs<String, (String) -> Self> = [
       "shards-": Self.shards, "sharding-state-": Self.shardingState, "count-own-": Self.ownCount,
       "count-": Self.count, "first-object-": Self.firstObject, "nodes-verbose-": Self.nodesOf,
-      "tenants-": Self.tenants,
+      "tenants-": Self.tenants, "equal-objects-": Self.equalObjects,
       "recount-own-": { .recount($0, isOwn: true) }, "recount-": { .recount($0, isOwn: false) },
     ]
     if let request = name == "statistics" ? .statistics : fixed.first(where: { $0.name == name }) {

@@ -17,6 +17,8 @@ package struct SavedResponse: Sendable {
     case ownCount(String)
     /// The same count a moment later, where the first ones differed.
     case recount(String, isOwn: Bool)
+    /// How many objects all nodes list alike although their counts differ; no object is saved.
+    case equalObjects(String)
     /// The id of one stored object of a collection, without its properties (GraphQL Get).
     case firstObject(String)
     /// The nodes with the shards of one collection only.

@@ -131,7 +131,8 @@ extension ClusterRepair {
     guard state.isEmpty else {
       throw RepairError.failed(
         "the volume of \(node.service) already holds a node's data, so \(file) was not unpacked. "
-          + "Move that data aside, or go on if it is the data that you want")
+          + "Move that data aside. If it is the data that you want, keep the archive, and end the "
+          + "repair with `\(try abandonment())`")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")
     let unpack = "touch .loading; tar -xf -; mv .loading .loaded"

@@ -91,7 +91,7 @@ extension ClusterRepair {
     // By the name of a vector, an object that has it; the vector without a name has "".
     var probes: [String: String] = [:]
     for object in samples {
-      guard let id = object["id"]?.string, Self.isID(id) else { continue }
+      guard let id = object["id"]?.string, ReplicaDifference.isID(id) else { continue }
       if object["vector"]?.elements.isEmpty == false { probes[""] = id }
       for name in (object["vectors"]?.members ?? [:]).keys where NodeQuery.isPlain(name) {
         probes[name] = id

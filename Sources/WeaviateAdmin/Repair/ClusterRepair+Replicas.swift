@@ -72,7 +72,7 @@ extension ClusterRepair {
       for node in nodes {
         var (after, total) = ("", 0)
         while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
-          guard last > after, Self.isID(last) else {
+          guard last > after, ReplicaDifference.isID(last) else {
             throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
           }
           (after, total) = (last, total + page.count)

@@ -6,7 +6,8 @@ extension ClusterRepair {
   /// Fails unless the nodes form one cluster that has all its data; then it ends the repair.
   ///
   /// Replicas fill in bursts, so it waits as long as the problem changes within two minutes.
-  /// `lost` are losses that a report has found. The result is the last word on the repair.
+  /// `lost` are the parts that a report has found lost; without any, a new diagnosis is asked.
+  /// The result is the last word on the repair.
   package func verify(orphans: Bool = false, lost: [String] = []) throws -> String {
     let journal = try journal()
     guard !journal.isOpen || journal.stage == .recovered else {
@@ -25,16 +26,18 @@ extension ClusterRepair {
     let problem = try poll {
       guard let found = try clusterProblem() ?? dataProblem(&check) else { return nil }
       if found != last { (last, since) = (found, host.now) }
-      guard host.now - since < 120 else { throw Self.unverified(found) }
+      guard host.now - since < 120 else { throw try unverified(found) }
       return found
     }
-    if let problem { throw Self.unverified(problem) }
+    if let problem { throw try unverified(problem) }
     if journal.isOpen { try requireSettled(asking: nodes[0]) }
     if orphans { try requireNoOrphans() }
     let losses = try shardLosses(&check)
     try resumeClients()
     if journal.isOpen { try record { ($0.stage, $0.ended) = (.finished, Int(host.now)) } }
-    let sentences: [String] = journal.losses + lost + losses.map(\.sentence)
+    let parts: [String] = lost.isEmpty && isComposed ? host.lostParts(of: project) : lost
+    let sentences: [String] =
+      journal.losses + parts.map { "data of \($0) is lost" } + losses.map(\.sentence)
     // What a repair left behind may be the last copy of what is missing.
     if sentences.isEmpty { try listLeftovers(journal) }
     for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
@@ -55,8 +58,10 @@ extension ClusterRepair {
     return "warning: \(text)"
   }
 
-  private static func unverified(_ problem: String) -> RepairError {
-    .failed("the repair is not complete: \(problem). Run `logtriage` to see why")
+  private func unverified(_ problem: String) throws -> RepairError {
+    // While a repair is open, a report has no other cause.
+    let option = try journal().causeID.map { " --ignore \($0)" } ?? ""
+    return .failed("the repair is not complete: \(problem). Run `logtriage\(option)` to see why")
   }
 
   /// Fails if the nodes follow different leaders, because joining them would lose collections.

@@ -49,11 +49,10 @@ final class OldData {
     let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
     do {
       try repair.composeRun(owner, ["-d", "--name", container, publish] + variables)
-    } catch RepairError.failed(let reason)
-      where tries > 1
-      && (reason.contains("already allocated") || reason.contains("address already in use"))
-    {
+    } catch {
       close()
+      // Not every release of compose says why a container did not start.
+      guard tries > 1, repair.host.isTaken(port: port) else { throw error }
       port += repair.nodes.count
       try run(with: variables, tries: tries - 1)
     }

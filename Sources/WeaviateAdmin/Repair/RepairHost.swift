@@ -7,12 +7,16 @@ package protocol RepairHost: Sendable {
   func read(_ path: String) -> String?
   /// The free space of the current folder; nil if unknown.
   var freeKilobytes: Int? { get }
+  /// Whether a program listens on a port of the loopback.
+  func isTaken(port: Int) -> Bool
   /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
   func rename(_ path: String, to newPath: String) throws
   func remove(_ path: String)
   /// Edits the compose files; `values` maps each service to variables, where nil removes one.
   func setEnvironment(_ values: [String: [String: String?]]) throws
+  /// The parts of collections that a diagnosis of a project finds lost; only its logs show some.
+  func lostParts(of project: String) -> [String]
   /// Seconds since 1970.
   var now: Double { get }
   /// Sleeps, or returns early after a signal.

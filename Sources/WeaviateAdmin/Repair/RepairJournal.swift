@@ -65,6 +65,11 @@ package struct RepairJournal: Equatable, Sendable {
   /// Whether there is an inventory that is not settled yet.
   package var isOpen: Bool { stage != .none && stage != .finished }
 
+  /// The cause under which a report shows the repair; nil unless it is open.
+  package var causeID: String? {
+    isOpen ? "weaviate/\(aside.isEmpty ? "move" : "repair")-unfinished" : nil
+  }
+
   /// Opens an inventory of data that leaves a node and has to return to it, for `verify` to settle.
   mutating func expectInPlace(_ shards: [ShardCopy], _ schema: [JSONValue]?, on service: String) {
     if !isOpen { (stage, aside, inventory, read, restored) = (.recovered, [], Inventory(), [], []) }

@@ -1,23 +1,6 @@
 import JSON
 import Weaviate
 
-/// One object that the nodes do not hold alike.
-struct ReplicaDifference: Hashable, Sendable {
-  var id: String
-  /// For each node the time of its version; nil where it lacks the object.
-  var versions: [Int?]
-
-  /// The differences between pages that begin at the same id, as far as all of them reach.
-  ///
-  /// `end` is the last id that was compared; nil if all pages are empty.
-  static func all(in pages: [[String: Int]]) -> (differences: [ReplicaDifference], end: String?) {
-    guard let end = pages.compactMap({ $0.keys.max() }).min() else { return ([], nil) }
-    let ids: [String] = Set(pages.flatMap(\.keys)).filter { $0 <= end }.sorted()
-    let all = ids.map { id in ReplicaDifference(id: id, versions: pages.map { $0[id] }) }
-    return (all.filter { Set($0.versions).count > 1 }, end)
-  }
-}
-
 /// Comparing replicas by ids and versions, one page at a time.
 ///
 /// A listing shows what the asked node holds itself, and repairs nothing.
@@ -86,18 +69,10 @@ extension ClusterRepair {
         limit = max(1, limit / 8)
         continue
       }
-      var versions: [String: Int] = [:]
-      for object in page["objects"]?.elements ?? [] {
-        guard let id = object["id"]?.string, id > after, Self.isID(id) else {
-          throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
-        }
-        versions[id] = object["lastUpdateTimeUnix"]?.integer ?? 0
+      guard let versions = ReplicaDifference.versions(in: page, after: after) else {
+        throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
       }
       return versions
     }
-  }
-
-  static func isID(_ text: String) -> Bool {
-    text.allSatisfy { $0.isASCII && $0.isHexDigit || $0 == "-" }
   }
 }

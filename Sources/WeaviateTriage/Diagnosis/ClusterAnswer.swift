@@ -48,7 +48,8 @@ struct ClusterAnswer {
   /// A cause with the node that it is about, and with a known loss in its title.
   func located(_ cause: DiagnosedCause) -> DiagnosedCause {
     var located = cause
-    if !losses.isEmpty, cause.score.group == .weaviate, cause.score.id != "weaviate/objects-lost" {
+    let isLost = !losses.isEmpty || hints[cause.score.id]?.contains(Self.allLost) == true
+    if isLost, cause.score.group == .weaviate, cause.score.id != "weaviate/objects-lost" {
       located.score.title += ", and data is lost"
     }
     guard let service = services[cause.score.id] else { return located }

@@ -8,7 +8,7 @@ package struct RepairEvidence: Sendable {
   private let journal: RepairJournal
   private let saved: SavedResponse
 
-  static let causeID: String = "weaviate/repair-unfinished"
+  var causeID: String? { journal.causeID }
 
   /// The progress of the repair that a project's folder has for a service, as a response.
   package static func response(project: String, service: String, read: (String) -> [UInt8]?)
@@ -27,9 +27,12 @@ package struct RepairEvidence: Sendable {
     (self.journal, self.saved) = (journal, saved)
   }
 
-  /// How far the open repair of a split has come, as a sentence; nil without one.
+  /// How far the open repair has come, as a sentence; nil without one.
   var progress: String? {
-    guard !journal.aside.isEmpty else { return nil }
+    guard !journal.aside.isEmpty else {
+      return journal.isOpen
+        ? "Data is saved in archives, and not yet verified on the volumes." : nil
+    }
     let data = "The data of \(journal.aside.joined(separator: ", "))"
     return switch journal.stage {
     case .none, .finished: nil
@@ -55,7 +58,9 @@ package struct RepairEvidence: Sendable {
           samples: [Evidence(source: saved.source, text: title)], values: values))
     }
     if let progress {
-      add("weaviate/repair-open", .error, "A repair is open", ["progress": [progress]])
+      add(
+        journal.aside.isEmpty ? "weaviate/move-open" : "weaviate/repair-open", .error,
+        "A repair is open", ["progress": [progress]])
       if journal.isShared {
         add("weaviate/repair-of-shared", .neutral, "The old clusters shared a collection", [:])
       }
@@ -73,7 +78,7 @@ package struct RepairEvidence: Sendable {
   func kept(of services: [String], _ cluster: ClusterView, _ found: FindingSet) -> (
     services: [String], majority: Int
   )? {
-    guard progress != nil else { return nil }
+    guard progress != nil, !journal.aside.isEmpty else { return nil }
     let kept = services.filter { !journal.aside.contains($0) }
     func names(_ service: String) -> Set<String>? {
       cluster.view(ofService: service)?.localCollections
@@ -86,7 +91,7 @@ package struct RepairEvidence: Sendable {
   }
 
   /// A remedy that goes on with a repair, to which that repair's own edits are no obstacle.
-  static func permitted(_ remedy: Remedy) -> Remedy {
+  func permitted(_ remedy: Remedy) -> Remedy {
     var remedy = remedy
     for index in remedy.steps.indices where remedy.cause == causeID {
       remedy.steps[index].operations.removeAll { $0.action != .verify }

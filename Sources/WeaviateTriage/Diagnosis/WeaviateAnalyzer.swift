@@ -149,7 +149,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func complete(_ diagnosis: inout StackDiagnosis) {
     // The remedy of any other cause would start nodes or clients in the middle of the repair.
     if let progress = repair?.progress,
-      var open = diagnosis.entries.first(where: { $0.score.id == RepairEvidence.causeID })
+      var open = diagnosis.entries.first(where: { $0.score.id == repair?.causeID })
     {
       open.score.confidence = .confirmed
       (diagnosis.entries, diagnosis.risks) = ([open], [])
@@ -173,7 +173,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package func permitted(_ remedy: Remedy) -> Remedy {
     DeniedAPIAccess(reading.cluster)?.permitted(remedy)
-      ?? RepairEvidence.permitted(starts.ordered(remedy))
+      ?? starts.ordered(repair?.permitted(remedy) ?? remedy)
   }
 
   package var notices: [String] {

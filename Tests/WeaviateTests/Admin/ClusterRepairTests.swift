@@ -43,6 +43,8 @@ private final class FakeHost: RepairHost, NodeTransport {
   }
   func size(of path: String) -> Int? { nil }
   var freeKilobytes: Int? { nil }
+  func isTaken(port: Int) -> Bool { false }
+  func lostParts(of project: String) -> [String] { [] }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
   func rename(_ path: String, to newPath: String) {}

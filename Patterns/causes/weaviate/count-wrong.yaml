@@ -1,0 +1,20 @@
+title: A node counts the objects of a collection wrongly
+explanation: >-
+  All replicas hold the same ids and versions, so an index on one node is wrong. Counts per node:
+  {weaviate/api/count-wrong:counts}.
+class: data-damaged
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/api/count-wrong, decisive: true, expected: true}
+requires: [weaviate/api/count-wrong]
+remedy:
+  title: Build the indexes of that replica anew
+  danger: Pause the clients that write first. The node is restarted.
+  steps:
+    - do: Move the replica into the folder damaged, and fill it from the others
+      why: the command refuses unless all replicas hold the same objects
+      command: '{cluster:repair-shards} --collection {found.collection} --yes {service}'
+    - do: Check for one cluster whose replicas agree and whose objects can be read
+      command: '{cluster:verify}'
+      otherwise: []
+source: the advice of `logtriage cluster verify` for such a cluster of 1.32.5

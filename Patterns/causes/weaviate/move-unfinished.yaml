@@ -1,0 +1,41 @@
+title: The move of the data onto the volumes is not finished
+explanation: >-
+  {weaviate/move-open:progress} Stopped services and missing objects are to be expected until it ends.
+class: setting-missing
+applies-to: weaviate
+open-repair: true
+evidence:
+  - {finding: weaviate/move-open, decisive: true, expected: true}
+  - {finding: compose/weaviate/data-path-not-on-volume, counts: 0}
+requires: [weaviate/move-open]
+explains: [weaviate/*, container/*, a-stopped-service]
+remedy:
+  title: Go on with the repair, unless it still runs; what is done is skipped
+  danger: >-
+    Do not start nodes or clients by hand, and keep the archives that end in -data.tar: they may be
+    the only copy.
+  apply-fixes-of:
+    - compose/weaviate/data-path-not-on-volume
+  steps:
+    - do: Stop the nodes, and save the data from their containers
+      command: '{cluster:save} --from-container --yes'
+    - do: Put the data path on the volume
+      when: [compose/weaviate/data-path-not-on-volume]
+      set: {}
+    - do: Put the saved data on the volumes
+      when: [compose/weaviate/data-path-not-on-volume]
+      for-each: weaviate.nodes
+      command: '{cluster:load} --into {found.mounts} --yes {service}'
+    - do: Put the saved data on the volumes
+      unless: [compose/weaviate/data-path-not-on-volume]
+      for-each: weaviate.nodes
+      command: '{cluster:load} --into {data-path} --yes {service}'
+    - do: Start the nodes with the new settings
+      command: '{cluster:up}'
+    - do: Give the nodes new IP addresses if they still try to join after a minute
+      why: nodes that start together can get each other's old address; they then exit after ten minutes
+      command: '{cluster:readdress} --yes'
+      otherwise: []
+    - do: Check for one cluster that has all the saved data, and start the clients again
+      command: '{cluster:verify}'
+source: the journal of `logtriage cluster save --from-container`
