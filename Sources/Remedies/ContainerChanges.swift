@@ -22,7 +22,9 @@ package struct ContainerChanges {
   private static let disposableFolders: Set<Substring> = [
     "__pycache__", ".cache", ".npm", "node_modules",
   ]
-  private static let disposableEndings = [".pid", ".pyc", ".sock", ".lock", "/autosave.json"]
+  private static let disposableEndings = [
+    ".pid", ".pyc", ".class", "_jsp.java", ".sock", ".lock", "/autosave.json",
+  ]
 
   /// The endings of settings and code, which start scripts generate.
   private static let generatedEndings: Set<Substring> = [

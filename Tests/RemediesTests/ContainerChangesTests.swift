@@ -4,14 +4,15 @@ import Testing
 @Suite struct ContainerChangesTests {
   @Test(arguments: [
     "/app/shop.db", "/tmp/topics/orders-0/00000000.log", "/etc/letsencrypt/live/key.pem",
-    "/app/cache/uploads.zip",
+    "/app/cache/uploads.zip", "/work/Main.java",
   ])
   func aFileIsDataWhereverItLies(path: String) {
     #expect(ContainerChanges("A \(path)").possibleData(beside: []) == [path])
   }
 
   @Test(arguments: [
-    "A /app/__pycache__/a.pyc", "A /run/app.pid", "C /etc/passwd-", "A /app/server.log",
+    "A /app/__pycache__/a.pyc", "A /work/a.class\nA /work/a_jsp.java", "A /run/app.pid",
+    "C /etc/passwd-", "A /app/server.log",
     "D /app/gone", "A /conf\nA /conf/a.conf", "A /sbin\nA /sbin/docker-init",
   ])
   func whatIsWrittenAgainOrMountedIsNoData(diff: String) {
