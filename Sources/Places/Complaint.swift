@@ -7,13 +7,18 @@ package struct Complaint: Sendable {
   package var context: [String]
   /// Nil unless the wording is a known one.
   package var failureClass: FailureClass?
+  /// Whether the program ends with it, so that its words are not those of a client.
+  package var isFatal: Bool = false
 
   package init(_ text: String, context: [String] = [], failureClass: FailureClass? = nil) {
     (self.text, self.context, self.failureClass) = (text, context, failureClass)
   }
 
-  /// Whether it says of some word that it is wrong or missing.
-  package var blamesWord: Bool { Term.all(in: text).contains { $0.blame != nil } }
+  /// Whether it calls some word wrong or missing, or names the line of a file.
+  package var blamesText: Bool {
+    Term.all(in: text).contains { $0.blame != nil }
+      || !Position.all(in: text) { _ in false }.isEmpty
+  }
 
   /// Whether the text of a setting may be the fault, as opposed to a peer, the disk or the data.
   var mayBeOfSettings: Bool {
@@ -23,6 +28,12 @@ package struct Complaint: Sendable {
   var isOfFiles: Bool {
     [.pathNotPermitted, .fileMissing, .diskFull, .dataVersion, .dataDamaged, .dataLocked]
       .contains(failureClass)
+  }
+
+  var isOfLogin: Bool {
+    failureClass.map { $0 == .wrongCredentials }
+      ?? says(
+        "authentication failed", "login failed", "password doesn't match", "password mismatch")
   }
 
   var isOfAddress: Bool {

@@ -56,6 +56,15 @@ struct Hit {
 extension SearchedSettings.Line {
   var location: String { "\(file):\(number)" }
 
+  /// The word at a 1-based column, unless the line has it twice.
+  func word(at column: Int) -> String? {
+    let words = Array(text.utf8).split { !$0.isAlphanumeric(or: "_-./") }
+    let word = words.first { ($0.startIndex + 1...$0.endIndex).contains(column) }
+    return word.map { String(decoding: $0, as: UTF8.self) }.flatMap {
+      text.ranges(of: $0).count == 1 ? $0 : nil
+    }
+  }
+
   /// The line with a part marked, or all of it.
   func place(_ marked: String? = nil, _ note: String, isWrong: Bool = false) -> Place {
     Place(

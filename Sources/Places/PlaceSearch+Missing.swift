@@ -10,8 +10,13 @@ extension PlaceSearch {
     let named = unset.filter { variable in
       let line = WordIndex([variable.use])
       let kind = variable.name.parts.last?.lowercased() ?? ""
-      return terms.contains { $0.isCompound && line.hits(of: $0.text).contains(where: \.isKey) }
-        || (isEmpty || complaint.failureClass == .wrongCredentials) && complaint.says(kind)
+      // In a command, the option that it is the value of stands before it.
+      let option = variable.use.text.parts.prefix { $0 != variable.name.parts.first }.last
+      return terms.contains { term in
+        term.isCompound && line.hits(of: term.text).contains(where: \.isKey)
+          || term.text == option && variable.use.text.contains("--\(term.text)")
+      }
+        || (isEmpty || complaint.isOfLogin) && complaint.says(kind)
     }
     let isOnlyOne = isEmpty && complaint.mayBeOfSettings && unset.count == 1
     guard let (name, use, _) = named.first ?? (isOnlyOne ? unset.first : nil) else { return [] }
@@ -30,6 +35,28 @@ extension PlaceSearch {
     }
     guard let defined, let hit = WordIndex([use]).hits(of: name).last else { return [place] }
     return [corrected(place, hit, to: defined.text)]
+  }
+
+  /// The entry of a refused user in a file of accounts, or else the definition of the one password.
+  func ofLogin(_ complaint: Complaint, _ terms: [Term]) -> [Place] {
+    guard complaint.isOfLogin else { return [] }
+    let entries = terms.flatMap { index.hits(of: $0.text) }.filter { hit in
+      hit.line.owner != .other && hit.line.text.hasPrefix(hit.text + ":")
+        && ["users", "passwd"].contains(where: hit.line.file.hasSuffix)
+    }
+    if entries.count == 1, let hit = entries.first {
+      var place = hit.line.place(hit.text, "the login is checked against this line")
+      // The rest is a password, in a form that redaction may not know.
+      place.text = hit.text + ":…"
+      return [place]
+    }
+    let passwords = settings.variables.filter { $0.name.contains("PASS") }.distinct(by: \.name)
+    let isOwnUser = terms.contains { term in
+      term.isQuoted
+        && index.hits(of: term.text).contains { $0.line.owner == .service && $0.isWholeName }
+    }
+    guard isOwnUser, passwords.count == 1, let line = passwords[0].definition else { return [] }
+    return [line.place(passwords[0].name, "\(service) has its password from here")]
   }
 
   /// A missing name that is misspelt, commented out, or given to another service.

@@ -4,7 +4,9 @@ import Findings
 /// The search by the file and line that a program gives.
 extension PlaceSearch {
   /// A program names lines of such files whenever it logs or fails, and they may well be right.
-  private static let codeEndings = [".py", ".js", ".ts", ".rb", ".php", ".sh", ".lua", ".sql"]
+  private static let codeEndings = [
+    ".py", ".js", ".ts", ".rb", ".php", ".sh", ".lua", ".sql", ".jsp",
+  ]
   /// A parser notices a mistake up to so many lines after it, or names the start of its block.
   private static let maxDistance = 8
 
@@ -12,8 +14,10 @@ extension PlaceSearch {
   func file(at path: String) -> String? {
     let end = "/" + path.drop { "./".contains($0) }
     let isName = path.contains { "./".contains($0) || $0.isUppercase }
-    let files = settings.targets.filter {
-      path.hasPrefix("/") ? $0.value == end : isName && $0.value.hasSuffix(end)
+    let roots = [""] + settings.mounts.map(\.target).filter { _ in end.dropFirst().contains("/") }
+    let files = settings.targets.filter { _, target in
+      // A server names the files of an application from that application's folder.
+      path.hasPrefix("/") ? roots.contains { target == $0 + end } : isName && target.hasSuffix(end)
     }
     return files.count == 1 ? files.first?.key : nil
   }
@@ -32,16 +36,20 @@ extension PlaceSearch {
     at position: Position, _ found: [Match], _ terms: [Term], _ complaint: Complaint
   ) -> [Place] {
     guard let file = file(of: position, found, complaint) else { return [] }
-    let lines = settings.lines.filter { $0.file == file && !$0.isComment }
+    let all = settings.lines.filter { $0.file == file }
+    let lines = all.filter { !$0.isComment }
+    // A program may count the options of its command as further lines.
     guard let named = lines.lastIndex(where: { $0.number <= position.line }),
-      position.line - lines[named].number <= Self.maxDistance
+      position.line - lines[named].number <= Self.maxDistance, position.line <= all.count
     else { return [] }
     let isCode = Self.codeEndings.contains(where: file.hasSuffix)
     let isAboutText =
-      complaint.says("syntax", "parse error") || complaint.mayBeOfSettings && !isCode
-    let whole = lines[named].place(nil, "\(service) rejects this line", isWrong: true)
+      complaint.says("syntax", "parse error", "compile") || complaint.mayBeOfSettings && !isCode
+    let word =
+      lines[named].number == position.line ? position.column.flatMap(lines[named].word) : nil
+    let whole = lines[named].place(word, "\(service) rejects this line", isWrong: true)
     if isAboutText, let open = Self.unfinishedLine(before: named, in: lines) {
-      let note = "this seems unfinished: \(service) stops at line \(position.line)"
+      let note = "something is missing after this: \(service) stops at line \(position.line)"
       return [open.place(nil, note, isWrong: true)]
     }
     let inFile = found.filter { $0.hit.line.file == file }
@@ -56,14 +64,16 @@ extension PlaceSearch {
       if isAboutText, places.count == 1, !places[0].isWrong {
         (places[0].note, places[0].isWrong) = (whole.note, true)
       }
-      return places
+      return places + misspelt(here.map(\.term))
     }
     // The log may be older than the file.
     let isCorrected = terms.contains { term in
       term.blame == .rejected
         && index.hits(near: term.text).contains { $0.line.location == whole.location }
     }
-    return isAboutText && !isCorrected ? [whole] : []
+    guard isAboutText, !isCorrected else { return [] }
+    // The line may refer to a name whose definition is misspelt.
+    return [whole] + misspelt(terms.filter { whole.text.contains($0.text) })
   }
 
   /// The named file; else the one that has a word of the error in that line, as the template of a
@@ -78,7 +88,12 @@ extension PlaceSearch {
       return position.path == nil && complaint.says(ending)
         && complaint.says("conf", "yaml", "toml")
     }
-    return [withWord.distinct(), ofSyntax].first { $0.count == 1 }?.first
+    let isOfAnyFile =
+      position.path == nil && complaint.isFatal && complaint.says("parse error", "syntax error")
+      && !complaint.says("json", "xml", "sql")
+    return [withWord.distinct(), ofSyntax, isOfAnyFile ? Array(settings.targets.keys) : []].first {
+      $0.count == 1
+    }?.first
   }
 
   /// The line before another if it lacks its end: a quote, a bracket, a semicolon or a comma.
@@ -92,6 +107,14 @@ extension PlaceSearch {
       return line
     }
     if text.first == "<", next.text.trimmingBlanks.first == "<" { return last == ">" ? nil : line }
+    if text.first == "[", last.isLetter, !text.contains("]") { return line }
+    let bytes = lines.lazy.flatMap(\.text.utf8)
+    if indents[0] < indents[1], !text.contains("{"),
+      bytes.count(where: { $0 == UInt8(ascii: "{") })
+        < bytes.count(where: { $0 == UInt8(ascii: "}") })
+    {
+      return line
+    }
     // A statement may go on in a line that is indented further.
     guard indents[0] >= indents[1], !";,{}[(".contains(last), text.first != "<" else { return nil }
     let hasSemicolons = lines.count { $0.text.hasSuffix(";") } * 3 > lines.count

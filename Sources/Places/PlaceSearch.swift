@@ -33,13 +33,15 @@ package struct PlaceSearch {
     }
     let searches: [() -> [Place]] = [
       { atPosition(complaint, own + around) },
-      { ofUnsetVariable(complaint, own) },
+      { ofUnsetVariable(complaint, own + (complaint.isFatal ? around : [])) },
+      { ofLogin(complaint, own) },
       { ofWords(own.filter { $0.blame != nil }, besides: own + blamed, .service, complaint) },
       { ofMissingName(complaint, own) },
       { ofWords(own, besides: own, .service, complaint) },
       { ofMount(complaint, own + (complaint.isOfFiles ? around : [])) },
       { complaint.mayBeOfSettings ? ofWords(blamed, besides: blamed, .service, complaint) : [] },
       { ofWords(own.filter { $0.weight > Self.minWeight }, besides: own, .server, complaint) },
+      { ofMisspeltWord(complaint) },
     ]
     for search in searches {
       let places = search().distinct(by: \.location)
@@ -48,8 +50,15 @@ package struct PlaceSearch {
     return []
   }
 
-  /// The key that a warning calls unknown; other words of a working program may be its clients'.
-  package func ignoredKey(in warning: Complaint) -> Place? {
+  /// The line that a running program rejects, or the key that its warning calls unknown.
+  ///
+  /// Other words of a working program may be its clients'.
+  package func rejectedSetting(in warning: Complaint) -> Place? {
+    let named = warning.isFatal ? places(of: warning) : atPosition(warning, terms(in: warning.text))
+    if var place = named.first, place.isWrong {
+      place.isWrong = !warning.says("deprecat", "obsolete", "ignor", "skipping")
+      return warning.says("deprecat") ? nil : place
+    }
     let blamed = terms(in: warning.text).filter { $0.blame != nil && $0.weight > Self.minWeight }
     let found = blamed.flatMap { matches(of: $0, .service, warning) }
     guard warning.mayBeOfSettings, found.count == 1, let match = found.first, match.hit.isKey,
@@ -73,11 +82,14 @@ package struct PlaceSearch {
       .flatMap { matches(of: $0, owner, complaint) }
     let lines = Dictionary(grouping: found, by: \.hit.line.location).values.compactMap { matches in
       let best = matches.filter { match in wanted.contains { $0.text == match.term.text } }
-        .max { $0.weight < $1.weight }
+        .max { ($0.weight, $0.term.isQuoted ? 1 : 0) < ($1.weight, $1.term.isQuoted ? 1 : 0) }
       let weights = matches.distinct(by: \.hit.bytes.lowerBound).map(\.weight)
       return best.map { (match: $0, weight: weights.reduce(0, +)) }
     }
-    let top = max(Self.minWeight, lines.map(\.weight).max() ?? 0)
+    // A quoted word alone is enough where the program dies of it, and one line has it.
+    let isPlain =
+      complaint.isFatal && complaint.mayBeOfSettings && lines.allSatisfy(\.match.term.isQuoted)
+    let top = max(Self.minWeight - (isPlain ? 1 : 0), lines.map(\.weight).max() ?? 0)
     let best = lines.filter { $0.weight == top }.map(\.match).sorted {
       ($0.hit.line.file, $0.hit.line.number) < ($1.hit.line.file, $1.hit.line.number)
     }
@@ -94,10 +106,13 @@ package struct PlaceSearch {
       let weight = weight(of: term, in: complaint)
     else { return [] }
     let mounts = Set(settings.mounts.map(\.line.location))
+    let named =
+      term.blame == nil ? settings.targets.values.filter { complaint.text.contains($0) } : []
     let isAtServer = index.hits(of: term.text).contains { $0.line.owner == .server }
     for word in [term.text] + (isAtServer ? [] : term.pieces) {
       let hits = index.hits(of: word).filter { hit in
         hit.line.owner == owner && !hit.line.isComment && !mounts.contains(hit.line.location)
+          && !named.contains { hit.line.text.contains($0) }
           && (term.isPath ? hit.isWholePath : hit.endsName)
           && (!word.hasPrefix("/") || hit.line.text.contains(word))
           && (!hit.isInSecret || hit.followsURLMark)
@@ -142,6 +157,7 @@ package struct PlaceSearch {
       && (!match.term.text.contains("://") || hit.text.contains("://"))
     let note = isRejected ? "\(service) rejects this" : "the error names this"
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
+    if isRejected, let split = splitArgument(at: hit) { return [split] }
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }
       .compactMap { $0.definition?.place($0.name, "its value is set here") }
     let isSuspect =
@@ -150,46 +166,19 @@ package struct PlaceSearch {
       + definitions
   }
 
-  // MARK: Spelling
-
-  /// Corrects a word that the program or the rest of the stack spells otherwise.
-  ///
-  /// Where one use stands against one, either may be the typing error, and both are shown.
-  private func respelled(_ place: Place, _ hit: Hit, offered: [Term]) -> [Place] {
-    let valid = offered.distinct(by: \.text).filter {
-      WordIndex.isNear($0.text.letters, hit.text.letters)
+  /// The item of a command's list that begins with a rejected word, as one item for each word.
+  private func splitArgument(at hit: Hit) -> Place? {
+    let text = hit.line.text
+    let item = settings.joinedArguments.first {
+      $0.drop { $0 == "-" }.hasPrefix(hit.text + " ") && text.contains($0)
     }
-    if valid.count == 1 {
-      return [corrected(place, hit, to: String(valid[0].text.drop { "-/".contains($0) }))]
-    }
-    let near = index.hits(near: hit.text).filter(\.isWholeName)
-    guard let other = near.first, near.allSatisfy({ $0.text.letters == other.text.letters })
-    else { return [place] }
-    let isKnownKey = place.isWrong && hit.isKey && other.isKey && other.line.file == hit.line.file
-    if isKnownKey || isRare(hit.text, beside: other.text) {
-      return [corrected(place, hit, to: other.text)]
-    }
-    let second = other.line.place(other.text, "spelt differently here")
-    return isRare(other.text, beside: hit.text) ? [second, place] : [place, second]
-  }
-
-  /// Whether the part in which a word differs stands once in the stack, and the other's more often.
-  private func isRare(_ word: String, beside other: String) -> Bool {
-    zip(word.parts, other.parts).first { $0.letters != $1.letters }.map {
-      index.hits(of: $0).count == 1 && index.hits(of: $1).count > 1
-    } ?? false
-  }
-
-  /// The place with a word as its correction, in the case and with the marks of the line.
-  func corrected(_ place: Place, _ hit: Hit, to word: String) -> Place {
-    let changes = zip(hit.text.parts, word.parts).filter { $0.letters != $1.letters }
-    guard changes.count == 1, let (old, new) = changes.first, hit.text.ranges(of: old).count == 1
-    else { return place }
-    let cased =
-      old == old.uppercased() ? new.uppercased() : old == old.lowercased() ? new.lowercased() : new
-    var place = place
-    place.replacement = hit.replaced(by: hit.text.replacing(old, with: cased))
-    place.isWrong = true
+    guard let item, let range = text.firstRange(of: item) else { return nil }
+    var place = hit.line.place(item, "\(service) gets this as one argument", isWrong: true)
+    let start = text[..<range.lowerBound]
+    let quote = start.suffix(1).filter("\"'".contains)
+    let joint = start.trimmingBlanks.hasPrefix("-") ? "\(quote)\n\(start)" : "\(quote), \(quote)"
+    place.replacement = text.replacing(
+      item, with: item.split(separator: " ").joined(separator: joint))
     return place
   }
 }

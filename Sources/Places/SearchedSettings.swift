@@ -39,6 +39,8 @@ package struct SearchedSettings {
   package var variables: [(name: String, use: Line, definition: Line?)] = []
   /// The file from which compose takes variables, and its lines that nothing uses.
   package var environment: (file: String, unused: [Line]) = (".env", [])
+  /// The items of its command that hold several words, and that no shell splits.
+  package var joinedArguments: [String] = []
   /// The words that any run may log, such as the name of the program.
   package var ordinaryWords: Set<String> = []
 

@@ -10,6 +10,8 @@ struct Term {
   var blame: Blame?
   /// Whether the program names it as valid: `did you mean 'option'`.
   var isOffered: Bool = false
+  /// The mark that follows it directly: `=` after the name of a field, `:` before a detail.
+  private var mark: UInt8?
 
   private static let maxBytes = 2000
   private static let maxTerms = 48
@@ -31,7 +33,7 @@ struct Term {
     let folders = names.indices.dropFirst().reversed().map {
       "/" + names[..<$0].joined(separator: "/")
     }
-    let key = text.split(separator: ".").suffix(blame == nil ? 0 : 1).map(String.init)
+    let key = text.split(separator: ".").suffix(blame == .rejected ? 1 : 0).map(String.init)
     let ofURL = text.split(separator: "/").dropFirst().prefix(1).map(String.init)
     let all =
       isPath ? names.suffix(1) + folders : text.contains("://") ? ofURL : names.reversed() + key
@@ -54,11 +56,16 @@ struct Term {
       guard let (blame, followsSubject) = Wording.blame(prose, at: index) else { continue }
       let following = words.indices.dropFirst(index + 1).prefix(6).filter { isTerm[$0] }
       // In `unknown balance method 'x'`, the plain words only say what `x` is.
-      let phrase = following.prefix { !prose[index..<$0].contains(where: Wording.places.contains) }
+      let phrase = following.prefix { next in
+        let isField = words[next].mark == UInt8(ascii: "=") && next != following.first
+        return !isField && !prose[index..<next].contains(where: Wording.places.contains)
+      }
       let object = phrase.first { words[$0].weight > 0 } ?? phrase.last ?? following.first
       let subject = (0..<index).suffix(4).last { isTerm[$0] }
       // `"URL": unsupported scheme "x"` is about `x`, and `"x" is not allowed in "y"` about `x` too.
-      let hasOwnObject = phrase.contains { words[$0].isQuoted }
+      let hasOwnObject =
+        phrase.contains { words[$0].isQuoted }
+        || words[index].mark == UInt8(ascii: ":") && subject.map { words[$0].weight } == 0
       for blamed in [object, followsSubject && !hasOwnObject || object == nil ? subject : nil] {
         if let blamed, words[blamed].blame == nil { words[blamed].blame = blame }
       }
@@ -85,7 +92,8 @@ struct Term {
           && Wording.circumstances.contains(text)
       }
       let isQuoted = isQuote(before) && (isQuote(after) || isKey)
-      return isSkipped ? nil : Term(text: text, isQuoted: isQuoted)
+      let mark = word.last == UInt8(ascii: ":") ? word.last : after
+      return isSkipped ? nil : Term(text: text, isQuoted: isQuoted, mark: mark)
     }
   }
 }

@@ -16,8 +16,8 @@ struct WordIndex {
   /// All parts in lower case, with nothing between them.
   private var letters: [UInt8] = []
   private var parts: [Part] = []
-  /// The positions in `parts` by first letter, which a typing error seldom changes.
-  private var byInitial = [[Int]](repeating: [], count: 128)
+  /// Each part with the next two letters, by its first one, which a typing error seldom changes.
+  private var byInitial = [[(part: Int32, second: UInt8, third: UInt8)]](repeating: [], count: 128)
 
   /// A longer line is data.
   private static let maxLineBytes = 2000
@@ -39,33 +39,48 @@ struct WordIndex {
       }
       addPart(start..<offset, of: number)
     }
+    letters += [0, 0]
+    for (index, part) in parts.enumerated() {
+      byInitial[Int(letters[part.start])].append(
+        (Int32(index), letters[part.start + 1], letters[part.start + 2]))
+    }
   }
 
   private mutating func addPart(_ bytes: Range<Int>, of line: Int) {
     guard !bytes.isEmpty else { return }
     let start = letters.count - bytes.count
-    byInitial[Int(letters[start])].append(parts.count)
     parts.append(Part(line: line, bytes: bytes, start: start))
   }
 
-  func hits(of word: String) -> [Hit] { hits(word.letters, where: ==) }
+  func hits(of word: String) -> [Hit] { hits(word.letters, isExact: true) }
 
   /// The words outside of comments and secrets that differ from a word by one typing error.
   func hits(near word: String) -> [Hit] {
-    hits(word.letters, where: Self.isNear).filter { !$0.line.isComment && !$0.isInSecret }
+    hits(word.letters, isExact: false).filter {
+      !$0.line.isComment && !$0.isInSecret && !$0.text.contains(" ")
+    }
   }
 
-  private func hits(
-    _ word: ArraySlice<UInt8>, where matches: (ArraySlice<UInt8>, ArraySlice<UInt8>) -> Bool
-  ) -> [Hit] {
-    guard let initial = word.first else { return [] }
+  private func hits(_ word: ArraySlice<UInt8>, isExact: Bool) -> [Hit] {
+    guard let initial = word.first, let final = word.last else { return [] }
     var hits: [Hit] = []
-    for index in byInitial[Int(initial)] where hits.count < Self.maxHits {
+    let (second, third) = (word.dropFirst().first, word.dropFirst(2).first)
+    for entry in byInitial[Int(initial)] where hits.count < Self.maxHits {
+      // One typing error leaves one of these two letters, perhaps in the place of the other.
+      let mayMatch =
+        isExact
+        ? third == nil || entry.second == second && entry.third == third
+        : entry.second == second || entry.third == third || entry.second == third
+          || entry.third == second
+      guard mayMatch else { continue }
+      let index = Int(entry.part)
       let first = parts[index]
       for last in parts[index...] {
         let range = first.start..<last.start + last.bytes.count
         guard last.line == first.line, range.count <= word.count + 1 else { break }
-        guard range.count >= word.count - 1, matches(letters[range], word) else { continue }
+        guard range.count >= word.count - 1, letters[range.upperBound - 1] == final,
+          isExact ? letters[range] == word : Self.isNear(letters[range], word)
+        else { continue }
         let bytes = first.bytes.lowerBound..<last.bytes.upperBound
         hits.append(Hit(line: lines[first.line], bytes: bytes))
       }

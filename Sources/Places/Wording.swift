@@ -10,10 +10,10 @@ enum Wording {
   private static let lacking = set(
     """
     missing required undefined unset empty keyerror nonexistent non-existent no must find \
-    resolve open load
+    unconfigured undeclared resolve open load
     """)
   private static let lackingAfterNot = set(
-    "found exist set defined declared specified provided configured registered")
+    "found exist set defined declared specified provided configured registered bound")
   /// What a client sends or a run meets: `invalid password for "anna"` is not about `anna`.
   private static let ofRuntime = set(
     "password credentials login request response gateway status eof error exception longer")
@@ -64,7 +64,7 @@ enum Wording {
   static func offers(_ words: [String], at index: Int) -> Bool {
     switch (words[..<index].last ?? "", words[index]) {
     case ("you", "mean"), ("you", "meant"), ("one", "of"), ("choose", "from"): true
-    case (_, "values"), (_, "options"), (_, "choices"), (_, "are"):
+    case (_, "values"), (_, "options"), (_, "choices"), (_, "names"), (_, "are"):
       words[..<index].suffix(2).contains(where: accepting.contains)
     default: false
     }

@@ -127,7 +127,13 @@ package struct RemedyPlanner {
     }
     remedy.changes = text.project.keepingSwap(remedy.changes)
     let files = try files([:], remedy.changes)
-    guard !files.isEmpty else { return [:] }
+    guard !files.isEmpty else {
+      // A repair that goes on after an interruption has made its edit already.
+      if !remedy.changes.isEmpty, remedy.steps.contains(where: \.isResumable) {
+        (remedy.steps, remedy.changes) = (remedy.steps.filter { $0.kind != .edit }, [])
+      }
+      return [:]
+    }
     if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {
       let edits = remedy.steps.filter { $0.kind == .edit }
       if !edits.isEmpty { remedy.steps = edits + activation.steps(for: files, rebuilt: nil) }

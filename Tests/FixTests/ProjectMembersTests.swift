@@ -19,7 +19,7 @@ import Testing
     var evidence = StackEvidence(product: WeaviateAnalyzer())
     evidence.readFile = { (try? Data(contentsOf: url.appending(path: $0))).map(Array.init) }
     evidence.writtenProject = ComposeProject(readFile: evidence.readFile)
-    return ProjectMembers.all(of: evidence, folder: url.appending(path: "").path())
+    return ProjectMembers.all(of: evidence, folder: url.appending(path: "").path(), logs: [])
       .filter { $0.name != "compose.yaml" }
   }
 

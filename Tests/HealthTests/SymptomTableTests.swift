@@ -22,6 +22,9 @@ import Testing
 
   private static let server = MadeTimeline.running().logs(.ready, at: [0])
   private static let failing = server.logs(.error, every: 1, 100...130)
+  private static let rejecting = MadeTimeline.running().logs(
+    .bad("bad line") { $0.rejectsSetting = true }, at: [1]
+  ).logs(.ready, at: [2])
   private static let day = 86_400.0
   private static let login = MadeTimeline.Entry.bad("access denied", .error, .wrongCredentials)
   private static let routine = MadeTimeline.Entry.bad("no such relation") { $0.isRoutine = true }
@@ -310,6 +313,10 @@ import Testing
       "other behaviour than before a change",
       server.logs(.bad("refuses a request") { $0.kind = .departure }, at: [50]), at: 99, .current,
       "unlike-good-state"),
+    Case("a rejected line of its files", rejecting, at: 20, .current, "rejects-setting"),
+    Case(
+      "a rejected line, then served requests", rejecting.logs(.success, at: [10]), at: 20, .startup,
+      "before-ready"),
     Case(
       "refusals at the start, then work",
       .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.work, every: 2, 4...60), at: 60,

@@ -66,7 +66,7 @@ private func places(
     #expect(places(error, in: settings(["a.yml": file, "b.yml": file])).isEmpty)
   }
 
-  @Test(arguments: [("listen 80", 2), ("listen 80;", 3), ("name \"x;", 2)])
+  @Test(arguments: [("listen 80", 2), ("listen 80;", 3), ("name \"x;", 2), ("[site", 2)])
   func anUnfinishedLineIsBlamedForTheNext(second: String, line: Int) {
     let text = "user web;\n\(second)\nroot /srv;\n"
     #expect(
@@ -75,6 +75,30 @@ private func places(
 
   @Test func aLineThatWasCorrectedSinceIsNoPlace() {
     #expect(places("/etc/app/a.conf:3: unknown keyword 'gama'", in: file).isEmpty)
+  }
+
+  @Test(arguments: [
+    ("a.conf:2:7: bad", "rwo"), ("a.conf, line 2, column 1", "mode"), ("a.conf:2: bad", "mode rwo"),
+  ])
+  func aColumnMarksItsWord(error: String, marked: String) {
+    #expect(places(error, in: "a 1\nmode rwo\n").map(\.marked) == [marked])
+  }
+
+  @Test(arguments: [(4, 1), (5, 0)]) func aLineBeyondTheFileIsNoPlace(line: Int, count: Int) {
+    #expect(places("error in /etc/app/a.conf:\(line)", in: file).count == count)
+  }
+
+  @Test(arguments: [("site", 1), ("site {", 2)])
+  func aBlockWithoutItsBraceIsBlamedForItsFirstLine(first: String, line: Int) {
+    #expect(
+      places("error in /etc/app/a.conf:2", in: "\(first)\n  port 80\n}\n").map(\.line) == [line])
+  }
+
+  @Test(arguments: [("bloked", [2, 1]), ("other", [2])])
+  func aMisspeltDefinitionIsShownBesideItsUse(name: String, lines: [Int]) {
+    #expect(
+      places("a.conf line 2: deny blocked", in: "list \(name)\ndeny blocked\n").map(\.line) == lines
+    )
   }
 }
 
@@ -92,6 +116,7 @@ private func places(
     "flag provided but not defined: -wrokers", "no such option: --wrokers",
     "unknown field `wrokers`",
     "unrecognized option ‘wrokers’", "Additional property wrokers is not allowed",
+    "error=\"field not found, node: wrokers\" providerName=file", "threads not found: wrokers",
   ])
   func aBlamedWordIsMarked(error: String) {
     #expect(places(error, in: "threads: 2\nwrokers: 4").map(\.marked) == ["wrokers"])
@@ -109,6 +134,10 @@ private func places(
   @Test func theRejectedPartOfAnAddressIsMarked() {
     let error = "Post \"htp://pager:9093/api\": unsupported protocol scheme \"htp\""
     #expect(places(error, in: "target: pager:9093\nscheme: htp").map(\.line) == [2])
+  }
+
+  @Test func theQuotedValueIsMarkedAndNotItsKey() {
+    #expect(places("unknown pool_mode value 'fst'", in: "pool_mode = fst").map(\.marked) == ["fst"])
   }
 
   @Test func theFolderOfAStackFrameIsNoWord() {
@@ -154,8 +183,9 @@ private func places(
 
   @Test func aWarningCountsOnlyForAKey() {
     let search = PlaceSearch(service: "app", settings(["a.conf": "dav.acctivate = on\nuser anna"]))
-    #expect(search.ignoredKey(in: Complaint("unknown key: dav.acctivate (ignored)"))?.line == 1)
-    #expect(search.ignoredKey(in: Complaint("unknown user 'anna'")) == nil)
+    #expect(
+      search.rejectedSetting(in: Complaint("unknown key: dav.acctivate (ignored)"))?.line == 1)
+    #expect(search.rejectedSetting(in: Complaint("unknown user 'anna'")) == nil)
   }
 
   @Test func anyTextGivesPlacesThatAreInTheFile() {
@@ -209,5 +239,50 @@ private func places(
     all.mounts = [("/etc/app", .init(file: "compose.yaml", number: 4, text: "- ./conf:/etc/app"))]
     #expect(places("cannot open /config/a.conf", in: all).map(\.marked) == ["/etc/app"])
     #expect(places("cannot open /config/b.conf", in: all).isEmpty)
+  }
+}
+
+@Suite struct MisspeltPlaceTests {
+  private func written(_ lines: String...) -> SearchedSettings {
+    var all = SearchedSettings()
+    all.lines = lines.enumerated().map { .init(file: "compose.yaml", number: $0 + 1, text: $1) }
+    return all
+  }
+
+  @Test(arguments: [("[scheduuler]", 1), ("[schedules]", 0), ("[scheduuler]\nrun scheduuler", 0)])
+  func aWordThatTheErrorSpellsOtherwiseIsMarked(text: String, count: Int) {
+    #expect(places("the file lacks its scheduler", in: text).count == count)
+  }
+
+  @Test(arguments: [
+    ("- ./shop.ini:/etc/shhop.ini", "shhop.ini"), ("SHP_URL: ${SHOP_URL}", "SHP_URL"),
+    ("SHOPS_URL: ${SHOP_URL}", nil), ("- ./shop.ini:/etc/shop.ini", nil),
+  ])
+  func aNameThatTheStackSpellsOtherwiseIsFound(line: String, marked: String?) {
+    #expect(PlaceSearch(service: "app", written("user: shop", line)).misspeltName?.marked == marked)
+  }
+
+  @Test(arguments: [
+    (#"  - "serve --fast""#, "  - \"serve\"\n  - \"--fast\""),
+    ("command: [serve --fast]", "command: [serve, --fast]"),
+  ])
+  func onlyAnArgumentOfSeveralWordsIsSplit(line: String, corrected: String) {
+    var all = written(line)
+    #expect(places("Unknown option: 'serve'", in: all).map(\.replacement) == [nil])
+    all.joinedArguments = ["serve --fast"]
+    #expect(places("Unknown option: 'serve'", in: all).map(\.replacement) == [corrected])
+  }
+
+  @Test(arguments: [("anna", ["anna:…"]), ("bert", [])])
+  func theEntryOfARefusedUserIsShownWithoutItsPassword(user: String, texts: [String]) {
+    #expect(
+      places("login failed for \(user)", in: "anna:otter7", named: "users").map(\.text) == texts)
+  }
+
+  @Test func anOptionThatOnlyNamesTheFileIsNoPlace() {
+    var all = settings(["a.conf": "a 1"])
+    all.lines += written("- --main.file=/etc/app/a.conf").lines
+    #expect(places("it broke (--main.file=\"/etc/app/a.conf\")", in: all).isEmpty)
+    #expect(places("unknown flag --main.file=/etc/app/a.conf", in: all).count == 1)
   }
 }

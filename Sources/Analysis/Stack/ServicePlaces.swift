@@ -8,13 +8,14 @@ import Remedies
 import StackModel
 
 /// Gathers the text in which the errors of a service are looked up.
-struct ServicePlaces {
+final class ServicePlaces {
   private typealias Line = SearchedSettings.Line
 
   private let model: Stack
   private let engine: EngineRecords
   private let text: ProjectText
   private let secretFiles: Set<String>
+  private var searches: [String: PlaceSearch] = [:]
 
   /// So many services are searched, each with the files of so many others.
   static let maxServices: Int = 32
@@ -34,7 +35,12 @@ struct ServicePlaces {
 
   /// Nil for a service that the compose files do not have.
   func search(of name: String) -> PlaceSearch? {
-    guard let service = model.service(named: name) else { return nil }
+    searches[name] = searches[name] ?? model.service(named: name).map(makeSearch)
+    return searches[name]
+  }
+
+  private func makeSearch(of service: ComposeService) -> PlaceSearch {
+    let name = service.name
     var settings = SearchedSettings()
     let servers = model.dependencies(of: name)
     var (written, files): ([Line], [String: SearchedSettings.Owner]) = ([], [:])
@@ -77,6 +83,12 @@ struct ServicePlaces {
     }
     let program = service.commandWords.prefix(1).filter { $0.first?.isLetter == true }
     settings.ordinaryWords = Set([name] + program)
+    let items = service.node["command"]?.items.compactMap(\.text) ?? []
+    if !service.commandWords.contains("-c") {
+      settings.joinedArguments = items.filter {
+        $0.contains(" ") && !$0.contains(where: "\"'".contains)
+      }
+    }
     return PlaceSearch(service: name, settings)
   }
 

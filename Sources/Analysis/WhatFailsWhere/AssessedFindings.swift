@@ -45,7 +45,7 @@ struct AssessedFindings {
       }
     }
     addFailures(places)
-    addIgnoredSettings(places)
+    addIgnoredSettings()
   }
 
   /// The findings that the diagnosis scores: all but background and ignored ones.
@@ -116,12 +116,20 @@ struct AssessedFindings {
       for finding in log.findings(statuses: statuses) { all.insert(finding) }
       failures[timeline.name] = ServiceFailure(log, statuses: statuses)
       // The settings of a service that only waits for another are right.
-      if service.status.state != .blocked, failures.count <= ServicePlaces.maxServices,
-        let search = places.search(of: timeline.name)
-      {
-        failures[timeline.name]?.locate(with: search, isFailing: service.status.state == .failing)
-      }
+      let isSearched =
+        service.status.state != .blocked && decisive.count < ServicePlaces.maxServices
+      let search = isSearched ? places.search(of: timeline.name) : nil
+      let isFailing = service.status.state == .failing
+      if let search { failures[timeline.name]?.locate(with: search, isFailing: isFailing) }
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
+      if isFailing, let line = decisive[timeline.name], line.places.first?.isWrong != true,
+        failures[timeline.name]?.namesOwnFault != true
+          || line.failureClass?.mayFollowFromTypingError == true,
+        let misspelt = search?.misspeltName
+      {
+        decisive[timeline.name]?.places = (line.places.prefix(1) + [misspelt]).distinct(
+          by: \.location)
+      }
       if service.status.state == .blocked, service.status.rule != StackHealth.guessedLinkRule {
         decisive[timeline.name]?.follows = service.incident
       }
@@ -141,17 +149,19 @@ struct AssessedFindings {
     }
   }
 
-  private mutating func addIgnoredSettings(_ places: ServicePlaces) {
+  private mutating func addIgnoredSettings() {
     var shown = Set(decisive.values.flatMap(\.places).map(\.location))
-    for timeline in timelines.timelines.prefix(ServicePlaces.maxServices) {
-      guard let service = health.services[timeline.name], !service.isDown,
-        let warnings = timelines.logs[timeline.name]?.warnings(
-          statuses: service.symptoms.map(\.status), since: timeline.container?.started),
-        !warnings.isEmpty, let search = places.search(of: timeline.name),
-        let place = warnings.compactMap(search.ignoredKey).first,
+    for timeline in timelines.timelines {
+      guard health.services[timeline.name]?.isDown == false,
+        let place = timelines.rejected[timeline.name],
         shown.insert(place.location).inserted
       else { continue }
-      let title = "\(timeline.name) warns about \(place.marked) in \(place.location)"
+      // Only a whole line shows which of its words are secret, so a title has at most its key.
+      let isKey =
+        place.text.drop { !$0.isLetter }.hasPrefix(place.marked)
+        && place.marked.allSatisfy { $0.isAlphanumeric(or: "_-.") }
+      let title =
+        "\(timeline.name) warns about \(isKey ? place.marked + " in " : "")\(place.location)"
       let finding = Finding(
         id: Place.riskID, kind: .compose, severity: .warning, title: title,
         subject: .service(timeline.name),

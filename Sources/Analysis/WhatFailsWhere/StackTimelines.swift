@@ -1,3 +1,4 @@
+import Places
 import ComposeFile
 import Diagnosis
 import Docker
@@ -18,6 +19,8 @@ struct StackTimelines {
   private(set) var noise = FindingSet()
   /// The services whose crash, stop or failing health check the user accepts.
   private(set) var accepted: Set<String> = []
+  /// The line of its files that each service complains of, and goes on without.
+  private(set) var rejected: [String: Place] = [:]
   let now: Timestamp?
 
   let evidence: StackEvidence
@@ -92,11 +95,32 @@ struct StackTimelines {
           in: symptom.text, acceptsBareNames: true)
       }
       markIgnored(in: &timeline, signatures.ignored)
+      if timelines.count < ServicePlaces.maxServices { markRejected(in: &timeline, stack.places) }
       if timeline.isAccepted { accepted.insert(name) }
       timelines.append(timeline)
     }
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
+    }
+  }
+
+  /// Looks the complaints of the present run up in the service's files.
+  private mutating func markRejected(in timeline: inout ServiceTimeline, _ places: ServicePlaces) {
+    guard let log = logs[timeline.name], composed[timeline.name] != nil,
+      !timeline.hasCrashed(at: now)
+    else { return }
+    let files = evidence.workspace?.services[timeline.name]?.files ?? []
+    for (index, complaint) in log.complaints(since: timeline.container?.started) {
+      let symptom = timeline.symptoms[index]
+      guard !symptom.isIgnored,
+        let place = places.search(of: timeline.name)?.rejectedSetting(in: complaint),
+        !files.contains(where: { $0.path == place.file && $0.saved > symptom.last.time ?? $0.saved }
+        )
+      else { continue }
+      rejected[timeline.name] = place
+      timeline.symptoms[index].rejectsSetting =
+        place.isWrong && symptom.level >= .error && timeline.container?.phase == .running
+      return
     }
   }
 

@@ -76,9 +76,11 @@ struct SuspectedChanges: CauseSource {
       let nearness = shown.service == root ? 2 : servers.contains(shown.service) ? 1 : 0
       let isFileNamed = error.contains(shown.name.lastPathPart ?? shown.name)
       let numbers = isFileNamed ? error.split { !$0.isNumber }.compactMap { Int($0) } : []
+      let marked = (decisive?.places ?? []).filter { $0.isWrong && $0.file == shown.name }.map(
+        \.line)
       let isNamed =
         !change.changedWords.isDisjoint(with: words)
-        || shown.lines.contains { numbers.contains($0.number) }
+        || shown.lines.contains { (numbers + marked).contains($0.number) }
       // A running server also reports what its clients do wrong.
       let isInvolved =
         incident?.affected.contains(shown.service) == true || words.contains(shown.service)

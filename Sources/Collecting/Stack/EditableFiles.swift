@@ -18,6 +18,8 @@ package struct EditableFiles {
   let project: ComposeProject
   /// The folder of the compose file on this machine.
   let folder: String
+  /// The names of the files that the logs give a line of.
+  var blamedNames: Set<String> = []
 
   private static let maxPerMount = 32
   private static let maxEntries = 256
@@ -56,7 +58,10 @@ package struct EditableFiles {
         let known = files.filter {
           Self.isWanted($0.name, named) || isVacant && named.contains($0.name)
         }
-        let others = files.filter { Self.holdsOnlySettings(mount) && isSmallText($0.path) }
+        let others = files.filter { file in
+          (blamedNames.contains(file.name) || Self.holdsOnlySettings(mount))
+            && isSmallText(file.path)
+        }
         return (known + others).distinct(by: \.path).prefix(Self.maxPerMount).map {
           ($0.path, mount.target + $0.path.dropFirst(source.count))
         }

@@ -1,3 +1,4 @@
+import LogStream
 import Analysis
 import Basics
 import ComposeFile
@@ -9,12 +10,28 @@ enum ProjectMembers {
   /// Larger files are data, not configuration.
   private static let maxFileBytes = 256 << 10
   private static let maxBytes = 8 << 20
+  /// In a mounted folder such files are mostly data, and are taken only if an error is about them.
+  private static let blamedEndings: [String] = [".xml", ".json"]
+
+  /// The files that the end of a log names together with a line.
+  private static func blamedNames(in log: [UInt8]) -> [String] {
+    log.suffix(maxFileBytes).split(separator: 0x0A)
+      .filter { $0.withUnsafeBytes { ByteText($0).contains(" line") } }
+      .flatMap { $0.split { !$0.isAlphanumeric(or: "_-.") } }
+      .map { String(decoding: $0, as: UTF8.self) }.filter {
+        blamedEndings.contains(where: $0.hasSuffix)
+      }
+  }
 
   /// The compose files, what they include, their env files and the configuration that they mount.
-  static func all(of evidence: StackEvidence, folder: String?) -> [SupportBundle.Member] {
+  static func all(of evidence: StackEvidence, folder: String?, logs: [[UInt8]]) -> [SupportBundle
+    .Member]
+  {
     guard let project = evidence.writtenProject, let folder else { return [] }
     let sources = project.services.flatMap(\.volumes).compactMap(\.projectSource)
-    let editable = EditableFiles(project: project, folder: folder + ".").all
+    var search = EditableFiles(project: project, folder: folder + ".")
+    search.blamedNames = Set(logs.flatMap(blamedNames))
+    let editable = search.all
     let files = ProjectFile.all(of: project, paths: (sources + editable.map(\.path)).distinct())
     let secret = Set(
       files.filter(\.isSecret).map(\.path)

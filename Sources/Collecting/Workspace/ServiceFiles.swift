@@ -35,7 +35,10 @@ struct ServiceFiles {
     settings = (project.files + variables).compactMap { ProjectPath.joined("", $0) }.distinct()
     for source in Self.mountSources(of: service) {
       // A folder also holds what the program writes, so only code and configuration count there.
-      mounted += folder.files(below: source).filter { $0 == source || Self.isWrittenByHand($0) }
+      mounted += folder.files(below: source).filter {
+        $0 == source || Self.isWrittenByHand($0)
+          || ConfigurationFile.matches($0) && !Self.isWritable($0, in: project)
+      }
     }
     mounted = mounted.distinct().filter { !settings.contains($0) }
     readBuild(besides: Set(mounted + settings))

@@ -15,7 +15,7 @@ enum NamedObjects {
       }
     }
     for quoted in quoted(in: text) where isName(quoted) { add(quoted) }
-    for word in text.split(whereSeparator: { $0.isWhitespace || "\"'`,;()[]{}<>|=".contains($0) })
+    for word in text.utf8.split(whereSeparator: endsWord).map(Substring.init)
     where isPath(word) || isAddress(word) || isVariable(word) || isVersion(word) || isOption(word)
       || isHost(word)
     {
@@ -37,13 +37,19 @@ enum NamedObjects {
     return !isTime && name.contains { $0.isLetter || $0.isNumber }
   }
 
+  private static func endsWord(_ byte: UInt8) -> Bool {
+    byte <= 0x20 || !byte.isAlphanumeric && "\"'`,;()[]{}<>|=".utf8.contains(byte)
+  }
+
   private static func isPunctuation(_ character: Character) -> Bool { ".,:;!?".contains(character) }
 
   /// The texts between two equal quotes.
   private static func quoted(in text: String) -> [Substring] {
     var found: [Substring] = []
     var rest = Substring(text)
-    while found.count < maxCount, let open = rest.firstIndex(where: { "\"'`".contains($0) }) {
+    while found.count < maxCount,
+      let open = rest.firstIndex(where: { $0 == "\"" || $0 == "'" || $0 == "`" })
+    {
       let mark = rest[open]
       let inner = rest[rest.index(after: open)...]
       // An apostrophe follows a letter.
@@ -69,7 +75,7 @@ enum NamedObjects {
 
   /// Whether a word is a path or a URL: `/etc/app/a.conf`.
   private static func isPath(_ word: Substring) -> Bool {
-    word.count > 2 && (word.hasPrefix("/") || word.hasPrefix("./") || word.contains("://"))
+    word.count > 2 && (word.hasPrefix("/") || word.hasPrefix("./") || word.holds("://"))
       && word.contains(where: \.isLetter)
   }
 
@@ -81,7 +87,11 @@ enum NamedObjects {
     return (2...5).contains(port.count) && !host.isEmpty && !host.contains(":")
       && host.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
       && !(host.count <= 2 && host.allSatisfy(\.isNumber))
-      && !sourceExtensions.contains(where: host.hasSuffix)
+      && !isSourceFile(String(host))
+  }
+
+  static func isSourceFile(_ name: String) -> Bool {
+    sourceExtensions.contains(where: name.hasSuffix)
   }
 
   /// The extensions of source files: `main.go:80` is not an address.

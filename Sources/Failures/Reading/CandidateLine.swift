@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 import Health
 
@@ -85,23 +86,34 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     (count, first, last, gaps) = (1, number, number, nil)
   }
 
-  /// The line in the words of its last record, if that one names another server port.
+  /// The line in the words of its last record, if that one names another server port or line of a file.
   ///
-  /// Lines that differ in numbers are of one kind, but the address that failed first may be an old one.
+  /// Lines that differ in numbers are of one kind, but the first may tell of a mistake that is mended.
   func updated(by latest: CandidateLine) -> CandidateLine {
-    guard count > 1, latest.serverPorts != serverPorts else { return self }
+    guard count > 1, latest.messageText != messageText,
+      latest.serverPorts != serverPorts || latest.namedLine != namedLine
+    else {
+      return self
+    }
     var line = latest
     (line.count, line.first, line.firstTime, line.gaps) = (count, first, time, gaps)
     return line
   }
 
+  /// The number behind the first `line`, as in `yaml: line 7: unknown field`.
+  private var namedLine: Int? {
+    let words = messageText.utf8.prefix(Self.maxWrittenLength).split { !$0.isAlphanumeric }
+    let number = words.drop { !$0.elementsEqual("line".utf8) }.dropFirst().first
+    return number.flatMap { Int(String(decoding: $0, as: UTF8.self)) }
+  }
+
   /// The ports in words such as `db:5432`, without those that the kernel gives to clients.
   private var serverPorts: [Int] {
-    messageText.prefix(Self.maxWrittenLength).split { " \"'/,()[]".contains($0) }.compactMap {
-      word in
-      let parts = word.split(separator: ":")
-      guard parts.count == 2, Int(parts[0]) == nil else { return nil }
-      return Int(parts[1]).flatMap { $0 < 32_768 ? $0 : nil }
+    let bytes = Array(messageText.utf8.prefix(Self.maxWrittenLength))
+    return bytes.split { !$0.isAlphanumeric && " \"'/,()[]".utf8.contains($0) }.compactMap { word in
+      let parts = word.split(separator: UInt8(ascii: ":"))
+      guard parts.count == 2, !parts[0].allSatisfy(\.isDigit) else { return nil }
+      return Int(String(decoding: parts[1], as: UTF8.self)).flatMap { $0 < 32_768 ? $0 : nil }
     }
   }
 

@@ -1,6 +1,6 @@
+import Health
 import Basics
 package import Findings
-package import Health
 package import Places
 
 /// The lines of a log as queries for the user's files.
@@ -19,22 +19,26 @@ extension LogAnalysis {
     // A warning before an error is mostly one that every start logs.
     let neighbours = others.filter {
       (1...Self.maxDistance).contains(abs($0.last - line.last)) && $0.recordLevel != .warning
-        && (hasEnded || $0.isError)
+        && (hasEnded || line.isFatal || $0.isError)
     }.prefix(2 * Self.maxDistance)
     let context = record.map(String.init) + [line.candidate.written] + neighbours.map(\.messageText)
     // An unhandled error may be about anything.
     let isKnown = line.quality >= .knownMessage && line.failureClass != .programBug
-    return Complaint(
+    var complaint = Complaint(
       line.messageText, context: context.distinct().filter { $0 != line.messageText },
       failureClass: isKnown ? line.failureClass : nil)
+    complaint.isFatal = hasEnded || line.isFatal && line.failureClass?.isAboutClient != true
+    return complaint
   }
 
-  /// The warnings and errors since a time that call some word wrong or missing.
-  package func warnings(statuses: [SymptomStatus], since start: Timestamp?) -> [Complaint] {
-    let lines = zip(entries, statuses).filter { $1 != .ignored }.compactMap(\.0.lines.first)
-      .filter { line in
-        line.level > 0 && (line.lastTime.map { $0 >= start ?? $0 } ?? true)
-      }
-    return lines.prefix(Self.maxWarnings).map { complaint($0) }.filter(\.blamesWord)
+  /// The warnings and errors since a time that blame a word or a line, each with its symptom.
+  package func complaints(since start: Timestamp?) -> [(symptom: Int, complaint: Complaint)] {
+    let recent = entries.indices.filter { index in
+      guard let line = entries[index].lines.first, line.level > 0 else { return false }
+      // The engine notes a start when the program has already written.
+      return start.flatMap { line.lastTime?.seconds(since: $0) } ?? 0 > -1
+    }
+    return recent.prefix(Self.maxWarnings).map { ($0, complaint(entries[$0].lines[0])) }
+      .filter(\.complaint.blamesText)
   }
 }

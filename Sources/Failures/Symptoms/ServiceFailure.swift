@@ -15,8 +15,8 @@ package struct ServiceFailure: Sendable {
   private let ranked: [ClassifiedLine]
   private var places: [Place] = []
 
-  /// So many further errors are looked up if the best line has no place.
-  private static let maxSearched = 4
+  /// So many further errors are looked up.
+  private static let maxSearched = 6
 
   /// Chooses among the lines whose symptoms count; nil if there is none.
   ///
@@ -62,10 +62,19 @@ package struct ServiceFailure: Sendable {
   package mutating func locate(with search: PlaceSearch, isFailing: Bool) {
     places = search.places(of: analysis.complaint(line, among: ranked))
     let isSettled = namesOwnFault && line.failureClass != .settingInvalid
-    let rivals = isSettled ? [] : ranked.filter(\.isError).prefix(Self.maxSearched)
-    for rival in rivals where places.isEmpty && rival.evidence != line.evidence {
+    let rivals =
+      isSettled
+      ? []
+      : ranked.filter {
+        ($0.isError || analysis.hasEnded && $0.level == 0) && !$0.isFrame && !$0.isPlain
+      }.prefix(Self.maxSearched)
+    for rival in rivals where rival.evidence != line.evidence {
+      let known = places.first.flatMap { $0.isWrong ? $0 : nil }
+      guard known == nil || rival.last < line.last else { continue }
       let found = search.places(of: analysis.complaint(rival, among: ranked))
-      guard found.first?.isWrong == true else { continue }
+      guard let place = found.first, place.isWrong, known.map(place.mayLead) ?? true else {
+        continue
+      }
       (others, line, places) = ([line], analysis.classifier.classified(rival), found)
     }
     if places.isEmpty, let meaning = line.knownError?.meaning {
@@ -186,7 +195,10 @@ package struct ServiceFailure: Sendable {
   /// Whether an object has the form of what a class is about; lines name other things too.
   private static func fits(_ object: String, _ failureClass: FailureClass) -> Bool {
     switch failureClass {
-    case .settingInvalid, .settingMissing: object.contains(where: \.isLetter)
+    case .settingInvalid, .settingMissing:
+      object.contains(where: \.isLetter) && !NamedObjects.isSourceFile(object)
+    case .pathNotPermitted: object.contains(where: \.isLetter)
+    case .connectionRefused: !object.allSatisfy(\.isUppercase)
     case .databaseNotPrepared: !object.contains("/")
     default: true
     }
@@ -235,5 +247,12 @@ extension LogAnalysis {
         values: ["failing": ["yes"]])
     }
     return [restarts].compactMap { $0 } + requests
+  }
+}
+
+extension Place {
+  /// Whether it lies just above another, so that a parser's error there may only follow from it.
+  fileprivate func mayLead(to other: Place) -> Bool {
+    file == other.file && (1...4).contains(other.line - line)
   }
 }

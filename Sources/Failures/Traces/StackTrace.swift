@@ -47,9 +47,9 @@ package struct StackTrace: Equatable, Sendable {
     if let cause = Self.innermostCause(in: below) {
       (above, message, below) = ([], below[cause], Array(below[(cause + 1)...]))
     }
-    let isPanic = above.last?.contains(" panicked at ") == true
+    let isPanic = above.last?.holds(" panicked at ") == true
     let frames: [StackFrame]
-    if above.suffix(Self.maxLinesAbove).contains(where: { $0.contains("File \"") }) {
+    if above.suffix(Self.maxLinesAbove).contains(where: { $0.holds("File \"") }) {
       guard LineForm(message).isException || Self.endsTraceback(message) else { return nil }
       frames = [line.candidate.innermostFrame].compactMap { $0 } + Self.quoted(above).reversed()
     } else {
@@ -64,7 +64,7 @@ package struct StackTrace: Equatable, Sendable {
     self.frames = Array(frames.filter { !$0.isOfLibrary }.distinct().prefix(Self.maxFrames))
     guard !self.frames.isEmpty else { return nil }
     // The header of a Rust panic has its message in the next line.
-    let reason = message.contains(" panicked at ") && message.last == ":" ? below.first : nil
+    let reason = message.holds(" panicked at ") && message.last == ":" ? below.first : nil
     let text = (isPanic || reason != nil ? "panic: " : "") + Self.bare(reason ?? message)
     error = SecretCut.text(text.prefix(Evidence.maxTextLength))
   }
@@ -128,14 +128,17 @@ package struct StackTrace: Equatable, Sendable {
   /// The error without the runtime's introduction, its place, and the package of its type.
   private static func bare(_ message: Substring) -> String {
     var text = message.trimming(while: \.isWhitespace)
-    for lead in ["Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "PHP "] {
-      text = text.prefix(100).firstRange(of: lead).map { text[$0.upperBound...] } ?? text
+    for lead: StaticString in [
+      "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "PHP ",
+    ] where text.holds(lead) {
+      text =
+        text.prefix(100).firstRange(of: lead.description).map { text[$0.upperBound...] } ?? text
     }
     if text.hasPrefix("Exception in thread \""), let end = text.firstRange(of: "\" ") {
       text = text[end.upperBound...]
     }
     // Go's HTTP server outlives the panic of a handler, and names the client.
-    if let start = text.prefix(100).firstRange(of: "panic serving "),
+    if text.holds("panic serving "), let start = text.prefix(100).firstRange(of: "panic serving "),
       let end = text[start.upperBound...].firstRange(of: ": ")
     {
       text = "panic: " + text[end.upperBound...]

@@ -88,7 +88,9 @@ struct ServiceFacts {
   /// Lines alone prove nothing: many working programs log the same error for years.
   var failsAtWork: Bool {
     symptoms(.current).contains { symptom in
-      let isSevere = symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
+      let isSevere =
+        symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
+        || symptom.rejectsSetting
       return symptom.kind != .line || isSevere && timeline.isRunning
     }
   }

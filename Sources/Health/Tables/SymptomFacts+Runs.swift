@@ -64,6 +64,14 @@ extension SymptomFacts {
       && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
   }
 
+  /// Whether no request has been served since, and it is fresh or requests fail.
+  var isWithoutSuccessSince: Bool {
+    let isFresh = secondsSince ?? 0 < HealthPolicy.freshTime && service.container?.probe != .passing
+    return log.successes.last?.record ?? 0 < symptom.last.record
+      && (isFresh
+        || service.symptoms.contains { [.failedRequests, .refusedRequests].contains($0.kind) })
+  }
+
   /// Whether the series continues after a restart by policy, which repairs nothing.
   var goesOnAcrossRuns: Bool { service.container?.restarts != 0 && goesOn }
 

@@ -40,6 +40,8 @@ enum SymptomTable {
     Row("unlike-good-state", .current) { $0.symptom.kind == .departure },
     // `server process (PID 51) was terminated by signal 9`, then PostgreSQL's ready line.
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
+    // `Parse error in /conf/web.xml at line 7`; the server starts without that part.
+    Row("rejects-setting", .current) { $0.symptom.rejectsSetting && $0.isWithoutSuccessSince },
     // An hourly error, with an ordinary line every five minutes.
     Row("rare", .background) { $0.isOccasional },
     // `FATAL: role "root" does not exist` at each health check of a running PostgreSQL.

@@ -62,6 +62,8 @@ package struct Symptom: Equatable, Sendable {
   package var place: String?
   /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false
+  /// The present run logged it about a line that the user's files still have.
+  package var rejectsSetting = false
   /// The user accepts it.
   package var isIgnored = false
   /// The occurrences are evenly spaced, like those of a health check.

@@ -8,7 +8,7 @@ enum PlaceEditor: Editor {
     guard let place = place(of: fault), let replacement = place.replacement else { return nil }
     let line = SettingLine(file: place.file, number: place.line, text: replacement)
     return Proposal(
-      action: "Correct the spelling in \(place.location)", note: place.note,
+      action: "Correct \(place.location)", note: place.note,
       files: fault.text.files(with: [line]))
   }
 

@@ -18,7 +18,7 @@ package enum Keywords {
     "no valid", "exceed", "different", "no longer", "need", "does not", "doesn't", "defined",
     "no config", "waiting for", "lacks", "wrong", "undefined", "greater than", "less than",
     "cannot be", "eaddrinuse", "econnrefused", "readonly", "read-only", "usage:", "unrecogni",
-    "already", "mandatory", "unavailable",
+    "already", "mandatory", "unavailable", "existent",
   ]
 
   /// In lines of a program that serves: `database system is ready to accept connections`.

@@ -43,6 +43,10 @@ struct CommandSettings {
   {
     var setting = Setting(name, text, of: service.name, .command, at: node.origin)
     setting.words = Self.shortOptions[name] ?? setting.words
+    // For other programs, `-a` is an address or means "all".
+    if name == "-a", service.commandWords.contains(where: { $0.contains("-cli") }) {
+      setting.words = ["PASSWORD"]
+    }
     if let written, written != text {
       (setting.written, setting.variables) = (written, node.variables)
     }

@@ -14,6 +14,8 @@ final class MadeProject {
   let path: String
   /// Whether runs have a state folder.
   var remembers = false
+  /// The id of the image of the next containers.
+  var imageID = "sha256:aa"
   private var idSuffix = ""
 
   var statePath: String { root.path + "/state" }
@@ -26,7 +28,8 @@ final class MadeProject {
       version) echo 20.10 ;;
       info) echo '{"ServerVersion":"20.10"}' ;;
       ps) case "$*" in *project=*) grep project=shop, ps ;; *) cat ps ;; esac ;;
-      inspect|images|events|network|volume|image) cat "$1" 2>/dev/null; true ;;
+      image) cat image ;;
+      inspect|images|events|network|volume) cat "$1" 2>/dev/null; true ;;
       logs) cat "log-$last" 2>/dev/null; true ;;
       compose) case "$*" in *config*) [ ! -e refusal ] || { cat refusal >&2; exit 15; } ;; esac ;;
       *) exit 1 ;;
@@ -96,7 +99,7 @@ final class MadeProject {
     guard project == "shop" else { return }
     inspected.append(
       """
-      {"Id":"\(id)","Name":"/shop-\(service)-1","Created":"\(time(200))","Image":"sha256:aa",
+      {"Id":"\(id)","Name":"/shop-\(service)-1","Created":"\(time(200))","Image":"\(imageID)",
       "RestartCount":0,"HostConfig":{"RestartPolicy":{"Name":"no"},"PortBindings":{\(bound)}},
       "Config":{"Image":"\(image)","WorkingDir":"/app","Env":\(["PATH=/bin"] + variables),
       "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[\(mount)],

@@ -158,6 +158,18 @@ import Testing
   @Test func aServerThatStillStartsHasNoWrongPort() throws {
     #expect(try Self.checked(serverUptime: 2).verdict() == "HEALTHY")
   }
+
+  @Test(arguments: [("-a Old-one-6", "-a differs from"), ("", "has no password")])
+  func thePasswordOptionOfAClientCounts(option: String, statement: String) throws {
+    let compose = """
+      services:
+        store: {image: redis, command: redis-server --requirepass Right-one-7}
+        app: {image: shop, command: redis-cli -h store \(option) ping}
+
+      """
+    let report = try MadeStack(compose, appEndsWith: "NOAUTH Authentication required.").report()
+    #expect(report.contains(statement) && !report.contains("-one-"), "\(report)")
+  }
 }
 
 extension MadeStack {

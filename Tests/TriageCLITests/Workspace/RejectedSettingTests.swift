@@ -1,0 +1,53 @@
+import Testing
+
+/// A program that goes on although it rejects a line of its files.
+@Suite struct RejectedSettingTests {
+  private static let error = "ERROR: parse error in /srv/site/routes.xml at line 2"
+
+  private static func report(
+    status: Int, savedAt second: Int = 0, _ option: String = "--color=never"
+  ) throws -> String {
+    let project = try MadeProject(
+      "services: {api: {image: 'shop:1', volumes: ['./site:/srv/site:ro']}}")
+    try project.save("site/routes.xml", "<routes>\n<a>1</b>\n</routes>\n", at: second)
+    try project.save("site/orders.xml", "<orders/>\n")
+    let request = #"10.0.0.1 - - "GET /items HTTP/1.1" \#(status) 15"#
+    let log = [error, "listening on :8000"] + Array(repeating: request, count: 12)
+    try project.add("api", log: log.joined(separator: "\n"))
+    return project.report(option)
+  }
+
+  @Test(arguments: [(404, "FAULTY"), (200, "HEALTHY")])
+  func itIsAFaultOnlyWhileNothingIsServed(status: Int, verdict: String) throws {
+    let report = try Self.report(status: status)
+    #expect(report.hasPrefix(verdict) && report.contains("site/routes.xml:2"), "\(report)")
+  }
+
+  @Test func aFileThatWasSavedSinceIsNotBlamed() throws {
+    #expect(try !Self.report(status: 200, savedAt: 300).contains("site/routes.xml:2"))
+  }
+
+  @Test func onlyTheFileThatTheErrorNamesIsRead() throws {
+    let report = try Self.report(status: 404, "--json")
+    #expect(report.contains("\"site/routes.xml\"") && !report.contains("orders.xml"))
+  }
+
+  @Test(arguments: [(2, 1), (9, 9)])
+  func ofErrorsInNeighbouringLinesTheFirstIsMarked(second: Int, marked: Int) throws {
+    let project = try MadeProject(
+      "services: {api: {image: 'shop:1', volumes: ['./a.conf:/a.conf']}}")
+    try project.save("a.conf", String(repeating: "a 1\n", count: 9))
+    try project.add(
+      "api", exit: 1, log: "ERROR: /a.conf:1: stray mark\nFATAL: /a.conf:\(second): syntax error")
+    #expect(project.report().contains("\n  a.conf:\(marked)\n"))
+  }
+
+  @Test func aSecondMistakeIsNotShownAsTheFirst() throws {
+    let project = try MadeProject(
+      "services: {api: {image: 'shop:1', volumes: ['./a.conf:/a.conf']}}")
+    try project.save("a.conf", String(repeating: "a 1\n", count: 9))
+    let log = [2, 2, 9].map { "FATAL: syntax error in /a.conf at line \($0)" }
+    try project.add("api", exit: 1, log: log.joined(separator: "\n"))
+    #expect(project.report().contains("\n  a.conf:9\n"))
+  }
+}
