@@ -112,10 +112,12 @@ def concurrent_and_killed(stack: Stack) -> None:
 
 def watched(stack: Stack) -> None:
     stack.run("$LT memory --forget")
-    command = [str(PROGRAM), "watch", "--quiet", "-p", stack.folder.name]
-    with subprocess.Popen(command, cwd=stack.folder, env=stack.environment, stdin=subprocess.DEVNULL) as watch:
+    command = f"exec $LT watch -p {stack.folder.name} > ../watch.txt"
+    with subprocess.Popen(command, shell=True, cwd=stack.folder, env=stack.environment, stdin=subprocess.DEVNULL) as watch:
         try:
             stack.run(f"ls {stack.store}/*.json", patience=400)
+            stack.deploy(SETTINGS.replace("low=1", "low=20"))
+            stack.run("cat ../watch.txt; grep -q 'changed: app.conf:2' ../watch.txt", patience=200)
         finally:
             watch.terminate()
 

@@ -144,7 +144,7 @@ extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
-    (checks, changes) = (reading.outcome.checks, report.changes)
+    checks = reading.outcome.checks
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)
@@ -152,7 +152,8 @@ extension FixDiagnosis {
     redactor.keepUsers(of: ProjectLabels(containers).folder + "/")
     reading.learn(into: &redactor)
     assessment = report.assessment
-    shown = redacts ? report.redacted(by: &redactor).assessment : assessment
+    let redacted = redacts ? report.redacted(by: &redactor) : report
+    (shown, changes) = (redacted.assessment, redacted.changes)
     problems = reading.outcome.problems
     self.redacts = redacts
     for (file, bytes) in reading.intake.projectTexts where !file.isSecret {
@@ -162,6 +163,13 @@ extension FixDiagnosis {
 }
 
 extension BundleReading {
+  /// The reading after a short review of its remedies, as a report needs it.
+  package func reviewed(_ environment: [String: String]) -> BundleReading {
+    var reading = self
+    reading.reviewRemedies(environment, isStrict: false)
+    return reading
+  }
+
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.
   package mutating func reviewRemedies(_ environment: [String: String], isStrict: Bool) {
     let remedies = outcome.report.assessment.remedies

@@ -75,7 +75,10 @@ package struct FixScript {
     let start =
       diagnosis.isBroken ? "No repair is known. " : isClean ? "There is nothing to repair. " : ""
     let risks = assessment.risks.map { "RISK: \($0.explanation) [\($0.id)]" }
-    return ([start + assessment.summary] + risks).flatMap { Self.comment($0) }
+    let changes = diagnosis.changes.filter { $0.workedUntil != nil }.map {
+      "changed: \($0.sentence)"
+    }
+    return ([start + assessment.summary] + changes + risks).flatMap { Self.comment($0) }
   }
 
   /// Why a script cannot run all steps of a remedy; nil if it can, and empty if none has a command.

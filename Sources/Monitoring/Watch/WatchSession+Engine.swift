@@ -181,6 +181,7 @@ extension WatchSession {
       || before?.isStopRequested == true
     {
       notifier?.noteDeployment(in: event.project)
+      goodStates?.noteDeployment()
     }
     switch event.action {
     case "start":

@@ -37,6 +37,7 @@ package final class WatchSession {
   >()
   let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
+  var goodStates: GoodStateWatch?
   var inspected = ContinuousClock.now
   /// The time of the last event, until the inspection that follows it.
   var lastEventTime: ContinuousClock.Instant?
@@ -98,6 +99,14 @@ package final class WatchSession {
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
     logs.stampsArrivals = options.copiedInput == nil
+  }
+
+  /// Lets a watch of whole projects remember their good states, and name the changes since.
+  package func compareWithGoodStates(_ knowledge: TriageKnowledge) {
+    guard !options.readsInput, options.names.isEmpty, options.queriesNodes,
+      MemoryStore.active(source.environment) != nil
+    else { return }
+    goodStates = GoodStateWatch(source, knowledge)
   }
 
   /// The engine's time.
@@ -191,6 +200,9 @@ package final class WatchSession {
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     notifier?.poll()
+    for text in goodStates?.poll(projects: stack.inspections.compactMap(\.project)) ?? [] {
+      display.note(text)
+    }
     if display.isDue { showSnapshot(now) }
   }
 

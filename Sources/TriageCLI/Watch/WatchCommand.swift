@@ -76,14 +76,12 @@ enum WatchCommand: Command {
     knowledge.ignored = words.all("--ignore")
     CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
     Interruption.holdAll()
-    if !options.readsInput, options.names.isEmpty, options.queriesNodes {
-      MemoryKeeper.start(project: options.choice.project, source, knowledge)
-    }
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
         ? SilentDisplay() : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
+    session.compareWithGoodStates(knowledge)
     if let problem = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
     {

@@ -163,4 +163,36 @@ import Testing
     _ = project.report("--no-remember")
     #expect(memory() == "Nothing is remembered.\n")
   }
+
+  @Test(arguments: [true, false]) func aNewImageUnderTheSameTagIsAChange(isOldGone: Bool) throws {
+    project.imageID = "sha256:bb"
+    if isOldGone { try project.shell("rm ../engine/image") }
+    try deploy("red", "red")
+    let report = project.report()
+    #expect(report.contains("shop:1 (before: aa") && !report.contains("Take back"), "\(report)")
+    #expect(report.contains("no longer has the old image") == isOldGone)
+  }
+
+  @Test(arguments: [("db", false), ("api", true)])
+  func aPasswordThatTheServerHasAdoptedStays(edited: String, isTakenBack: Bool) throws {
+    let project = try MadeProject(
+      """
+      services:
+        db: {image: 'shop:1', volumes: ['./db.conf:/db.conf:ro']}
+        api: {image: 'shop:1', volumes: ['./api.conf:/api.conf:ro'], depends_on: [db]}
+      """)
+    project.remembers = true
+    for name in ["db", "api"] {
+      try project.save("\(name).conf", Self.settings)
+      try project.add(name, log: Self.served)
+    }
+    _ = project.report()
+    try project.save("\(edited).conf", Self.settings.replacing("Kx93", with: "Zq41"), at: 197)
+    project.removeContainers()
+    try project.add("db")
+    try project.add("api", exit: 1, log: "FATAL: password authentication failed for user \"a\"")
+    let report = project.report()
+    #expect(report.contains("changed: \(edited).conf:3"), "\(report)")
+    #expect(report.contains("Take back") == isTakenBack, "\(report)")
+  }
 }
