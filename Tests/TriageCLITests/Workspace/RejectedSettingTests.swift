@@ -38,7 +38,8 @@ import Testing
       "services: {api: {image: 'shop:1', volumes: ['./a.conf:/a.conf']}}")
     try project.save("a.conf", String(repeating: "a 1\n", count: 9))
     try project.add(
-      "api", exit: 1, log: "ERROR: /a.conf:1: stray mark\nFATAL: /a.conf:\(second): syntax error")
+      "api", exit: 1,
+      log: "ERROR: /a.conf:1: stray mark\nFATAL: /a.conf:\(second): unknown option 'bb'")
     #expect(project.report().contains("\n  a.conf:\(marked)\n"))
   }
 
