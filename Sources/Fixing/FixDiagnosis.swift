@@ -1,11 +1,11 @@
-import StackModel
 package import Analysis
 import Basics
 package import Diagnosis
 package import Docker
-package import Redaction
 import Findings
+package import Redaction
 package import ReportModel
+import StackModel
 
 /// One analysis, as `fix` needs it.
 package struct FixDiagnosis {

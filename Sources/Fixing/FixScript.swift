@@ -1,9 +1,9 @@
-import StackModel
 import Analysis
 import Basics
 import Diagnosis
 import Redaction
 import ReportModel
+import StackModel
 
 /// The remedies of a diagnosis as a commented shell script.
 ///

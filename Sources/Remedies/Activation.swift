@@ -1,7 +1,7 @@
-import Docker
 import Basics
 import ComposeFile
 import Diagnosis
+import Docker
 import StackModel
 
 /// The steps that bring edited files into effect, for no more services than need it.

@@ -1,8 +1,8 @@
-import Docker
 import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
+import Docker
 import Findings
 import StackModel
 

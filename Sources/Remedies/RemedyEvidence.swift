@@ -1,5 +1,5 @@
-package import Docker
 import Diagnosis
+package import Docker
 package import Findings
 package import StackModel
 

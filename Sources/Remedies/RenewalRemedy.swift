@@ -1,6 +1,6 @@
-package import Docker
 package import ComposeFile
 package import Diagnosis
+package import Docker
 import Findings
 package import StackModel
 

@@ -1,5 +1,5 @@
-import JSON
 import Findings
+import JSON
 
 /// The parsed responses of one node.
 package struct NodeView: Sendable {

@@ -1,10 +1,10 @@
-import Places
 import ComposeFile
 import Diagnosis
 import Docker
 import Failures
 import Findings
 import Health
+import Places
 import Rules
 import StackModel
 

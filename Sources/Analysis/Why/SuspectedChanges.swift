@@ -1,5 +1,5 @@
-import ComposeFile
 import Basics
+import ComposeFile
 import Diagnosis
 import Docker
 import Findings

@@ -1,4 +1,3 @@
-import StackModel
 import Analysis
 import Basics
 import Diagnosis
@@ -6,6 +5,7 @@ import Docker
 import Findings
 package import Live
 import Redaction
+import StackModel
 import Weaviate
 
 #if canImport(FoundationEssentials)

@@ -1,9 +1,9 @@
-import StackModel
 import Analysis
 import Basics
 import ComposeFile
 import Redaction
 import ReportModel
+import StackModel
 
 /// Compares the files of a project with earlier texts, each pair once for all services.
 final class FileComparison {

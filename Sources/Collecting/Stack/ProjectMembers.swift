@@ -1,7 +1,7 @@
-import LogStream
 import Analysis
 import Basics
 import ComposeFile
+import LogStream
 import Redaction
 import StackModel
 

@@ -1,7 +1,7 @@
-import WeaviateTriage
 package import Analysis
 import Docker
 package import Live
+import WeaviateTriage
 
 /// The running containers that `analyze` reads when no file is named.
 package struct RunningStack {

@@ -1,6 +1,6 @@
-import Health
 import Basics
 package import Findings
+import Health
 package import Places
 
 /// The lines of a log as queries for the user's files.

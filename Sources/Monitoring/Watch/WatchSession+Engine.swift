@@ -1,6 +1,6 @@
-import Collecting
 import Analysis
 import Basics
+import Collecting
 import ComposeFile
 import Diagnosis
 import Docker

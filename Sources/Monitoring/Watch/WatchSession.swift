@@ -1,5 +1,5 @@
-package import Collecting
 package import Analysis
+package import Collecting
 import Diagnosis
 import Docker
 import Findings

@@ -1,7 +1,7 @@
-import Docker
 import ComposeChecks
 import ComposeFile
 import Diagnosis
+import Docker
 import Findings
 import StackModel
 

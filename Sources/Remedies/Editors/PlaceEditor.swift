@@ -1,6 +1,6 @@
-import StackModel
 import Diagnosis
 import Findings
+import StackModel
 
 /// Corrects the line that an error points at, or names it where the right text is not known.
 enum PlaceEditor: Editor {

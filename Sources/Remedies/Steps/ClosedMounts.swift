@@ -1,6 +1,6 @@
-import StackModel
 import Basics
 import Diagnosis
+import StackModel
 
 /// The mounts of a service that its user may not write to, and the operations that change that.
 ///

@@ -1,5 +1,5 @@
-package import StackModel
 package import Diagnosis
+package import StackModel
 
 /// The placeholder values for the steps of one remedy.
 package struct StepScope {

@@ -1,6 +1,6 @@
+import Basics
 package import ComposeFile
 package import Docker
-import Basics
 
 /// One service by its files, its container and its log; unknown facts are nil or empty.
 package struct DeployedService: Equatable, Sendable {

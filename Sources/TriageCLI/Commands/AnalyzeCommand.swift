@@ -1,9 +1,9 @@
-import Fixing
 import Analysis
+import Collecting
 import Diagnosis
 import Findings
+import Fixing
 import Live
-import Collecting
 import ReportModel
 import Rules
 import Templates

@@ -1,9 +1,9 @@
-import Fixing
 import Analysis
 import Collecting
 import Diagnosis
 import EvidenceFiles
 import Findings
+import Fixing
 import Monitoring
 import Platform
 import Rendering

@@ -1,6 +1,6 @@
 import Analysis
-import Collecting
 import Basics
+import Collecting
 import ComposePatch
 import Findings
 import Live

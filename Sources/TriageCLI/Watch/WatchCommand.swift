@@ -1,7 +1,7 @@
 import Analysis
+import Collecting
 import Diagnosis
 import Live
-import Collecting
 import Monitoring
 import Platform
 import Redaction

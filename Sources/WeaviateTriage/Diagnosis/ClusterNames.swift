@@ -1,9 +1,9 @@
-import StackModel
 import Analysis
 import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import StackModel
 import Weaviate
 
 /// Computes the `{weaviate.…}` values of remedy steps: all nodes, those that keep their data in a

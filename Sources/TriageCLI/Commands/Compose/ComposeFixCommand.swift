@@ -1,5 +1,5 @@
-import Basics
 import Analysis
+import Basics
 import ComposeFile
 import ComposePatch
 import EvidenceFiles
