@@ -91,13 +91,23 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   /// Lines that differ in numbers are of one kind, but the first may tell of a mistake that is mended.
   func updated(by latest: CandidateLine) -> CandidateLine {
     guard count > 1, latest.messageText != messageText,
-      latest.serverPorts != serverPorts || latest.namedLine != namedLine
+      latest.serverPorts != serverPorts || isSuperseded(by: latest)
     else {
       return self
     }
     var line = latest
     (line.count, line.first, line.firstTime, line.gaps) = (count, first, time, gaps)
     return line
+  }
+
+  /// Whether a later reading of a file stops at another line.
+  ///
+  /// Errors of one reading come without a pause.
+  private func isSuperseded(by latest: CandidateLine) -> Bool {
+    guard let gaps, gaps.upperBound >= 1_000_000_000, let old = namedLine,
+      let new = latest.namedLine
+    else { return false }
+    return old != new
   }
 
   /// The number behind the first `line`, as in `yaml: line 7: unknown field`.

@@ -43,12 +43,17 @@ import Testing
     #expect(project.report().contains("\n  a.conf:\(marked)\n"))
   }
 
-  @Test func aSecondMistakeIsNotShownAsTheFirst() throws {
+  @Test(arguments: [(208, 9), (205, 2)])
+  func onlyAnErrorOfALaterReadingReplacesTheFirst(second: Int, marked: Int) throws {
     let project = try MadeProject(
       "services: {api: {image: 'shop:1', volumes: ['./a.conf:/a.conf']}}")
     try project.save("a.conf", String(repeating: "a 1\n", count: 9))
-    let log = [2, 2, 9].map { "FATAL: syntax error in /a.conf at line \($0)" }
-    try project.add("api", exit: 1, log: log.joined(separator: "\n"))
-    #expect(project.report().contains("\n  a.conf:9\n"))
+    try project.add("api", exit: 1)
+    let log = [(205, 2), (second, 9)].map { second, line in
+      project.time(second).replacing("Z", with: ".000000000Z")
+        + " FATAL: syntax error in /a.conf at line \(line)\n"
+    }
+    try project.answer("log-shopapi", log.joined())
+    #expect(project.report().contains("\n  a.conf:\(marked)\n"))
   }
 }
