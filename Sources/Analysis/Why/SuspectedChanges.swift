@@ -90,6 +90,8 @@ struct SuspectedChanges: CauseSource {
         nearness > 0 || departure(of: root) != nil
         || container.phase == .running && container.restarts == 0
           && (isNamed || isInvolved)
+      // An unrelated change is still a hint, but not that of a client for its server's failure.
+      guard isRelated || !self.servers(of: shown.service).contains(root) else { return nil }
       let shared = min(3, change.words(isAdded: true).intersection(words).count)
       let rank = (isNamed ? 16 : 0) + (isFileNamed ? 4 : 0) + 3 * nearness + shared
       var suspect = Suspect(change: change, rank: rank)

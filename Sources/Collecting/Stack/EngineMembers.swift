@@ -11,11 +11,16 @@ struct EngineMembers {
   /// Starts the requests; without a choice of containers, no events are read.
   init(_ program: DockerProgram, eventsOf choice: ContainerChoice?, since: String?) {
     self.program = program
-    infoMember = Background { Self.member("engine-info.json", .info, program) }
+    let info = Background { Self.member("engine-info.json", .info, program) }
+    infoMember = info
     events = choice.map { choice in
-      // Podman gives nothing until "0s".
-      let request = DockerInvocation.events(choice, since: since ?? "24h", until: "1s")
-      return Background { Self.member("events.jsonl", request, program, .kind(.events)) }
+      Background {
+        // Docker rounds a relative time down, which drops the latest events. Podman counts it
+        // forward, and gives nothing until "0s".
+        let now: String = EngineInfo(json: info.value.bytes).systemTime ?? "1s"
+        let request = DockerInvocation.events(choice, since: since ?? "24h", until: now)
+        return Self.member("events.jsonl", request, program, .kind(.events))
+      }
     }
   }
 

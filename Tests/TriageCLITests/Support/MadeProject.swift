@@ -26,10 +26,11 @@ final class MadeProject {
     for last; do :; done
     case "$1" in
       version) echo 20.10 ;;
-      info) echo '{"ServerVersion":"20.10"}' ;;
+      info) cat info 2>/dev/null || echo '{"ServerVersion":"20.10"}' ;;
       ps) case "$*" in *project=*) grep project=shop, ps ;; *) cat ps ;; esac ;;
       image) cat image ;;
-      inspect|images|events|network|volume) cat "$1" 2>/dev/null; true ;;
+      events) cat "events-until-$last" events 2>/dev/null; true ;;
+      inspect|images|network|volume) cat "$1" 2>/dev/null; true ;;
       logs) cat "log-$last" 2>/dev/null; true ;;
       compose) case "$*" in *config*) [ ! -e refusal ] || { cat refusal >&2; exit 15; } ;; esac ;;
       *) exit 1 ;;

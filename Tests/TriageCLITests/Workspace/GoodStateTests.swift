@@ -175,6 +175,47 @@ import Testing
 
   @Test(arguments: [("db", false), ("api", true)])
   func aPasswordThatTheServerHasAdoptedStays(edited: String, isTakenBack: Bool) throws {
+    let project = try Self.clientAndServer()
+    try project.save("\(edited).conf", Self.settings.replacing("Kx93", with: "Zq41"), at: 197)
+    try project.add("db")
+    try project.add("api", exit: 1, log: "FATAL: password authentication failed for user \"a\"")
+    let report = project.report()
+    #expect(report.contains("changed: \(edited).conf:3"), "\(report)")
+    #expect(report.contains("Take back") == isTakenBack, "\(report)")
+  }
+
+  @Test(arguments: [("api", false), ("db", true)])
+  func aServerThatEndedShowsNoEditOfItsClient(edited: String, isShown: Bool) throws {
+    let project = try Self.clientAndServer()
+    try project.save("\(edited).conf", Self.settings.replacing("red", with: "blue"), at: 197)
+    try project.add("db", exit: 0)
+    try project.add("api")
+    let report = project.report()
+    #expect(report.contains("\(edited).conf") == isShown, "\(report)")
+  }
+
+  @Test(arguments: [true, false]) func aStopIsKnownUpToTheEnginesTime(hasClock: Bool) throws {
+    let project = try Self.clientAndServer()
+    try project.add("db", exit: 0)
+    try project.add("api")
+    let now = project.time(210)
+    if hasClock { try project.answer("info", #"{"SystemTime":"\#(now)"}"#) }
+    let second = Int(try Date(now, strategy: .iso8601).timeIntervalSince1970)
+    let events = ["kill", "die"].map { action in
+      """
+      {"Type":"container","Action":"\(action)","time":\(second),"Actor":{"ID":"shopdbx",\
+      "Attributes":{"name":"shop-db-1","signal":"15","exitCode":"0",\
+      "com.docker.compose.project":"shop","com.docker.compose.service":"db"}}}
+
+      """
+    }
+    try project.answer("events-until-\(now)", events.joined())
+    let report = project.report()
+    #expect(report.contains("db was stopped") == hasClock, "\(report)")
+  }
+
+  /// A project that was seen to work, and has no containers now.
+  private static func clientAndServer() throws -> MadeProject {
     let project = try MadeProject(
       """
       services:
@@ -187,12 +228,7 @@ import Testing
       try project.add(name, log: Self.served)
     }
     _ = project.report()
-    try project.save("\(edited).conf", Self.settings.replacing("Kx93", with: "Zq41"), at: 197)
     project.removeContainers()
-    try project.add("db")
-    try project.add("api", exit: 1, log: "FATAL: password authentication failed for user \"a\"")
-    let report = project.report()
-    #expect(report.contains("changed: \(edited).conf:3"), "\(report)")
-    #expect(report.contains("Take back") == isTakenBack, "\(report)")
+    return project
   }
 }
