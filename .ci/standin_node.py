@@ -60,7 +60,10 @@ def store(name, shard, one):
 def define(leader, name, collection):
     if not state or leader != state["leader"]: return
     if collection: state["classes"][name] = collection
-    elif state["classes"].pop(name, None): os.system(f"rm -rf '{DATA / name.lower()}'")
+    elif state["classes"].pop(name, None):
+        os.system(f"rm -rf '{DATA / name.lower()}'")
+        # A RAFT log still names a deleted collection.
+        state.setdefault("log", []).append({"class": name})
     save()
 
 

@@ -3,7 +3,7 @@
 Volumes are temporary folders, and a container's programs run in them. Each node answers on a port
 of its own that the system chooses. `Stack.changes` lists in order what the commands changed.
 """
-import http.server, json, os, pathlib, re, shutil, socketserver, subprocess, sys, tempfile, threading, urllib.parse
+import http.server, json, os, pathlib, re, shutil, socket, socketserver, subprocess, sys, tempfile, threading, urllib.parse
 import yaml
 
 DATA = "/var/lib/weaviate"
@@ -50,6 +50,7 @@ class Stack:
     was_split = False           # whether the nodes follow several leaders until the first change
     image = None                # that of the containers, if the compose file has another
     has_images = True
+    taken = ()                  # services whose port another program has
     enlarged = False            # whether a full tmpfs gets room
     emptied = False             # whether the volumes start empty
     room, factor, fails, content = 9000, 3, None, "objects"
@@ -68,6 +69,7 @@ class Stack:
         self.base = tempfile.TemporaryDirectory()
         self.home = pathlib.Path(shutil.copytree(recording, f"{self.base.name}/stack", ignore=shutil.ignore_patterns("truth.json", "json-file", "compose-logs.txt")))
         self.changes, self.output, self.servers, self.held, self.open = [], "", [], {}, {}
+        self.reserved, self.listening = {}, {}
         self.lock, self.stores, self.parsed = threading.RLock(), {}, {}
         for names, old, new in edits: self.edit(names, old, new)
         self.cluster = Store({}, self.factor)
@@ -79,7 +81,7 @@ class Stack:
         self.ports = {}
         for service, settings in self.config().items():
             for port in settings["ports"][:1]:
-                self.ports[service] = own = self.serve(0, service)
+                self.ports[service] = own = self.reserve(0, service)
                 self.edit("docker-compose.yaml", rf"\b{port['published']}(?=:{port['target']}\b)", str(own))
                 self.edit("inspect.json", rf'"HostPort": *"{port["published"]}"', f'"HostPort": "{own}"')
         self.inputs = [self.home / name for name in ("api", "logs", "inspect.json")] if self.plain else [self.home]
@@ -88,8 +90,8 @@ class Stack:
             if self.plain: own["Name"], own["Config"]["Labels"] = f"/{service}", {}
             own["Config"]["Env"] += [f"{name}={value}" for name, value in self.authentication(service).items()]
         if self.containers: (self.home / "inspect.json").write_text(json.dumps(list(self.containers.values())))
-        self.free_port = self.serve_row()
-        self.stopped = set(self.down)
+        self.free_port = self.reserve_row()
+        self.stopped, self.created = set(self.down), set(self.ports)
         for name in [f"{service}/{name}" for service in self.ports for name in FILES if not self.emptied] + list(files):
             path = self.home / "volumes" / name
             path.parent.mkdir(parents=True, exist_ok=True); path.write_text(self.content.get(name.split("/")[0], "objects") if isinstance(self.content, dict) else self.content)
@@ -102,6 +104,7 @@ class Stack:
 
     def close(self):
         for server in self.servers: server.shutdown(); server.server_close()
+        for _, holder in self.reserved.values(): holder.close()
         self.base.cleanup()
 
     def edit(self, names, old, new):
@@ -132,6 +135,7 @@ class Stack:
         """Runs shell text in the project's folder, and returns its exit status."""
         command = re.sub(r"\b18080\b", str(self.free_port), command)
         environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home), **self.variables}
+        self.listen()
         result = subprocess.run(["sh", "-c", command], cwd=self.home, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180)
         self.output += result.stderr + result.stdout
         self.note()
@@ -168,7 +172,9 @@ class Stack:
         stack = self
 
         class Handler(socketserver.StreamRequestHandler):
-            def handle(self): self.wfile.write(json.dumps(stack.docker(json.loads(self.rfile.readline()))).encode() + b"\n")
+            def handle(self):
+                reply = stack.docker(json.loads(self.rfile.readline()))
+                stack.listen(); self.wfile.write(json.dumps(reply).encode() + b"\n")
         self.start(socketserver.ThreadingUnixStreamServer(str(self.home / "engine"), Handler))
 
     def start(self, server):
@@ -197,14 +203,14 @@ class Stack:
         if verb == "logs" and "--since" in options: return {"out": "attempting to join\n" * self.joining}
         if verb == "logs": return {"out": "".join(line for name in rest for path in self.home.glob(f"logs/{name}.log") for line in path.open() if re.search("no space|of index", line))}
         if verb == "ps" and self.plain: return {"out": "".join(f"{name}\n" for name in self.containers if name not in self.stopped and re.search(options["--filter"][0].removeprefix("name="), f"/{name}"))}
-        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] | {"Id": name} for name in rest[1:]])}
+        if verb == "container" and self.plain: return {"out": json.dumps([self.containers[name] | self.state(name) for name in rest[1:]])}
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
         if verb == "image": return {"status": int(not self.has_images)}
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
-        if verb == "container": return {"out": json.dumps([{"Id": rest[1], "Config": {"Image": self.image, "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "container": return {"out": json.dumps([{**self.state(rest[1]), "Config": {"Image": self.image, "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
@@ -244,6 +250,7 @@ class Stack:
         if self.plain and verb == "start" and self.stopped.isdisjoint(services): return
         self.note(verb, *[option for option in options if option not in ("-d", "-t", "--pull", "--no-build")], *services)
         for service in services or list(self.config()):
+            if verb == "up": self.created.add(service)
             (self.stopped.add if verb == "stop" else self.stopped.discard)(service)
             if verb == "restart" and service not in self.alone: self.alone = ()
             if verb == "up" and (self.home / "volumes" / service / "before-repair").exists():
@@ -254,6 +261,26 @@ class Stack:
                 shutil.rmtree(self.home / "volumes" / service); (self.home / "volumes" / service).mkdir()
 
     # The nodes
+
+    def reserve(self, port, service):
+        """Keeps a port from other programs, without listening on it."""
+        holder = socket.socket()
+        holder.bind(("127.0.0.1", port)); holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        self.reserved[holder.getsockname()[1]] = service, holder
+        return holder.getsockname()[1]
+
+    def listen(self):
+        """Listens on the ports of the nodes that run, and on no other."""
+        with self.lock:
+            wanted = {int(port["published"]) for name, own in self.config().items() for port in own["ports"] if name in self.created - self.stopped or name in self.taken}
+            wanted = (wanted | {port for _, port in self.open.values()}) & set(self.reserved)
+            for port in wanted - set(self.listening): self.listening[port] = self.serve(port, self.reserved[port][0])
+            for port in set(self.listening) - wanted: self.listening[port].shutdown(); self.listening.pop(port).server_close()
+
+    def state(self, service):
+        """Whether a container runs and which ports it has, as `docker inspect` says it."""
+        ports = {f"{port['target']}/tcp": [{"HostPort": port["published"]}] for port in self.config().get(service, {}).get("ports", [])}
+        return {"Id": service, "State": {"Running": service not in self.stopped}, "HostConfig": {"PortBindings": ports}}
 
     def serve(self, port, service):
         stack = self
@@ -267,13 +294,13 @@ class Stack:
                 self.send_response(status); self.send_header("Content-Length", str(len(data))); self.end_headers(); self.wfile.write(data)
             do_POST = do_PUT = do_DELETE = do_GET
         self.start(http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler))
-        return self.servers[-1].server_port
+        return self.servers[-1]
 
-    def serve_row(self):
+    def reserve_row(self):
         """Takes three ports in a row, for temporary nodes and services that are added."""
         while True:
-            first = self.serve(0, None)
-            try: self.serve(first + 1, None); self.serve(first + 2, None)
+            first = self.reserve(0, None)
+            try: self.reserve(first + 1, None); self.reserve(first + 2, None)
             except OSError: continue
             return first
 

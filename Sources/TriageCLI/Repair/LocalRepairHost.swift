@@ -54,9 +54,10 @@ struct LocalRepairHost: RepairHost {
 
   var freeKilobytes: Int? { FileSystem.space(at: ".").map { Int($0.freeBytes >> 10) } }
 
-  func isTaken(port: Int) -> Bool {
-    let name = SocketAddress.Name(host: "127.0.0.1", port: UInt16(clamping: port))
-    guard let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
+  func isTaken(_ port: PublishedPort) -> Bool {
+    let name = SocketAddress.Name(host: port.address, port: UInt16(clamping: port.number))
+    guard EngineLocation(environment: commandContext.environment) == .local,
+      let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
       let socket = try? Socket(connectingTo: address)
     else { return false }
     _ = Poller.wait(reading: [], writing: [socket.descriptor], timeout: .seconds(1))

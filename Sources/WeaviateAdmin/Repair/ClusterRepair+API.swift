@@ -6,7 +6,8 @@ extension ClusterRepair {
   func base(of node: RepairNode) throws -> String {
     guard let base = node.base else {
       throw RepairError.failed(
-        "\(node.service) does not publish port \(node.innerPort) on a fixed port of this machine")
+        "\(node.service) does not publish port \(node.innerPort) on a fixed port of this machine; "
+          + "save the data with `\(command("save --yes"))`, and then publish the port")
     }
     return base
   }

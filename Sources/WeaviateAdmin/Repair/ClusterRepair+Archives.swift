@@ -126,7 +126,7 @@ extension ClusterRepair {
     guard let file = files.first(where: { host.size(of: $0) ?? 0 > 0 }) else {
       throw RepairError.failed("\(files[1]) is missing; run `logtriage cluster save` first")
     }
-    let state = try runWithVolumes(node, "sh", Self.shell(Self.loadState, in: folder)).lines
+    let state = try loadState(of: node, in: folder)
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
     guard state.isEmpty else {
       throw RepairError.failed(
@@ -135,13 +135,22 @@ extension ClusterRepair {
           + "repair with `\(try abandonment())`")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")
-    let unpack = "touch .loading; tar -xf -; mv .loading .loaded"
-    try runWithVolumes(node, "sh", Self.shell(unpack, in: folder), input: file)
+    let unpack = #"mkdir -p "$1"; cd "$1"; touch .loading; tar -xf -; mv .loading .loaded"#
+    try runWithVolumes(node, "sh", Self.shell(unpack, in: ".", [folder]), input: file)
+    guard try loadState(of: node, in: folder) != ["loaded"] else { return }
+    throw RepairError.failed(
+      "\(folder) of \(node.service) is on no volume that keeps files, so keep \(file). "
+        + "Mount a named volume there in the compose file, and run this command again")
   }
 
-  private static let loadState = """
-    if [ -e .loaded ]; then echo loaded; elif [ -e raft ] && [ ! -e .loading ]; then echo used; fi
-    """
+  /// What a new container finds in a folder: `loaded`, `used` or nothing.
+  private func loadState(of node: RepairNode, in folder: String) throws -> [String] {
+    let script = """
+      if [ -e "$1/.loaded" ]; then echo loaded
+      elif [ -e "$1/raft" ] && [ ! -e "$1/.loading" ]; then echo used; fi
+      """
+    return try runWithVolumes(node, "sh", Self.shell(script, in: ".", [folder])).lines
+  }
 
   /// Replaces the RAFT state of a node by that of a node that works, and keeps the old one.
   package func copyRaft(to node: RepairNode, from source: RepairNode) throws {
@@ -149,7 +158,7 @@ extension ClusterRepair {
     guard try leaders(of: [source]).count == 1 else {
       throw RepairError.failed("\(source.service) has no leader; start the other nodes first")
     }
-    try requireNoDowngrade([node])
+    try requireStartable([node])
     try confirm("replace the raft folder of \(node.service) by that of \(source.service)")
     try run {
       try stop([node])

@@ -33,12 +33,16 @@ extension ClusterRepair {
     guard try isRunning(node) else { return try storedShards(of: node) }
     let own = try liveShards(of: node)
     guard !own.isEmpty else { return [] }
-    let missing = Self.missing(own, in: try storedShards(of: node))
+    // A data path that is on no volume may not exist in a new container.
+    let listing = "[ -d \"$1\" ] || exit 0; cd \"$1\"; shift\n\(ShardCopy.listing)"
+    let stored = try runWithVolumes(node, "sh", Self.shell(listing, in: ".", [node.dataPath])).lines
+    let missing = Self.missing(own, in: ShardCopy.all(in: stored, of: node.service))
     guard missing.isEmpty else {
       throw RepairError.failed(
         "nothing was changed: a new container of \(node.service) would lack \(missing.summary). "
           + "The data is on no volume, or the compose file names another one by now; "
-          + "`\(command("save --from-container --yes"))` saves it")
+          + "`\(command("save --from-container --yes"))` saves it, and `logtriage fix --apply` "
+          + "then puts it on the volume")
     }
     return own
   }

@@ -49,7 +49,8 @@ extension ClusterRepair {
     var values: [String: [String: String?]] = [:]
     for node in nodes {
       guard let name = chosen[node.service] else {
-        throw RepairError.failed("the data of \(node.service) fits no name that is left")
+        throw RepairError.failed(
+          "the data of \(node.service) fits no name that is left; add its old name to the command")
       }
       if let current = node.name { renamed[current] = name }
       if name != node.name { values[node.service] = ["CLUSTER_HOSTNAME": name] }
@@ -107,8 +108,8 @@ extension ClusterRepair {
         "no volume with the data of \(missing.joined(separator: ", ")) was found. Add their "
           + "services with the old names and empty volumes; the other nodes then fill them")
     }
-    let voters = volumes.enumerated().map {
-      ServiceCopy.Voter(name: $1.value, volume: $1.key, port: port + 1 + $0)
+    let voters = zip(volumes, try freePorts(volumes.count, from: port + 1)).map {
+      ServiceCopy.Voter(name: $0.value, volume: $0.key, port: $1)
     }
     guard let edited = ServiceCopy(node: nodes[0]).adding(voters, to: text) else {
       throw RepairError.failed(

@@ -5,13 +5,13 @@ import Weaviate
 
 /// What a repair finds out before its first change; each refusal names a way on.
 extension ClusterRepair {
-  private static func refusal(_ reason: String) -> RepairError {
+  static func refusal(_ reason: String) -> RepairError {
     .failed("nothing was changed: \(reason)")
   }
 
   /// Fails unless these nodes come back with their data after a stop.
   func requireRestartable(_ nodes: [RepairNode]) throws {
-    try requireNoDowngrade(nodes)
+    try requireStartable(nodes)
     for image in nodes.map(\.image).distinct() where !image.isEmpty {
       do { try docker(["image", "inspect", image]) } catch RepairError.failed {
         let pull: String = Self.shellLine(["docker", "pull", image])
@@ -20,18 +20,25 @@ extension ClusterRepair {
     }
     let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
     guard !inMemory.isEmpty else { return }
-    throw RepairError.failed(
-      "the data of \(inMemory.list) is on a tmpfs, which a stop empties; copy it with "
-        + "`logtriage cluster save`, and put it on a volume first")
+    let loads: [String] = inMemory.map {
+      command("load --yes", ["--into", $0.dataPath, $0.service])
+    }
+    throw Self.refusal(
+      "the data of \(inMemory.list) is on a tmpfs, which a stop empties. Stop the clients, run "
+        + "`\(command("save --yes", inMemory.services))`, replace the tmpfs by a new named volume in "
+        + "the compose file, and run `\((loads + [command("up --yes")]).joined(separator: " && "))`"
+    )
   }
 
-  /// Fails if the compose file names an older minor release than a node's container has.
-  func requireNoDowngrade(_ nodes: [RepairNode]) throws {
+  /// Fails if the compose file names an older minor release than a container has, or a taken port.
+  func requireStartable(_ nodes: [RepairNode]) throws {
     func release(_ image: String) -> ArraySlice<Int>? {
       ImageReference(image).version.flatMap { SoftwareVersion($0) }?.numbers.prefix(2)
     }
     for node in nodes {
-      guard let used = try inspection(of: node)?["Config"]?["Image"]?.string,
+      let container = try inspection(of: node)
+      try requireFreePorts(of: node, container: container)
+      guard let used = container?["Config"]?["Image"]?.string,
         let newer = release(used), release(node.image)?.lexicographicallyPrecedes(newer) == true
       else { continue }
       throw Self.refusal(
@@ -62,6 +69,7 @@ extension ClusterRepair {
   func plan(settingAside wanted: [RepairNode], leaving: [String], settled: [RepairNode]) throws
     -> RepairJournal?
   {
+    let shards: [ShardCopy] = try nodes.flatMap(reachableShards)
     let listings: [[String]] = try wanted.map { try script("ls -A", on: $0) }
     if listings.allSatisfy({ $0 == [Self.asideFolder] }) { return nil }
     for (node, entries) in zip(wanted, listings) {
@@ -69,9 +77,7 @@ extension ClusterRepair {
         throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its old name")
       }
       guard entries.contains(Self.asideFolder), !settled.contains(node) else { continue }
-      throw Self.refusal(
-        "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open in this "
-          + "folder. Run the script's step `recover`, which copies it, and then this command again")
+      throw try refusal(ofForeignFolderOn: node, settingAside: wanted)
     }
     let earlier = try journal()
     guard try isWhole(settingAside: wanted) != true else {
@@ -86,12 +92,32 @@ extension ClusterRepair {
     if earlier.isOpen { journal.losses = earlier.losses }
     journal.leave(leaving)
     let leaders = try survey(into: &journal)
+    journal.inventory.shards = journal.inventory.withoutDamaged(shards)
     try requireUnion(journal, leaders: leaders)
     try requireSpace(settingAside: wanted)
     return journal
   }
 
-  /// Adds what the nodes hold to a journal, and returns the leader of each service that has one.
+  /// The refusal for old data that no journal accounts for; only a whole cluster can take it in.
+  private func refusal(ofForeignFolderOn node: RepairNode, settingAside wanted: [RepairNode]) throws
+    -> RepairError
+  {
+    let (folder, suffix) = ("\(node.dataPath)/\(Self.asideFolder)", ".\(Int(host.now))")
+    let keeping: String = [
+      ["cp", "\(node.service):\(folder)", "\(node.service)-\(Self.asideFolder)\(suffix)"],
+      ["exec", "-T", node.service, "mv", folder, folder + suffix],
+    ].map { Self.shellLine(["docker"] + prefix + $0) }.joined(separator: " && ")
+    let recovery: String = command("recover --yes", ["--to", node.service] + wanted.services)
+    let way: String =
+      try isWhole(settingAside: wanted) == true
+      ? "Copy its objects into the cluster with `\(recovery)`"
+      : "This repair will not read it. Keep a copy here and rename it with `\(keeping)`"
+    return Self.refusal(
+      "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open in this "
+        + "folder. \(way), and run this command again")
+  }
+
+  /// Adds the nodes' schemas to a journal, and returns the leader of each service that has one.
   private func survey(into journal: inout RepairJournal) throws -> [String: String] {
     var leaders: [String: String] = [:]
     var clusters: [String: Set<String>] = [:]
@@ -107,7 +133,6 @@ extension ClusterRepair {
       }
     }
     if clusters.values.contains(where: { $0.count > 1 }) { journal.isShared = true }
-    journal.inventory.shards = journal.inventory.withoutDamaged(try nodes.flatMap(reachableShards))
     return leaders
   }
 

@@ -33,9 +33,11 @@ extension ClusterRepair {
       named.contains($0) || begun.isOpen && begun.aside.contains($0.service)
     }
     for node in emptied where try !script("ls", on: node).contains(Self.asideFolder) {
-      throw RepairError.failed("\(node.service) has no folder \(Self.asideFolder)")
+      throw RepairError.failed(
+        "\(node.service) has no folder \(Self.asideFolder); name only nodes that were set aside")
     }
-    try requireNoDowngrade(nodes)
+    try requireStartable(nodes)
+    let ports: [Int] = try freePorts(emptied.count, from: recovery.port)
     let clients = try runningClients()
     try confirm(
       Self.pausePlan(clients) + "open the old data of \(emptied.list), and copy it into the cluster"
@@ -52,8 +54,6 @@ extension ClusterRepair {
     try requireOldSettings(on: target, recovery)
     try recordShardsNeverStored(asking: target, owners: nodes.filter { !emptied.contains($0) })
     if recovery.isShared { try restoreShards(on: emptied, asking: target) }
-    let taken = Set(nodes.compactMap(\.port))
-    let ports = (recovery.port...).lazy.filter { !taken.contains("\($0)") }
     let sources = zip(emptied, ports).map { OldData(repair: self, owner: $0, port: $1) }
     defer { for source in sources { source.close() } }
     var rounds = try RecoveryRounds(repair: self, sources: sources, target: target)

@@ -138,7 +138,7 @@ extension ClusterRepair {
   /// Recreates nodes, which resets their shards; on a tmpfs it only sets the shards to READY.
   package func recreateWritable(_ wanted: [RepairNode]) throws {
     let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
-    try requireNoDowngrade(onDisk)
+    try requireStartable(onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
     for node in onDisk { try up([node], alone: true) }
     try rejoin(onDisk)

@@ -88,7 +88,9 @@ extension ClusterRepair {
     let folder = name.lowercased()
     let holders = try placement(of: collection, on: node).holders
     guard !holders.isEmpty, holders.values.allSatisfy({ $0.count > 1 }) else {
-      throw RepairError.failed("nothing was moved: not each shard of \(name) has a second replica")
+      throw RepairError.failed(
+        "nothing was moved: not each shard of \(name) has a second replica; "
+          + "`logtriage cluster copy` brings its objects to another cluster")
     }
     try requireRestartable([node])
     try confirm("move the replica of \(name) on \(node.service) into damaged, and fill it again")
@@ -102,7 +104,8 @@ extension ClusterRepair {
     throw RepairError.failed(
       "nothing was moved: no complete copy of \(collection.name) is known, because "
         + (collection.hasTenants ? "it has tenants" : "the other nodes do not agree on a count")
-        + "; see `logtriage cluster`")
+        + ". `logtriage cluster` shows what each node holds, and `\(command("save --yes"))` saves it "
+        + "before you choose a copy or restore a backup")
   }
 
   private func whileStopped(_ node: RepairNode, _ work: () throws -> Void) throws {

@@ -6,7 +6,7 @@ extension ClusterRepair {
   /// Copies to one node every shard that it lacks; only then it says how to remove the others.
   package func shrink(to node: RepairNode) throws {
     guard let name = node.name else {
-      throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME")
+      throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its name")
     }
     try waitForCopies(on: node)
     let missing = try copies(to: name, on: node)

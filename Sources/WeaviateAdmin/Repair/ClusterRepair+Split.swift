@@ -10,7 +10,9 @@ extension ClusterRepair {
   /// The collections in `leaving` will not be copied back.
   package func setAside(_ wanted: [RepairNode], leaving: [String] = []) throws {
     guard isComposed else {
-      throw RepairError.failed("nothing was changed: `recover` needs a compose project")
+      throw Self.refusal(
+        "this repair needs a compose project; describe the nodes in one, with their volumes as "
+          + "external volumes")
     }
     try requireRestartable(nodes)
     let earlier = try journal()

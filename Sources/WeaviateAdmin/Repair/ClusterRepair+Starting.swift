@@ -31,7 +31,7 @@ extension ClusterRepair {
 
   /// Does what `docker compose up -d` does, with the nodes first and at their old addresses.
   package func upProject() throws {
-    try requireNoDowngrade(nodes)
+    try requireStartable(nodes)
     let journal = try journal()
     if journal.isOpen, journal.stage < .recovered {
       throw RepairError.failed("a repair is open; `logtriage fix --apply` goes on with it")
@@ -62,7 +62,7 @@ extension ClusterRepair {
     try requireMoved(journal)
     let hasStarted: Bool = journal.stage >= .started
     if hasStarted, try nodes.allSatisfy(isRunning) { return try wait(for: nodes) }
-    try requireNoDowngrade(nodes)
+    try requireStartable(nodes)
     // No order is needed once the nodes are one cluster, or if none has kept its data.
     if hasStarted || journal.isOpen && nodes.services.allSatisfy(journal.aside.contains) {
       try confirm("start all nodes")

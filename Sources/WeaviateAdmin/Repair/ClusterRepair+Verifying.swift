@@ -21,6 +21,7 @@ extension ClusterRepair {
         "the repair is not complete: nodes have each other's IP address; "
           + "`\(command("readdress --yes"))` mends that")
     }
+    try endMoveOfSplitCluster(journal)
     var check = DataCheck()
     var (last, since) = ("", host.now)
     let problem = try poll {
@@ -42,6 +43,19 @@ extension ClusterRepair {
     if sentences.isEmpty { try listLeftovers(journal) }
     for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
     return try conclude(sentences, isLost: losses.contains(where: \.isCertain))
+  }
+
+  /// Closes the journal of data that has reached its volumes, so that the split can be repaired next.
+  private func endMoveOfSplitCluster(_ journal: RepairJournal) throws {
+    guard journal.isOpen, journal.aside.isEmpty,
+      try poll(for: 10, { try leaders(of: nodes).count > 1 ? "the leaders differ" : nil }) != nil,
+      Self.missing(journal.inventory.shards, in: try nodes.flatMap(liveShards)).isEmpty
+    else { return }
+    try resumeClients()
+    try record { $0.stage = .none }
+    throw RepairError.failed(
+      "the data is on the volumes now, but the nodes follow different leaders; "
+        + "`logtriage fix --apply` repairs that next")
   }
 
   /// The last word; a loss that the nodes show is a failure, one that the journal has was announced.

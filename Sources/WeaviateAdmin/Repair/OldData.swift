@@ -5,7 +5,7 @@ import Weaviate
 final class OldData {
   let repair: ClusterRepair
   let owner: RepairNode
-  private var port: Int
+  private let port: Int
 
   init(repair: ClusterRepair, owner: RepairNode, port: Int) {
     (self.repair, self.owner, self.port) = (repair, owner, port)
@@ -39,22 +39,10 @@ final class OldData {
       if owner.environment["REPLICATION_MINIMUM_FACTOR"] != nil {
         settings.append("REPLICATION_MINIMUM_FACTOR=1")
       }
-      try run(with: settings.flatMap { ["-e", $0] })
+      let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
+      try repair.composeRun(
+        owner, ["-d", "--name", container, publish] + settings.flatMap { ["-e", $0] })
       try waitUntilOpen()
-    }
-  }
-
-  /// Starts the container; if another program has its port, on one of the next.
-  private func run(with variables: [String], tries: Int = 20) throws {
-    let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
-    do {
-      try repair.composeRun(owner, ["-d", "--name", container, publish] + variables)
-    } catch {
-      close()
-      // Not every release of compose says why a container did not start.
-      guard tries > 1, repair.host.isTaken(port: port) else { throw error }
-      port += repair.nodes.count
-      try run(with: variables, tries: tries - 1)
     }
   }
 

@@ -7,8 +7,8 @@ package protocol RepairHost: Sendable {
   func read(_ path: String) -> String?
   /// The free space of the current folder; nil if unknown.
   var freeKilobytes: Int? { get }
-  /// Whether a program listens on a port of the loopback.
-  func isTaken(port: Int) -> Bool
+  /// Whether a program listens on a port; false if the engine is on another machine.
+  func isTaken(_ port: PublishedPort) -> Bool
   /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
   func rename(_ path: String, to newPath: String) throws

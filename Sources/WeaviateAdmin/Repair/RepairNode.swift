@@ -12,6 +12,7 @@ package struct RepairNode: Equatable, Sendable {
   var innerPort: Int
   /// `http://HOST:PORT`; nil if the REST API is not published.
   var base: String?
+  var ports: [PublishedPort]
   /// The named volume at the data path, as the compose file calls it.
   var volume: String?
 
@@ -41,6 +42,7 @@ extension RepairNode {
     }
     image = config["image"]?.string ?? ""
     innerPort = Self.port(in: config["command"])
+    ports = PublishedPort.all(inService: config)
     let published = config["ports"]?.elements.first { $0["target"]?.integer == innerPort }
     base = Self.base(published?["host_ip"], published?["published"])
     volume =
@@ -57,6 +59,7 @@ extension RepairNode {
     }
     image = inspection["Config"]?["Image"]?.string ?? ""
     innerPort = Self.port(in: inspection["Config"]?["Cmd"])
+    ports = PublishedPort.all(inContainer: inspection)
     let binding = inspection["HostConfig"]?["PortBindings"]?["\(innerPort)/tcp"]?.elements.first
     base = Self.base(binding?["HostIp"], binding?["HostPort"])
   }

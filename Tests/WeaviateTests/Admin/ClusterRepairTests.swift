@@ -1,5 +1,6 @@
 @testable import Weaviate
 @testable import WeaviateAdmin
+import JSON
 import Synchronization
 import Testing
 
@@ -13,8 +14,13 @@ private final class FakeHost: RepairHost, NodeTransport {
 
   /// The service of each container of the project.
   let containers: [String]
+  let takenPorts: [Int]
 
-  init(fileSystem: String = "/dev/sda", signalAfter: String? = nil, containers: [String] = []) {
+  init(
+    fileSystem: String = "/dev/sda", signalAfter: String? = nil, containers: [String] = [],
+    takenPorts: [Int] = []
+  ) {
+    self.takenPorts = takenPorts
     (self.fileSystem, self.signalAfter, self.containers) = (fileSystem, signalAfter, containers)
   }
 
@@ -43,7 +49,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   }
   func size(of path: String) -> Int? { nil }
   var freeKilobytes: Int? { nil }
-  func isTaken(port: Int) -> Bool { false }
+  func isTaken(_ port: PublishedPort) -> Bool { takenPorts.contains(port.number) }
   func lostParts(of project: String) -> [String] { [] }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
@@ -122,5 +128,33 @@ private final class FakeHost: RepairHost, NodeTransport {
     var collection = CopyReport.Collection(name: "A")
     (collection.tally.kept, collection.tally.different) = (1, different)
     #expect(CopyReport(collections: [collection]).isRecovered == expected)
+  }
+
+  @Test func noNodeIsStoppedWhileAPortIsTaken() throws {
+    let host = FakeHost(takenPorts: [1])
+    let repair = try host.repair()
+    let error = #expect(throws: RepairError.self) { try repair.setAside(repair.nodes) }
+    #expect(error.debugDescription.contains("its port 1 is taken") && host.made == [])
+  }
+
+  @Test(arguments: [(true, 1, true), (false, 1, false), (true, 2, false)])
+  func onlyTheRunningNodeMayHaveItsPort(isRunning: Bool, bound: Int, isFree: Bool) throws {
+    let repair = try FakeHost(takenPorts: [1]).repair()
+    let text = """
+      {"State":{"Running":\(isRunning)},
+      "HostConfig":{"PortBindings":{"8080/tcp":[{"HostPort":"\(bound)"}]}}}
+      """
+    let passed: Void? = try? repair.requireFreePorts(
+      of: repair.nodes[0], container: JSONValue(text.utf8))
+    #expect((passed != nil) == isFree)
+  }
+
+  @Test func temporaryNodesAvoidThePortsOfServicesAndPrograms() throws {
+    #expect(try FakeHost(takenPorts: [3]).repair().freePorts(2, from: 1) == [2, 4])
+  }
+
+  @Test func tooFewFreePortsAreARefusal() throws {
+    let repair = try FakeHost(takenPorts: Array(3...999)).repair()
+    #expect(throws: RepairError.self) { try repair.freePorts(2, from: 1) }
   }
 }
