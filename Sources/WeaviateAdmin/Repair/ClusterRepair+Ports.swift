@@ -1,5 +1,5 @@
-import Weaviate
 import JSON
+import Weaviate
 
 /// A TCP port of the engine's machine.
 package struct PublishedPort: Equatable, Sendable {
