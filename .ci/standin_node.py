@@ -8,7 +8,7 @@ node's own replicas; a write to an unknown collection makes it with guessed sett
 import http.server, json, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
 
 ENV = os.environ
-NAME, DATA = ENV["CLUSTER_HOSTNAME"], pathlib.Path(ENV["PERSISTENCE_DATA_PATH"])
+NAME, DATA = ENV.get("CLUSTER_HOSTNAME", socket.gethostname()), pathlib.Path(ENV["PERSISTENCE_DATA_PATH"])
 IS_ALONE = ENV.get("RAFT_FORCE_ONE_NODE_RECOVERY") == "true"
 MEMBERS = [NAME] if IS_ALONE else ENV["LAB_MEMBERS"].split(",")
 ADDRESS = f"{socket.gethostbyname(socket.gethostname())}:8300"

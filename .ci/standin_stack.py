@@ -50,6 +50,9 @@ class Stack:
     was_split = False           # whether the nodes follow several leaders until the first change
     image = None                # that of the containers, if the compose file has another
     has_images = True
+    has_lone_shard = True       # whether only the first node has shard b
+    version = None              # that of /v1/meta
+    leader_host = "cluster"     # tells two clusters apart
     taken = ()                  # services whose port another program has
     enlarged = False            # whether a full tmpfs gets room
     emptied = False             # whether the volumes start empty
@@ -207,10 +210,11 @@ class Stack:
         if verb == "ps" and "--filter" in options: return {"out": "".join(name for name in [*self.open, "volume=shop_weaviate-data-1"] if options["--filter"][0].endswith(name))}
         if verb == "ps" and "--format" in options: return {"out": "".join(f"{name} {own['image']}\n" for name, own in self.config().items())}
         if verb == "ps": return {"out": "".join(f"{name}\n" for name in rest if "--all" in options or name not in self.stopped)}
+        if verb == "pull": self.has_images = True
         if verb == "image": return {"status": int(not self.has_images)}
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
-        if verb == "container": return {"out": json.dumps([{**self.state(rest[1]), "Config": {"Image": self.image, "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
+        if verb == "container": return {"out": json.dumps([{**self.state(rest[1]), "Config": {"Image": self.image, "Hostname": rest[1], "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
         if verb == "cp" and rest[-1] == "-": return {"run": ["tar", "-C", str(self.home), "-cf", "-", "ps.txt"], "env": {}}
@@ -314,10 +318,11 @@ class Stack:
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
-        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or 'cluster'}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
+        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or self.leader_host}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
         if path.startswith("nodes"):
             def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]
             return 200, {"nodes": [{"name": name, "shards": shards(name), "status": "HEALTHY"} for name in names]}
+        if path == "meta" and self.version: return 200, {"version": self.version}
         if path == "graphql": return self.graphql(store, service, owner, body)
         if path == "replication/replicate/list": return 200, [{"collection": "Article", "status": {"state": self.copy}}]
         if path == "replication/sharding-state" and owner: return 404, {}
@@ -340,12 +345,17 @@ class Stack:
             if service in self.stale and not owner: return 200, {"objects": [store.shown(name, id) | {"lastUpdateTimeUnix": 1} for id in sorted(store.objects[name]) if id > query.get("after", "")]}
             return 200, {"objects": [store.shown(name, id) for id in sorted(store.objects[name]) if id > query.get("after", "")][:int(query["limit"])]}
         parts = path.split("/")
+        if parts[0] == "objects" and self.has_missed_deletes(parts[1]): return 500, {"error": [{"message": "conflict: object has been deleted on another replica"}]}
         return (200, store.shown(*parts[1:])) if parts[0] == "objects" and parts[2] in store.objects.get(parts[1], {}) else (404, {})
 
+    def has_missed_deletes(self, name):
+        """With this strategy, the stale replicas stand for those that no read mends."""
+        return self.stale and self.cluster.schema[name]["replicationConfig"].get("deletionStrategy") == "NoAutomatedResolution"
+
     def shards(self, owner, node, name):
-        """A temporary node serves the folders that it has; in the cluster only the first node has shard b."""
+        """A temporary node serves the folders that it has."""
         if owner: return [path.name for path in self.home.glob(f"volumes/{owner}/before-repair/{name.lower()}/*")]
-        return ["a", "b"] if node == "node1" else ["a"]
+        return ["a", "b"] if node == "node1" or not self.has_lone_shard else ["a"]
 
     def graphql(self, store, service, owner, body):
         name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
@@ -353,7 +363,7 @@ class Stack:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
         first = "nearObject" in body and service not in self.unindexed or 'after:\\"\\"' in body
-        if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, ()
+        if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, self.stale if self.has_missed_deletes(name) else ()
         return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
 
     def write(self, store, who, method, path, body, config):

@@ -82,7 +82,8 @@ extension FixSession {
       for call in step.clusterCalls ?? [] where failure == nil {
         let outcome = runCommand(call)
         lastWord = outcome.output
-        if outcome.status != 0 { failure = outcome.errors }
+        // A repair that ends with a loss is over, whatever its status.
+        if outcome.status != 0, !lastWord.hasPrefix("warning") { failure = outcome.errors }
         if !lastWord.isEmpty, index < steps.count - 1 { printLine(lastWord) }
       }
       guard failure != nil || Interruption.isRequested else { continue }

@@ -23,6 +23,8 @@ struct LocalRepairHost: RepairHost {
   let isQuiet: Bool
 
   private static let maxOutput = 256 << 20
+  private static let fileAdvice =
+    "Check the free space and the permissions of its folder, and run this command again"
 
   func docker(_ call: EngineCall) throws -> String {
     // The variable would make `up` delete the containers of services that the files lack.
@@ -43,9 +45,12 @@ struct LocalRepairHost: RepairHost {
       try file?.finish()
     } catch let error as DockerProgram.Failure {
       let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
-      throw RepairError.failed("`docker \(command)` failed: \(error.reason)")
+      throw RepairError.failed(
+        "`docker \(command)` failed: \(error.reason)", next: "Mend that, and run this command again"
+      )
     } catch let error as SystemError {
-      throw RepairError.failed("\(call.output ?? "") cannot be written: \(error.reason)")
+      throw RepairError.failed(
+        "\(call.output ?? "") cannot be written: \(error.reason)", next: Self.fileAdvice)
     }
     return String(decoding: bytes, as: UTF8.self)
   }
@@ -56,8 +61,7 @@ struct LocalRepairHost: RepairHost {
 
   func isTaken(_ port: PublishedPort) -> Bool {
     let name = SocketAddress.Name(host: port.address, port: UInt16(clamping: port.number))
-    guard EngineLocation(environment: commandContext.environment) == .local,
-      let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
+    guard let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
       let socket = try? Socket(connectingTo: address)
     else { return false }
     _ = Poller.wait(reading: [], writing: [socket.descriptor], timeout: .seconds(1))
@@ -79,7 +83,7 @@ struct LocalRepairHost: RepairHost {
       try FileSystem.makeFolders(path.folderPrefix)
       try NewFile.write(bytes, to: path, isPrivate: true)
     } catch {
-      throw RepairError.failed("\(path) cannot be written: \(error.reason)")
+      throw RepairError.failed("\(path) cannot be written: \(error.reason)", next: Self.fileAdvice)
     }
     guard let old else { return }
     // Only root can give a file away, and only root has taken it.
@@ -91,7 +95,7 @@ struct LocalRepairHost: RepairHost {
 
   func rename(_ path: String, to newPath: String) throws {
     guard (try? FileManager.default.moveItem(atPath: path, toPath: newPath)) != nil else {
-      throw RepairError.failed("\(path) cannot be renamed to \(newPath)")
+      throw RepairError.failed("\(path) cannot be renamed to \(newPath)", next: Self.fileAdvice)
     }
   }
 
@@ -110,7 +114,9 @@ struct LocalRepairHost: RepairHost {
         try? commandContext.readFile(files.folder + $0)
       }
     } catch {
-      throw RepairError.failed("the compose file cannot be edited (\(error)); edit it by hand")
+      throw RepairError.refused(
+        .fileNotEditable, "the compose file cannot be edited (\(error))",
+        next: "Make the edit above by hand, and run this command again")
     }
     for file in patch.files { try replace(files.folder + file.path, file.before, by: file.after) }
   }

@@ -42,7 +42,7 @@ enum ClusterVerifyCommand: RepairCommand {
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
     guard !words.has("--no-split") else { return try repair.requireNoSplit() }
     guard !words.has("--names") else { return try repair.requireFittingNames() }
-    output = try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost")) + "\n"
+    try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"), result: &output)
   }
 }
 

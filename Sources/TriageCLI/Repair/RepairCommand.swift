@@ -37,10 +37,14 @@ extension RepairCommand {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var output = ""
+    func failure(_ reason: String, next: String) -> CommandLineProgram.Outcome {
+      (output, "error: \(reason)\nnext: \(next).\n", ExitStatus.found.rawValue)
+    }
     do {
       let options = try RepairOptions.read(words, commandContext)
       guard EngineLocation(environment: commandContext.environment) == .local else {
-        throw RepairError.failed("the engine is remote; run this command on its machine")
+        throw RepairError.refused(
+          .remoteEngine, "the engine is remote", next: "Run this command on its machine")
       }
       // From here on a signal ends the command between two calls, after its cleanup.
       Interruption.holdEverySignal()
@@ -61,8 +65,12 @@ extension RepairCommand {
       return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
-    } catch RepairError.failed(let reason) where !commandContext.isInterrupted() {
-      return (output, "error: \(reason)\n", ExitStatus.found.rawValue)
+    } catch RepairError.refused(let kind, let reason, let next)
+      where !commandContext.isInterrupted()
+    {
+      return failure("\(reason) (\(kind.rawValue))", next: next)
+    } catch RepairError.failed(let reason, let next) where !commandContext.isInterrupted() {
+      return failure(reason, next: next)
     } catch {
       let reason = commandContext.isInterrupted() ? "interrupted" : "\(error)"
       return (

@@ -4,12 +4,8 @@ import Weaviate
 /// The requests that repairs share.
 extension ClusterRepair {
   func base(of node: RepairNode) throws -> String {
-    guard let base = node.base else {
-      throw RepairError.failed(
-        "\(node.service) does not publish port \(node.innerPort) on a fixed port of this machine; "
-          + "save the data with `\(command("save --yes"))`, and then publish the port")
-    }
-    return base
+    try requirePublished([node])
+    return node.base ?? ""
   }
 
   /// Sends a request with each key that the node may take, and last without one.
@@ -27,9 +23,9 @@ extension ClusterRepair {
       guard response.isDenied, !response.isUnavailable else { return response }
       denial = denial ?? response
     }
-    throw RepairError.failed(
-      "\(node.service) refuses \(path) (\(denial?.message ?? "")); set WEAVIATE_API_KEY or use "
-        + "--key-file")
+    throw refusal(
+      .keyRefused, "\(node.service) refuses \(path) (\(denial?.message ?? ""))",
+      next: "Put an administrator's key into WEAVIATE_API_KEY, or name its file with --key-file")
   }
 
   /// The first key that a node accepts; nil if it accepts none.
@@ -48,7 +44,7 @@ extension ClusterRepair {
   ) throws -> JSONValue {
     let response = try send(node, path, method, body: body)
     guard response.status == 200 else {
-      throw RepairError.failed(
+      throw RepairError.unexpected(
         "\(node.service) answers \(method.rawValue) \(path) with \(response.status): \(response.message)"
       )
     }
@@ -75,7 +71,7 @@ extension ClusterRepair {
   /// The collections in the schema, sorted by name.
   func collections(on node: RepairNode) throws -> [CollectionSchema] {
     guard let list = try require(node, "/v1/schema")["classes"] else {
-      throw RepairError.failed("\(node.service) does not send its schema")
+      throw RepairError.unexpected("\(node.service) does not send its schema")
     }
     return list.elements.compactMap(CollectionSchema.init).filter { NodeQuery.isPlain($0.name) }
       .sorted { $0.name < $1.name }
@@ -84,9 +80,19 @@ extension ClusterRepair {
   /// A ready node, for requests about the whole cluster.
   func readyNode() throws -> RepairNode {
     guard let node = try nodes.first(where: { try isReady($0) }) else {
-      throw RepairError.failed("no node is ready; start the nodes first")
+      throw try refusal(needing: nodes, "no node is ready")
     }
     return node
+  }
+
+  /// The shell command that replaces a piece of a collection's settings; no piece has `/` or `'`.
+  func settingCommand(_ collection: String, replacing old: String, by new: String) throws -> String
+  {
+    let key: String =
+      options.keys(nodes[0]).isEmpty ? "" : #" -H "Authorization: Bearer $WEAVIATE_API_KEY""#
+    let url: String = Self.shellLine(["\(try base(of: nodes[0]))/v1/schema/\(collection)"])
+    return "curl -s\(key) \(url) | sed 's/\(old)/\(new)/' | "
+      + "curl -s\(key) -X PUT -H 'Content-Type: application/json' -d @- \(url)"
   }
 
   /// A collection, or its active tenants.

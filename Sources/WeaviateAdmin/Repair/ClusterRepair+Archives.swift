@@ -38,7 +38,12 @@ extension ClusterRepair {
     var pending: [(node: RepairNode, id: String)] = []
     for var node in wanted {
       guard let container = try inspection(of: node), let id = container["Id"]?.string else {
-        throw RepairError.failed("\(node.service) has no container")
+        // The container may be removed once its data is saved.
+        if try journal().isMoving(node.service) { continue }
+        throw refusal(
+          .noContainer, "the project \(project) has no container of \(node.service)",
+          next: "If `docker compose ls --all` shows the stack under another name, add that with "
+            + "-p. Otherwise name only the nodes that have a container, and remove none of them")
       }
       // The compose file may name the new path already.
       let own = RepairNode(container: node.service, inspection: container)
@@ -85,13 +90,16 @@ extension ClusterRepair {
     let draft = "\(file).part"
     defer { host.remove(draft) }
     try write(draft)
+    let retry = "Keep the container and its volume, stop the clients, and run this command again"
     guard let size = host.size(of: draft), size > 0 else {
-      throw RepairError.failed("\(file) is empty; the data of \(node.service) is not saved")
+      throw RepairError.failed(
+        "\(file) is empty; the data of \(node.service) is not saved", next: retry)
     }
     let saved = try self.shards(in: draft, of: node)
     let missing = Self.missing(shards, in: saved)
     guard missing.isEmpty else {
-      throw RepairError.failed("the archive lacks \(missing.summary); the data is not saved")
+      throw RepairError.failed(
+        "the archive lacks \(missing.summary); the data is not saved", next: retry)
     }
     if saved.isEmpty, host.size(of: file) ?? 0 > 0,
       case let earlier = try self.shards(in: file, of: node), !earlier.isEmpty
@@ -124,23 +132,28 @@ extension ClusterRepair {
   package func load(_ node: RepairNode, into folder: String) throws {
     let files = ["\(node.service)-old.tar", archive(of: node)]
     guard let file = files.first(where: { host.size(of: $0) ?? 0 > 0 }) else {
-      throw RepairError.failed("\(files[1]) is missing; run `logtriage cluster save` first")
+      let save = command("save --from-container --yes", [node.service])
+      throw refusal(
+        .noArchive, "this folder has no \(files[1])",
+        next: "Bring the archive here, or make it with `\(save)`, and run this command again")
     }
     let state = try loadState(of: node, in: folder)
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
     guard state.isEmpty else {
-      throw RepairError.failed(
-        "the volume of \(node.service) already holds a node's data, so \(file) was not unpacked. "
-          + "Move that data aside. If it is the data that you want, keep the archive, and end the "
-          + "repair with `\(try abandonment())`")
+      throw refusal(
+        .volumeInUse, "the volume of \(node.service) already holds a node's data",
+        next: "To unpack \(file), mount a new named volume at \(folder) in the compose file, and "
+          + "run this command again; the other volume stays. To use the data on the volume, "
+          + "keep the archive, and end the repair with `\(try abandonment())`")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")
     let unpack = #"mkdir -p "$1"; cd "$1"; touch .loading; tar -xf -; mv .loading .loaded"#
     try runWithVolumes(node, "sh", Self.shell(unpack, in: ".", [folder]), input: file)
     guard try loadState(of: node, in: folder) != ["loaded"] else { return }
-    throw RepairError.failed(
-      "\(folder) of \(node.service) is on no volume that keeps files, so keep \(file). "
-        + "Mount a named volume there in the compose file, and run this command again")
+    throw refusal(
+      .targetOnNoVolume, "\(folder) of \(node.service) is on no volume that keeps files",
+      next: "Keep \(file). Mount a named volume there in the compose file, and run this "
+        + "command again")
   }
 
   /// What a new container finds in a folder: `loaded`, `used` or nothing.
@@ -155,8 +168,10 @@ extension ClusterRepair {
   /// Replaces the RAFT state of a node by that of a node that works, and keeps the old one.
   package func copyRaft(to node: RepairNode, from source: RepairNode) throws {
     guard try !isReady(node) else { return host.log("\(node.service) is ready; nothing to do") }
-    guard try leaders(of: [source]).count == 1 else {
-      throw RepairError.failed("\(source.service) has no leader; start the other nodes first")
+    let leaders = try leaders(of: [source])
+    try requireNoSplit(leaders)
+    guard !leaders.isEmpty else {
+      throw try refusal(needing: nodes.filter { $0 != node }, "\(source.service) has no leader")
     }
     try requireStartable([node])
     try confirm("replace the raft folder of \(node.service) by that of \(source.service)")

@@ -56,7 +56,7 @@ extension ClusterRepair {
       if collection.factor > 1, nodes.count > 1, let problem = try replicaProblem(of: partition) {
         return "\(problem); `\(command("fill --read --yes"))` mends that"
       }
-    } catch RepairError.failed(let reason) {
+    } catch RepairError.failed(let reason, _) {
       // A node that has just started can refuse a listing.
       return reason
     }

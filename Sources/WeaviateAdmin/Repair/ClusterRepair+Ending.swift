@@ -31,6 +31,14 @@ extension ClusterRepair {
     return found.filter(\.isLikely)
   }
 
+  /// A sentence for each folder of old data that the journal does not account for.
+  func unaccountedOldData(_ journal: RepairJournal) -> [String] {
+    nodes.filter { node in
+      (journal.stage < .recovered || !journal.aside.contains(node.service))
+        && (try? exec(node, ["ls", "\(node.dataPath)/\(Self.asideFolder)"])) != nil
+    }.map { "no journal here says that \(Self.asideFolder) of \($0.service) was copied back" }
+  }
+
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.
   func listLeftovers(_ journal: RepairJournal) throws {
     var items: [(what: String, command: String)] = []
@@ -52,13 +60,9 @@ extension ClusterRepair {
     if !files.isEmpty {
       items.append(("files in this folder", Self.shellLine(["rm", "-r"] + files)))
     }
-    let key: String =
-      options.keys(nodes[0]).isEmpty ? "" : #" -H "Authorization: Bearer $WEAVIATE_API_KEY""#
     for name in journal.switchedOn where NodeQuery.isPlain(name) {
-      let url: String = Self.shellLine(["\(try base(of: nodes[0]))/v1/schema/\(name)"])
-      let command: String =
-        #"curl -s\#(key) \#(url) | sed 's/"asyncEnabled":true/"asyncEnabled":false/' | "#
-        + "curl -s\(key) -X PUT -H 'Content-Type: application/json' -d @- \(url)"
+      let command = try settingCommand(
+        name, replacing: #""asyncEnabled":true"#, by: #""asyncEnabled":false"#)
       items.append(("async replication of \(name), which keeps its replicas alike", command))
     }
     guard !items.isEmpty else { return }

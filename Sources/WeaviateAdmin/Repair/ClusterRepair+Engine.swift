@@ -36,7 +36,7 @@ extension ClusterRepair {
 
   @discardableResult
   func compose(_ arguments: [String]) throws -> String {
-    guard isComposed else { throw RepairError.failed("this command needs a compose project") }
+    try requireProject()
     return try docker(prefix + arguments)
   }
 
@@ -155,7 +155,7 @@ extension ClusterRepair {
     let arguments = ["-Pk", node.dataPath]
     let output = try (try? exec(node, ["df"] + arguments)) ?? runWithVolumes(node, "df", arguments)
     guard let use = DiskUse(output) else {
-      throw RepairError.failed("df does not describe the disk of \(node.service)")
+      throw RepairError.unexpected("df does not describe the disk of \(node.service)")
     }
     return use
   }

@@ -38,12 +38,13 @@ extension ClusterRepair {
     work.services = full.services
     guard !full.isEmpty else {
       guard earlier == nil else { return host.log("\(Work.path) lists nothing that is left") }
-      throw RepairError.failed(
-        "no disk is full now; add the services that were full to the command")
+      throw refusal(
+        .noDiskFull, "no disk is full now", next: "Add the services that were full to this command")
     }
     try confirm("restart \(full.list) once there is room, and replace what was half written")
     try host.write(work.text, to: Work.path)
     try requireRoom(stillFull, of: full)
+    try requirePublished(nodes)
     var inMemory: [RepairNode] = []
     for node in full {
       guard try disk(of: node).isInMemory else {
@@ -82,13 +83,15 @@ extension ClusterRepair {
     guard let first = stillFull.first else { return }
     try stillFull.filter { try disk(of: $0).isInMemory }.forEach { try save([$0]) }
     let advice = try stillFull.compactMap(remountAdvice)
-    var text = "the disk of \(stillFull.list) is full. Make room, and run this command again"
+    var text = "Make room, and run this command again"
     if !advice.isEmpty, full.count == 1, try canBeRefilled(first) {
       text +=
         ". The other nodes hold all its objects, so you can raise the size of the volume in the "
         + "compose file, run `docker compose up -d \(first.service)` and answer y"
     }
-    throw RepairError.failed(([text] + advice).joined(separator: ". "))
+    throw refusal(
+      .diskFull, "the disk of \(stillFull.list) is full",
+      next: ([text] + advice).joined(separator: ". "))
   }
 
   private func canBeRefilled(_ node: RepairNode) throws -> Bool {

@@ -38,10 +38,11 @@ extension ClusterRepair {
     let stored = try runWithVolumes(node, "sh", Self.shell(listing, in: ".", [node.dataPath])).lines
     let missing = Self.missing(own, in: ShardCopy.all(in: stored, of: node.service))
     guard missing.isEmpty else {
-      throw RepairError.failed(
-        "nothing was changed: a new container of \(node.service) would lack \(missing.summary). "
-          + "The data is on no volume, or the compose file names another one by now; "
-          + "`\(command("save --from-container --yes"))` saves it, and `logtriage fix --apply` "
+      throw refusal(
+        .onNoVolume,
+        "a new container of \(node.service) would lack \(missing.summary). The data is on "
+          + "no volume, or the compose file names another one by now",
+        next: "Save it with `\(command("save --from-container --yes"))`; `logtriage fix --apply` "
           + "then puts it on the volume")
     }
     return own
@@ -119,9 +120,10 @@ extension ClusterRepair {
     }
     guard !problems.isEmpty else { return }
     throw RepairError.failed(
-      "not all old data is in the cluster: \(problems.joined(separator: "; ")). Keep the volumes "
-        + "and the archives in this folder, and run `logtriage` to see why. A shard whose objects "
-        + "were all deleted looks the same; \(try wayWithout(absent + shards.map(\.folder)))")
+      "not all old data is in the cluster: \(problems.joined(separator: "; "))",
+      next: "Keep the volumes and the archives in this folder, and run `logtriage` to see why. "
+        + "A shard whose objects were all deleted looks the same. "
+        + "\(try wayWithout(absent + shards.map(\.folder)))")
   }
 
   /// How to finish the repair without some collections, whose files stay.
@@ -129,12 +131,12 @@ extension ClusterRepair {
     let aside: [String] = try journal().aside
     let words: [String] = Set(collections).sorted().flatMap { ["--leave", $0] } + aside
     let line: String = try aside.isEmpty ? abandonment() : command("set-aside --yes", words)
-    return "to go on without these, which keeps their files, run `\(line)`"
+    return "To go on without this data, which keeps its files, run `\(line)`"
   }
 
   /// The shell command that ends an open repair by hand.
   func abandonment() throws -> String {
-    let removal: String = Self.shellLine(["rm", journalPath])
+    let removal: String = Self.shellLine(["rm", "-f", journalPath])
     return try [clientStart(), removal].compactMap { $0 }.joined(separator: " && ")
   }
 }

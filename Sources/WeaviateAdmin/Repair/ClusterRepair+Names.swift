@@ -1,10 +1,22 @@
 /// Finding out which node's data a volume holds, and correcting settings in the compose files.
 extension ClusterRepair {
-  /// Prints those of its arguments that own every shard with objects; nothing without RAFT state.
-  private static let fittingNames = #"""
+  /// Ends without RAFT state; otherwise it prints a colon, and defines `src` to print that state.
+  private static let raftState = #"""
     set +e; [ -e raft/raft.db ] || exit 0; echo :
     src() { cat raft/raft.db; grep -ohs "\"schema\":\"[^\"]*" raft/snapshots/*/state.bin |
       sed "s/.*\"//" | while read -r b; do echo "$b" | busybox base64 -d; done; }
+    """#
+
+  /// Prints the names that own any shard.
+  private static let storedNames = #"""
+    \#(raftState)
+    src | grep -ao 'belongsToNodes":\[[^]]*' | cut -d '[' -f 2 |
+      grep -ao '[A-Za-z0-9][A-Za-z0-9_.-]*' | sort -u | head -n 100
+    """#
+
+  /// Prints those of its arguments that own every shard with objects.
+  private static let fittingNames = #"""
+    \#(raftState)
     for n; do fits=$n; for d in */*/; do d=${d%/}
       [ "$(ls -A "$d/lsm/objects" 2>/dev/null)" ] || continue
       o=$(src | grep -ao "\"name\":\"${d##*/}\"[^}]*" | grep -o "belongsToNodes[^]]*")
@@ -30,15 +42,18 @@ extension ClusterRepair {
       guard let name = node.name, try script(Self.fittingNames, on: node, [name]) == [":"] else {
         continue
       }
-      throw RepairError.failed(
-        "the data of \(node.service) does not belong to the name \(name), and its objects would "
-          + "be missing. Take the last edit back, and make it for the other service")
+      throw refusal(
+        .wrongName,
+        "the data of \(node.service) does not belong to the name \(name), and its objects "
+          + "would be missing",
+        next: "Take the last edit back, make it for the other service, and run this command again")
     }
     host.log("the data of each node fits its name")
   }
 
   /// Writes into the compose files the old name that the data of each node belongs to.
   package func restoreNames(_ old: [String]) throws {
+    try requireProject()
     var candidates: [String: [String]] = [:]
     for node in nodes {
       let fitting = try script(Self.fittingNames, on: node, old)
@@ -49,8 +64,12 @@ extension ClusterRepair {
     var values: [String: [String: String?]] = [:]
     for node in nodes {
       guard let name = chosen[node.service] else {
-        throw RepairError.failed(
-          "the data of \(node.service) fits no name that is left; add its old name to the command")
+        let more = try script(Self.storedNames, on: node).dropFirst().filter { !old.contains($0) }
+        throw refusal(
+          .noFittingName, "the data of \(node.service) fits no name that is left",
+          next: more.isEmpty
+            ? "Give each service the volume that it had, and run this command with all old names"
+            : "Its data has further names; run `\(command("restore-names --yes", old + more))`")
       }
       if let current = node.name { renamed[current] = name }
       if name != node.name { values[node.service] = ["CLUSTER_HOSTNAME": name] }
@@ -65,12 +84,14 @@ extension ClusterRepair {
       values[node.service, default: [:]]["RAFT_JOIN"] = voters.joined(separator: ",")
     }
     let pairs = chosen.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-    try confirm("set these names in the compose file: \(pairs.joined(separator: ", "))")
+    try confirm(
+      "set these names in CLUSTER_HOSTNAME and RAFT_JOIN: \(pairs.joined(separator: ", "))")
     try host.setEnvironment(values)
   }
 
   /// Gives all nodes the CLUSTER_BASIC_AUTH values of one, in the compose files.
   package func copyCredentials(from source: RepairNode) throws {
+    try requireProject()
     var values: [String: [String: String?]] = [:]
     for name in ["CLUSTER_BASIC_AUTH_USERNAME", "CLUSTER_BASIC_AUTH_PASSWORD"] {
       for node in nodes where node.environment[name] != source.environment[name] {
@@ -79,7 +100,8 @@ extension ClusterRepair {
     }
     guard !values.isEmpty else { return host.log("all nodes have the same credentials") }
     let names = values.keys.sorted().joined(separator: ", ")
-    try confirm("give \(names) the credentials of \(source.service) in the compose file")
+    try confirm(
+      "give \(names) the CLUSTER_BASIC_AUTH values of \(source.service) in the compose file")
     try host.setEnvironment(values)
   }
 
@@ -87,8 +109,13 @@ extension ClusterRepair {
 
   /// Writes a service for each lost voter whose volume still exists, as a copy of the first node.
   package func restoreVoters(_ lost: [String], in file: String, port: Int) throws {
+    try requireProject()
     let missing = lost.filter { name in !nodes.contains { $0.name == name } }
     guard !missing.isEmpty else { return host.log("each voter has a service") }
+    guard let text = host.read(file) else {
+      throw refusal(
+        .fileUnreadable, "\(file) cannot be read", next: "Name the compose file with --into")
+    }
     let label = "label=com.docker.compose.project=\(project)"
     var candidates: [String: [String]] = [:]
     let own = nodes.compactMap(\.volume).map { "\(project)_\($0)" }
@@ -103,18 +130,23 @@ extension ClusterRepair {
       candidates[volume] = Array(output.lines.dropFirst())
     }
     let volumes = Self.assign(candidates).sorted { $0.value < $1.value }
-    guard !volumes.isEmpty, let text = host.read(file) else {
-      throw RepairError.failed(
-        "no volume with the data of \(missing.joined(separator: ", ")) was found. Add their "
-          + "services with the old names and empty volumes; the other nodes then fill them")
+    guard !volumes.isEmpty else {
+      throw refusal(
+        .noVoterVolume,
+        "no unused volume of the project has the data of \(missing.joined(separator: ", "))",
+        next: "Add their services by hand, with the old names and the RAFT_JOIN and "
+          + "RAFT_BOOTSTRAP_EXPECT of all voters, and run this command again. Mount their old "
+          + "data if you have it: an empty volume gets back only what has a replica")
     }
     let voters = zip(volumes, try freePorts(volumes.count, from: port + 1)).map {
       ServiceCopy.Voter(name: $0.value, volume: $0.key, port: $1)
     }
     guard let edited = ServiceCopy(node: nodes[0]).adding(voters, to: text) else {
-      throw RepairError.failed(
-        "\(nodes[0].service) in \(file) cannot be copied; add these services by hand: "
-          + voters.map { "\($0.name) with the volume \($0.volume)" }.joined(separator: ", "))
+      let list: [String] = voters.map { "\($0.name) with the external volume \($0.volume)" }
+      throw refusal(
+        .fileNotEditable, "\(nodes[0].service) in \(file) cannot be copied",
+        next: "Add these nodes by hand, each with a port of its own, and run this command again: "
+          + list.joined(separator: ", "))
     }
     try confirm(
       "add " + voters.map { "\($0.name) (\($0.volume))" }.joined(separator: ", ") + " to \(file)")

@@ -36,9 +36,9 @@ extension ClusterRepair {
     let running: JSONValue? = container?["State"]?["Running"]?.bool == true ? container : nil
     let own: [Int] = PublishedPort.all(inContainer: running ?? .null).map(\.number)
     for port in node.ports where !own.contains(port.number) && host.isTaken(port) {
-      throw Self.refusal(
-        "\(node.service) could not start, because its port \(port.number) is taken. Stop the "
-          + "program that has it, or publish another port, and run this command again")
+      throw refusal(
+        .portTaken, "\(node.service) cannot start, because its port \(port.number) is taken",
+        next: "Stop the program that has it, or publish another port, and run this command again")
     }
   }
 
@@ -51,7 +51,8 @@ extension ClusterRepair {
       if free.count == count { return free }
       if !host.isTaken(PublishedPort(number: number)) { free.append(number) }
     }
-    throw Self.refusal("too few ports from \(first) on are free; name others with --port")
+    throw refusal(
+      .noFreePorts, "too few ports from \(first) on are free", next: "Name others with --port")
   }
 
   private static let portsTried = 500

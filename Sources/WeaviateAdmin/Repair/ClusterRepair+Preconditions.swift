@@ -5,29 +5,42 @@ import Weaviate
 
 /// What a repair finds out before its first change; each refusal names a way on.
 extension ClusterRepair {
-  static func refusal(_ reason: String) -> RepairError {
-    .failed("nothing was changed: \(reason)")
-  }
-
   /// Fails unless these nodes come back with their data after a stop.
   func requireRestartable(_ nodes: [RepairNode]) throws {
     try requireStartable(nodes)
     for image in nodes.map(\.image).distinct() where !image.isEmpty {
       do { try docker(["image", "inspect", image]) } catch RepairError.failed {
         let pull: String = Self.shellLine(["docker", "pull", image])
-        throw Self.refusal("the engine lacks the image of a node; run `\(pull)` first")
+        throw refusal(
+          .imageMissing, "the engine lacks the image of a node",
+          next: "Run `\(pull)`, and then this command again")
       }
     }
+    try requireOnDisk(nodes)
+  }
+
+  /// Fails if a running node has data that a new container would lack.
+  func requireOnVolume(_ nodes: [RepairNode]) throws {
+    for node in nodes where try isRunning(node) {
+      // A node that keeps crashing cannot list its files.
+      do { _ = try reachableShards(of: node) } catch RepairError.failed { continue }
+    }
+  }
+
+  func requireOnDisk(_ nodes: [RepairNode]) throws {
     let inMemory = try nodes.filter { try disk(of: $0).isInMemory }
     guard !inMemory.isEmpty else { return }
     let loads: [String] = inMemory.map {
       command("load --yes", ["--into", $0.dataPath, $0.service])
     }
-    throw Self.refusal(
-      "the data of \(inMemory.list) is on a tmpfs, which a stop empties. Stop the clients, run "
-        + "`\(command("save --yes", inMemory.services))`, replace the tmpfs by a new named volume in "
-        + "the compose file, and run `\((loads + [command("up --yes")]).joined(separator: " && "))`"
-    )
+    let move: String =
+      isComposed
+      ? "Replace the tmpfs by a new named volume in the compose file, and run "
+        + "`\((loads + [command("up --yes")]).joined(separator: " && "))`"
+      : "Unpack each archive into a new named volume, and make the container anew with that volume"
+    throw refusal(
+      .onTmpfs, "the data of \(inMemory.list) is on a tmpfs, which a stop empties",
+      next: "Stop the clients, and run `\(command("save --yes", inMemory.services))`. \(move)")
   }
 
   /// Fails if the compose file names an older minor release than a container has, or a taken port.
@@ -41,9 +54,11 @@ extension ClusterRepair {
       guard let used = container?["Config"]?["Image"]?.string,
         let newer = release(used), release(node.image)?.lexicographicallyPrecedes(newer) == true
       else { continue }
-      throw Self.refusal(
-        "the compose file gives \(node.service) the older image \(node.image), which can destroy "
-          + "the data of a newer release. Set its image to \(used) again")
+      throw refusal(
+        .imageOlder,
+        "the compose file gives \(node.service) the older image \(node.image), which can "
+          + "destroy the data of a newer release",
+        next: "Set its image back to \(used), and run this command again")
     }
   }
 
@@ -72,18 +87,19 @@ extension ClusterRepair {
     let shards: [ShardCopy] = try nodes.flatMap(reachableShards)
     let listings: [[String]] = try wanted.map { try script("ls -A", on: $0) }
     if listings.allSatisfy({ $0 == [Self.asideFolder] }) { return nil }
+    // A node that keeps its data gets a new container too, and with it a new host name.
+    try requireNames(
+      nodes.filter { wanted.contains($0) || config["services"]?[$0.service]?["hostname"] == nil })
     for (node, entries) in zip(wanted, listings) {
-      guard node.name != nil else {
-        throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its old name")
-      }
       guard entries.contains(Self.asideFolder), !settled.contains(node) else { continue }
       throw try refusal(ofForeignFolderOn: node, settingAside: wanted)
     }
     let earlier = try journal()
     guard try isWhole(settingAside: wanted) != true else {
-      throw Self.refusal(
-        "the nodes are one cluster with the same collections, so this repair is not needed; "
-          + "run `\(try earlier.isOpen ? abandonment() : command("verify"))`")
+      throw refusal(
+        .notNeeded,
+        "the nodes are one cluster with the same collections, so this repair is not needed",
+        next: "Run `\(try earlier.isOpen ? abandonment() : command("verify"))`")
     }
     // A run that was killed while it stopped the nodes knows more than they tell now.
     var journal = earlier.stage == .listed ? earlier : RepairJournal()
@@ -112,9 +128,10 @@ extension ClusterRepair {
       try isWhole(settingAside: wanted) == true
       ? "Copy its objects into the cluster with `\(recovery)`"
       : "This repair will not read it. Keep a copy here and rename it with `\(keeping)`"
-    return Self.refusal(
-      "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open in this "
-        + "folder. \(way), and run this command again")
+    return refusal(
+      .forgottenFolder,
+      "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open "
+        + "in this folder", next: "\(way), and run this command again")
   }
 
   /// Adds the nodes' schemas to a journal, and returns the leader of each service that has one.
@@ -146,15 +163,18 @@ extension ClusterRepair {
     let kept = nodes.services.filter { !journal.aside.contains($0) && inventory.schemas[$0] != nil }
     if Set(kept.map(inventory.names)).count > 1 || Set(kept.compactMap { leaders[$0] }).count > 1 {
       let best = kept.max { inventory.names(on: $0).count < inventory.names(on: $1).count }
-      throw Self.refusal(
-        "\(kept.joined(separator: ", ")) would keep their data, but differ in their leader or "
-          + "collections. Keep one of them: run \(way(nodes.services.filter { $0 != best }))")
+      throw refusal(
+        .keptNodesDiffer,
+        "\(kept.joined(separator: ", ")) would keep their data, but differ in their leader "
+          + "or collections",
+        next: "Keep one of them: run \(way(nodes.services.filter { $0 != best }))")
     }
     let orphans = inventory.orphans(outside: journal.aside)
     guard orphans.isEmpty else {
-      throw Self.refusal(
-        "no node that would keep its data knows the collection of \(orphans.summary). To get it "
-          + "back, set all nodes aside with \(way(nodes.services))")
+      throw refusal(
+        .collectionInNoSchema,
+        "no node that would keep its data knows the collection of \(orphans.summary)",
+        next: "To get it back, set all nodes aside with \(way(nodes.services))")
     }
     let existing = inventory.settings(on: kept.contains)
     for (name, all) in inventory.settings(on: journal.aside.contains).sorted(by: { $0.key < $1.key }
@@ -167,17 +187,20 @@ extension ClusterRepair {
         let other = target ?? sources[0]
         let type: String? = hasObjects ? source.typeConflict(with: other) : nil
         if let reason = source.blocker ?? source.conflict(with: other) ?? type {
-          throw Self.refusal(
-            "\(name) cannot be copied into the cluster: \(reason). To repair the rest and keep its "
-              + "files in \(Self.asideFolder), run \(way(journal.aside, leaving: [name]))")
+          throw refusal(
+            .collectionNotCopyable, "\(name) cannot be copied into the cluster: \(reason)",
+            next: "To repair the rest and keep its files in \(Self.asideFolder), run "
+              + way(journal.aside, leaving: [name]))
         }
         guard hasObjects, let target,
           let path = CollectionCopy.unguessable(source, in: target).first
         else { continue }
-        throw Self.refusal(
-          "\(name) lacks the nested property \(path) on \(kept.joined(separator: ", ")), and no "
-            + "request adds it. To copy all objects into a collection with all properties, set all "
-            + "nodes aside with \(way(nodes.services))")
+        throw refusal(
+          .nestedPropertyMissing,
+          "\(name) lacks the nested property \(path) on \(kept.joined(separator: ", ")), and "
+            + "no request adds it",
+          next: "To copy all objects into a collection with all properties, set all nodes aside "
+            + "with \(way(nodes.services))")
       }
     }
   }
@@ -186,9 +209,10 @@ extension ClusterRepair {
   private func requireSpace(settingAside wanted: [RepairNode]) throws {
     func require(_ needed: Int, of free: Int?, _ place: String) throws {
       guard let free, free < needed else { return }
-      throw Self.refusal(
-        "the repair needs \(needed >> 10 + 1) MB \(place), where \(free >> 10) MB are free. Make "
-          + "room, and run this command again")
+      throw refusal(
+        .noRoom,
+        "the repair needs \(needed >> 10 + 1) MB \(place), where \(free >> 10) MB are free",
+        next: "Make room, and run this command again")
     }
     var archives = 0
     for node in nodes {

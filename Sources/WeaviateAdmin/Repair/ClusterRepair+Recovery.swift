@@ -24,6 +24,7 @@ extension ClusterRepair {
     _ named: [RepairNode], into target: RepairNode, _ recovery: Recovery,
     copy: (ClusterCopy) -> CopyReport
   ) throws {
+    try requireProject()
     let begun = try journal()
     if begun.stage >= .recovered, named.services.allSatisfy(begun.aside.contains) {
       return host.log("the old data is in the cluster, as \(journalPath) says; nothing to do")
@@ -32,10 +33,15 @@ extension ClusterRepair {
     let emptied: [RepairNode] = nodes.filter {
       named.contains($0) || begun.isOpen && begun.aside.contains($0.service)
     }
-    for node in emptied where try !script("ls", on: node).contains(Self.asideFolder) {
-      throw RepairError.failed(
-        "\(node.service) has no folder \(Self.asideFolder); name only nodes that were set aside")
+    for node in emptied where try !hasOldData(node) {
+      throw refusal(
+        .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
+        next: begun.isOpen && begun.aside.contains(node.service)
+          ? "Give it the volume that it had when the repair began, and run this command again"
+          : "Name only nodes that were set aside")
     }
+    try requirePublished(nodes)
+    try requireNames(emptied)
     try requireStartable(nodes)
     let ports: [Int] = try freePorts(emptied.count, from: recovery.port)
     let clients = try runningClients()
@@ -68,8 +74,9 @@ extension ClusterRepair {
   /// Fails if `set-aside` has begun and not ended: nodes with their old data would merge.
   func requireMoved(_ journal: RepairJournal) throws {
     guard journal.isOpen, journal.stage < .moved else { return }
-    throw RepairError.failed(
-      "the data is not set aside yet; run `\(command("set-aside --yes", journal.aside))` first")
+    throw refusal(
+      .notSetAside, "the data is not set aside yet",
+      next: "Run `\(command("set-aside --yes", journal.aside))`, and go on with the repair")
   }
 
   /// The inventory of data that was set aside without one.
@@ -103,12 +110,13 @@ extension ClusterRepair {
       var words: [String] = ["--to", target.service, "--port", "\(recovery.port)"]
       words += (recovery.isShared ? ["--shared"] : []) + (recovery.hasOrphans ? ["--orphans"] : [])
       let again = command("recover --yes", words + ["--into-existing", name] + journal.aside)
-      throw RepairError.failed(
+      throw refusal(
+        .otherSettings,
         "the cluster has \(name) with other settings than before: "
           + "\(differences.prefix(10).joined(separator: "; ")). Auto-schema does that when a "
-          + "client writes during the repair; stop that client. To keep all objects, with the new "
-          + "settings, run `\(again)`, and go on with the repair. \(journalPath) has the old settings"
-      )
+          + "client writes during the repair",
+        next: "Stop that client. To keep all objects, with the new settings, run `\(again)`, and "
+          + "go on with the repair. \(journalPath) has the old settings")
     }
   }
 

@@ -21,7 +21,7 @@ extension ClusterRepair {
       let before = String(decoding: response.body, as: UTF8.self)
       let after = before.replacing(#""asyncEnabled":false"#, with: #""asyncEnabled":true"#)
       guard response.status == 200 else {
-        throw RepairError.failed("\(node.service) does not send the settings of \(name)")
+        throw RepairError.unexpected("\(node.service) does not send the settings of \(name)")
       }
       if after == before {
         // Servers before 1.26 have no such setting.
@@ -44,12 +44,17 @@ extension ClusterRepair {
         || replicaProblem(of: partition) != nil
     }
     try readAtAll(unequal)
-    let undecided: [String] = try unequal.filter(hasMissedDeletes).map(\.displayName)
+    let undecided: [String] = Set(try unequal.filter(hasMissedDeletes).map(\.collection)).sorted()
     guard !undecided.isEmpty else { return }
-    throw RepairError.failed(
-      "some replicas of \(undecided.joined(separator: "; ")) have missed deletes, which no read "
-        + "mends. To let the latest change win, set replicationConfig.deletionStrategy of the "
-        + "collection to TimeBasedResolution, and run this command again")
+    let changes: [String] = try undecided.map {
+      try settingCommand($0, replacing: "NoAutomatedResolution", by: "TimeBasedResolution")
+    }
+    throw refusal(
+      .missedDeletes,
+      "some replicas of \(undecided.joined(separator: ", ")) have missed deletes, which "
+        + "no read mends",
+      next: "To let the latest change win, set the deletionStrategy with "
+        + "`\(changes.joined(separator: " && "))`, and run this command again")
   }
 
   /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
@@ -73,7 +78,8 @@ extension ClusterRepair {
         var (after, total) = ("", 0)
         while case let page = try ids(of: partition, after: after, on: node), let last = page.last {
           guard last > after, ReplicaDifference.isID(last) else {
-            throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
+            throw RepairError.unexpected(
+              "\(node.service) lists \(partition.displayName) out of order")
           }
           (after, total) = (last, total + page.count)
           if total % 20_000 == 0 { host.log("\(partition.displayName): \(total) objects so far") }
@@ -91,7 +97,8 @@ extension ClusterRepair {
     let response = try require(node, "/v1/graphql", .post, body: body)
     guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
       let reason = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
-      throw RepairError.failed("\(node.service) cannot read \(partition.displayName): \(reason)")
+      throw RepairError.unexpected(
+        "\(node.service) cannot read \(partition.displayName): \(reason)")
     }
     return rows.elements.compactMap { $0["_additional"]?["id"]?.string }
   }
@@ -112,7 +119,10 @@ extension ClusterRepair {
       let count = try readOnlyShards().count
       return count == 0 ? nil : "\(count) shards are read-only"
     }
-    if let problem { throw RepairError.failed("\(problem); free disk space or memory first") }
+    if let problem {
+      throw RepairError.failed(
+        problem, next: "Free disk space or memory, and run `\(command("writable --yes"))`")
+    }
     host.log("no shard is read-only")
   }
 
@@ -124,9 +134,10 @@ extension ClusterRepair {
       return limit != 0 && use.used * 100 / max(1, use.total) >= limit
     }
     guard full.isEmpty else {
-      throw RepairError.failed(
-        "the disk of \(full.list) is still above DISK_USE_READONLY_PERCENTAGE; free space first"
-          + (try full.compactMap(remountAdvice).first.map { ". \($0)" } ?? ""))
+      throw refusal(
+        .diskFull, "the disk of \(full.list) is still above DISK_USE_READONLY_PERCENTAGE",
+        next: (["Make room, and run this command again"] + (try full.compactMap(remountAdvice)))
+          .joined(separator: ". "))
     }
     let shards = try readOnlyShards()
     if !shards.isEmpty { try confirm("set \(shards.count) shards to READY") }
@@ -138,7 +149,9 @@ extension ClusterRepair {
   /// Recreates nodes, which resets their shards; on a tmpfs it only sets the shards to READY.
   package func recreateWritable(_ wanted: [RepairNode]) throws {
     let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
+    try requirePublished(onDisk)
     try requireStartable(onDisk)
+    try requireOnVolume(onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }
     for node in onDisk { try up([node], alone: true) }
     try rejoin(onDisk)
@@ -154,6 +167,6 @@ extension ClusterRepair {
     guard let source = mount?["Source"]?.string, source.hasPrefix("/"), !source.contains("'")
     else { return "The data of \(node.service) is on a tmpfs, so do not restart it" }
     return "To double the tmpfs of \(node.service) without emptying it, run as root: "
-      + "mount -o remount,size=\(use.total * 2)k '\(source)'"
+      + "`mount -o remount,size=\(use.total * 2)k '\(source)'`"
   }
 }

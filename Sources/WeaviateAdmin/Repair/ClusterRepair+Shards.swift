@@ -22,7 +22,9 @@ extension ClusterRepair {
     let paths: [String] = try files.map { file in
       let parts: [String] = file.split(separator: "/").suffix(5).map(String.init)
       guard parts.count == 5, parts[2] == "lsm", !parts.contains("..") else {
-        throw RepairError.failed("\(file) does not end in FOLDER/SHARD/lsm/BUCKET/FILE")
+        throw refusal(
+          .notASegment, "\(file) does not end in FOLDER/SHARD/lsm/BUCKET/FILE",
+          next: "Give the whole path of the segment, as the node's log has it")
       }
       return parts.joined(separator: "/")
     }
@@ -31,13 +33,14 @@ extension ClusterRepair {
         .map { Segment(node: node, path: $0) }
     }
     guard !segments.isEmpty else { return host.log("the damaged files are no longer there") }
+    try requirePublished(damaged)
     try requireRestartable(damaged)
     let others = nodes.filter { !damaged.contains($0) }
     let schema = try collections(on: readyNode())
     var (replicas, lastCopies) = ([Segment](), [Segment]())
     for segment in segments {
       guard let collection = schema.first(where: { $0.name.lowercased() == segment.folder }) else {
-        throw RepairError.failed("no collection has the folder \(segment.folder)")
+        throw refusal(ofUnknown: segment.folder, in: schema)
       }
       let holders = Set(segments.filter { $0.shard == segment.shard }.map(\.node.service))
       if collection.factor > 1, holders.count == 1 {
@@ -46,7 +49,8 @@ extension ClusterRepair {
       } else if segment.path.hasPrefix("\(segment.shard)/lsm/objects/") {
         lastCopies.append(segment)
       } else {
-        throw RepairError.failed("\(segment.path) has no other copy; restore a backup")
+        throw refusal(
+          toRepair: collection.name, readingFrom: others, "\(segment.path) has no other copy")
       }
     }
     let plan =
@@ -76,36 +80,28 @@ extension ClusterRepair {
 
   /// Makes the indexes of a collection on one node anew, from other replicas or from its objects.
   package func repairCollection(_ name: String, on node: RepairNode) throws {
-    guard let collection = try collections(on: readyNode()).first(where: { $0.name == name }) else {
-      throw RepairError.failed("the cluster has no collection \(name)")
+    let schema = try collections(on: readyNode())
+    guard let collection = schema.first(where: { $0.name == name }) else {
+      throw refusal(ofUnknown: name, in: schema)
     }
     guard collection.factor > 1 else { return try rebuildIndexes(of: name, [], on: node) }
     try requireCopy(of: collection, on: nodes.filter { $0 != node })
     if let problem = try replicaProblem(of: CopyPartition(collection: name)) {
-      throw RepairError.failed(
-        "nothing was moved: \(problem); run `\(command("fill --read --yes"))` first")
+      throw refusal(
+        .replicasDiffer, problem,
+        next: "Run `\(command("fill --read --yes"))`, and then this command again")
     }
     let folder = name.lowercased()
     let holders = try placement(of: collection, on: node).holders
     guard !holders.isEmpty, holders.values.allSatisfy({ $0.count > 1 }) else {
-      throw RepairError.failed(
-        "nothing was moved: not each shard of \(name) has a second replica; "
-          + "`logtriage cluster copy` brings its objects to another cluster")
+      throw refusal(
+        toRepair: name, readingFrom: nodes, "not each shard of \(name) has a second replica")
     }
     try requireRestartable([node])
     try confirm("move the replica of \(name) on \(node.service) into damaged, and fill it again")
     try whileStopped(node) { try script(Self.moveToDamaged, on: node, [folder]) }
     try rejoin([node])
     try readRepair()
-  }
-
-  private func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
-    guard try agreedCount(collection, on: others) == nil else { return }
-    throw RepairError.failed(
-      "nothing was moved: no complete copy of \(collection.name) is known, because "
-        + (collection.hasTenants ? "it has tenants" : "the other nodes do not agree on a count")
-        + ". `logtriage cluster` shows what each node holds, and `\(command("save --yes"))` saves it "
-        + "before you choose a copy or restore a backup")
   }
 
   private func whileStopped(_ node: RepairNode, _ work: () throws -> Void) throws {
@@ -129,6 +125,7 @@ extension ClusterRepair {
 
   /// Renames the files with property lengths that are empty or cut off; a node makes them anew.
   package func repairLengths(on damaged: [RepairNode]) throws {
+    try requirePublished(damaged)
     try confirm("rename the damaged proplengths files of \(damaged.list)")
     for node in damaged {
       let renamed = try script(Self.renameLengths, on: node)
@@ -210,14 +207,20 @@ extension ClusterRepair {
   /// Rebuilds the vector indexes of some shards from their objects; of all if none is named.
   func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
     guard try canRebuildIndexes(on: node) else {
-      throw RepairError.failed("before 1.32 the vector index of \(collection) needs a backup")
+      throw refusal(
+        toRepair: collection, readingFrom: [node],
+        "before 1.32 a node cannot rebuild the vector index of \(collection)")
     }
     guard node.isOn("ASYNC_INDEXING"), node.isOn("DEBUG_ENDPOINTS_ENABLED") else {
-      throw RepairError.failed(
-        "to rebuild the vector index of \(collection), set ASYNC_INDEXING and "
-          + "DEBUG_ENDPOINTS_ENABLED to true on \(node.service), and run this command again")
+      let reason = "\(node.service) lacks the settings to rebuild the vector index of \(collection)"
+      try requireProject(because: reason)
+      throw refusal(
+        .rebuildDisabled, reason,
+        next: "Set ASYNC_INDEXING and DEBUG_ENDPOINTS_ENABLED to true for it in the compose "
+          + "file, and run this command again")
     }
     try requireRestartable([node])
+    try requireOnVolume([node])
     try confirm("rebuild the vector index of \(collection) on \(node.service)")
     var moved: [String] = []
     try run {
@@ -229,7 +232,7 @@ extension ClusterRepair {
     _ = try waitUntil("ready", node, within: 120)
     let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
     guard !moved.isEmpty else {
-      throw RepairError.failed("\(node.service) has no log of a vector index of \(collection)")
+      throw RepairError.unexpected("\(node.service) has no log of a vector index of \(collection)")
     }
     for index in moved {
       let parts = index.split(separator: "/")

@@ -5,9 +5,7 @@ import Weaviate
 extension ClusterRepair {
   /// Copies to one node every shard that it lacks; only then it says how to remove the others.
   package func shrink(to node: RepairNode) throws {
-    guard let name = node.name else {
-      throw RepairError.failed("\(node.service) has no CLUSTER_HOSTNAME; set it to its name")
-    }
+    let name = try name(of: node)
     try waitForCopies(on: node)
     let missing = try copies(to: name, on: node)
     if !missing.isEmpty {
@@ -15,7 +13,8 @@ extension ClusterRepair {
       for body in missing { try require(node, "/v1/replication/replicate", .post, body: body) }
       try waitForCopies(on: node)
       guard try copies(to: name, on: node).isEmpty else {
-        throw RepairError.failed("\(node.service) still lacks shards; run this command again")
+        throw RepairError.failed(
+          "\(node.service) still lacks shards", next: "Run this command again")
       }
     }
     let steps = [
@@ -35,7 +34,8 @@ extension ClusterRepair {
     try collections(on: node).flatMap { collection in
       let state = try require(node, "/v1/replication/sharding-state?collection=\(collection.name)")
       guard let shards = state["shardingState"]?["shards"], shards.isArray else {
-        throw RepairError.failed("\(node.service) does not list the shards of \(collection.name)")
+        throw RepairError.unexpected(
+          "\(node.service) does not list the shards of \(collection.name)")
       }
       return shards.elements.compactMap { shard -> String? in
         let replicas = shard["replicas"]?.elements ?? []
@@ -55,6 +55,6 @@ extension ClusterRepair {
       let open = list.compactMap(ReplicaOperation.init).count { !$0.hasEnded }
       return open == 0 ? nil : "\(open) copies of shards are not finished"
     }
-    if let problem { throw RepairError.failed("\(problem); run this command again") }
+    if let problem { throw RepairError.failed(problem, next: "Run this command again") }
   }
 }

@@ -9,11 +9,7 @@ extension ClusterRepair {
   ///
   /// The collections in `leaving` will not be copied back.
   package func setAside(_ wanted: [RepairNode], leaving: [String] = []) throws {
-    guard isComposed else {
-      throw Self.refusal(
-        "this repair needs a compose project; describe the nodes in one, with their volumes as "
-          + "external volumes")
-    }
+    try requireProject()
     try requireRestartable(nodes)
     let earlier = try journal()
     if earlier.stage == .finished, try isWhole(settingAside: wanted) ?? hasBegun(earlier) {
@@ -68,8 +64,11 @@ extension ClusterRepair {
 
   /// Whether the volumes are those of an open repair, and not new ones.
   private func hasBegun(_ journal: RepairJournal) throws -> Bool {
-    try journal.stage == .stopped
-      || nodes(journal.aside).contains { try script("ls", on: $0).contains(Self.asideFolder) }
+    try journal.stage == .stopped || nodes(journal.aside).contains(where: hasOldData)
+  }
+
+  func hasOldData(_ node: RepairNode) throws -> Bool {
+    try script("ls", on: node).contains(Self.asideFolder)
   }
 
   /// Fails unless the data that an open repair has set aside is in the cluster.
@@ -83,9 +82,11 @@ extension ClusterRepair {
     let next: String =
       journal.stage < .started
       ? "logtriage fix --apply" : command("recover --yes", ["--to", kept] + journal.aside)
-    throw RepairError.failed(
-      "nothing was changed: more nodes can be set aside only when the old data of "
-        + "\(journal.aside.joined(separator: ", ")) is copied. Run `\(next)`, then this again")
+    throw refusal(
+      .oldDataNotCopied,
+      "more nodes can be set aside only when the old data of "
+        + "\(journal.aside.joined(separator: ", ")) is copied",
+      next: "Run `\(next)`, and then this command again")
   }
 
   /// The schema that a node holds itself; nil if it does not send it.
@@ -119,8 +120,9 @@ extension ClusterRepair {
       shards.filter { $0.service == node.service }, in: ShardCopy.all(in: lines, of: node.service))
     guard missing.isEmpty else {
       throw RepairError.failed(
-        "\(Self.asideFolder) lacks \(missing.summary); do not start the nodes until it is there. "
-          + "If the volumes are new, end the repair with `\(try abandonment())`")
+        "\(Self.asideFolder) lacks \(missing.summary)",
+        next: "Do not start the nodes until it is there. If the volumes are new, end the repair "
+          + "with `\(try abandonment())`")
     }
   }
 

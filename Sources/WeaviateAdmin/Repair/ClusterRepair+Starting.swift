@@ -15,9 +15,10 @@ extension ClusterRepair {
       guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
-        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout)) s"); its last "
-          + "lines are above. If they repeat \"\(Self.joinAttempt)\", run "
-          + "`\(command("readdress --yes"))`")
+        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout)) s"); "
+          + "its last lines are above",
+        next: "If they repeat \"\(Self.joinAttempt)\", run `\(command("readdress --yes"))`; "
+          + "otherwise run `logtriage` to see why")
     }
   }
 
@@ -34,7 +35,7 @@ extension ClusterRepair {
     try requireStartable(nodes)
     let journal = try journal()
     if journal.isOpen, journal.stage < .recovered {
-      throw RepairError.failed("a repair is open; `logtriage fix --apply` goes on with it")
+      throw refusal(ofOpenRepair: "a repair is open")
     }
     try confirm("apply the compose file, and start the nodes with their old addresses")
     try up(nodes, wholeProject: true)
@@ -68,8 +69,7 @@ extension ClusterRepair {
       try confirm("start all nodes")
     } else {
       guard !journal.isOpen || !journal.aside.contains(kept.service) else {
-        throw RepairError.failed(
-          "the data of \(kept.service) is set aside; go on with `logtriage fix --apply`")
+        throw refusal(ofOpenRepair: "the data of \(kept.service) is set aside")
       }
       let next: [RepairNode] = majority.filter { $0 != first }
       let then: String = next.isEmpty ? "" : ", then \(next.list)"
@@ -98,7 +98,8 @@ extension ClusterRepair {
   /// Applies the compose file to one node after the other, each when the last one is back.
   package func rollingRestart() throws {
     try requireRestartable(nodes)
-    for node in nodes { _ = try base(of: node) }
+    try requirePublished(nodes)
+    try requireOnVolume(nodes)
     try confirm("apply the compose file to \(nodes.list), one at a time")
     for node in nodes {
       try up([node], alone: true)
@@ -110,7 +111,7 @@ extension ClusterRepair {
           ? "\(node.service) sees only \(seen) of \(nodes.count) nodes" : nil
       }
       if let problem {
-        throw RepairError.failed("\(problem); the other nodes were left as they are")
+        throw RepairError.unexpected("\(problem); the other nodes were left as they are")
       }
     }
   }
@@ -153,7 +154,7 @@ extension ClusterRepair {
     }
     if let problem = try poll(for: 60, { try isJoining() ? "nodes are still trying to join" : nil })
     {
-      throw RepairError.failed("\(problem) with their new addresses; run `logtriage` to see why")
+      throw RepairError.unexpected("\(problem) with their new addresses")
     }
     host.log("the nodes have new addresses, and none is trying to join")
   }

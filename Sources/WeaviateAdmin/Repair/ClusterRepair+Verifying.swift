@@ -7,19 +7,19 @@ extension ClusterRepair {
   ///
   /// Replicas fill in bursts, so it waits as long as the problem changes within two minutes.
   /// `lost` are the parts that a report has found lost; without any, a new diagnosis is asked.
-  /// The result is the last word on the repair.
-  package func verify(orphans: Bool = false, lost: [String] = []) throws -> String {
+  /// `result` takes the last word on the repair, also where a loss is a failure.
+  package func verify(orphans: Bool, lost: [String], result: inout String) throws {
     let journal = try journal()
     guard !journal.isOpen || journal.stage == .recovered else {
-      throw RepairError.failed(
-        "the repair is not complete: the old data of \(journal.aside.joined(separator: ", ")) is "
-          + "not in the cluster yet. `logtriage fix --apply` goes on with it")
+      throw refusal(
+        ofOpenRepair: "the repair is not complete: the old data of "
+          + "\(journal.aside.joined(separator: ", ")) is not in the cluster yet")
     }
     try wait(for: nodes)
     guard try !areAddressesSwapped() else {
       throw RepairError.failed(
-        "the repair is not complete: nodes have each other's IP address; "
-          + "`\(command("readdress --yes"))` mends that")
+        "the repair is not complete: nodes have each other's IP address",
+        next: "Run `\(command("readdress --yes"))`, and then this command again")
     }
     try endMoveOfSplitCluster(journal)
     var check = DataCheck()
@@ -39,10 +39,14 @@ extension ClusterRepair {
     let parts: [String] = lost.isEmpty && isComposed ? host.lostParts(of: project) : lost
     let sentences: [String] =
       journal.losses + parts.map { "data of \($0) is lost" } + losses.map(\.sentence)
+      + unaccountedOldData(journal)
     // What a repair left behind may be the last copy of what is missing.
     if sentences.isEmpty { try listLeftovers(journal) }
     for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
-    return try conclude(sentences, isLost: losses.contains(where: \.isCertain))
+    result = conclusion(sentences) + "\n"
+    // A loss that the nodes show is a failure; one that the journal has was announced.
+    guard losses.contains(where: \.isCertain) else { return }
+    throw RepairError.failed("shards are lost", next: "Import their objects again")
   }
 
   /// Closes the journal of data that has reached its volumes, so that the split can be repaired next.
@@ -54,39 +58,41 @@ extension ClusterRepair {
     try resumeClients()
     try record { $0.stage = .none }
     throw RepairError.failed(
-      "the data is on the volumes now, but the nodes follow different leaders; "
-        + "`logtriage fix --apply` repairs that next")
+      "the data is on the volumes now, but the nodes follow different leaders",
+      next: "Run `logtriage fix --apply`, which repairs that next")
   }
 
-  /// The last word; a loss that the nodes show is a failure, one that the journal has was announced.
-  private func conclude(_ losses: [String], isLost: Bool) throws -> String {
+  private func conclusion(_ losses: [String]) -> String {
     let result: String =
       nodes.count == 1
       ? "the node is ready, and its objects can be read"
       : "one cluster of \(nodes.count) nodes, replicas agree, objects can be read"
     guard !losses.isEmpty else { return "verified: \(result)" }
-    let text: String =
-      "\(result), but \(losses.joined(separator: "; ")). Keep the old data and the archives; "
-      + "only they, a backup or an import bring back what is missing"
-    guard !isLost else { throw RepairError.failed(text) }
-    return "warning: \(text)"
+    return "warning: \(result), but \(losses.joined(separator: "; ")). Keep the old data and the "
+      + "archives; only they, a backup or an import bring back what is missing"
   }
 
   private func unverified(_ problem: String) throws -> RepairError {
     // While a repair is open, a report has no other cause.
     let option = try journal().causeID.map { " --ignore \($0)" } ?? ""
-    return .failed("the repair is not complete: \(problem). Run `logtriage\(option)` to see why")
+    return .failed(
+      "the repair is not complete: \(problem)", next: "Run `logtriage\(option)` to see why")
   }
 
   /// Fails if the nodes follow different leaders, because joining them would lose collections.
   package func requireNoSplit() throws {
     let leaders = try leaders(of: nodes)
-    guard leaders.count < 2 else {
-      throw RepairError.failed(
-        "the nodes follow different leaders (\(leaders.joined(separator: ", "))), and joining them "
-          + "would lose collections; run `logtriage` for the repair of a split cluster")
-    }
+    try requireNoSplit(leaders)
     host.log(leaders.isEmpty ? "no node names a leader" : "the only leader is \(leaders[0])")
+  }
+
+  func requireNoSplit(_ leaders: [String]) throws {
+    guard leaders.count > 1 else { return }
+    throw refusal(
+      .clusterSplit,
+      "the nodes follow different leaders (\(leaders.joined(separator: ", "))), and "
+        + "joining them would lose collections",
+      next: "Repair the split cluster with `logtriage fix --apply`")
   }
 
   private func clusterProblem() throws -> String? {
@@ -120,9 +126,10 @@ extension ClusterRepair {
     found.shards = found.withoutDamaged(try nodes.flatMap(liveShards))
     let orphans = found.orphans(outside: [])
     guard !orphans.isEmpty else { return }
-    throw RepairError.failed(
-      "no schema has the collection of \(orphans.summary). To get it back, run "
-        + "`\(command("set-aside --yes", nodes.services))`, and go on with `logtriage fix --apply`")
+    throw refusal(
+      .collectionInNoSchema, "no schema has the collection of \(orphans.summary)",
+      next: "To get it back, run `\(command("set-aside --yes", nodes.services))`, and go on "
+        + "with `logtriage fix --apply`")
   }
 
   /// Prints the folders that hold shards.

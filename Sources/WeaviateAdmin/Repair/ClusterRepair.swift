@@ -1,5 +1,6 @@
 import Basics
 import JSON
+import Synchronization
 package import Weaviate
 
 /// The operations that the remedies for Weaviate are made of.
@@ -24,6 +25,11 @@ package struct ClusterRepair: Sendable {
     package init() {}
   }
 
+  private final class Progress: Sendable {
+    let isConfirmed = Atomic<Bool>(false)
+  }
+
+  private let progress = Progress()
   let host: any RepairHost
   let transport: any NodeTransport
   let options: Options
@@ -44,7 +50,9 @@ package struct ClusterRepair: Sendable {
         RepairNode(container: $0, inspection: $1)
       }.sorted { $0.service < $1.service }
       guard nodes.count == options.containers.count else {
-        throw RepairError.failed("the engine does not describe these containers")
+        throw RepairError.failed(
+          "the engine does not describe these containers",
+          next: "Name them as `docker ps --all` does")
       }
       return
     }
@@ -57,7 +65,9 @@ package struct ClusterRepair: Sendable {
       options.services.isEmpty
       ? nodes.filter { RepairNode.isWeaviate(image: $0.image) } : try nodes(options.services)
     guard !nodes.isEmpty else {
-      throw RepairError.failed("the project has no Weaviate service; name them with --services")
+      throw refusal(
+        .noNodes, "no service of the project has an image of Weaviate",
+        next: "Name the nodes with --services, or their profile with --profile")
     }
   }
 
@@ -68,7 +78,8 @@ package struct ClusterRepair: Sendable {
 
   package func node(_ service: String) throws -> RepairNode {
     guard let node = nodes.first(where: { $0.service == service }) else {
-      throw RepairError.failed("\(service) is not one of the nodes (\(nodes.list))")
+      throw refusal(
+        .unknownNode, "\(service) is not one of the nodes", next: "Name one of \(nodes.list)")
     }
     return node
   }
@@ -76,8 +87,12 @@ package struct ClusterRepair: Sendable {
   /// Prints the plan; without confirmation the command ends here.
   func confirm(_ plan: String) throws {
     guard options.isConfirmed else { throw RepairError.notConfirmed(plan) }
+    progress.isConfirmed.store(true, ordering: .relaxed)
     host.log("going to \(plan)")
   }
+
+  /// Whether the command may have changed something.
+  var hasConfirmedPlan: Bool { progress.isConfirmed.load(ordering: .relaxed) }
 
   /// Repeats a test until it finds no problem; returns the last problem when the time is up.
   func poll(for seconds: Double = .infinity, _ problem: () throws -> String?) throws -> String? {
@@ -101,7 +116,7 @@ package struct ClusterRepair: Sendable {
     do {
       try work()
     } catch {
-      do { try cleanup() } catch RepairError.failed(let reason) {
+      do { try cleanup() } catch RepairError.failed(let reason, _) {
         host.log("cleanup failed: \(reason)")
       }
       throw error

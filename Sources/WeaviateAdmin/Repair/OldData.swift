@@ -24,9 +24,7 @@ final class OldData {
 
   /// Starts the node twice: the start under another name makes the shards of others readable.
   func open() throws {
-    guard let name = owner.name else {
-      throw RepairError.failed("\(owner.service) has no CLUSTER_HOSTNAME; set it to its old name")
-    }
+    let name = try repair.name(of: owner)
     repair.host.log("opening \(node.service)")
     for name in ["old", name] {
       close()
@@ -57,7 +55,10 @@ final class OldData {
     guard !isReady else { return }
     let logs = EngineCall(arguments: ["logs", "--tail", "10", container], joinsErrors: true)
     for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.log("  \(line)") }
-    throw RepairError.failed("\(node.service) does not open; its last lines are above")
+    throw RepairError.failed(
+      "\(node.service) does not open; its last lines are above",
+      next: "Keep the folder \(Self.folder). Mend what those lines name, and run this command "
+        + "again")
   }
 
   /// Removes the temporary container, if there is one.
@@ -110,7 +111,7 @@ final class OldData {
   func makeReadable(orphans: Bool, target: RepairNode) throws {
     let response = try repair.send(node, "/v1/schema")
     guard let known = CollectionSettings.all(response.body) else {
-      throw RepairError.failed("\(node.service) does not send its schema: \(response.message)")
+      throw RepairError.unexpected("\(node.service) does not send its schema: \(response.message)")
     }
     let pending = try runScript("ls").filter { $0.hasSuffix(".pending") }.map {
       String($0.dropLast(8))
@@ -142,7 +143,7 @@ final class OldData {
         guard let name = try runScript(Self.findName, folder).first, NodeQuery.isPlain(name) else {
           throw RepairError.failed(
             "no schema and no RAFT log names the collection of the folder \(folder) in "
-              + "\(node.service); \(try repair.wayWithout([folder]))")
+              + node.service, next: try repair.wayWithout([folder]))
         }
         let shards = try runScript(Self.keepOriginal, folder).count
         try repair.recordLoss(

@@ -128,9 +128,9 @@ struct RecoveryRounds {
       let failed: [String] = report.collections
         .filter { report.stopped == nil && !CopyReport(collections: [$0]).isRecovered }.map(\.name)
       throw RepairError.failed(
-        "not all old data is in the cluster; it stays in \(ClusterRepair.asideFolder). Mend what "
-          + "the copy names, and go on with the repair"
-          + (try failed.isEmpty ? "" : "; or, \(repair.wayWithout(failed))"))
+        "not all old data is in the cluster; it stays in \(ClusterRepair.asideFolder)",
+        next: "Mend what the copy names, and go on with the repair"
+          + (try failed.isEmpty ? "" : ". \(repair.wayWithout(failed))"))
     }
     var read: [ShardCopy] = []
     for collection in report.collections where collection.tally.compared > 0 {

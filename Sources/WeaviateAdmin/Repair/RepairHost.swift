@@ -7,7 +7,7 @@ package protocol RepairHost: Sendable {
   func read(_ path: String) -> String?
   /// The free space of the current folder; nil if unknown.
   var freeKilobytes: Int? { get }
-  /// Whether a program listens on a port; false if the engine is on another machine.
+  /// Whether a program listens on a port.
   func isTaken(_ port: PublishedPort) -> Bool
   /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
@@ -35,13 +35,4 @@ package struct EngineCall: Equatable, Sendable {
   package var output: String?
   /// Whether standard error counts as output, as it does for logs.
   package var joinsErrors = false
-}
-
-/// Why a repair command ends without success.
-package enum RepairError: Error, Equatable {
-  /// What went wrong, and what to do next.
-  case failed(String)
-  /// What the command would do if `--yes` were given.
-  case notConfirmed(String)
-  case interrupted
 }

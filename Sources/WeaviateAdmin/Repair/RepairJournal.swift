@@ -70,6 +70,12 @@ package struct RepairJournal: Equatable, Sendable {
     isOpen ? "weaviate/\(aside.isEmpty ? "move" : "repair")-unfinished" : nil
   }
 
+  /// Whether the data of a service is saved, and has yet to return to it.
+  func isMoving(_ service: String) -> Bool {
+    isOpen && aside.isEmpty
+      && (inventory.schemas[service] != nil || inventory.shards.contains { $0.service == service })
+  }
+
   /// Opens an inventory of data that leaves a node and has to return to it, for `verify` to settle.
   mutating func expectInPlace(_ shards: [ShardCopy], _ schema: [JSONValue]?, on service: String) {
     if !isOpen { (stage, aside, inventory, read, restored) = (.recovered, [], Inventory(), [], []) }
@@ -141,9 +147,7 @@ extension ClusterRepair {
   func journal() throws -> RepairJournal {
     guard host.size(of: journalPath) != nil else { return RepairJournal() }
     guard let journal = host.read(journalPath).flatMap(RepairJournal.init) else {
-      throw RepairError.failed(
-        "\(journalPath), the record of a repair, cannot be read; run this command as the user who "
-          + "began the repair, or remove the file if it is damaged")
+      throw refusalOfUnreadableJournal()
     }
     return journal
   }

@@ -63,14 +63,14 @@ extension ClusterRepair {
       guard response.status == 200, let page = JSONValue(response.body, leavingOut: ["properties"])
       else {
         guard limit > 1 else {
-          throw RepairError.failed(
+          throw RepairError.unexpected(
             "\(node.service) cannot list \(partition.displayName): \(response.message)")
         }
         limit = max(1, limit / 8)
         continue
       }
       guard let versions = ReplicaDifference.versions(in: page, after: after) else {
-        throw RepairError.failed("\(node.service) lists \(partition.displayName) out of order")
+        throw RepairError.unexpected("\(node.service) lists \(partition.displayName) out of order")
       }
       return versions
     }

@@ -3,12 +3,14 @@ import Weaviate
 
 /// A compose project that is changed so that `compose run` works beside a node.
 ///
-/// As it is, `run` gets new anonymous volumes, and asks for the fixed address that the node has.
+/// As it is, `run` gets new anonymous volumes, asks for the node's fixed address, and with the
+/// node's `hostname` takes requests that are meant for the node.
 enum SideProject {
   private static let addresses: [String] = ["ipv4_address", "ipv6_address", "mac_address"]
 
   /// Whether `compose run` of a service may lack the data or collide with the node.
   static func isNeeded(for service: JSONValue, dataPath: String) -> Bool {
+    if service["hostname"] != nil { return true }
     let networks = (service["networks"]?.members ?? [:]).values
     if networks.contains(where: { network in addresses.contains { network[$0] != nil } }) {
       return true
@@ -48,7 +50,7 @@ enum SideProject {
       }
     }
     service["volumes"] = .array(listed)
-    service["mac_address"] = nil
+    (service["mac_address"], service["hostname"]) = (nil, nil)
     service["networks"] = service["networks"].map { networks in
       .object(
         networks.members.mapValues { .object($0.members.filter { !addresses.contains($0.key) }) })

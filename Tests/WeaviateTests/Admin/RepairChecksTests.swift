@@ -83,6 +83,14 @@ private func json(_ text: String) -> JSONValue { JSONValue(text.utf8) ?? .null }
     )
   }
 
+  @Test func aContainerBesideANodeLacksItsHostName() {
+    let service = json(#"{"hostname":"n1","volumes":[{"source":"v","target":"/d"}]}"#)
+    let config: JSONValue = .object(["services": .object(["n1": service])])
+    let changed = SideProject.changing("n1", in: config, mounts: [])["services"]?["n1"]
+    #expect(SideProject.isNeeded(for: service, dataPath: "/d"))
+    #expect(changed == json(#"{"volumes":[{"source":"v","target":"/d"}]}"#))
+  }
+
   @Test func aPrintedCommandQuotesItsWords() {
     #expect(ClusterRepair.shellLine(["rm", "a b", "it's"]) == #"rm 'a b' 'it'\''s'"#)
   }

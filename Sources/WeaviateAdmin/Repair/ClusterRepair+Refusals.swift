@@ -1,0 +1,141 @@
+import JSON
+import Weaviate
+
+/// The refusals that several commands share.
+extension ClusterRepair {
+  /// A refusal; before the command's first change it says that nothing was changed.
+  func refusal(_ kind: Refusal, _ reason: String, next: String) -> RepairError {
+    .refused(kind, (hasConfirmedPlan ? "" : "nothing was changed: ") + reason, next: next)
+  }
+
+  func requireProject(because reason: String = "this command needs a compose project") throws {
+    guard !isComposed else { return }
+    try requireOnDisk(nodes)
+    let stop: String = Self.shellLine(["docker", "stop"] + grace(nodes) + nodes.services)
+    throw refusal(
+      .noProject, reason,
+      next: "Stop the clients, and run `\(command("save --yes"))`. Describe the nodes in a "
+        + "compose file, with the same images and settings, a published API port, and their "
+        + "volumes as external volumes. Then run `\(stop) && docker compose up -d`, and "
+        + "`logtriage fix --apply`")
+  }
+
+  /// Fails unless this machine can reach the API of these nodes.
+  func requirePublished(_ wanted: [RepairNode]) throws {
+    guard let first = wanted.first(where: { $0.base == nil }) else { return }
+    let hidden: [RepairNode] = nodes.filter { $0.base == nil }
+    let reason = "port \(first.innerPort) of \(hidden.list) is not published on a fixed port"
+    try requireProject(because: reason)
+    // A new port needs a new container.
+    try requireOnDisk(hidden)
+    throw refusal(
+      .portNotPublished, reason,
+      next: "Run `\(command("save --yes"))`. Publish the port on 127.0.0.1 in the compose "
+        + "file, with no other edit. Then run `\(command("up --yes")) && "
+        + "\(command("rejoin --yes"))`, and this command again")
+  }
+
+  /// Fails unless these nodes have a name that a new container keeps.
+  func requireNames(_ wanted: [RepairNode]) throws {
+    let unnamed: [RepairNode] = wanted.filter { $0.name == nil }
+    guard !unnamed.isEmpty else { return }
+    let values: [String] = try unnamed.map { node in
+      // Without the setting, the name is the host name; under a wrong name a node is not ready.
+      let container: JSONValue = try (isReady(node) ? inspection(of: node) : nil) ?? .null
+      let present: String? =
+        RepairNode(container: node.service, inspection: container).name
+        ?? container["Config"]?["Hostname"]?.string
+      let value: String = present.map { "\"\($0)\"" } ?? "the old name that `logtriage` shows"
+      return "\(value) for \(node.service)"
+    }
+    throw refusal(
+      .noNodeName, "CLUSTER_HOSTNAME is not set for \(unnamed.list)",
+      next: "Set it to \(values.joined(separator: ", ")), and run this command again")
+  }
+
+  /// The name of a node in RAFT.
+  func name(of node: RepairNode) throws -> String {
+    try requireNames([node])
+    return node.name ?? ""
+  }
+
+  /// The refusal of a command that needs these nodes at work.
+  func refusal(needing wanted: [RepairNode], _ reason: String) throws -> RepairError {
+    let stopped: [RepairNode] = try wanted.filter { try !isRunning($0) }
+    // Unlike `up`, `start` keeps the containers; in this order it keeps their addresses too.
+    let known: [RepairNode] = addresses(of: stopped).map(\.node)
+    let starts: [String] =
+      try stopped.allSatisfy { try inspection(of: $0) != nil }
+      ? (known + stopped.filter { !known.contains($0) }).map {
+        Self.shellLine(["docker"] + prefix + ["start", $0.service])
+      } : [command("up --yes")]
+    let line: String = (starts + [command("wait", wanted.services)]).joined(separator: " && ")
+    // Nodes that a repair has stopped need their new settings first.
+    return try journal().isOpen && !stopped.isEmpty
+      ? refusal(ofOpenRepair: "\(reason), and a repair is open")
+      : refusal(.nodesNotReady, reason, next: "Run `\(line)`, and then this command again")
+  }
+
+  func refusal(ofOpenRepair reason: String) -> RepairError {
+    refusal(.repairOpen, reason, next: "Go on with `logtriage fix --apply`")
+  }
+
+  func refusalOfUnreadableJournal() -> RepairError {
+    let rename: String = Self.shellLine(["mv", journalPath, "\(journalPath).damaged"])
+    var next: String =
+      "Run this command as the user who began the repair. If the file is damaged, run `\(rename)`"
+    let aside: [String] = nodes.filter { (try? hasOldData($0)) == true }.services
+    if let first = aside.first {
+      next +=
+        ". Objects in \(Self.asideFolder) may then be missing: once the nodes are one cluster, "
+        + "copy them with `\(command("recover --yes", ["--to", first] + aside))`"
+    }
+    return refusal(
+      .journalUnreadable, "\(journalPath), the record of a repair, cannot be read", next: next)
+  }
+
+  func refusal(ofUnknown collection: String, in schema: [CollectionSchema]) -> RepairError {
+    let names: String = schema.prefix(20).map(\.name).joined(separator: ", ")
+    return refusal(
+      .unknownCollection, "the cluster has no collection \(collection)",
+      next: "Name one that it has (\(names)). If a collection has vanished, "
+        + "`\(command("verify --orphans"))` looks for its files")
+  }
+
+  /// Fails unless the other nodes hold a whole collection, so that one replica can be given up.
+  func requireCopy(of collection: CollectionSchema, on others: [RepairNode]) throws {
+    guard try agreedCount(collection, on: others) == nil else { return }
+    let (name, reason) = (collection.name, "no complete copy of \(collection.name) is known")
+    guard try others.allSatisfy({ try isReady($0) }) else {
+      throw try refusal(needing: others, "\(reason), because another node is not ready")
+    }
+    guard !collection.hasTenants else {
+      throw refusal(toRepair: name, readingFrom: others, "\(reason), because it has tenants")
+    }
+    let counts: [Int] = try others.compactMap { try count(CopyPartition(collection: name), on: $0) }
+    guard counts.count == others.count, counts.contains(where: { $0 > 0 }) else {
+      throw refusal(
+        toRepair: name, readingFrom: others, "\(reason), because other nodes count no objects")
+    }
+    let numbers: String = zip(others, counts).map { "\($0.service) \($1)" }.joined(separator: ", ")
+    throw refusal(
+      .countsDiffer, "\(reason), because the counts of the other nodes differ (\(numbers))",
+      next: "Stop the clients, and run `\(command("fill --yes"))`. When those nodes have "
+        + "caught up, run this command again")
+  }
+
+  /// The refusal for a collection that no step can mend where it lies.
+  func refusal(toRepair collection: String, readingFrom sources: [RepairNode], _ reason: String)
+    -> RepairError
+  {
+    let from: [String] = (sources.isEmpty ? nodes : sources).compactMap(\.base).flatMap {
+      ["--from", $0]
+    }
+    let words: String = Self.shellLine(from + ["--collection", collection, "--to", "NEW_URL"])
+    return refusal(
+      .noRepairInPlace, reason,
+      next: "Keep these nodes and their volumes. Start a new cluster, stop the clients, and "
+        + "run `logtriage cluster copy --yes \(words)`. What cannot be read has to come from "
+        + "a backup or an import")
+  }
+}

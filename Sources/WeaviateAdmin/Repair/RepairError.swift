@@ -1,0 +1,78 @@
+/// Why a repair command ends without success; `next` says what the user can do.
+package enum RepairError: Error, Equatable {
+  /// The command does not go on, because it would risk data or could not finish.
+  case refused(Refusal, String, next: String)
+  /// The command tried something that did not work.
+  case failed(String, next: String)
+  /// What the command would do if `--yes` were given.
+  case notConfirmed(String)
+  case interrupted
+
+  /// A failure of a node or of the engine whose cause the command does not know.
+  static func unexpected(_ reason: String) -> Self {
+    .failed(reason, next: "Run `logtriage` to see why, and then this command again")
+  }
+}
+
+/// The kinds of refusals; `.ci/refusals.py` fails unless a test follows the advice of each.
+package enum Refusal: String, Sendable {
+  // MARK: The stack
+  case remoteEngine = "remote-engine"
+  case noProject = "no-project"
+  case noNodes = "no-nodes"
+  case unknownNode = "unknown-node"
+  case noContainer = "no-container"
+  case portNotPublished = "port-not-published"
+  case keyRefused = "key-refused"
+  case nodesNotReady = "nodes-not-ready"
+
+  // MARK: Stopping and starting
+  case imageMissing = "image-missing"
+  case imageOlder = "image-older"
+  case portTaken = "port-taken"
+  case noFreePorts = "no-free-ports"
+  case onTmpfs = "on-tmpfs"
+  case onNoVolume = "on-no-volume"
+
+  // MARK: Joining a split cluster
+  case clusterSplit = "cluster-split"
+  case notNeeded = "not-needed"
+  case noRoom = "no-room"
+  case forgottenFolder = "forgotten-folder"
+  case keptNodesDiffer = "kept-nodes-differ"
+  case collectionInNoSchema = "collection-in-no-schema"
+  case collectionNotCopyable = "collection-not-copyable"
+  case nestedPropertyMissing = "nested-property-missing"
+  case noOldData = "no-old-data"
+  case otherSettings = "other-settings"
+
+  // MARK: An open repair
+  case journalUnreadable = "journal-unreadable"
+  case repairOpen = "repair-open"
+  case notSetAside = "not-set-aside"
+  case oldDataNotCopied = "old-data-not-copied"
+
+  // MARK: Archives
+  case noArchive = "no-archive"
+  case volumeInUse = "volume-in-use"
+  case targetOnNoVolume = "target-on-no-volume"
+
+  // MARK: Names and compose files
+  case noNodeName = "no-node-name"
+  case wrongName = "wrong-name"
+  case noFittingName = "no-fitting-name"
+  case noVoterVolume = "no-voter-volume"
+  case fileUnreadable = "file-unreadable"
+  case fileNotEditable = "file-not-editable"
+
+  // MARK: Shards and disks
+  case notASegment = "not-a-segment"
+  case unknownCollection = "unknown-collection"
+  case countsDiffer = "counts-differ"
+  case replicasDiffer = "replicas-differ"
+  case missedDeletes = "missed-deletes"
+  case noRepairInPlace = "no-repair-in-place"
+  case rebuildDisabled = "rebuild-disabled"
+  case diskFull = "disk-full"
+  case noDiskFull = "no-disk-full"
+}
