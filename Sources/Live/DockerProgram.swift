@@ -79,10 +79,11 @@ package struct DockerProgram: Sendable {
     }
   }
 
-  /// The last line that a failed program printed, apart from its pointer to `--help`.
+  /// The last line that a failed program printed, apart from closing lines without a reason.
   static func errorMessage(_ output: [UInt8], _ name: String) -> String {
     let text = String(decoding: output.suffix(2000), as: UTF8.self)
-    let line = text.split(separator: "\n").last { !$0.contains(" --help'") }.map(String.init) ?? ""
+    let lines = text.split(separator: "\n").filter { !$0.contains(" --help'") }
+    let line = lines.last { !$0.contains("failed to start containers") } ?? lines.last ?? ""
     return line.isEmpty ? "\(name) failed and said nothing" : "\(name): \(line.prefix(300))"
   }
 }

@@ -1,5 +1,5 @@
+@testable import Live
 import Foundation
-import Live
 import Testing
 
 /// What reaches the docker program, and what is taken as its response.
@@ -31,5 +31,13 @@ struct DockerProgramTests {
   ])
   func `It gets the variables that it needs, and no others`(name: String, isPassed: Bool) throws {
     #expect(try response("echo \"$\(name)\"", [name: "x"]) == (isPassed ? "x\n" : "\n"))
+  }
+
+  @Test(arguments: [
+    ("port is already allocated\nfailed to start containers: a1\n", "port is already allocated"),
+    ("failed to start containers: a1\n", "failed to start containers: a1"),
+  ])
+  func aFailedStartShowsItsReason(output: String, reason: String) {
+    #expect(DockerProgram.errorMessage(Array(output.utf8), "docker") == "docker: \(reason)")
   }
 }
