@@ -18,17 +18,23 @@ let alone: [LinkerSetting] = [
   .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))
 ]
 
+/// The name of the target in the folder `LAYER/NAME`.
+func name(of folder: String) -> String { String(folder.drop { $0 != "/" }.dropFirst()) }
+
 func module(
-  _ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil
+  _ folder: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil
 ) -> Target {
-  .target(name: name, dependencies: dependencies, resources: resources, swiftSettings: strict)
+  .target(
+    name: name(of: folder), dependencies: dependencies, path: "Sources/\(folder)",
+    resources: resources, swiftSettings: strict)
 }
 
 func tests(
-  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []
+  _ folder: String, _ dependencies: [Target.Dependency], exclude: [String] = []
 ) -> Target {
   .testTarget(
-    name: name, dependencies: dependencies + ["TestSupport"], exclude: exclude,
+    name: name(of: folder), dependencies: dependencies + ["TestSupport"],
+    path: "Tests/Unit/\(folder)", exclude: exclude,
     swiftSettings: checked)
 }
 
@@ -41,104 +47,104 @@ let package = Package(
     .library(name: "TriageKit", targets: ["TriageKit"]),
   ],
   targets: [
-    module("Platform"),
-    module("Basics"),
-    module("Redaction", ["Basics"]),
-    module("Findings", ["Basics", "Redaction"]),
-    module("LogStream", ["Basics", "Platform"]),
-    module("LogImport", ["Basics", "BuiltInPatterns", "LogStream", "Matching", "YAML"]),
-    module("EvidenceFiles", ["Basics", "LogImport", "LogStream", "Platform"]),
-    module("YAML", ["Basics", "JSON"]),
-    module("JSON"),
-    module("Matching", ["Basics", "LogStream"]),
-    module("Places", ["Basics", "Findings"]),
-    module("Health", ["Basics", "Findings"]),
-
+    module("Core/Basics"),
+    module("Core/Platform"),
+    module("Core/JSON"),
+    module("Core/YAML", ["Basics", "JSON"]),
+    module("Core/Redaction", ["Basics"]),
+    module("Core/Findings", ["Basics", "Redaction"]),
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
     .executableTarget(
-      name: "pattern-pack", dependencies: ["Platform", "YAML"], path: "Sources/PatternPack",
+      name: "pattern-pack", dependencies: ["Platform", "YAML"], path: "Sources/Core/PatternPack",
       swiftSettings: strict, linkerSettings: alone),
     .plugin(
       name: "PatternPackPlugin", capability: .buildTool(), dependencies: ["pattern-pack"],
-      path: "Sources/PatternPackPlugin"),
+      path: "Sources/Core/PatternPackPlugin"),
     .target(
       name: "BuiltInPatterns", dependencies: ["Basics", "YAML"],
+      path: "Sources/Core/BuiltInPatterns",
       // A link to the folder, so that the build looks again when a file comes or goes.
       exclude: ["Patterns"], swiftSettings: strict,
       plugins: ["PatternPackPlugin"]),
 
+    module("Logs/LogStream", ["Basics", "Platform"]),
+    module("Logs/Matching", ["Basics", "LogStream"]),
+    module("Logs/LogImport", ["Basics", "BuiltInPatterns", "LogStream", "Matching", "YAML"]),
+    module("Logs/EvidenceFiles", ["Basics", "LogImport", "LogStream", "Platform"]),
+    module("Logs/Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
     module(
-      "Rules",
+      "Logs/Rules",
       [
         "Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "Redaction",
         "YAML",
       ]),
+
+    module("Symptoms/Health", ["Basics", "Findings"]),
+    module("Symptoms/Places", ["Basics", "Findings"]),
     module(
-      "Failures",
+      "Symptoms/Failures",
       [
         "Basics", "BuiltInPatterns", "Findings", "Health", "LogStream", "Matching", "Places",
         "Platform", "Redaction", "Rules", "YAML",
       ]),
-    module("Templates", ["Basics", "Findings", "LogStream", "Redaction"]),
-    module("ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
-    module("ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
+
+    module("Stack/ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
+    module("Stack/ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
     module(
-      "StackModel",
+      "Stack/Docker",
+      ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
+    module(
+      "Stack/StackModel",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Redaction", "YAML"]),
     module(
-      "ComposeChecks",
+      "Stack/ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
-    module("Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
-    module(
-      "WeaviateAdmin", ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate"]),
-    module(
-      "Docker", ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
 
-    module("Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
-
-    module("Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
+    module("Causes/Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
     module(
-      "Remedies",
+      "Causes/Remedies",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
         "Docker", "Findings", "Health", "StackModel",
       ]),
-    module("ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
+
+    module("Report/ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
-      "Rendering",
+      "Report/Rendering",
       ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
     module(
-      "Analysis",
+      "Report/Analysis",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Places",
         "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
         "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
+
+    module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
     module(
-      "WeaviateTriage",
+      "Weaviate/WeaviateAdmin",
+      ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate"]),
+    module(
+      "Weaviate/WeaviateTriage",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "Findings", "JSON", "Rendering", "ReportModel", "StackModel", "Weaviate", "WeaviateAdmin",
         "BuiltInPatterns", "YAML",
       ]),
+
+    module("Engine/Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
     module(
-      "Collecting",
+      "Engine/Collecting",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Platform", "Redaction",
         "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
       ]),
     module(
-      "Fixing",
-      [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
-        "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
-      ]),
-    module(
-      "Monitoring",
+      "Engine/Monitoring",
       [
         "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Failures",
@@ -146,13 +152,20 @@ let package = Package(
         "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
-      "TriageKit",
+      "Engine/Fixing",
+      [
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
+        "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
+      ]),
+
+    module(
+      "Program/TriageKit",
       [
         "Analysis", "Basics", "Diagnosis", "Findings", "Platform", "Rendering", "ReportModel",
         "Rules", "WeaviateTriage",
       ]),
     module(
-      "TriageCLI",
+      "Program/TriageCLI",
       [
         "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
         "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
@@ -161,51 +174,53 @@ let package = Package(
         "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
-      name: "logtriage", dependencies: ["TriageCLI"], swiftSettings: strict, linkerSettings: alone),
+      name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",
+      swiftSettings: strict, linkerSettings: alone),
 
     .target(
       name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: checked),
-    tests("TriageKitTests", ["TriageKit"]),
-    tests("PlatformTests", ["Platform"]),
-    tests("BasicsTests", ["Basics"]),
-    tests("FindingsTests", ["Findings"]),
+    tests("Core/BasicsTests", ["Basics"]),
+    tests("Core/PlatformTests", ["Platform"]),
+    tests("Core/YAMLTests", ["Platform", "YAML"]),
+    tests("Core/FindingsTests", ["Findings"]),
     tests(
-      "LogStreamTests", ["BuiltInPatterns", "EvidenceFiles", "LogImport", "LogStream", "YAML"]),
-    tests("EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
-    tests("YAMLTests", ["Platform", "YAML"]),
-    tests("MatchingTests", ["LogStream", "Matching"]),
-    tests("RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
-    tests("TemplatesTests", ["Findings", "LogStream", "Templates"]),
+      "Logs/LogStreamTests", ["BuiltInPatterns", "EvidenceFiles", "LogImport", "LogStream", "YAML"]),
+    tests("Logs/MatchingTests", ["LogStream", "Matching"]),
+    tests("Logs/EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
+    tests("Logs/TemplatesTests", ["Findings", "LogStream", "Templates"]),
+    tests("Logs/RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
+    tests("Symptoms/HealthTests", ["Findings", "Health"]),
+    tests("Symptoms/PlacesTests", ["Findings", "Places"]),
+    tests("Symptoms/FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
     tests(
-      "ComposeTests",
+      "Stack/ComposeTests",
       [
         "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel",
         "WeaviateTriage", "YAML",
       ]),
-    tests("WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
-    tests("DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
-    tests("LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
-    tests("PlacesTests", ["Findings", "Places"]),
-    tests("HealthTests", ["Findings", "Health"]),
-    tests("FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
-    tests("DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
+    tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
+    tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
     tests(
-      "RemediesTests",
+      "Causes/RemediesTests",
       [
         "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
         "Remedies", "StackModel",
       ]),
     tests(
-      "FixTests",
+      "Report/ReportTests",
+      ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
+      exclude: ["Goldens", "Secrets"]),
+    tests("Weaviate/WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
+    tests("Engine/LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
+    tests(
+      "Engine/FixTests",
       [
         "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Fixing", "Monitoring",
         "Redaction", "TriageCLI", "WeaviateTriage",
       ]),
+    tests("Program/TriageKitTests", ["TriageKit"]),
     tests(
-      "ReportTests", ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
-      exclude: ["Goldens", "Secrets"]),
-    tests(
-      "TriageCLITests",
+      "Program/TriageCLITests",
       [
         "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
         "Findings", "Fixing", "JSON", "Live", "LogStream", "Monitoring", "Platform", "Redaction",

@@ -443,7 +443,7 @@ def main() -> int:
             failures += 1
             print(f"FAILED  {name}\n{traceback.format_exc(limit=-2)}", flush=True)
     print(f"{len(names) - failures} of {len(names)} cases follow a refusal and keep the data")
-    source = (ROOT / "Sources/WeaviateAdmin/Repair/RepairError.swift").read_text()
+    source = (ROOT / "Sources/Weaviate/WeaviateAdmin/Repair/RepairError.swift").read_text()
     kinds = set(re.findall(r'case \w+ = "([\w-]+)"', source))
     in_lab = set(re.findall(r'refusal\("([\w-]+)"', (ROOT / ".ci/cluster-lab").read_text()))
     unmatched = set() if sys.argv[2:] else kinds ^ (followed | in_lab)

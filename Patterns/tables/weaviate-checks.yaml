@@ -1,5 +1,5 @@
 # Checks of single settings of a Weaviate node: the findings compose/weaviate/ID. A check that calculates, or compares
-# nodes or services, is code in Sources/WeaviateTriage/Compose.
+# nodes or services, is code in Sources/Weaviate/WeaviateTriage/Compose.
 #
 # A row has an `id`, a `summary` for the list of checks, and `cases`. The first case that fits a node is reported:
 #   variable   the variable that the case is about; of a list, the first one that fits, or all with `each: true`
