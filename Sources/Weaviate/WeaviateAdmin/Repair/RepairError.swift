@@ -14,7 +14,7 @@ package enum RepairError: Error, Equatable {
   }
 }
 
-/// The kinds of refusals; `.ci/refusals.py` fails unless a test follows the advice of each.
+/// The kinds of refusals; `Tests/EndToEnd/cluster/refusals.py` fails unless a test follows the advice of each.
 package enum Refusal: String, Sendable {
   // MARK: The stack
   case remoteEngine = "remote-engine"

@@ -10,7 +10,7 @@ import Platform
 import ReportModel
 import Testing
 
-/// The parts of a followed pipe; `.ci/followed_pipe.py` runs it with a real engine.
+/// The parts of a followed pipe; `Tests/EndToEnd/engine/followed_pipe.py` runs it with a real engine.
 @Suite struct FollowedPipeTests {
   private static let written = """
     2026-01-02T10:00:00.000000001Z starting

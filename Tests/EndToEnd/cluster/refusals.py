@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Provokes the refusals of the cluster commands, follows their advice, and checks that all data is kept.
 
-usage: .ci/refusals.py LOGTRIAGE [CASE...]
+usage: Tests/EndToEnd/cluster/refusals.py LOGTRIAGE [CASE...]
 
-The engine and the nodes are those of .ci/standin_stack.py. Advice that needs real containers is followed
-by .ci/cluster-lab. A run of all cases fails if neither script follows a kind of `Refusal`.
+The engine and the nodes are those of Tests/EndToEnd/cluster/standin_stack.py. Advice that needs real containers is followed
+by Tests/EndToEnd/cluster/cluster-lab. A run of all cases fails if neither script follows a kind of `Refusal`.
 """
 
 import contextlib
@@ -20,7 +20,7 @@ from typing import Any
 import yaml
 from standin_stack import DATA, Stack
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[3]
 NODES = ["node1", "node2", "node3"]
 SEGMENT = "article/a/lsm/objects/1.db"
 REPAIR_SEGMENT = f"repair-shards --yes --segment {SEGMENT} node1"
@@ -445,7 +445,7 @@ def main() -> int:
     print(f"{len(names) - failures} of {len(names)} cases follow a refusal and keep the data")
     source = (ROOT / "Sources/Weaviate/WeaviateAdmin/Repair/RepairError.swift").read_text()
     kinds = set(re.findall(r'case \w+ = "([\w-]+)"', source))
-    in_lab = set(re.findall(r'refusal\("([\w-]+)"', (ROOT / ".ci/cluster-lab").read_text()))
+    in_lab = set(re.findall(r'refusal\("([\w-]+)"', (ROOT / "Tests/EndToEnd/cluster/cluster-lab").read_text()))
     unmatched = set() if sys.argv[2:] else kinds ^ (followed | in_lab)
     if unmatched:
         print("FAILED  these kinds lack a test, or do not exist:", *sorted(unmatched))

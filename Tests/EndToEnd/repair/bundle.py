@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Walks a support case on a real engine: collect, analyse elsewhere, run the script at home.
 
-usage: .ci/bundle.py LOGTRIAGE [PREFIX]
+usage: Tests/EndToEnd/repair/bundle.py LOGTRIAGE [PREFIX]
 
 Each stack starts well and is spoiled. Support has only the two bundles, and no engine. Its script
 must give back the bytes of the well file, and the client must work again. Needs the images that
-.ci/lab makes. PREFIX begins the names of the projects.
+Tests/EndToEnd/repair/lab makes. PREFIX begins the names of the projects.
 """
 
 import concurrent.futures
@@ -146,7 +146,7 @@ def passes(case: Case) -> bool:
 def main() -> int:
     ready = f"docker compose version && docker image inspect {IMAGE}"
     if subprocess.run(ready, shell=True, capture_output=True, check=False).returncode:
-        print("skipped  a bundle's way: no engine, compose or image of .ci/lab")
+        print("skipped  a bundle's way: no engine, compose or image of Tests/EndToEnd/repair/lab")
         return 0
     with concurrent.futures.ThreadPoolExecutor() as pool:
         return 0 if all(list(pool.map(passes, CASES))) else 1

@@ -1,4 +1,4 @@
-"""A stand-in for one Weaviate node that keeps its shards in folders; .ci/cluster-lab runs it in containers.
+"""A stand-in for one Weaviate node that keeps its shards in folders; Tests/EndToEnd/cluster/cluster-lab runs it in containers.
 
 It has the habits that repairs depend on, as real servers showed them: without RAFT_JOIN each node
 leads a cluster of its own but spreads shards over all nodes; a node stores a foreign shard only if it

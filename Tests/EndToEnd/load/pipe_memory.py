@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that a long followed pipe needs no more memory than a short one, give or take a tenth.
 
-usage: .ci/pipe_memory.py LOGTRIAGE [FEW MANY]     (1000000 and 10000000 lines)
+usage: Tests/EndToEnd/load/pipe_memory.py LOGTRIAGE [FEW MANY]     (1000000 and 10000000 lines)
 
 The output is a pseudo-terminal, so that answers are made while the lines arrive.
 """

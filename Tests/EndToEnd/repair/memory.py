@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Edits a stack that logtriage has seen work, on a real engine, and has the bad edit taken back.
 
-usage: .ci/memory.py LOGTRIAGE [PREFIX]
+usage: Tests/EndToEnd/repair/memory.py LOGTRIAGE [PREFIX]
 
 The program in the stack fails without saying why, so only the remembered files can explain it.
-Needs the images that .ci/lab makes. PREFIX begins the names of the projects.
+Needs the images that Tests/EndToEnd/repair/lab makes. PREFIX begins the names of the projects.
 """
 
 import concurrent.futures
@@ -140,7 +140,7 @@ def passes(case: Callable[[Stack], None]) -> bool:
 
 if __name__ == "__main__":
     if subprocess.run("docker image inspect logtriage-lab/redis:7", shell=True, capture_output=True, check=False).returncode:
-        print("skipped  good states: no engine, or .ci/lab has not made its images")
+        print("skipped  good states: no engine, or Tests/EndToEnd/repair/lab has not made its images")
         sys.exit(0)
     with concurrent.futures.ThreadPoolExecutor(3) as pool:
         results = list(pool.map(passes, [one_of_three, bad_together, stopped_database, concurrent_and_killed, watched]))

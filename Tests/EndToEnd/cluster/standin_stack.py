@@ -233,7 +233,7 @@ class Stack:
         if not self.stays_full and (self.enlarged or not self.tmpfs): self.full = ()
 
     def new_container(self, rest, options):
-        # This stack has no network in which a placeholder could hold an address; .ci/cluster-lab has one.
+        # This stack has no network in which a placeholder could hold an address; Tests/EndToEnd/cluster/cluster-lab has one.
         if "--label" in options: return {"status": 1}
         rest = options.get("--volumes-from", rest[:1]) + rest[1:]
         if any(word.startswith("cp -a /old/.") for word in rest):

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Follows `docker compose logs -f | logtriage` in a pseudo-terminal: fault, repair, Ctrl-C, ticket.
 
-usage: .ci/followed_pipe.py LOGTRIAGE [IMAGE]
+usage: Tests/EndToEnd/engine/followed_pipe.py LOGTRIAGE [IMAGE]
 
-IMAGE needs python3; the default is the one that .ci/lab makes. Without it the test is skipped.
+IMAGE needs python3; the default is the one that Tests/EndToEnd/repair/lab makes. Without it the test is skipped.
 """
 
 import contextlib

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Asks `logtriage mcp` about a real stack, with the protocol's official client.
 
-usage: .ci/assistant.py LOGTRIAGE [STACK [PREFIX]]
+usage: Tests/EndToEnd/engine/assistant.py LOGTRIAGE [STACK [PREFIX]]
 
 STACK is a working project with a service `redis`, its redis.conf, and REDIS_PASSWORD in .env. If it
 or its images are missing, such a project is made. Needs the package `mcp` of PyPI, openssl, and the
-images that .ci/lab makes. PREFIX is the name of the project.
+images that Tests/EndToEnd/repair/lab makes. PREFIX is the name of the project.
 """
 
 import asyncio
@@ -134,7 +134,7 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
 
 async def main() -> None:
     if not succeeds(f"openssl version && docker compose version && docker image inspect {IMAGE}"):
-        print("skipped  an assistant's calls: no engine, compose, openssl or image of .ci/lab")
+        print("skipped  an assistant's calls: no engine, compose, openssl or image of Tests/EndToEnd/repair/lab")
         return
     with tempfile.TemporaryDirectory() as root:
         os.environ["XDG_STATE_HOME"] = f"{root}/state"
