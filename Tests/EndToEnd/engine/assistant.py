@@ -4,8 +4,8 @@
 usage: Tests/EndToEnd/engine/assistant.py LOGTRIAGE [STACK [PREFIX]]
 
 STACK is a working project with a service `redis`, its redis.conf, and REDIS_PASSWORD in .env. If it
-or its images are missing, such a project is made. Needs the package `mcp` of PyPI, openssl, and the
-images that Tests/EndToEnd/repair/lab makes. PREFIX is the name of the project.
+or its images are missing, such a project is made. Needs the package `mcp` of PyPI and openssl.
+PREFIX is the name of the project.
 """
 
 import asyncio
@@ -18,6 +18,7 @@ import sys
 import tempfile
 import time
 
+from harness import require_images
 from mcp import Client, StdioServerParameters
 from mcp.types import TextContent
 
@@ -133,8 +134,9 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
 
 
 async def main() -> None:
-    if not succeeds(f"openssl version && docker compose version && docker image inspect {IMAGE}"):
-        print("skipped  an assistant's calls: no engine, compose, openssl or image of Tests/EndToEnd/repair/lab")
+    require_images()
+    if not succeeds("openssl version"):
+        print("skipped  an assistant's calls: openssl is not installed")
         return
     with tempfile.TemporaryDirectory() as root:
         os.environ["XDG_STATE_HOME"] = f"{root}/state"

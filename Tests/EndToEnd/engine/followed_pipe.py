@@ -3,7 +3,7 @@
 
 usage: Tests/EndToEnd/engine/followed_pipe.py LOGTRIAGE [IMAGE]
 
-IMAGE needs python3; the default is the one that Tests/EndToEnd/repair/lab makes. Without it the test is skipped.
+IMAGE needs python3; the default is the base image of the harness.
 """
 
 import contextlib
@@ -13,12 +13,13 @@ import pty
 import re
 import select
 import signal
-import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
+
+from harness import require_images, shell
 
 PATIENCE = 120
 PROJECT = f"pipetest{os.getpid()}"
@@ -95,12 +96,6 @@ def following(options: str = "") -> Iterator[Terminal]:
         os.close(terminal.device)
 
 
-def shell(line: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        line, shell=True, check=False, capture_output=True, text=True, stdin=subprocess.DEVNULL
-    )
-
-
 def start(image: str, port: int) -> None:
     Path("compose.yaml").write_text(COMPOSE.format(project=PROJECT, image=image, port=port))
     result = shell("docker compose up -d")
@@ -154,9 +149,7 @@ def walk(image: str) -> None:
 
 def main() -> None:
     image = (sys.argv[2:] or ["logtriage-lab/base:1"])[0]
-    if shell(f"docker compose version && docker image inspect {image}").returncode:
-        print("skipped: the followed pipe, since an engine, compose or the image is missing")
-        return
+    require_images()
     with tempfile.TemporaryDirectory(prefix="followed-pipe-") as folder:
         program = os.path.abspath(sys.argv[1])
         os.environ.update(LOGTRIAGE=program, NO_COLOR="1", XDG_STATE_HOME=f"{folder}/.state")

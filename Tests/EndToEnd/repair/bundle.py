@@ -4,12 +4,12 @@
 usage: Tests/EndToEnd/repair/bundle.py LOGTRIAGE [PREFIX]
 
 Each stack starts well and is spoiled. Support has only the two bundles, and no engine. Its script
-must give back the bytes of the well file, and the client must work again. Needs the images that
-Tests/EndToEnd/repair/lab makes. PREFIX begins the names of the projects.
+must give back the bytes of the well file, and the client must work again.
+PREFIX begins the names of the projects.
 """
 
-import concurrent.futures
 import dataclasses
+import functools
 import json
 import os
 import pathlib
@@ -18,6 +18,8 @@ import sys
 import tarfile
 import tempfile
 import time
+
+from harness import require_images, run_cases
 
 PROGRAM = pathlib.Path(sys.argv[1]).resolve()
 PREFIX = sys.argv[2] if len(sys.argv) > 2 else "logtriagebundle"
@@ -121,7 +123,7 @@ def walk(case: Case, home: Machine, support: Machine) -> None:
     home.run(WORKS, patience=60)
 
 
-def passes(case: Case) -> bool:
+def on_two_machines(case: Case) -> None:
     with tempfile.TemporaryDirectory() as name:
         root = pathlib.Path(name)
         (root / "logtriage").symlink_to(PROGRAM)
@@ -134,23 +136,11 @@ def passes(case: Case) -> bool:
         support.folder.mkdir()
         try:
             walk(case, home, support)
-        except AssertionError as error:
-            print(f"FAILED   bundle {case.name}: {error}", flush=True)
-            return False
         finally:
             home.run("docker compose down -v -t 0")
-    print(f"ok       bundle {case.name}", flush=True)
-    return True
-
-
-def main() -> int:
-    ready = f"docker compose version && docker image inspect {IMAGE}"
-    if subprocess.run(ready, shell=True, capture_output=True, check=False).returncode:
-        print("skipped  a bundle's way: no engine, compose or image of Tests/EndToEnd/repair/lab")
-        return 0
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        return 0 if all(list(pool.map(passes, CASES))) else 1
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    require_images()
+    cases = {case.name: functools.partial(on_two_machines, case) for case in CASES}
+    sys.exit(run_cases(cases, at_once=len(cases)))
