@@ -41,8 +41,12 @@ package struct Assessment: Equatable, Sendable {
   /// The remedy of a cause; two incidents with the same cause may each have their own.
   package func remedy(of cause: CauseScore) -> Remedy? {
     let own = remedies.filter { $0.cause == cause.id }
-    let position = causes.filter { $0.id == cause.id }.firstIndex(of: cause) ?? 0
-    return own.dropFirst(position).first ?? own.first
+    return own.first { $0.incident == cause.incident } ?? own.first
+  }
+
+  /// The cause that a remedy or one of its trials repairs.
+  package func cause(of remedy: Remedy) -> CauseScore? {
+    causes.first { $0.id == remedy.cause && $0.incident == remedy.incident }
   }
 }
 

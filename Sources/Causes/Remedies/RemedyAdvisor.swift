@@ -82,6 +82,8 @@ package struct RemedyAdvisor {
         }
         if let notice = result.notice { advice.notices.append(notice) }
       }
+      entry.remedy?.incident = cause.score.incident
+      if entry.remedy?.isClusterRepair == true { entry.remedy?.effect.raise(to: .movesData) }
       advice.entries.append(entry)
     }
     return advice

@@ -72,6 +72,7 @@ package struct RemedyPlanner {
         cause: cause.id, title: step.task,
         steps: [step] + activation.steps(for: reversal.files, rebuilt: nil))
       remedy.takenBack = reversal.places
+      (remedy.incident, remedy.effect) = (cause.incident, reversal.effect)
       attach(reversal.files, note: "", to: &remedy)
       decide(&remedy, reversal.files, for: cause)
       if reversal.isHidden {
@@ -107,6 +108,7 @@ package struct RemedyPlanner {
       step.kind = .edit
       remedy.title = proposal.action
       remedy.changes = proposal.changes
+      remedy.effect.raise(to: proposal.effect)
       let next =
         proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: proposal.rebuilt)
       remedy.steps = [step] + next
@@ -219,6 +221,7 @@ package struct RemedyPlanner {
     }
     remedy.isApplicable =
       isComplete && cause.confidence >= .likely && cause.group != .weaviate
+      && remedy.effect.kind != .irreversible
       && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }
   }
 

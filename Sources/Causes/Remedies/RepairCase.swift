@@ -76,6 +76,7 @@ struct Proposal {
   /// Compose settings that are placed after those edits.
   var changes: [SettingChange] = []
   var danger: String?
+  var effect: RemedyEffect.Kind = .corrects
   /// A manual step that activates the edit, instead of recreating or restarting containers.
   var activation: Remedy.Step?
   /// A service whose image has to be built again.

@@ -216,6 +216,7 @@ private final class ReportRedaction {
   private func redact(_ remedy: inout Remedy) {
     hide(&remedy.title)
     hide(&remedy.caution)
+    hide(&remedy.effect.summary)
     update(&remedy.obstacles) { hide(&$0.warning) }
     update(&remedy.steps) { step in
       hide(&step.task)

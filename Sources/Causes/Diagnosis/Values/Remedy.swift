@@ -86,6 +86,9 @@ package struct Remedy: Equatable, Sendable {
 
   /// The id of the cause that it removes.
   package var cause: String
+  /// The root of the incident that it ends; nil for a fault of which no service fails.
+  package var incident: String?
+  package var effect: RemedyEffect = RemedyEffect()
   package var title: String
   /// A warning about what the obvious repair would lose or break; nil if nothing.
   package var caution: String?

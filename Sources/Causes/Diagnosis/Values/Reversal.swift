@@ -6,8 +6,9 @@ package struct Reversal {
   package let files: [String: [UInt8]]
   /// Whether the lines hold a secret, so that no diff is printed.
   package let isHidden: Bool
+  package let effect: RemedyEffect
 
-  package init(places: [String], files: [String: [UInt8]], isHidden: Bool) {
-    (self.places, self.files, self.isHidden) = (places, files, isHidden)
+  package init(places: [String], files: [String: [UInt8]], isHidden: Bool, effect: RemedyEffect) {
+    (self.places, self.files, self.isHidden, self.effect) = (places, files, isHidden, effect)
   }
 }

@@ -47,6 +47,9 @@ package struct MemoryStore: Sendable {
     ["", "0"].contains(environment[offVariable] ?? "") ? MemoryStore(environment) : nil
   }
 
+  /// The file of ``OwnEdits``.
+  var ownEdits: String { folder + "/own-edits" }
+
   func path(of memory: ProjectMemory) -> String {
     let hash = FNV.hash("\(memory.project)\n\(memory.folder)\n\(engine)".utf8)
     return "\(folder)/\(String(hash, radix: 16)).json"

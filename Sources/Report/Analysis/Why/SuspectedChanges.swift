@@ -172,7 +172,7 @@ struct SuspectedChanges: CauseSource {
     }
     return Reversal(
       places: changes.map(\.shown.place), files: files,
-      isHidden: changes.contains(where: \.isHidden))
+      isHidden: changes.contains(where: \.isHidden), effect: RemedyEffect(.reverts))
   }
 }
 

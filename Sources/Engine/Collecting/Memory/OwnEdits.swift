@@ -1,0 +1,72 @@
+import Analysis
+import Basics
+package import Diagnosis
+import Findings
+import LogStream
+import Platform
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Hashes of the lines that repairs have written or removed, which are no changes of the user.
+package struct OwnEdits: Sendable {
+  private struct Entry: Codable {
+    let line: UInt64
+    let time: Timestamp
+  }
+
+  private let folder: String
+  private let file: String?
+  private let entries: [Entry]
+
+  private static let maxEntries = 2000
+  private static let maxBytes = 1 << 20
+
+  /// Reads the edits in a project's folder; a missing or damaged list is empty.
+  init(in folder: String, environment: [String: String]) {
+    self.folder = FolderProject.resolved(folder)
+    file = MemoryStore.active(environment)?.ownEdits
+    let bytes = file.flatMap { try? DescriptorSource(path: $0).bytes(limit: Self.maxBytes) }
+    entries = (try? JSONDecoder().decode([Entry].self, from: Data(bytes ?? []))) ?? []
+  }
+
+  /// Notes the edits of a repair, but not those of a rollback, which writes the user's text.
+  ///
+  /// A repair does not depend on the list, so a failure to write it is not reported.
+  package static func record(
+    _ files: [Remedy.EditedFile], in folder: String, environment: [String: String]
+  ) {
+    let known = OwnEdits(in: folder, environment: environment)
+    guard let path = known.file, let store = MemoryStore.active(environment) else { return }
+    let hashes = files.flatMap { file in
+      LineChange.all(from: file.before, to: file.after).flatMap { change in
+        known.hashes(of: change.lines.joined(separator: [0x0A]), in: file.path, isAdded: true)
+      }
+        + LineChange.all(from: file.after, to: file.before).flatMap { change in
+          known.hashes(of: change.lines.joined(separator: [0x0A]), in: file.path, isAdded: false)
+        }
+    }
+    let entries = known.entries + hashes.map { Entry(line: $0, time: .systemTime) }
+    guard let data = try? JSONEncoder().encode(Array(entries.suffix(maxEntries))) else { return }
+    try? FileSystem.makeFolders(store.folder)
+    try? NewFile.write(Array(data), to: path, isPrivate: true)
+  }
+
+  /// Whether repairs after a time have made the whole of a change.
+  func contains(_ undo: Difference.Undo, in path: String, since start: Timestamp?) -> Bool {
+    let own = Set(entries.filter { $0.time >= start ?? $0.time }.map(\.line))
+    return own.isSuperset(
+      of: hashes(of: undo.present.utf8, in: path, isAdded: true)
+        + hashes(of: undo.former.utf8, in: path, isAdded: false))
+  }
+
+  private func hashes(of text: some Sequence<UInt8>, in path: String, isAdded: Bool) -> [UInt64] {
+    let place = path.hasPrefix("/") ? path : "\(folder)/\(path)"
+    return Array(text).split(separator: 0x0A).map {
+      FNV.hash(Array("\(place)\n\(isAdded)\n".utf8) + $0)
+    }
+  }
+}
