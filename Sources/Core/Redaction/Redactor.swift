@@ -129,6 +129,19 @@ package struct Redactor: Sendable {
     return Self.merged(matches(in: bytes, within: scalars) + earlier).map(\.range)
   }
 
+  /// The passwords, keys and tokens of a text; names and addresses are hidden too, but open nothing.
+  package func credentials(in text: String) -> Set<String> {
+    let found = matches(in: Array(text.utf8), within: nil).filter {
+      ![.email, .user, .address].contains($0.kind)
+    }
+    return Set(found.map { String(decoding: $0.secret, as: UTF8.self) })
+  }
+
+  /// Whether a word looks like a key, whatever its setting is called.
+  package static func mayBeKey(_ word: String) -> Bool {
+    SecretValues.mayBeKey(ArraySlice(word.utf8))
+  }
+
   /// Whether the text has a secret, or a placeholder for one.
   package func holdsSecret(_ text: String) -> Bool { !hiddenRanges(in: Array(text.utf8)).isEmpty }
 

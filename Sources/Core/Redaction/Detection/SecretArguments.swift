@@ -35,8 +35,9 @@ extension SecretScanner {
       return span((mark + 1)..<stop, .password)
     }
     guard bytes.at(start).isLetter, start == dash + 2 || end - start > 4,
-      let hint = SecretNames.hint(of: bytes[start..<end]), hint.isCertain,
-      let span = optionValue(after: end, kind: hint.kind)
+      let hint = SecretNames.hint(of: bytes[start..<end]),
+      let span = optionValue(after: end, kind: hint.kind),
+      hint.isCertain || SecretValues.mayBeKey(bytes[span.range])
     else { return nil }
     // In `-pmypassword shop` the word itself is the password.
     let isOption = start == dash + 2 || !bytes.has("p", at: start) || bytes.has("pass", at: start)

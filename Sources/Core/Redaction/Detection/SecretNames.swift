@@ -163,7 +163,7 @@ package enum SecretNames {
     "secret": .secret, "secrets": .secret, "credential": .secret, "credentials": .secret,
     "passwort": .password, "kennwort": .password, "senha": .password, "pswd": .password,
     "passw": .password, "pword": .password, "mnemonic": .secret,
-    "masterkey": .apiKey, "creds": .secret, "cred": .secret, "psk": .password,
+    "masterkey": .apiKey, "creds": .secret, "cred": .secret, "psk": .password, "pepper": .secret,
     "salt": .secret, "token": .token, "jwt": .jwt, "apikey": .apiKey, "apikeys": .apiKey,
     "authorization": .token, "cookie": .cookie, "signature": .token,
     "privatekey": .privateKey, "accountkey": .azureKey, "sharedaccesskey": .azureKey,
@@ -173,10 +173,10 @@ package enum SecretNames {
   /// Keywords that also precede harmless values: `KEYSTORE_PIN=47896374`, but `PIN=GPIO17`.
   private static let ambiguous: [String: SecretKind] = [
     "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
-    "pepper": .secret, "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
+    "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
     "sessionid": .cookie, "jsessionid": .cookie, "phpsessid": .cookie, "sessid": .cookie,
     "sid": .cookie, "passcode": .password, "tokens": .token, "preshared": .secret,
-    "community": .password, "appid": .apiKey,
+    "community": .password, "appid": .apiKey, "license": .apiKey, "licence": .apiKey,
   ]
 
   /// Keywords that also count at the end of a word, as in `PGPASSWORD`.

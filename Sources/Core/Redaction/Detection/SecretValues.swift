@@ -103,6 +103,13 @@ enum SecretValues {
     return changes(in: value) * 4 >= value.count
   }
 
+  /// Whether a value has the form of a key, also of one that a person made up: `Gr8Walnut5521`.
+  static func mayBeKey(_ value: ArraySlice<UInt8>) -> Bool {
+    guard value.count >= 12, value.first?.isAlphanumeric == true, !value.contains(UInt8(ascii: "."))
+    else { return false }
+    return looksLikeKey(value) || isUUID(value) || isStrong(value)
+  }
+
   /// Whether a value is random enough to count as a secret even in prose: `Falcon05fKHt`, but not
   /// `maple87`.
   static func isStrong(_ value: ArraySlice<UInt8>) -> Bool {
