@@ -26,14 +26,25 @@ extension EngineRecords {
   /// Whether a container may still open more ports.
   ///
   /// Brokers and databases open their cluster ports, such as `4369/tcp`, long before the one for
-  /// clients.
+  /// clients. A server that loads a model or its data opens the port of its command last.
   private static func isStarting(_ container: ContainerInspection, _ check: ContainerCheck) -> Bool
   {
     let uptime = check.uptimeSeconds ?? 0
     let open = Set((check.listeners ?? []).map(\.port))
     let exposed = Set(container.exposedPorts.compactMap(tcpPort))
     let isPartlyOpen = !exposed.isDisjoint(with: open) && !exposed.isSubset(of: open)
-    return container.state.health?.status == "starting" || uptime < (isPartlyOpen ? 120 : 5)
+    let awaitsOwnPort = toldPort(of: container).map { !open.contains($0) } ?? false
+    let startSeconds = awaitsOwnPort ? 3600 : isPartlyOpen ? 120 : 5
+    return container.state.health?.status == "starting" || uptime < startSeconds
+  }
+
+  /// The port on which a container's command tells it to listen.
+  private static func toldPort(of container: ContainerInspection) -> Int? {
+    let words = container.command.flatMap { $0.split { " =".contains($0) } }
+    let option = zip(words, words.dropFirst()).first {
+      ["--port", "--http-port", "--bind", "--listen"].contains($0.0)
+    }
+    return option?.1.split(separator: ":").last.flatMap { Int($0) }
   }
 
   private static func tcpPort(_ text: String) -> Int? {
@@ -78,8 +89,7 @@ extension EngineRecords {
     else { return nil }
     let hidden = ports.intersection(sockets.map(\.port))
     // A server that is told to use this port has not opened it yet; its other ports are for peers.
-    let told = zip(container.command, container.command.dropFirst()).first { $0.0 == "--port" }
-    if hidden.isEmpty, let port = told.flatMap({ Int($0.1) }), ports.contains(port) { return nil }
+    if hidden.isEmpty, let port = Self.toldPort(of: container), ports.contains(port) { return nil }
     let wrong = (hidden.isEmpty ? ports : hidden).sorted().map(String.init)
     return checkFinding(
       hidden.isEmpty ? "published-port-closed" : "published-port-on-loopback",

@@ -117,6 +117,12 @@ struct AddressMismatches {
       seen.listeners != nil
         || !server.certainPorts.contains(requested) && !isSet(requested, in: server)
     else { return nil }
+    // A server that is set up for this port has not opened it yet, and its client is right.
+    if let known = ListeningPorts(server), known.main == requested,
+      known.isSure || known.isComplete && logged.isEmpty
+    {
+      return nil
+    }
     let wrong = connection.port ?? connection.host
     let right = publishedTarget(in: server) ?? rightPort(of: server, among: listening)
     let ports = right.map { [$0] } ?? listening.sorted()
