@@ -4,8 +4,8 @@ import Redaction
 
 /// The earlier texts of the files in a git checkout.
 ///
-/// Only `cat-file` and `rev-list` run. They start no filter, hook, pager or diff program, whatever
-/// the repository configures, and no protocol is allowed by which they could fetch an object.
+/// Only `cat-file`, `ls-tree`, `check-attr` and `rev-list` run. They start no filter, hook, pager or
+/// diff program, whatever the repository configures, and no protocol is allowed for a fetch.
 final class GitHistory {
   private let folder: ProjectFolder
   private let environment: [String: String]
@@ -20,15 +20,16 @@ final class GitHistory {
     let above = (0...parts.count).map { "/" + parts.prefix($0).joined(separator: "/") }
     guard above.contains(where: { FileSystem.kind(of: $0 + "/.git") != nil }) else { return nil }
     self.folder = folder
-    self.environment = environment.filter { ["PATH", "HOME"].contains($0.key) }.merging([
-      "GIT_ALLOW_PROTOCOL": "none", "GIT_NO_LAZY_FETCH": "1", "GIT_TERMINAL_PROMPT": "0",
-      "GIT_OPTIONAL_LOCKS": "0", "GIT_LITERAL_PATHSPECS": "1",
-    ]) { $1 }
+    self.environment = environment.filter { ["PATH", "HOME", "XDG_CONFIG_HOME"].contains($0.key) }
+      .merging([
+        "GIT_ALLOW_PROTOCOL": "none", "GIT_NO_LAZY_FETCH": "1", "GIT_TERMINAL_PROMPT": "0",
+        "GIT_OPTIONAL_LOCKS": "0", "GIT_LITERAL_PATHSPECS": "1",
+      ]) { $1 }
   }
 
   /// The committed text of an edited file, or else the one before its last commit, if it has one.
   ///
-  /// Nil for a file that git does not track.
+  /// Nil for a file that git does not track, or does not store as its text.
   func former(_ name: String) -> PresentService.Former? {
     if let former = known[name] { return former }
     guard known.count < Self.maxFiles, !SecretFiles.isSecret(name) else { return nil }
@@ -38,10 +39,14 @@ final class GitHistory {
   }
 
   private func read(_ name: String) -> PresentService.Former? {
-    guard let now = folder.bytes(of: name, limit: Self.maxBytes) else { return nil }
+    guard let now = folder.bytes(of: name, limit: Self.maxBytes), !isConverted(name) else {
+      return nil
+    }
     func text(at revision: String) -> String? {
+      // The blob of a link is its target; the mode of a regular file begins with 100.
+      guard git("ls-tree", revision, "--", name)?.hasPrefix("100") == true else { return nil }
       // A checkout may have other line ends than the repository.
-      git("cat-file", "blob", "\(revision):./\(name)")?.replacing(
+      return git("cat-file", "blob", "\(revision):./\(name)")?.replacing(
         "\n", with: now.contains(0x0D) ? "\r\n" : "\n")
     }
     guard let head = text(at: "HEAD") else { return nil }
@@ -50,6 +55,14 @@ final class GitHistory {
       commit.allSatisfy(\.isHexDigit), let old = text(at: commit + "^")
     else { return (head, nil) }
     return (old, String(commit.prefix(7)))
+  }
+
+  /// Whether git may store another form of a file, as it does with git-crypt and LFS.
+  private func isConverted(_ name: String) -> Bool {
+    let answer = git("check-attr", "filter", "ident", "working-tree-encoding", "--", name)
+    return answer?.split(separator: "\n").contains {
+      !$0.hasSuffix(": unspecified") && !$0.hasSuffix(": unset")
+    } ?? true
   }
 
   private func git(_ arguments: String...) -> String? {
