@@ -23,6 +23,15 @@
   match:
     - 'trying to mount a directory onto a file'
     - 'error mounting{}not a directory'
+- id: start-mount-not-shared
+  title: A folder that it mounts is not shared with the engine's virtual machine
+  match:
+    - 'Mounts denied'
+    - 'mounts denied'
+- id: start-mount-stale
+  title: Docker Desktop has lost a file that it mounts from WSL
+  match:
+    - 'docker-desktop-bind-mounts{}no such file or directory'
 - id: start-bind-source-missing
   title: The folder or file that it mounts does not exist on the host
   match:

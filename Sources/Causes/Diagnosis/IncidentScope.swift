@@ -114,6 +114,8 @@ struct IncidentScope {
   private func isRefusalOfRoot(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
     guard let root = incident.flatMap({ base.health.services[$0.root] })?.status,
       cause.failureClass?.isAboutClient == true,
+      // A client that did not find its server is not the one that was turned away.
+      base.decisive[root.name]?.failureClass != .nameNotResolved,
       evidence.contains(where: { $0.role == .state && $0.service == root.name })
     else { return false }
     return evidence.contains { $0.kind == .log && root.dependsOn.contains($0.service ?? "") }

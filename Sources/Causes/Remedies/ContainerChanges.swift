@@ -23,7 +23,7 @@ package struct ContainerChanges {
     "__pycache__", ".cache", ".npm", "node_modules",
   ]
   private static let disposableEndings = [
-    ".pid", ".pyc", ".class", "_jsp.java", ".sock", ".lock", "/autosave.json",
+    ".pid", ".pyc", ".class", "_jsp.java", ".sock", ".lock", "/autosave.json", "/orbstack-root.crt",
   ]
 
   /// The endings of settings and code, which start scripts generate.
@@ -81,7 +81,8 @@ package struct ContainerChanges {
     let parts = path.split(separator: "/")
     // Kafka and RocksDB name their data `000003.log`.
     let isTextLog = path.hasSuffix(".log") && parts.last?.first?.isNumber == false
-    return isTextLog || disposablePaths.contains(where: path.isWithin)
+    // Podman lists the folder of `/etc/mtab`, and not that link itself.
+    return isTextLog || path == "/etc" || disposablePaths.contains(where: path.isWithin)
       || disposablePrefixes.contains(where: path.hasPrefix)
       || !disposableFolders.isDisjoint(with: parts)
       || disposableEndings.contains(where: path.hasSuffix)

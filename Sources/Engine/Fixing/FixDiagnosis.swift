@@ -129,6 +129,7 @@ package struct FixDiagnosis {
   /// What to decide about the obstacles to a remedy, and the command that goes on; empty without any.
   package func wayOn(toRemedy index: Int, by command: String) -> [String] {
     let kinds = obstacles(toRemedy: index).map(\.kind).distinct()
+    if kinds.contains(.site) { return [Remedy.Obstacle.Kind.site.decision + "."] }
     let options = Set(accepted.union(kinds).map(\.option)).subtracting([""]).sorted()
     let line = (["To go on:", command] + options).joined(separator: " ")
     return kinds.isEmpty ? [] : kinds.map { $0.decision + "." } + [line]
@@ -190,7 +191,7 @@ extension Remedy.Obstacle.Kind {
     switch self {
     case .otherChanges, .olderImage: "--with-other-changes"
     case .unsavedData: "--discard-unsaved"
-    case .unsetVariable: ""
+    case .unsetVariable, .site: ""
     }
   }
 
@@ -201,6 +202,7 @@ extension Remedy.Obstacle.Kind {
     case .olderImage: "Keep the newer image, or back up its data"
     case .unsavedData: "Move that data to a volume, or decide that the service can do without it"
     case .unsetVariable: "Set that variable as it was at the start"
+    case .site: "Carry out the steps by hand, as the warning says"
     }
   }
 }

@@ -46,6 +46,11 @@ package struct ProjectSite {
     return resolvedPath.hasPrefix(folder + "/") ? resolvedPath : nil
   }
 
+  /// A call as the user would type it; nil if a word is unsafe.
+  package func line(_ call: [String]) -> String? {
+    ContainerOperation.line(of: call, client: program.isPodman ? "podman" : "docker")
+  }
+
   /// Runs `docker` with the variables of the user's shell, which compose reads.
   package func run(_ arguments: [String]) -> DockerProgram.Result {
     run(arguments, seconds: Self.commandSeconds)
@@ -75,8 +80,9 @@ package struct ProjectSite {
   package func refusal(of operations: [ContainerOperation]) -> String? {
     let used = Set(operations.compactMap(\.invocation))
     for invocation in used.isEmpty ? [self.invocation] : used {
-      let result = run(
-        ["compose"] + (invocation.options(isAbsolute: true) ?? []) + ["config", "--quiet"])
+      // Early releases of podman-compose lack `config`; each verb reads the files first.
+      let check = [invocation.program == .podman ? "ps" : "config", "--quiet"]
+      let result = run([invocation.verb] + (invocation.options(isAbsolute: true) ?? []) + check)
       if result.status != 0 { return result.lastLine }
     }
     return nil

@@ -13,13 +13,15 @@ extension DockerProgram {
 
   /// Runs the program with any arguments, which unlike a `DockerInvocation` may change containers.
   ///
-  /// The environment is passed whole, since compose reads variables from it.
+  /// The environment is passed whole, since compose reads variables from it. Arguments that begin
+  /// with `podman-compose` run that program, since Podman before 4.7 has no verb for it.
   package func run(
     _ arguments: [String], environment: [String: String], seconds: Double, limit: Int = 16 << 20,
     joinsErrors: Bool = true
   ) -> Result {
     let job = ProcessBatch.Job(
-      [name] + arguments, errors: joinsErrors ? .joined : .discarded, timeout: seconds,
+      (arguments.first == "podman-compose" ? [] : [name]) + arguments,
+      errors: joinsErrors ? .joined : .discarded, timeout: seconds,
       maxOutputBytes: limit)
     let result = ProcessBatch(environment: environment).run(job)
     return Result(status: result.status, output: result.output)

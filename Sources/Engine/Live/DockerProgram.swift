@@ -1,6 +1,6 @@
 import Platform
 
-/// The engine's client program: `docker`, or the one in LOGTRIAGE_DOCKER, such as `podman`.
+/// The engine's client program: the one in LOGTRIAGE_DOCKER, else `docker`, else `podman`.
 package struct DockerProgram: Sendable {
   /// A failed invocation.
   package struct Failure: Error, Equatable, Sendable {
@@ -9,9 +9,15 @@ package struct DockerProgram: Sendable {
     package init(reason: String) {
       self.reason = reason
     }
+
+    /// Whether the user has no permission to use the engine's socket.
+    package var isDenied: Bool { reason.contains(DockerProgram.denial) }
   }
 
+  private static let denial = "you have no permission to use the engine's socket"
+
   package let name: String
+  package var isPodman: Bool { name.split(separator: "/").last?.contains("podman") == true }
   /// The variables that an invocation gets.
   let environment: [String: String]
 
@@ -24,7 +30,12 @@ package struct DockerProgram: Sendable {
   private static let inheritedPrefixes = ["DOCKER_", "CONTAINER_", "CONTAINERS_", "XDG_"]
 
   package init(environment: [String: String]) {
-    name = environment["LOGTRIAGE_DOCKER"].flatMap { $0.isEmpty ? nil : $0 } ?? "docker"
+    let folders = environment["PATH"]?.split(separator: ":") ?? []
+    let installed = ["docker", "podman"].first { name in
+      folders.contains { FileSystem.isExecutable("\($0)/\(name)") }
+    }
+    name =
+      environment["LOGTRIAGE_DOCKER"].flatMap { $0.isEmpty ? nil : $0 } ?? installed ?? "docker"
     self.environment = environment.filter { name, _ in
       Self.inherited.contains(name) || Self.inheritedPrefixes.contains(where: name.hasPrefix)
     }
@@ -84,6 +95,10 @@ package struct DockerProgram: Sendable {
     let text = String(decoding: output.suffix(2000), as: UTF8.self)
     let lines = text.split(separator: "\n").filter { !$0.contains(" --help'") }
     let line = lines.last { !$0.contains("failed to start containers") } ?? lines.last ?? ""
+    if line.contains("permission denied while trying to connect") {
+      return
+        "\(name): permission denied: \(denial); join the group docker and log in again, or use sudo"
+    }
     return line.isEmpty ? "\(name) failed and said nothing" : "\(name): \(line.prefix(300))"
   }
 }

@@ -18,7 +18,7 @@ package enum EngineLocation: Equatable, Sendable {
   /// Reads the settings in the order of `docker`: DOCKER_HOST, DOCKER_CONTEXT, `config.json`.
   package init(environment: [String: String]) {
     let settings = environment.filter { !$0.value.isEmpty }
-    let isPodman = settings["LOGTRIAGE_DOCKER"]?.contains("podman") == true
+    let isPodman = DockerProgram(environment: environment).isPodman
     let docker = Self.dockerAddress(settings).map { Self(address: $0, environment) } ?? .unknown
     let podman =
       settings["CONTAINER_CONNECTION"] != nil
@@ -94,21 +94,43 @@ package enum EngineLocation: Equatable, Sendable {
     enum CodingKeys: String, CodingKey { case host = "Host" }
   }
 
+  /// What tells the engine in use from the user's others in stored state; empty for the default one.
+  package static func identity(_ environment: [String: String]) -> String {
+    let settings = environment.filter { !$0.value.isEmpty }
+    let podman = settings["CONTAINER_CONNECTION"] ?? settings["CONTAINER_HOST"] ?? ""
+    if DockerProgram(environment: environment).isPodman { return podman }
+    if let named = settings["DOCKER_HOST"] ?? settings["DOCKER_CONTEXT"] { return named }
+    // Docker Desktop selects its own context, for the engine behind the default socket.
+    let name = context(settings)
+    return ["", "default", "desktop-linux"].contains(name) ? podman : name
+  }
+
+  /// Whether `docker` connects to a port; one of this machine may be a tunnel to another.
+  package static func usesNetwork(_ environment: [String: String]) -> Bool {
+    let address = dockerAddress(environment.filter { !$0.value.isEmpty }) ?? ""
+    return !["unix:", "npipe:", "fd:"].contains(where: address.hasPrefix)
+  }
+
+  private static func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
+    FileManager.default.contents(atPath: path).flatMap { try? JSONDecoder().decode(type, from: $0) }
+  }
+
+  private static func folder(_ settings: [String: String]) -> String {
+    let home = settings["HOME"] ?? FileManager.default.homeDirectoryForCurrentUser.path()
+    return settings["DOCKER_CONFIG"] ?? "\(home)/.docker"
+  }
+
+  private static func context(_ settings: [String: String]) -> String {
+    settings["DOCKER_CONTEXT"]
+      ?? read("\(folder(settings))/config.json", as: Configuration.self)?.currentContext ?? ""
+  }
+
   /// The engine's address, such as `tcp://build.test:2376`; nil for a context that is not stored.
   private static func dockerAddress(_ settings: [String: String]) -> String? {
-    func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
-      FileManager.default.contents(atPath: path).flatMap {
-        try? JSONDecoder().decode(type, from: $0)
-      }
-    }
     if let address = settings["DOCKER_HOST"] { return address }
-    let home = settings["HOME"] ?? FileManager.default.homeDirectoryForCurrentUser.path()
-    let folder = settings["DOCKER_CONFIG"] ?? "\(home)/.docker"
-    let name =
-      settings["DOCKER_CONTEXT"]
-      ?? read("\(folder)/config.json", as: Configuration.self)?.currentContext ?? ""
+    let name = context(settings)
     guard !name.isEmpty, name != "default" else { return "unix://" }
-    let contexts = "\(folder)/contexts/meta"
+    let contexts = "\(folder(settings))/contexts/meta"
     return ((try? FileManager.default.contentsOfDirectory(atPath: contexts)) ?? [])
       .compactMap { read("\(contexts)/\($0)/meta.json", as: Context.self) }
       .first { $0.name == name }?.endpoints["docker"]?.host

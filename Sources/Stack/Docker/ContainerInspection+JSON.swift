@@ -69,6 +69,9 @@ extension ContainerInspection {
     if state.status == "stopped" { state.status = "exited" }
     limits = ContainerLimits(json: host)
     mounts = json["Mounts"].elements.map(ContainerMount.init(json:))
+    for (index, mount) in mounts.enumerated() where mount.type == "bind" {
+      mounts[index].source = HostPath.source(of: mount, labels: labels)
+    }
     tmpfsPaths = host["Tmpfs"].members.keys.sorted()
     imageLayers = (json["GraphDriver"]["Data"]["LowerDir"].text ?? "").split(separator: ":")
       .map(String.init)

@@ -11,6 +11,9 @@ package struct ContainerMount: Hashable, Sendable {
 
   /// The key that detects a shared mount: the volume's name, or else the host path.
   package var identity: String { name ?? source }
+
+  /// Whether it is a volume whose name the engine made up.
+  package var isAnonymous: Bool { identity.count == 64 && identity.allSatisfy(\.isHexDigit) }
 }
 
 /// A network that a container is attached to.

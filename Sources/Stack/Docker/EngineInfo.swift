@@ -9,8 +9,11 @@ package struct EngineInfo: Equatable, Sendable {
   package var version: String?
   /// The folder with images, containers and volumes.
   package var dataFolder: String?
-  /// Whether the engine runs in the virtual machine of Docker Desktop.
-  package var isDesktop: Bool
+  /// The product in whose virtual machine the engine runs; nil if none is recognised.
+  package var virtualMachine: VirtualMachine?
+  package var isPodman: Bool
+  /// The memory of the engine's machine.
+  package var memoryBytes: Int?
   package var isRootless: Bool
   /// The engine's clock in RFC 3339; Podman does not give it.
   package var systemTime: String?
@@ -22,9 +25,22 @@ package struct EngineInfo: Equatable, Sendable {
     version = json["ServerVersion"].text.flatMap { $0.isEmpty ? nil : $0 }
     systemTime = json["SystemTime"].text.flatMap { Timestamp(rfc3339: $0) == nil ? nil : $0 }
     dataFolder = json["DockerRootDir"].text ?? json["store"]["graphRoot"].text
-    isDesktop = json["OperatingSystem"].text?.contains("Docker Desktop") == true
+    let (system, name) = (json["OperatingSystem"].text ?? "", hostName ?? "")
+    virtualMachine =
+      [.desktop, .orbStack].first { system.contains($0.rawValue) }
+      ?? (name == "colima" || name.hasPrefix("colima-") ? .colima : nil)
+    isPodman = !json["host"].members.isEmpty
+    memoryBytes = json["MemTotal"].integer ?? json["host"]["memTotal"].integer
     isRootless =
       json["SecurityOptions"].texts.contains("name=rootless")
       || json["host"]["security"]["rootless"].flag
   }
+}
+
+/// A product that runs the engine in a virtual machine on the user's computer.
+package enum VirtualMachine: String, Codable, Sendable {
+  case desktop = "Docker Desktop"
+  case orbStack = "OrbStack"
+  case colima = "Colima"
+  case other = "the engine"
 }

@@ -110,7 +110,7 @@ package struct ListedContainer: Equatable, Sendable {
     let labels = json["Labels"]
     service = json["Service"].text ?? Self.label("service", in: labels) ?? ""
     project = json["Project"].text ?? Self.label("project", in: labels)
-    folder = Self.label("project.working_dir", in: labels)
+    folder = Self.label("project.working_dir", in: labels).map(HostPath.ofWindows)
     ports = json["Ports"].text ?? ""
     isOneOff = Self.isOneOff(name) || Self.label("hook", in: labels) != nil
     text = json["Status"].text ?? json["State"].text ?? ""

@@ -6,6 +6,8 @@ import YAML
 package enum StartFailure: String, Sendable {
   case portTaken = "start-port-taken"
   case mountNotDirectory = "start-mount-not-directory"
+  case mountNotShared = "start-mount-not-shared"
+  case mountStale = "start-mount-stale"
   case bindSourceMissing = "start-bind-source-missing"
   case commandMissing = "start-command-missing"
   case entrypointMissing = "start-entrypoint-missing"

@@ -7,11 +7,12 @@ package import Findings
 ///
 /// It is filled once, and checks, diagnosis and remedies all ask it.
 package struct Stack {
-  /// Empty where there is no compose file.
+  /// At a site without files, that of `DescribedProject`; else empty without a compose file.
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
   package let services: [ComposeService]
   package let files: InputFiles
+  package let site: Site
   /// The services that others wait to complete.
   package let awaitedToEnd: Set<String>
   /// All pairs of values that must agree and do not.
@@ -39,11 +40,13 @@ package struct Stack {
   ///   - logged: The findings of the logs, which have the "listening on" lines.
   ///   - loggedServices: The services that have a log.
   ///   - builds: The builds of the services' images, by service.
+  ///   - site: Where the stack runs.
   package init(
     _ written: ComposeProject?, files: InputFiles = InputFiles(),
     engine: EngineRecords = EngineRecords(), logged: [Finding] = [], loggedServices: [String] = [],
-    builds: [String: ImageBuild] = [:]
+    builds: [String: ImageBuild] = [:], site: Site = Site()
   ) {
+    self.site = site
     let project = written ?? ComposeProject { _ in nil }
     (self.project, self.files, self.engine) = (project, files, engine)
     let directory = ServiceDirectory(project, engine, logged: logged)
@@ -160,7 +163,8 @@ package struct Stack {
 
   /// Whether a host name may resolve outside the project: by `extra_hosts` or an external network.
   package func mayResolve(_ host: String, _ client: ComposeService) -> Bool {
-    client.extraHosts.contains { $0.name == host } || client.externalLinks.contains(host)
+    if host == "host.docker.internal", site.virtualMachine != nil { return true }
+    return client.extraHosts.contains { $0.name == host } || client.externalLinks.contains(host)
       || client.networks.contains { isExternalNetwork($0.name) }
       || client.networkMode.map { $0.value != .bridge } ?? false
   }

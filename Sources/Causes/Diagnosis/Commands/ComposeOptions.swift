@@ -1,6 +1,9 @@
 package import StackModel
 
 extension ComposeInvocation {
+  /// The first word of a call: a verb of `docker`, or a program of its own.
+  package var verb: String { program == .podman ? "podman-compose" : "compose" }
+
   /// The options between `docker compose` and its verb; nil if a value is unsafe in a command.
   ///
   /// The files are always named, since compose would add an override file that it finds.
@@ -25,11 +28,13 @@ extension ComposeInvocation {
 }
 
 extension Deployment {
-  /// The arguments before a compose subcommand for the whole project; empty if one is unsafe.
+  /// The arguments before a compose subcommand for the whole project; empty if one is unsafe,
+  /// and at a site without files.
   package var compose: [String] { compose(for: nil) }
 
   /// The same for one service.
   package func compose(for service: DeployedService?) -> [String] {
-    invocation(of: service).options().map { ["docker", "compose"] + $0 } ?? []
+    guard site.hasFiles else { return [] }
+    return invocation(of: service).options().map { ["docker", "compose"] + $0 } ?? []
   }
 }

@@ -42,6 +42,8 @@ package struct ContainerOperation: Equatable, Sendable {
   package var service: DeployedService
   /// Nil for a container that compose did not make.
   package var invocation: ComposeInvocation?
+  /// The engine's program in its printed command.
+  package var client: String = "docker"
 
   /// Whether the service's containers are replaced.
   package var recreates: Bool {
@@ -75,6 +77,6 @@ extension Deployment {
   {
     ContainerOperation(
       action: action, service: service,
-      invocation: service.isComposed ? invocation(of: service) : nil)
+      invocation: service.isComposed ? invocation(of: service) : nil, client: site.client)
   }
 }

@@ -70,6 +70,8 @@ package struct Remedy: Equatable, Sendable {
       case unsavedData
       /// A new container could not start, since a secret comes from a variable that is not set.
       case unsetVariable
+      /// The steps cannot be carried out safely from here, or with this deployer.
+      case site
     }
 
     package var kind: Kind

@@ -18,6 +18,7 @@ extension ContainerOperation {
     var calls: [Call] = []
     for operation in operations {
       guard let call = operation.call(isAbsolute: isAbsolute) else { return nil }
+      calls += operation.removal(isAbsolute: isAbsolute)
       if let last = calls.indices.last, calls[last].words == call.words {
         calls[last].targets = (calls[last].targets + call.targets).distinct()
       } else {
@@ -29,30 +30,53 @@ extension ContainerOperation {
 
   /// The shell text for some operations, run in the project folder; nil if one lacks a name.
   package static func command(of operations: [ContainerOperation]) -> String? {
-    let lines =
-      calls(of: operations)?.map { ShellWord.line(["docker"] + $0) }
-      ?? operations.map {
-        $0.script ?? calls(of: [$0]).flatMap { ShellWord.line(["docker"] + $0[0]) }
-      }
+    func text(_ operations: [ContainerOperation]) -> [String?]? {
+      calls(of: operations)?.map { line(of: $0, client: operations.first?.client ?? "docker") }
+    }
+    let lines: [String?] =
+      text(operations) ?? operations.flatMap { $0.script.map { [$0] } ?? text([$0]) ?? [nil] }
     let known = lines.compactMap { $0 }
     return known.isEmpty || known.count < lines.count ? nil : known.joined(separator: "\n")
   }
 
+  /// One call as shell text; nil if a word is unsafe.
+  package static func line(of call: [String], client: String) -> String? {
+    ShellWord.line((call.first == "podman-compose" ? [] : [client]) + call)
+  }
+
+  /// The calls that remove the old container for podman-compose, after a build if one is wanted.
+  ///
+  /// Its `up` keeps a changed container, and `--force-recreate` replaces the dependencies too.
+  private func removal(isAbsolute: Bool) -> [Call] {
+    guard case .recreate(let image, _) = action, let invocation, invocation.program == .podman,
+      let options = invocation.options(isAbsolute: isAbsolute),
+      let container = service.container, ShellWord.isSafe(container)
+    else { return [] }
+    let build = Call(words: [invocation.verb] + options + ["build"], targets: [service.service])
+    return (image == .built ? [build] : [])
+      + [Call(words: ["rm", "--force", "--ignore"], targets: [container])]
+  }
+
   private func call(isAbsolute: Bool) -> Call? {
+    // podman-compose ends with status 0 when Podman fails, so it only creates containers.
+    let isDirect =
+      invocation?.program == .podman && service.container != nil && !recreates && action != .create
+    let invocation = isDirect ? nil : self.invocation
     let name = invocation == nil ? service.container : service.service
     let prefix =
-      invocation.map { $0.options(isAbsolute: isAbsolute).map { ["compose"] + $0 } } ?? []
+      invocation.map { own in own.options(isAbsolute: isAbsolute).map { [own.verb] + $0 } } ?? []
     guard let name, ShellWord.isSafe(name), let prefix else { return nil }
     switch action {
     case .recreate(let image, let isForced):
       guard let invocation else { return nil }
       let options =
-        (isForced ? ["--force-recreate"] : []) + invocation.options(for: image, [service])
+        (isForced && invocation.program != .podman ? ["--force-recreate"] : [])
+        + invocation.options(for: image, [service])
       let words =
         prefix + ["up", "-d", "--no-deps"] + options + invocation.scaleOptions(of: [name])
       // Compose adds a provider's variables only if the command names the provider too.
       return Call(words: words, targets: [name] + service.providers.filter(ShellWord.isSafe))
-    case .start where service.finishedJobs.isEmpty:
+    case .start where service.finishedJobs.isEmpty || isDirect:
       return Call(words: prefix + ["start"], targets: [name])
     case .create, .start:
       guard let invocation else { return nil }

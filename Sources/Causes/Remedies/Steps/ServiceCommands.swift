@@ -1,3 +1,4 @@
+import Docker
 import StackModel
 import Diagnosis
 
@@ -42,6 +43,11 @@ struct ServiceCommands {
 
   // MARK: The container
 
+  /// podman-compose prints its calls, with all variables, and hides their exit status.
+  private var usesCompose: Bool {
+    service.isComposed && (service.container == nil || stack.site.deployer != .podmanCompose)
+  }
+
   /// The container's name, or a substitution that prints its id if only the compose file is known.
   var container: String? {
     if service.container == nil, service.isComposed {
@@ -64,13 +70,13 @@ struct ServiceCommands {
   }
 
   private func verb(_ verb: String, _ options: String...) -> String? {
-    if service.isComposed { return compose([verb] + options + [service.service]) }
+    if usesCompose { return compose([verb] + options + [service.service]) }
     return service.container.flatMap { command(["docker", verb] + options + [$0]) }
   }
 
   /// An `exec` command with these arguments.
   func exec(_ words: [String]) -> String? {
-    if service.isComposed {
+    if usesCompose {
       return compose(["exec", "-T", service.service] + words)
     }
     return service.container.flatMap { command(["docker", "exec", "-i", $0] + words) }
@@ -78,11 +84,16 @@ struct ServiceCommands {
 
   /// A program in a new container with the same volumes: it works while the service does not.
   private func run(_ program: String, _ user: [String]) -> String? {
-    if service.isComposed {
+    if usesCompose {
       return compose(service.composeRun + user + ["--entrypoint", program, service.service])
     }
     guard let container, let program = ShellWord.quoted(program), let image else { return nil }
-    let start = ["docker", "run", "--rm", "-i"] + user + ["--volumes-from", container]
+    // A check of a configuration resolves the names of its peers.
+    let network = service.inspection?.networks.first.flatMap { ShellWord.quoted($0.name) }
+    let start =
+      ["docker", "run", "--rm", "-i"] + user + (network.map { ["--network", $0] } ?? []) + [
+        "--volumes-from", container,
+      ]
     return (start + ["--entrypoint", program, image]).joined(separator: " ")
   }
 

@@ -144,7 +144,8 @@ package struct StepWriter {
       change.value.map { "set \(change.service).\(change.path) to \($0)" }
         ?? "take out \(change.service).\(change.path)"
     }.joined(separator: ", ")
-    return "\(action): \(list) in \(stack.composeFile ?? "the compose file")"
+    let place = stack.site.hasFiles ? stack.composeFile : stack.site.settingsPlace
+    return "\(action): \(list) in \(place ?? "the compose file")"
   }
 
   // MARK: Unknown placeholders

@@ -1,5 +1,6 @@
 import Basics
 package import Findings
+import Live
 import LogStream
 import Platform
 
@@ -39,7 +40,7 @@ package struct MemoryStore: Sendable {
   package init?(_ environment: [String: String]) {
     guard let state = StateFolder.path(environment) else { return nil }
     folder = state + "/good"
-    engine = environment["DOCKER_HOST"] ?? environment["DOCKER_CONTEXT"] ?? ""
+    engine = EngineLocation.identity(environment)
   }
 
   /// The store for an analysis; nil if it is switched off.

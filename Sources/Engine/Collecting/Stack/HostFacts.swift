@@ -32,7 +32,7 @@ struct HostFacts: Encodable {
   static func read(
     of engine: EngineInfo, at location: EngineLocation, ownName: String = Machine.hostName
   ) -> HostFacts? {
-    guard Machine.runsContainers, location == .local, !engine.isDesktop,
+    guard Machine.runsContainers, location == .local, engine.virtualMachine == nil,
       (engine.hostName ?? ownName) == ownName
     else { return nil }
     var disks: [String: Disk] = [:]

@@ -41,7 +41,7 @@ struct NodeRoutes {
       let address = container.networks.flatMap(\.addresses).first(where: { !$0.contains(":") })
     else { return nil }
     let info = info()
-    return info.isDesktop || info.isRootless ? nil : address
+    return [.desktop, .colima].contains(info.virtualMachine) || info.isRootless ? nil : address
   }
 }
 

@@ -49,9 +49,10 @@ struct EngineImages {
 
   static func bareID(_ id: Substring) -> String { String(id.trimmingPrefix("sha256:")) }
 
-  /// The name of an image with its tag, and without Docker Hub's prefixes.
+  /// The name of an image with its tag, and without the prefixes of Docker Hub and Podman.
   static func fullName(_ image: Substring) -> String {
-    let name = image.trimmingPrefix("docker.io/").trimmingPrefix("library/")
+    let name = image.trimmingPrefix("localhost/").trimmingPrefix("docker.io/").trimmingPrefix(
+      "library/")
     return String(name.lastPathPart?.contains(":") == true ? name : name + ":latest")
   }
 }

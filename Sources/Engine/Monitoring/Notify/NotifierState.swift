@@ -23,7 +23,7 @@ struct NotifierState: Codable, Equatable {
   /// The file of the watches with these containers and this command; nil without a home folder.
   static func path(_ options: WatchOptions, _ environment: [String: String]) -> String? {
     let words =
-      [options.notifyCommand, options.choice.project, environment["DOCKER_HOST"]]
+      [options.notifyCommand, options.choice.project, EngineLocation.identity(environment)]
       .map { $0 ?? "" } + options.choice.labels + options.names
     let name = String(FNV.hash(words.joined(separator: "\n").utf8), radix: 16)
     return StateFolder.path(environment).map { "\($0)/notified/\(name).json" }

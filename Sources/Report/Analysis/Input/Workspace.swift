@@ -123,6 +123,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var portHolders: [String: Holder] = [:]
   package var nameHolders: [String: Holder] = [:]
   package var difference: Difference?
+  /// Nil in a bundle of an earlier version.
+  package var site: Site?
 
   package init(folder: String) { self.folder = folder }
 

@@ -1,4 +1,5 @@
 import Basics
+import Docker
 
 /// How compose made a container: the options that select the same project configuration again.
 ///
@@ -38,7 +39,7 @@ package struct ComposeInvocation: Hashable, Sendable {
     let key = "com.docker.compose.project"
     guard let name = labels[key] else { return nil }
     project = name
-    let folder = labels[key + ".working_dir"] ?? ""
+    let folder = HostPath.ofWindows(labels[key + ".working_dir"] ?? "")
     self.folder = folder
     files = Self.paths(labels[key + ".config_files"], in: folder)
     let variables = Self.paths(labels[key + ".environment_file"], in: folder)
@@ -59,7 +60,7 @@ package struct ComposeInvocation: Hashable, Sendable {
     let paths =
       list.hasPrefix("/")
       ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
-      : list.split(separator: ",").map { String($0.trimmingPrefix("./")) }
+      : list.split(separator: ",").map { HostPath.ofWindows(String($0.trimmingPrefix("./"))) }
     return paths.map { folder.isEmpty ? $0 : String($0.trimmingPrefix(folder + "/")) }
   }
 

@@ -1,6 +1,7 @@
 /// All services of a stack, also those that only a log shows, and how compose started them.
 package struct Deployment: Equatable, Sendable {
   package var services: [DeployedService] = []
+  package var site: Site = Site()
   /// The main compose file; nil where none was there.
   package var composeFile: String?
   /// The name of the compose project, where labels or the compose file give it.

@@ -14,7 +14,8 @@ extension Stack {
   private func storage(of name: String) -> ServiceStorage {
     let container = inspections.first { $0.service == name }
     return ServiceStorage(
-      service(named: name), container, check: checks.first { $0.container == container?.name })
+      site.hasFiles ? service(named: name) : nil, container,
+      check: checks.first { $0.container == container?.name })
   }
 
   /// Describes services by the compose file, then by inspect, then by their logs and API.
@@ -24,7 +25,9 @@ extension Stack {
     of services: [ServiceIdentity], unnamedLogs: Set<String>, _ findings: FindingSet
   ) -> Deployment {
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
-    let written = Dictionary(project.services.map { ($0.name, $0) }) { first, _ in first }
+    let written = Dictionary((site.hasFiles ? project.services : []).map { ($0.name, $0) }) {
+      first, _ in first
+    }
     // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(Product.family(ofImage:)))
@@ -45,6 +48,8 @@ extension Stack {
         service.mounts = service.mounts.map(storage.described)
         let user = written[name]?.user?.value ?? containers[name]?.user ?? ""
         service.user = user.isEmpty ? storage.defaultUser(ofProduct: service.product) : user
+        // Without its files, compose would fail, or take those of the current folder.
+        if !site.hasFiles { service.isComposed = false }
         service.isNamed = !unnamedLogs.contains(name)
         service.keepsDataInMemory =
           written[name].map(project.keepsDataInMemory) ?? false
@@ -58,6 +63,7 @@ extension Stack {
         (service.node, service.endpoint) = (identity.node, identity.endpoint)
         return service
       })
+    stack.site = site
     stack.composeFile =
       written.isEmpty ? nil : project.mainFiles.first.map { $0.lastPathPart ?? $0 }
     let labels = ProjectLabels(inspections.filter { !$0.service.contains("/") })

@@ -52,7 +52,11 @@ struct LoginMismatches {
         note: "\(server.name) has another password")
       result.corrections = [SettingMismatch.Correction(wrong, like: right, isInURL: wrong.isInURL)]
     } else {
-      guard !mayHold(right.text) else { return nil }
+      // The container may have it from a shell, or from an env file that was not read.
+      let isGiven = stack.observation(of: client.name).environment?.contains {
+        $0.value == right.text && client[environment: $0.key]?.unsetVariables.isEmpty == false
+      }
+      guard !mayHold(right.text), isGiven != true else { return nil }
       result = mismatch(
         .password, connection.host, server,
         statement: "\(connection.host.settingName) has no password",

@@ -30,6 +30,7 @@ package struct RunningMismatch: Sendable {
   package static let editedID: String = "compose/container-not-recreated"
 
   static func all(in stack: Stack, builds: [String: ImageBuild]) -> [RunningMismatch] {
+    guard stack.site.hasFiles else { return [] }
     let project = stack.project
     // A file that could not be included may have the service.
     let isWhole = !project.services.isEmpty && project.warnings.allSatisfy { $0.kind != .reference }

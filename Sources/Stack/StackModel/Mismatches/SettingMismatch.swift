@@ -90,6 +90,8 @@ package struct SettingMismatch: Sendable {
     result.product = server.flatMap(stack.service(named:))?.product?.family
     func limit(to certainty: Certainty) { result.certainty = min(result.certainty, certainty) }
     if [.file(isSurelyRead: false), .unwritten].contains(setting.source) { limit(to: .doubtful) }
+    // A container does not tell the user's variables from unused defaults of its image.
+    if !stack.site.hasFiles { limit(to: .possible) }
     if stack.isShared(setting) { limit(to: .likely) }
     if let running = stack.observation(of: setting.service).environment,
       setting.source == .variable, running[setting.name] != setting.text
@@ -151,6 +153,7 @@ extension SettingValue {
   func place(seenFrom other: SettingValue) -> String {
     let origin = setting.origin
     guard origin.line > 0 else { return setting.name }
+    if origin.file == DescribedProject.source { return "\(setting.name) of \(setting.service)" }
     return "\(setting.name), "
       + (origin.file == other.setting.origin.file
         ? "line \(origin.line)" : "\(origin.file.lastPathPart ?? ""):\(origin.line)")

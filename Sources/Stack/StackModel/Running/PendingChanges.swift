@@ -44,7 +44,9 @@ package struct PendingChanges: Sendable {
 
   private func image(_ written: ComposeService) -> [Change] {
     func fullName(_ image: String) -> String {
-      let name = String(image.trimmingPrefix("docker.io/").trimmingPrefix("library/"))
+      // Podman puts `localhost/` before the name of an image that no registry gave.
+      let name = String(
+        image.trimmingPrefix("localhost/").trimmingPrefix("docker.io/").trimmingPrefix("library/"))
       return name.lastPathPart?.contains(":") == true ? name : name + ":latest"
     }
     guard let image = written.image, !container.image.isEmpty,
@@ -54,7 +56,9 @@ package struct PendingChanges: Sendable {
   }
 
   private func downgrade(to image: String) -> String? {
-    let change = ImageChange(from: container.image, to: image)
+    let change = ImageChange(
+      from: String(container.image.trimmingPrefix("localhost/")),
+      to: String(image.trimmingPrefix("localhost/")))
     let hasData = container.mounts.contains { $0.isWritable && $0.type != "tmpfs" }
     guard change != .other, hasData else { return nil }
     return "\(image) \(change == .older ? "is" : "may be") older than \(container.image), and may "
@@ -121,8 +125,7 @@ package struct PendingChanges: Sendable {
     // Compose mounts these too, at paths that the service need not spell out.
     let hasOthers = ["secrets", "configs", "volumes_from"].contains { written.node[$0] != nil }
     return (hasOthers ? [] : container.mounts).filter { mount in
-      let isAnonymous = mount.identity.count == 64 && mount.identity.allSatisfy(\.isHexDigit)
-      return mount.type != "tmpfs" && !isAnonymous
+      mount.type != "tmpfs" && !mount.isAnonymous
         && written.mount(holding: mount.destination) == nil
     }.map { Change("volumes.\($0.destination)", old: $0.identity, new: nil) }
   }
@@ -158,6 +161,8 @@ extension ContainerMount {
     guard let written else { return type == "volume" }
     switch kind {
     case .volume: return type == "volume" && ("_" + identity).hasSuffix("_" + written)
+    // Without its label, Docker Desktop gives only a hash of a source in WSL.
+    case .bind where source.contains("/docker-desktop-bind-mounts/"): return true
     case .bind: return type == "bind" && identity.hasSuffix(written.drop { $0 == "." || $0 == "~" })
     case .tmpfs, .npipe, .cluster, .image, .anonymous: return true
     }
