@@ -94,9 +94,12 @@ struct FaultSelection {
 
   private func fault(of cause: CauseScore, in incident: Incident?) -> Fault {
     let supporting = cause.supporting.compactMap { groups[$0] }.map { group in
-      // Each service has its own line in a finding that marks one.
+      // Each service has its own line in a finding that marks one, or that is a mismatch.
       var group = group
-      let own = group.findings.filter { $0.service == cause.service && $0.values["marked"] != nil }
+      let isMismatch = cause.mismatch != nil && group.kind == .compose
+      let own = group.findings.filter {
+        $0.service == cause.service && (isMismatch || $0.values["marked"] != nil)
+      }
       if !own.isEmpty { group.findings = own }
       return group
     }

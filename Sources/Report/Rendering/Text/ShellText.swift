@@ -31,7 +31,7 @@ enum ShellText {
   ]
 
   private static let programs: Set<String> = [
-    "logtriage", "docker", "docker-compose", "podman", "curl", "wget",
+    "logtriage", "docker", "docker-compose", "podman", "podman-compose", "lsof", "curl", "wget",
     "grep", "ls", "df", "du", "stat", "psql", "pg_isready", "redis-cli", "mysql", "mariadb", "nc",
     "ss", "ip", "ping", "dig", "getent", "nslookup", "openssl", "chown", "chmod",
     "sudo", "dmesg", "journalctl", "jq", "sh", "bash", "etcdctl", "rabbitmqctl", "nginx",
