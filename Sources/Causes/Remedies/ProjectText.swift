@@ -59,7 +59,7 @@ package struct ProjectText {
   }
 
   /// The line on which a setting is written.
-  func line(at origin: SettingOrigin) -> SettingLine? {
+  package func line(at origin: SettingOrigin) -> SettingLine? {
     lines(of: origin.file).first { $0.number == origin.line }
   }
 

@@ -19,6 +19,12 @@ struct Hit {
     !Self.joins(after, by: "_-./") && !Self.joins(before.reversed(), by: "_-./")
   }
 
+  /// Whether it is the folder of the path that the line has.
+  var isFolderOfPath: Bool {
+    let rest = after.prefix { $0.isAlphanumeric(or: "_-./") }
+    return rest.lastIndex(of: UInt8(ascii: "/")) == 0 && !Self.joins(before.reversed(), by: "_-./")
+  }
+
   /// Whether it is in the first name of its line, which in most syntaxes is the key.
   var isKey: Bool {
     before.drop { !$0.isAlphanumeric }.allSatisfy { $0.isAlphanumeric(or: "_-.") }
@@ -55,6 +61,9 @@ struct Hit {
 
 extension SearchedSettings.Line {
   var location: String { "\(file):\(number)" }
+
+  /// Whether its file lists users with their passwords.
+  var isOfAccounts: Bool { ["users", "passwd"].contains(where: file.hasSuffix) }
 
   /// The word at a 1-based column, unless the line has it twice.
   func word(at column: Int) -> String? {

@@ -42,7 +42,7 @@ extension PlaceSearch {
     guard complaint.isOfLogin else { return [] }
     let entries = terms.flatMap { index.hits(of: $0.text) }.filter { hit in
       hit.line.owner != .other && hit.line.text.hasPrefix(hit.text + ":")
-        && ["users", "passwd"].contains(where: hit.line.file.hasSuffix)
+        && hit.line.isOfAccounts
     }
     if entries.count == 1, let hit = entries.first {
       var place = hit.line.place(hit.text, "the login is checked against this line")
@@ -100,7 +100,8 @@ extension PlaceSearch {
 
   /// The mount that holds a path of the error, or that puts a missing file elsewhere.
   func ofMount(_ complaint: Complaint, _ terms: [Term]) -> [Place] {
-    for term in terms where term.isPath {
+    // `/etc/a.conf:7` is a position in a file that is there.
+    for term in terms where term.isPath && !term.text.contains(":") {
       let path = term.text
       let isMissing =
         complaint.failureClass == .fileMissing

@@ -55,7 +55,7 @@ extension PlaceSearch {
     let inFile = found.filter { $0.hit.line.file == file }
     let here = inFile.filter { $0.hit.line.number == position.line && $0.weight > 0 }
     let nearby = inFile.filter {
-      $0.term.blame != nil && $0.term.weight > 3
+      ($0.term.blame != nil || $0.term.isPath) && $0.term.weight > 3
         && abs($0.hit.line.number - position.line) <= Self.maxDistance
     }
     let blamed = here.first { $0.term.blame != nil } ?? (nearby.count == 1 ? nearby.first : nil)

@@ -48,7 +48,29 @@ extension PlaceSearch {
       else { return nil }
       return wrong.line.place(wrong.text, "perhaps a typing error for \(right.text)", isWrong: true)
     }
-    return found.distinct(by: \.location).count == 1 ? found.first : nil
+    return found.distinct(by: \.location).count == 1 ? found.first : strayWord
+  }
+
+  /// The only word of the stack that stands once, and is another with a letter doubled or lost.
+  private var strayWord: Place? {
+    let counts = index.wordCounts
+    let pairs = counts.flatMap { word, count in
+      word.indices.dropFirst().dropLast().compactMap { position -> [ArraySlice<UInt8>]? in
+        let shorter = word[..<position] + word[(position + 1)...]
+        guard let other = counts[shorter], shorter.count > 2 else { return nil }
+        let isDoubled = word[position] == word[position - 1] || word[position] == word[position + 1]
+        if isDoubled, count == 1 { return [word, shorter] }
+        // Short words differ by one letter too often: `host` and `hot`.
+        return other == 1 && word.count > (count > 1 ? 4 : 6) ? [shorter, word] : nil
+      }
+    }.distinct()
+    guard pairs.count == 1, case let words = pairs[0].map({ String(decoding: $0, as: UTF8.self) }),
+      let hit = index.hits(of: words[0]).first(where: { !$0.line.isComment }),
+      !hit.isInSecret, !hit.line.isOfAccounts
+    else { return nil }
+    // The other spelling may be part of a password, so only its place is named.
+    let other = index.hits(of: words[1]).first { !$0.line.isComment }
+    return other.map { hit.line.place(hit.text, "spelt differently in \($0.line.location)") }
   }
 
   /// Corrects a word that the program or the rest of the stack spells otherwise.

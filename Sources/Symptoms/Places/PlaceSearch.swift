@@ -36,6 +36,7 @@ package struct PlaceSearch {
       { ofUnsetVariable(complaint, own + (complaint.isFatal ? around : [])) },
       { ofLogin(complaint, own) },
       { ofWords(own.filter { $0.blame != nil }, besides: own + blamed, .service, complaint) },
+      { ofOtherService(complaint, own) },
       { ofMissingName(complaint, own) },
       { ofWords(own, besides: own, .service, complaint) },
       { ofMount(complaint, own + (complaint.isOfFiles ? around : [])) },
@@ -98,6 +99,22 @@ package struct PlaceSearch {
     return best.map { $0.hit.line.place($0.hit.text, "the error names this") }
   }
 
+  /// The one value of another service that the error quotes, as a server quotes its clients.
+  private func ofOtherService(_ complaint: Complaint, _ terms: [Term]) -> [Place] {
+    for term in terms where term.isQuoted && !term.isPath && !term.isOffered {
+      let hits = index.hits(of: term.text).filter { !$0.line.isComment && $0.isWholeName }
+      guard hits.count == 1, let hit = hits.first, hit.line.owner != .service,
+        hit.text == term.text, !hit.isKey, !hit.isInSecret, !hit.line.isOfAccounts
+      else { continue }
+      let place = hit.line.place(hit.text, "the error names this")
+      let found = respelled(place, hit, offered: [])
+      // A refused user may be right, and only its password wrong.
+      if term.blame != nil { return found }
+      if complaint.isOfLogin, found != [place] { return [place] }
+    }
+    return []
+  }
+
   /// Where a term stands, or else the first of its pieces that stands anywhere.
   func matches(of term: Term, _ owner: SearchedSettings.Owner, _ complaint: Complaint) -> [Match] {
     // A message about a file's content names the file, and the line that names it too is right.
@@ -113,7 +130,8 @@ package struct PlaceSearch {
       let hits = index.hits(of: word).filter { hit in
         hit.line.owner == owner && !hit.line.isComment && !mounts.contains(hit.line.location)
           && !named.contains { hit.line.text.contains($0) }
-          && (term.isPath ? hit.isWholePath : hit.endsName)
+          && (term.isPath
+            ? hit.isWholePath || word == term.text && hit.isFolderOfPath : hit.endsName)
           && (!word.hasPrefix("/") || hit.line.text.contains(word))
           && (!hit.isInSecret || hit.followsURLMark)
       }
@@ -161,7 +179,8 @@ package struct PlaceSearch {
     let definitions = settings.variables.filter { hit.isKey && $0.use.location == place.location }
       .compactMap { $0.definition?.place($0.name, "its value is set here") }
     let isSuspect =
-      hit.line.owner == .service && (blame != nil || complaint.failureClass == .nameNotResolved)
+      hit.line.owner == .service
+      && (blame != nil || [.nameNotResolved, .fileMissing].contains(complaint.failureClass))
     return (isSuspect ? respelled(place, hit, offered: terms.filter(\.isOffered)) : [place])
       + definitions
   }

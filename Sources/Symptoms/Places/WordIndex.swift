@@ -21,6 +21,7 @@ struct WordIndex {
 
   /// A longer line is data.
   private static let maxLineBytes = 2000
+  private static let maxWordBytes = 32
   /// A word with so many hits is common, and their exact number does not matter.
   private static let maxHits = 64
 
@@ -50,6 +51,17 @@ struct WordIndex {
     guard !bytes.isEmpty else { return }
     let start = letters.count - bytes.count
     parts.append(Part(line: line, bytes: bytes, start: start))
+  }
+
+  /// How often each word of letters stands outside of comments.
+  var wordCounts: [ArraySlice<UInt8>: Int] {
+    let isComment = lines.map(\.isComment)
+    return parts.reduce(into: [:]) { counts, part in
+      let word = letters[part.start..<part.start + part.bytes.count]
+      guard !isComment[part.line], word.count <= Self.maxWordBytes, word.allSatisfy(\.isLetter)
+      else { return }
+      counts[word, default: 0] += 1
+    }
   }
 
   func hits(of word: String) -> [Hit] { hits(word.letters, isExact: true) }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeChecks
 import ComposeFile
 import Diagnosis
@@ -65,7 +66,9 @@ enum MountTargetEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.fileMissing, .databaseNotPrepared) else { return nil }
     let isDatabase = fault.isOf(.databaseNotPrepared)
-    let wanted = isDatabase ? [initFolder] : fault.values("path", "file").flatMap(prefixes)
+    let wanted =
+      isDatabase
+      ? [initFolder] : fault.values("path", "file").filter { !$0.contains(":") }.flatMap(prefixes)
     for service in isDatabase ? fault.project.services : fault.services {
       let used = Set(service.volumes.flatMap { prefixes($0.target) })
       for mount in service.volumes where mount.kind == .bind {
@@ -76,10 +79,18 @@ enum MountTargetEditor: Editor {
           let target = right + mount.target.dropFirst(wrong.count)
           let changed = fault.text.lines(of: service).filter { $0.key == "volumes" }
             .compactMap { $0.replacing(mount.target, with: target) }
-          guard changed.count == 1 else { continue }
+          let files = fault.text.files(with: changed)
+          let mounts = fault.text.project(with: files)[service: service.name]?.volumes ?? []
+          // The setting that names the path may be the misspelt side.
+          let uses = [wrong, right].map { path in
+            fault.text.lines(of: service).flatMap { $0.ranges(of: path.lastPathPart ?? path) }.count
+          }
+          guard changed.count == 1, uses[1] == 0 || uses[0] <= uses[1],
+            mounts.contains(where: { $0.target == target && $0.isReadOnly == mount.isReadOnly })
+          else { continue }
           return Proposal(
             action: "Mount \(mount.source ?? "it") at \(target)", note: "\(right) is read",
-            files: fault.text.files(with: changed),
+            files: files,
             followUp: isDatabase ? (service.name, runOnce(target, service)) : nil)
         }
       }

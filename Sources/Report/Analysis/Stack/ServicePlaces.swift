@@ -92,6 +92,19 @@ final class ServicePlaces {
     return PlaceSearch(service: name, settings)
   }
 
+  func keys(of name: String) -> ComposeKeys {
+    func origins(_ node: ComposeNode) -> [SettingOrigin] {
+      node.text == nil ? (node.items + node.entries.map(\.value)).flatMap(origins) : [node.origin]
+    }
+    return ComposeKeys { [model, text] key in
+      guard let service = model.service(named: name) else { return [] }
+      let variables = service.environment.filter { "environment." + $0.name.lowercased() == key }
+      let node = service.node[path: key.split(separator: ".").map(String.init)]
+      let all = key.isEmpty ? [service.origin] : node.map(origins) ?? variables.map(\.origin)
+      return all.prefix(Self.maxServices).compactMap(text.line).map { Line($0, .service) }
+    }
+  }
+
   /// Where the server's port is set, for a cause about a closed port: either side may be wrong.
   func facts(on cause: CauseScore) -> [String] {
     let mismatch = cause.mismatch.map { model.mismatches.ofSettings[$0] }

@@ -1,4 +1,5 @@
 import Basics
+import ComposeFile
 import Diagnosis
 import Docker
 import Findings
@@ -20,7 +21,7 @@ struct ComposeOutput: CauseSource {
     let lines =
       stated.values.map { Evidence(source: stated.source, line: $0.line, text: $0.text) }
       + decisive.filter { $0.failureClass == .engine }.map(\.evidence)
-    let failure = lines.lazy.compactMap(Self.cause)
+    let failure = lines.lazy.compactMap(cause(of:))
     guard var cause = build.first?.cause(decisive: decisive.first) ?? failure.first else {
       return []
     }
@@ -29,7 +30,7 @@ struct ComposeOutput: CauseSource {
     return [cause]
   }
 
-  private static func cause(of line: Evidence) -> Candidate? {
+  private func cause(of line: Evidence) -> Candidate? {
     let words = line.text.split(separator: " ").map { String($0.trimming { "\",:'".contains($0) }) }
     func word(after marks: String...) -> String? {
       zip(words, words.dropFirst()).first { marks.contains($0.0.lowercased()) }?.1
@@ -51,6 +52,13 @@ struct ComposeOutput: CauseSource {
           "Correct its name and tag under image. If it is private, run docker login; if it is your "
             + "own, build it first")
       ])
+      let images = (stack.project?.services ?? []).compactMap(\.image)
+      let wanted = ImageReference(name).repository
+      if let image = images.first(where: { ImageReference($0.value).repository == wanted }) {
+        let written = stack.line(image.origin.line, of: image.origin.file)
+        cause.mark(image.value, in: written, "the registry does not give out this image")
+        return cause
+      }
     default: return nil
     }
     cause.quote(line)

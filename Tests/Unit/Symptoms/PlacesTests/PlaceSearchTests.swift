@@ -286,3 +286,37 @@ private func places(
     #expect(places("unknown flag --main.file=/etc/app/a.conf", in: all).count == 1)
   }
 }
+
+@Suite struct ExactWordTests {
+  private func stack(client: String) -> SearchedSettings {
+    var all = settings(["a.conf": "owner = orchard\nadmin = orchard"])
+    all.lines.append(.init(file: "client.ini", number: 4, text: client, owner: .other))
+    return all
+  }
+
+  @Test func aClientsExactWordBeatsTheServersNearOne() {
+    let found = places("no such user: \"orchad\"", in: stack(client: "login = orchad"))
+    #expect(found.map(\.replacement) == ["login = orchard"])
+  }
+
+  @Test func aRefusedUserThatIsSpeltRightIsNotMarked() {
+    let error = "password authentication failed for user \"picker\""
+    #expect(places(error, .wrongCredentials, in: stack(client: "login = picker")).isEmpty)
+  }
+
+  @Test(arguments: [FailureClass.fileMissing, nil])
+  func aMissingFolderIsFoundInThePathOfItsFile(failureClass: FailureClass?) {
+    let error = "Cannot access directory '/srrv/out/' of the site defined at /etc/app/a.conf:1"
+    let file = "<Site>\nRoot /srv/www\nLog /srrv/out/a.log\n</Site>"
+    #expect(places(error, failureClass, in: file).first?.line == 3)
+  }
+
+  @Test(arguments: [
+    ("use pickers\ngroup pickkers", 2), ("use gardners\ngroup gardeners", 1),
+    ("host a\nhost b\nhot yes", nil), ("use pickers\n# pickkers", nil),
+    ("user orchard\npassword orchhard", nil),
+  ])
+  func aStrayWordIsShown(file: String, line: Int?) {
+    #expect(PlaceSearch(service: "app", settings(["a.conf": file])).misspeltName?.line == line)
+  }
+}
