@@ -45,6 +45,9 @@ package struct ServiceFailure: Sendable {
     let earlier =
       line.objects.isEmpty ? LineRanking.lineWithObjects(before: best.line, in: ranked) : nil
     line.objects += earlier?.objects ?? []
+    if line.quality >= .knownMessage {
+      line.objects = NamedObjects.fitting(line.objects, line.failureClass, in: line.messageText)
+    }
     // A bare number is a pid or a count, unless the fault is about a port.
     if line.failureClass != .portTaken, line.failureClass?.isAboutPeer != true {
       line.objects.removeAll { $0.allSatisfy(\.isNumber) }
@@ -198,7 +201,9 @@ package struct ServiceFailure: Sendable {
     case .settingInvalid, .settingMissing:
       object.contains(where: \.isLetter) && !NamedObjects.isSourceFile(object)
     case .pathNotPermitted: object.contains(where: \.isLetter)
-    case .connectionRefused: !object.allSatisfy(\.isUppercase)
+    // `ECONNREFUSED` and `AH00957` are codes, and `DB_HOST` is a setting.
+    case .connectionRefused, .nameNotResolved, .peerUnreachable:
+      object.first?.isUppercase != true || !object.allSatisfy { $0.isUppercase || $0.isNumber }
     case .databaseNotPrepared: !object.contains("/")
     default: true
     }
