@@ -12,6 +12,7 @@ struct ConnectionSurvey {
   private let listeningSince: [String: Timestamp]
   private let looping: Set<String>
   private let recreatedPeers: [String: [String]]
+  private let stack: Stack
 
   /// The findings that have another name where the client is a proxy.
   private static let namesForProxies = [
@@ -22,7 +23,7 @@ struct ConnectionSurvey {
   private var listening: [String: [PeerEndpoint]] { directory.listeners }
 
   init(_ stack: Stack, findings: [Finding]) {
-    (records, directory) = (stack.engine, stack.directory)
+    (self.stack, records, directory) = (stack, stack.engine, stack.directory)
     // People attach `docker inspect` of the one container that fails.
     isStackKnown = records.inspections.values.count > 1 || !stack.project.services.isEmpty
     var since: [String: Timestamp] = [:]
@@ -163,7 +164,7 @@ struct ConnectionSurvey {
     if isDown(service) { return down(peer, finding, service) }
     // An error that is older than the container does not show that the address is stale.
     let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
-    let mayBeStale = peer.isAddress && isReplaced != true
+    let mayBeStale = peer.isAddress && isReplaced != true && hasMoved(peer, for: client)
     if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
@@ -197,13 +198,28 @@ struct ConnectionSurvey {
     return earlyOrRefused(peer, by: client, finding, service)
   }
 
+  /// Whether the server that a client means has an address, and another one than in its error.
+  private func hasMoved(_ peer: PeerEndpoint, for client: String) -> Bool {
+    let connections = stack.service(named: client).map(stack.connections(of:)) ?? []
+    let configured = connections.filter { $0.requestedPort == peer.port }
+      .compactMap { stack.server(of: $0)?.name }
+    let listeners = listening.filter { $0.value.contains { $0.port == peer.port } }.map(\.key)
+    let all = records.inspections.values.map(\.service).filter { startedAfter($0, client) }
+    let meant = [configured, listeners, all].map { $0.filter { $0 != client } }.first {
+      !$0.isEmpty
+    }
+    let addresses = (meant ?? []).map { container($0)?.networks.flatMap(\.addresses) ?? [] }
+    return !configured.contains(directory.service(at: peer) ?? "")
+      && addresses.contains { !$0.isEmpty && !$0.contains(peer.host) }
+  }
+
   /// Explains a private address that no container has: its service was replaced or is down.
   private func unassignedAddress(
     _ peer: PeerEndpoint, by client: String, _ finding: Finding
   ) -> Finding? {
     guard peer.isAddress, isPrivate(peer.host) else { return nil }
     if records.inspections.isEmpty { return loopbackOnly(peer, by: client, finding) }
-    if recreatedPeers[client] != nil {
+    if recreatedPeers[client] != nil, hasMoved(peer, for: client) {
       return makeFinding(
         "peer-address-changed", "It connects to an address that no container has any more", peer,
         finding)
