@@ -35,7 +35,7 @@ rules:
   - match: 'authentication error'
     class: wrong-credentials
     meaning: A client gave a wrong user, password or token.
-    fix: Make both sides fit; special characters in the address must be encoded.
+    fix: Give the client the credentials that the server is configured with; URL-encode special characters in the address.
     source: nats-io/nats-server server/client.go @1787eee0
   - match: 'jetstream cluster requires `server_name` to be set'
     class: setting-invalid

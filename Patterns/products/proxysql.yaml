@@ -25,5 +25,5 @@ rules:
     class: setting-invalid
     object: '{file}'
     meaning: The configuration has an error.
-    fix: 'Correct {file}; quotes and semicolons must fit.'
+    fix: 'Correct {file}; check its quotes and semicolons.'
     source: sysown/proxysql lib/ProxySQL_Admin.cpp @5cc418bb

@@ -41,7 +41,7 @@ rules:
     class: setting-invalid
     object: '{option}'
     meaning: A label or a line of the configuration has a name that this version does not know.
-    fix: Correct {option}; many names changed from version 2 to 3.
+    fix: Correct {option}; many names differ between major versions.
     source: traefik/traefik docs/content/getting-started/faq.md @fd5a576d
   - match: 'is skipped from the resolvers list'
     class: path-not-permitted
@@ -89,8 +89,8 @@ rules:
     source: traefik/traefik pkg/muxer/http/mux.go @fd5a576d
   - match: 'middleware "{name}" does not exist'
     class: setting-invalid
-    meaning: A router uses a middleware that was not found, often because the suffix @file or @docker is missing.
-    fix: Add the provider's suffix or define it.
+    meaning: A router uses a middleware that was not found. Without a suffix such as @file, only the router's own provider is searched.
+    fix: If the error goes on after the start, define the middleware in the provider that its suffix names.
     source: traefik/traefik pkg/server/middleware/middlewares.go @fd5a576d
   - match: 'error opening listener: listen tcp {address}: bind: address already in use'
     class: port-taken

@@ -34,7 +34,7 @@ rules:
     class: setting-invalid
     object: myid
     meaning: ZOO_MY_ID (or the myid file kept on the volume) has no server. line.
-    fix: Make both fit; the file /data/myid wins over the variable once it is there.
+    fix: Give the member an id that the list of servers has; the file /data/myid wins over the variable once it is there.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
   - match: '{path}/myid file is missing'
     class: setting-missing

@@ -10,7 +10,7 @@ evidence:
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:
-    - do: 'Mount {found.path} or copy it into the image, and check that no other mount hides it'
+    - do: 'Correct the setting that names {found.path}. If that path is right, mount the file there or copy it into the image'
       otherwise: []
     - do: 'Recreate {service}'
       operation: recreate

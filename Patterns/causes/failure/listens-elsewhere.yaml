@@ -10,7 +10,7 @@ evidence:
 remedy:
   title: 'Let it listen on all addresses of its container'
   steps:
-    - do: 'Let {service} listen on 0.0.0.0, on the port that its clients and ports: use'
+    - do: 'If other containers or a published port must reach {service}, let it listen on 0.0.0.0 and on the port that they use'
     - do: 'Recreate {service}'
       operation: recreate
 source: the words that programs use for this kind of fault

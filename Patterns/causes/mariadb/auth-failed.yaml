@@ -35,7 +35,7 @@ remedy:
   danger: >-
     Do not delete the volume to apply a changed variable: you would lose the data.
   steps:
-    - do: 'Give the client the user and password that the server has stored'
+    - do: 'Give the client the user and password that the server has stored. To use a new password, log in with the old one and run ALTER USER'
       unless: [compose/database-set-after-first-start]
     - do: 'Write the old name of the database again, in the server and in its clients. Your data is in that one'
       when: [compose/database-set-after-first-start]
