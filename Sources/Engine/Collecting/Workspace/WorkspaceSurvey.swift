@@ -23,7 +23,7 @@ struct WorkspaceSurvey {
   let logs: [String: [UInt8]]
 
   private static let maxServices = 64
-  private static let maxFiles = 6
+  static let maxFiles = 6
   private static let logTailBytes = 64 << 10
 
   var services: [ComposeService] { Array(project.services.prefix(Self.maxServices)) }
@@ -44,7 +44,7 @@ struct WorkspaceSurvey {
   }
 
   /// The lines that `docker` prints; nil if it fails.
-  private func lines(_ arguments: [String]) -> [Substring]? {
+  func lines(_ arguments: [String]) -> [Substring]? {
     let result = source.program.run(
       arguments, environment: source.environment, seconds: 10, joinsErrors: false)
     return result.status == 0
@@ -60,7 +60,13 @@ struct WorkspaceSurvey {
     guard let container = container(of: service.name) else { return known }
     known.files = files.byRole.flatMap { $0.sorted { $0.saved > $1.saved }.prefix(Self.maxFiles) }
       .sorted { $0.saved > $1.saved }
-    known.sources = files.sourceLines(in: (logs[container.id] ?? []).suffix(Self.logTailBytes))
+    let log = (logs[container.id] ?? []).suffix(Self.logTailBytes)
+    known.sources = files.sourceLines(in: log)
+    if container.isInTrouble, service.build == nil {
+      (known.imageHistory, known.namedFiles) = (
+        imageHistory(of: container), self.files(namedIn: log)
+      )
+    }
     return known
   }
 

@@ -1,5 +1,6 @@
 package import StackModel
 import Diagnosis
+package import Docker
 package import Findings
 package import ReportModel
 
@@ -65,6 +66,9 @@ package struct Workspace: Codable, Equatable, Sendable {
     package var missingBuildFile: String?
     /// Whether compose's hash of its settings differs from its container's; nil if not asked.
     package var hasOtherSettings: Bool?
+    /// For a container in trouble: the past of its image, and the project files that its log names.
+    package var imageHistory: ImageHistory?
+    package var namedFiles: [String]?
 
     package init() {}
   }

@@ -147,7 +147,7 @@ extension Healthcheck {
   }
 
   /// The only local port that the check probes, as in `http://localhost:8000/`; otherwise nil.
-  fileprivate var probedPort: Int? {
+  package var probedPort: Int? {
     var found: Set<Int> = []
     for host in ["localhost:", "127.0.0.1:", "0.0.0.0:"] {
       var rest = text[...]

@@ -1,0 +1,40 @@
+import Basics
+import ComposeFile
+import Docker
+import Findings
+import StackModel
+
+/// The questions that are worth their time only for a container in trouble.
+extension WorkspaceSurvey {
+  private static let maxImages = 16
+
+  func imageHistory(of container: ContainerInspection) -> ImageHistory? {
+    let image = ImageReference(container.image)
+    let ids = ["reference=\(image.repository)", "dangling=true"].flatMap { filter in
+      (lines(["images", "--quiet", "--filter", filter]) ?? []).prefix(Self.maxImages)
+    }
+    let all = [container.imageID] + ids.map(String.init).distinct()
+    let json = (lines(["image", "inspect", "--"] + all) ?? []).joined(separator: "\n")
+    let volumes = container.mounts.filter(\.isWritable).compactMap(\.name)
+    let request = ["volume", "inspect", "--format", "{{json .CreatedAt}}", "--"] + volumes
+    let created = (volumes.isEmpty ? [] : lines(request) ?? []).compactMap {
+      Timestamp(rfc3339: String($0.trimming { $0 == "\"" }))
+    }
+    return ImageHistory(of: container, images: Array(json.utf8), dataSince: created.min())
+  }
+
+  /// The files of the project whose names are in a log; one of them may have lost its mount.
+  func files(namedIn log: ArraySlice<UInt8>) -> [String] {
+    let words = Set(log.split { !$0.isAlphanumeric(or: "_-.") })
+    let named = folder.files(below: "").filter {
+      words.contains(ArraySlice(($0.lastPathPart ?? $0).utf8))
+    }
+    return Array(named.prefix(Self.maxFiles))
+  }
+}
+
+extension ContainerInspection {
+  var isInTrouble: Bool {
+    state.hasFailed || restartCount > 0 || state.health?.status == "unhealthy"
+  }
+}
