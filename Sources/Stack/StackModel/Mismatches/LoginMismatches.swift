@@ -128,6 +128,8 @@ struct LoginMismatches {
       $0.user != nil || accounts.logins.accounts.count == 1 ? $0 : nil
     }
     guard let wrong = connection.user, let account = same ?? own else { return nil }
+    // The user that an init script creates exists, so a refused login is about its password.
+    guard !isCreatedByScript(wrong.text, in: server) || same != nil else { return nil }
     let isGuest = server.product?.kind == "rabbitmq" && wrong.text == "guest"
     var result = mismatch(
       isGuest ? .guestUser : .user, wrong, server, statement: wrong.statement(as: "user"),
@@ -180,6 +182,14 @@ struct LoginMismatches {
   private func isSameProgram(_ other: Connection) -> Bool {
     other.client != client.name && other.database?.setting.name == connection.database?.setting.name
       && stack.service(named: other.client)?.image?.value == client.image?.value
+  }
+
+  private func isCreatedByScript(_ user: String, in server: ComposeService) -> Bool {
+    stack.mountedFiles(of: server).filter { $0.target.contains("initdb") }.contains { script in
+      let words = String(decoding: script.bytes, as: UTF8.self).lowercased()
+        .split { !$0.isAlphanumeric(or: "_-") }.filter { !["if", "not", "exists"].contains($0) }
+      return ["user", "role"].contains { words.contains(["create", $0, user.lowercased()[...]]) }
+    }
   }
 
   /// Whether a script that cannot be read, or that has the name, may create a user or a database.
