@@ -5,6 +5,7 @@ data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /config, uid: 911, of: linuxserver, store: true}
   - {path: /bitnami/mariadb, uid: 1001, of: bitnami, store: true}
+query: {like: mysql}
 rules:
   - match: "socket: '{}'  port: 3306"
     role: ready

@@ -5,6 +5,21 @@ data:
   - {path: /var/lib/postgresql/data, uid: postgres, store: true, volume: true, variable: PGDATA, note: up to 17}
   - {path: /var/lib/postgresql, uid: postgres, note: '18 and later; data in {major}/docker below it'}
   - {path: /bitnami/postgresql, uid: 1001, of: bitnami, store: true, variable: POSTGRESQL_DATA_DIR}
+query:
+  # Programs wait for advisory locks on purpose, as a standby does for its leader.
+  run: |
+    export PGCONNECT_TIMEOUT=2 PGAPPNAME=logtriage PGOPTIONS='-c statement_timeout=2000 -c default_transaction_read_only=on'
+    export PGPASSWORD="${POSTGRES_PASSWORD:-$POSTGRESQL_PASSWORD}"
+    [ -z "$POSTGRES_USER_FILE" ] || POSTGRES_USER=$(cat "$POSTGRES_USER_FILE")
+    exec psql -XAtwq -U "${POSTGRES_USER:-${POSTGRESQL_USERNAME:-postgres}}" -d postgres \
+      -c "select 'max-sessions', current_setting('max_connections')" \
+      -c "select 'session', pid, host(client_addr),
+            case when wait_event_type = 'Lock' and wait_event <> 'advisory' then 'waiting' else split_part(state, ' (', 1) end,
+            extract(epoch from now() - state_change)::int,
+            case when wait_event_type = 'Lock' then (pg_blocking_pids(pid))[1] end
+          from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()"
+  check: [-c, 'select pid, client_addr, state, pg_blocking_pids(pid) from pg_stat_activity']
+  end-session: [-c, 'select pg_terminate_backend({id})']
 rules:
   - match: 'Database is uninitialized and superuser password is not specified.'
     class: setting-missing

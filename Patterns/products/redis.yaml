@@ -4,6 +4,17 @@ image-names: [redis, redis-stack-server]
 data:
   - {path: /data, uid: redis, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, of: bitnami, store: true}
+query:
+  run: |
+    [ -z "$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"
+    timeout 3 "$(command -v redis-cli || command -v valkey-cli)" info | tr -d '\r' | while IFS=: read -r key value; do
+      case $key in
+        blocked_clients) echo "blocked-clients|$value" ;;
+        maxclients) echo "max-sessions|$value" ;;
+        used_memory) used=$value ;;
+        maxmemory) echo "memory|$used|$value" ;;
+      esac
+    done
 rules:
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials
@@ -415,12 +426,13 @@ rules:
     title: 'Redis is at maxmemory and refuses writes'
     severity: error
     match:
-      - 'OOM command not allowed when used memory'
+      - 'command not allowed when used memory'
     proves-not: 'That the kernel killed something; this is Redis'' own limit.'
     source: 'redis/redis src, and recordings of 7.0'
     examples:
       match:
         - 'redis.exceptions.OutOfMemoryError: OOM command not allowed when used memory > ''maxmemory''.'
+        - 'redis.exceptions.OutOfMemoryError: command not allowed when used memory > ''maxmemory''.'
         - 'ReplyError: OOM command not allowed when used memory > ''maxmemory''.'
       no-match:
         - '1:M 05 Jan 2026 10:00:00.000 * Background saving started by pid 21'

@@ -4,6 +4,7 @@ image-names: [valkey]
 data:
   - {path: /data, uid: valkey, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/valkey/data, uid: 1001, of: bitnami, store: true}
+query: {like: redis}
 rules:
   - match: 'NOAUTH Authentication required.'
     class: wrong-credentials

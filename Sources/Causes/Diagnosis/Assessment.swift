@@ -166,6 +166,13 @@ package struct NextCheck: Equatable, Sendable {
   package var why: String
 }
 
+extension NextCheck {
+  /// A check that no cause file describes.
+  package init(_ command: String, separates: [String], why: String) {
+    self.init(command: command, separates: separates, why: why)
+  }
+}
+
 /// One impact of the faults on users of the stack.
 package struct Effect: Equatable, Sendable {
   /// A small table; every row has as many cells as `columns`.

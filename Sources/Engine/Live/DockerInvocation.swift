@@ -18,6 +18,8 @@ package enum DockerInvocation: Hashable, Sendable {
   case events(ContainerChoice, since: String?, until: String?)
   /// The CPU and memory usage of running containers, one JSON object a line.
   case load([String])
+  /// The processes of a running container, without their arguments.
+  case processes(String)
   /// A path of a container as a tar archive; it need not run or have a shell.
   case archive(String, path: String)
   /// A read-only program inside a container, used only with `--exec`.
@@ -38,6 +40,8 @@ package enum DockerInvocation: Hashable, Sendable {
     case .load(let ids):
       guard !ids.isEmpty, ids.allSatisfy(Self.isName) else { return nil }
       return ["stats", "--no-stream", "--no-trunc", "--format", "{{json .}}"] + ids
+    case .processes(let id):
+      return Self.isName(id) ? ["top", id, "-o", "pid,ppid,stat,comm"] : nil
     case .archive(let id, let path):
       guard Self.isName(id), path.hasPrefix("/"), !path.utf8.contains(0) else { return nil }
       return ["cp", "\(id):\(path)", "-"]

@@ -41,7 +41,9 @@ package struct TriageConclusion {
     let observed = ObservedStack(stack, base.stack, assessed)
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
-    let advice = remedies(for: causes, of: stack)
+    var advice = remedies(for: causes, of: stack)
+    advice.nextCheck =
+      OperatingCauses(stack: observed).openQuestion(in: causes.diagnosis) ?? advice.nextCheck
 
     var report = report(of: stack, assessed, causes, advice, observed)
     report.novelty = novelty?.summary
@@ -97,6 +99,7 @@ package struct TriageConclusion {
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
     report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)
+    report.readings = ReadingsTable.table(of: observed)
     report.cluster = stack.product.clusterMap
     return report
   }

@@ -76,6 +76,7 @@ private final class ReportRedaction {
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
     update(&report.cluster, redact)
+    update(&report.readings) { update(&$0.rows, hide) }
     update(&report.inputs) { input in
       hide(&input.path)
       hide(&input.note)

@@ -161,6 +161,8 @@ package struct TriageReport: Sendable {
   package var diffNotes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.
   package var cluster: ClusterMap?
+  /// What the containers in and beside the incidents use; nil without readings.
+  package var readings: Effect.Table?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.
   package var madeAt: String?
 

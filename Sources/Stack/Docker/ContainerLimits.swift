@@ -9,8 +9,8 @@ package struct ContainerLimits: Equatable, Sendable {
   /// Bytes.
   package var memory: Int?
   /// Processor cores, from NanoCpus or quota and period.
-  var processors: Double?
-  var processes: Int?
+  package var processors: Double?
+  package var processes: Int?
   /// Bytes of `/dev/shm`; the engine's default is 64 MiB.
   var sharedMemory: Int?
   var ulimits: [Ulimit] = []

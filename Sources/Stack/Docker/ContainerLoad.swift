@@ -7,6 +7,8 @@ package struct ContainerLoad: Equatable, Sendable {
   package var processor: String
   /// Usage and limit: `1.1MiB / 64MiB`.
   package var memory: String
+  /// Its processes and threads.
+  var tasks: Int?
 
   /// Reads one JSON object a line, or Podman's list; containers that do not run are left out.
   package static func list(_ bytes: [UInt8]) -> [ContainerLoad] {
@@ -20,7 +22,22 @@ package struct ContainerLoad: Equatable, Sendable {
         let memory = object["MemUsage", "mem_usage"].text,
         !processor.hasPrefix("--"), processor.utf8.count < 20, memory.utf8.count < 40
       else { return nil }
-      return ContainerLoad(id: id, processor: processor, memory: memory)
+      let tasks = object["PIDs", "pids"].text.flatMap { Int($0) }
+      return ContainerLoad(id: id, processor: processor, memory: memory, tasks: tasks)
     }
+  }
+
+  /// Fills in what the control group would have shown; the engine does not report throttling itself.
+  package func add(to reading: inout ContainerReading, limits: ContainerLimits) {
+    if let tasks, let limit = limits.processes {
+      reading.tasks = LimitUse(used: tasks, limit: limit)
+    }
+    if let cores = limits.processors, let percent = Double(processor.dropLast()) {
+      reading.throttledPercent = percent >= 90 * cores ? 100 : 0
+    }
+    let digits = memory.prefix { $0.isNumber || $0 == "." }
+    let shift = ["K": 10, "M": 20, "G": 30][memory.dropFirst(digits.count).prefix(1).uppercased()]
+    let bytes = Double(digits).flatMap { Int(exactly: ($0 * Double(1 << (shift ?? 0))).rounded()) }
+    reading.memory = bytes.map { LimitUse(used: $0, limit: limits.memory ?? 0) }
   }
 }

@@ -23,6 +23,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case composeOutput = "compose-output"
   /// A file or an image differs from the last state that worked.
   case change
+  /// A reading, or a comparison of runs, shows what stands still or who uses something up.
+  case reading
   /// Two settings that must agree do not.
   case mismatch
   /// A rule or a cause file has enough evidence.
@@ -93,6 +95,16 @@ enum CauseTable {
           else { return }
           (own.cause, own.text, own.finding) = (replaced.cause, replaced.text, replaced.finding)
         })
+    // A known error of another kind outweighs a reading that is no failure by itself.
+    case .reading:
+      CauseRow(
+        yields: { own, lower in
+          own.link != .proof && [.mismatch, .causeFile].contains(lower.ground)
+            && lower.cause.failureClass != own.cause.failureClass && !lower.mayFollowFromLoad
+        },
+        inherit: { own, replaced in
+          own.cause.supporting += replaced.complaints.filter { $0.kind == .log }.prefix(1).map(\.id)
+        })
     // A known error of another kind outweighs a mismatch on which the lines are silent.
     case .mismatch:
       CauseRow(
@@ -141,6 +153,11 @@ extension Candidate {
   /// Whether it says no more than that the program raised an error.
   fileprivate var isMereCrash: Bool {
     ground == .ownCode || ground == .lastResort && cause.failureClass == .programBug
+  }
+
+  /// Whether clients fail in this way when their server is stuck, or out of something.
+  fileprivate var mayFollowFromLoad: Bool {
+    !restsOnFiles && [.peerUnreachable, .connectionRefused].contains(cause.failureClass)
   }
 
   fileprivate var saysOnlyThatJobFailed: Bool {

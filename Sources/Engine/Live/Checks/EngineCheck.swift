@@ -1,4 +1,4 @@
-import Docker
+package import Docker
 
 /// The checks of one container that go through the engine: `docker cp`, and `docker exec` if allowed.
 ///
@@ -104,7 +104,8 @@ struct EngineCheck {
 ///
 /// They only read, and take no input.
 package enum ExecProbe: Hashable, Sendable {
-  case sockets, user, space, inodes
+  case sockets, user, space, inodes, openFiles
+  case query(ProductQuery)
 
   var arguments: [String] {
     switch self {
@@ -112,6 +113,9 @@ package enum ExecProbe: Hashable, Sendable {
     case .user: ["cat", "/proc/1/status"]
     case .space: ["df", "-Pka"]
     case .inodes: ["df", "-Pia"]
+    case .openFiles:
+      ["sh", "-c", "for p in /proc/[0-9]*; do grep 'open files' $p/limits && ls -l $p/fd; done"]
+    case .query(let query): ["sh", "-c", query.script]
     }
   }
 }

@@ -20,7 +20,7 @@ struct HostCheck {
   /// The container's folder in /proc.
   ///
   /// A remote engine's pid belongs to some other process here.
-  private static func folder(of container: ContainerInspection, in proc: String) -> String? {
+  static func folder(of container: ContainerInspection, in proc: String) -> String? {
     guard container.hasProcess, let pid = container.state.processID, container.id.count >= 12
     else { return nil }
     let folder = "\(proc)/\(pid)"
@@ -76,7 +76,7 @@ struct HostCheck {
     check.workers = hasHostIDs ? processes?.workers : nil
     check.openFiles = processes?.openFiles
     check.memory = container.limits.memory.flatMap {
-      HostProcesses.memory(of: folder, limit: Int($0), cgroups: "/sys/fs/cgroup")
+      ControlGroup(of: folder).memory(limit: $0)
     }
     for path in container.scratchPaths where HostFiles.hasNoLinks(path, below: folder + "/root") {
       guard let space = HostFiles.space(folder + "/root" + path) else { continue }

@@ -1,7 +1,7 @@
 import Docker
 import Platform
 
-/// The processes of one container and their use of limits, from the host's proc and cgroup files.
+/// The processes of one container and their use of limits, from the host's proc files.
 struct HostProcesses {
   /// The folder in /proc of each process, the main one first.
   private var folders: [String]
@@ -10,6 +10,8 @@ struct HostProcesses {
 
   private static let maxProcesses = 128
   private static let maxCountedFiles = 70_000
+  private static let maxNamedFiles = 4096
+  private static let maxThreads = 256
 
   /// Finds the descendants of the main process; health checks and `docker exec` are none.
   ///
@@ -40,47 +42,45 @@ struct HostProcesses {
     return users
   }
 
-  /// The open files of the process that is nearest to its soft limit.
-  var openFiles: LimitUse? {
-    folders.prefix(16).compactMap { folder -> LimitUse? in
+  /// The descriptors of the process that is nearest to its soft limit.
+  private var fullest: (use: LimitUse, links: [String])? {
+    folders.prefix(16).compactMap { folder -> (use: LimitUse, links: [String])? in
       guard let limit = HostFiles.numbers(after: "Max open files", in: folder + "/limits").first,
         let names = try? FileSystem.names(in: folder + "/fd", limit: Self.maxCountedFiles)
       else { return nil }
-      return LimitUse(used: names.count, limit: limit)
-    }.max { $0.share < $1.share }
+      let links = names.suffix(Self.maxNamedFiles).map { "\(folder)/fd/\($0)" }
+      return (LimitUse(used: names.count, limit: limit), links)
+    }.max { $0.use.share < $1.use.share }
   }
 
-  /// The memory of a process's control group without its file cache, which fills any limit.
-  ///
-  /// - Parameters:
-  ///   - folder: The folder of the process in /proc.
-  ///   - limit: The limit of its container, in bytes.
-  ///   - cgroups: Where the control groups are mounted.
-  /// - Returns: Nil where the group cannot be read.
-  static func memory(of folder: String, limit: Int, cgroups: String) -> LimitUse? {
-    let rows = (HostFiles.text(folder + "/cgroup") ?? "").split(separator: "\n").map {
-      $0.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
-    }.filter { $0.count == 3 }
-    let group: String
-    let (usage, prefix): (String, String)
-    if let row = rows.first(where: { $0[1] == "memory" }) {
-      group = "\(cgroups)/memory\(row[2])"
-      (usage, prefix) = ("memory.usage_in_bytes", "total_")
-    } else if let row = rows.first(where: { $0[1].isEmpty }) {
-      group = cgroups + row[2]
-      (usage, prefix) = ("memory.current", "")
-    } else {
-      return nil
+  var openFiles: LimitUse? { fullest?.use }
+
+  var files: OpenFiles? {
+    fullest.map { OpenFiles($0.use, targets: $0.links.compactMap(FileSystem.target)) }
+  }
+
+  var states: ProcessStates? {
+    ProcessStates(
+      folders.compactMap { HostFiles.text($0 + "/stat") }.compactMap {
+        ProcessStates.Process(stat: $0)
+      })
+  }
+
+  /// Whether all threads of a worker wait for a lock, so that none of them can release it.
+  var waitsForLock: Bool {
+    leaves.contains { folder in
+      let threads = (try? FileSystem.names(in: folder + "/task", limit: Self.maxThreads)) ?? []
+      return (1..<Self.maxThreads).contains(threads.count)
+        && threads.allSatisfy { Self.waitsForLock(thread: "\(folder)/task/\($0)") }
     }
-    guard let total = HostFiles.numbers(after: "", in: "\(group)/\(usage)").first else {
-      return nil
+  }
+
+  private static func waitsForLock(thread: String) -> Bool {
+    let function = HostFiles.text(thread + "/wchan") ?? ""
+    guard function.contains("futex") else {
+      return function.contains("lock_inode_wait") || function.contains("setlk")
     }
-    let cache = ["active_file ", "inactive_file ", "slab_reclaimable "].compactMap {
-      HostFiles.numbers(after: prefix + $0, in: group + "/memory.stat").first
-    }
-    // Version 1 does not tell which part of the kernel's memory is cache.
-    let kernel = HostFiles.numbers(after: "", in: group + "/memory.kmem.usage_in_bytes").prefix(1)
-    guard !cache.isEmpty else { return nil }
-    return LimitUse(used: (cache + kernel).reduce(total) { max(0, $0 - $1) }, limit: limit)
+    // A sleep is a futex call too, with a timeout as its fourth argument.
+    return HostFiles.text(thread + "/syscall")?.split(separator: " ").dropFirst(4).first == "0x0"
   }
 }

@@ -16,7 +16,7 @@ package struct RuleFile: Sendable {
   package private(set) var problems: [PatternProblem] = []
 
   private static let keys = [
-    "product", "images", "image-names", "data", "source", "class", "title", "rules",
+    "product", "images", "image-names", "data", "query", "source", "class", "title", "rules",
   ]
 
   package init(_ file: PatternFile) {

@@ -22,6 +22,8 @@ package struct StackEvidence {
   var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
   package var readFile: ComposeProject.FileReader = { _ in nil }
+  /// Gives the whole of a log by its path; nil for a stream, or a log that is too large to hold.
+  var readLog: ComposeProject.FileReader = { _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
   /// The engine's current time, for a running stack.

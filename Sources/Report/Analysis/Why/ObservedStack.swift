@@ -18,6 +18,7 @@ struct ObservedStack {
   let findings: FindingSet
   let incidents: [Incident]
   let clusterNodes: Set<String>
+  let logs: [ServiceLog]
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]
@@ -26,6 +27,7 @@ struct ObservedStack {
     (evidence, model, self.known, findings) = (stack.evidence, stack.model, known, assessed.all)
     (traces, decisive) = (assessed.traces, assessed.decisive)
     (incidents, clusterNodes) = (assessed.health.incidents, stack.clusterNodes)
+    logs = stack.pass.logs
     let own = evidence.engine.inspections.values.filter { !$0.isOneOff }
     containers = Dictionary(own.map { ($0.service, $0) }) { first, _ in first }
     let logged = assessed.all.all.filter { FailureID.all.contains($0.id) }

@@ -21,6 +21,8 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   package var engineOpenFiles: Int?
   /// Its root folder, mounts and entrypoint, by their paths in the container.
   package var paths: [String: PathCheck] = [:]
+  /// Nil in a stack that showed no sign of trouble.
+  package var reading: ContainerReading?
 
   package init(container: String) {
     self.container = container

@@ -32,7 +32,9 @@ struct IDCatalog {
   }
 
   var ids: [String] {
-    let ofCode = checks.map(\.id) + ComposeState.allCases.map(\.rawValue) + [Place.riskID]
+    let ofCode =
+      checks.map(\.id) + ComposeState.allCases.map(\.rawValue) + [Place.riskID]
+      + OperatingFault.allCases.map(\.rawValue)
     return Set(causes.causes.map(\.id) + library.signatures.map(\.id) + ofCode).sorted()
   }
 
@@ -83,7 +85,7 @@ struct IDCatalog {
 
   private func title(of finding: String) -> String? {
     library.signature(finding)?.title ?? checks.first { $0.id == finding }?.summary
-      ?? ComposeState(rawValue: finding)?.summary
+      ?? ComposeState(rawValue: finding)?.summary ?? OperatingFault(rawValue: finding)?.summary
       ?? (finding == Place.riskID ? "A running program warns about a key of its files" : nil)
   }
 

@@ -23,6 +23,7 @@ package struct EvidenceReader {
     var evidence = StackEvidence(product: product)
     (evidence.inputs, evidence.problems) = (intake.refused, intake.problems)
     evidence.readFile = fileReader
+    evidence.readLog = logReader
     evidence.paths = intake.files.map(\.path)
     let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
     evidence.now = intake.engineTime
@@ -159,6 +160,14 @@ package struct EvidenceReader {
   }
 
   /// Reads a file beside the compose file, for env files, includes and mounted scripts.
+  private func logReader(_ path: String) -> [UInt8]? {
+    let limit = 2 * Self.maxFileBytes
+    guard let file = intake.files.first(where: { $0.path == path }), file.entry.size <= limit,
+      let contents = try? file.contents(limit: limit), !contents.isCut
+    else { return nil }
+    return contents.bytes
+  }
+
   private func fileReader(_ path: String) -> [UInt8]? {
     guard let file = intake.files.first(where: { $0.path == path }) else { return nil }
     return try? file.contents(limit: 4 << 20).bytes
