@@ -67,7 +67,7 @@ struct FaultSelection {
     guard let cause = fault.cause else { return true }
     // `fix --apply` checks an edit by its result.
     guard fault.remedy?.edits.isEmpty ?? true else { return false }
-    return cause.confidence < .confirmed && check.separates.count > 1
+    return (fault.remedy == nil || cause.confidence < .confirmed && check.separates.count > 1)
       && check.separates.contains(cause.id)
   }
 
