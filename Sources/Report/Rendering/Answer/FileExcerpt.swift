@@ -26,10 +26,10 @@ struct FileExcerpt: Equatable {
   static func of(_ remedy: Remedy?, _ findings: [FindingGroup]) -> [FileExcerpt] {
     // Beside added lines, a removed one is replaced.
     let isWhole = remedy.map(showsAllEdits) ?? false
-    let edits = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
-      .prefix(maxLines).map(withWholePath)
+    let wrong = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
+    let edits = wrong.prefix(maxLines).map(withWholePath)
     guard edits.isEmpty else {
-      return byFile(
+      var excerpts = byFile(
         edits.enumerated().map { index, edit in
           let change = change(of: edit)
           // A note such as `api listens on 5000` already has the new value.
@@ -41,6 +41,11 @@ struct FileExcerpt: Equatable {
             ? change : isInNote ? edit.note : "\(edit.note); \(change)"
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
+      let rest = wrong.dropFirst(maxLines).map {
+        $0.file == excerpts[0].file ? "line \($0.line)" : "\($0.file):\($0.line)"
+      }
+      if !rest.isEmpty { excerpts[0].remark = " (also \(Phrase.list(rest, max: 4)))" }
+      return excerpts
     }
     // A correct setting is shown only if there is no API finding.
     let hasAPIFinding = findings.contains { $0.kind == .api }

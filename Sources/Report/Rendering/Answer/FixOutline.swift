@@ -53,7 +53,7 @@ struct FixOutline {
         let parts = step.task.split(separator: ". ", maxSplits: 1).map(String.init)
         step.task = (parts.prefix(1).map { $0 + ", as marked" } + parts.dropFirst()).joined(
           separator: ". ")
-      } else if diff.isEmpty && remedy.takenBack.isEmpty || step.kind != .edit {
+      } else if !diff.isEmpty, step.kind != .edit {
         step.task += ": apply the diff"
       }
       return step
@@ -90,7 +90,8 @@ struct FixOutline {
       remedy.changes.count == rows.count * services.count,
       let index = remedy.steps.firstIndex(where: \.appliesEdits)
     else { return nil }
-    let when = index == 0 ? "Set" : "In step \(index + 1), not before, set"
+    let later = needed == nil ? "Do not edit first; a later step sets" : "In step \(index + 1), set"
+    let when = index == 0 ? "Set" : later
     let names = services.count > 2 ? "\(services.count) services" : Phrase.list(services)
     return ("\(when) for \(names):", rows)
   }

@@ -92,6 +92,7 @@ struct TerminalAnswer {
       for row in rows { page.prose(row, indent: 4, hang: 6, style: .added) }
     }
     if let fixCommand, canApply, remedy.isClusterRepair, remedy.obstacles.isEmpty {
+      page.prose(outline.steps.isEmpty ? "To see the steps and run them:" : "To run all steps:")
       return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
     }
     guard !outline.showsCommands else { return }
