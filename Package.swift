@@ -131,8 +131,8 @@ let package = Package(
       "Weaviate/WeaviateTriage",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "Findings", "JSON", "Rendering", "ReportModel", "StackModel", "Weaviate", "WeaviateAdmin",
-        "BuiltInPatterns", "YAML",
+        "Findings", "JSON", "Remedies", "Rendering", "ReportModel", "StackModel", "Weaviate",
+        "WeaviateAdmin", "BuiltInPatterns", "YAML",
       ]),
 
     module("Engine/Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),

@@ -32,8 +32,11 @@ struct DiagnosisWriter {
     let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
     result.recovered = episodes(of: past.withStopsLast, result.services)
-    result.risks =
-      choice.risks + (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
+    // During a repair, settings and nodes are not yet as they will be.
+    if choice.chosen.first?.ground != .openRepair {
+      result.risks =
+        choice.risks + (risks(beside: accepted) + past.compactMap(risk)).distinct(by: \.id)
+    }
     result.ruledOut = (chosen.flatMap(confusions) + matches.flatMap(\.refuted)).distinct(by: \.id)
       .filter { other in !result.causes.contains { $0.id == other.id } }
     let timeline = IncidentTimeline(library: library, base: base, observations: observations)

@@ -11,11 +11,12 @@ package struct Diagnostician {
   /// Diagnoses a stack by the cause files, the mismatches of its settings, and further sources.
   package func diagnose(
     _ base: EvidenceBase, sources: [any CauseSource] = [],
-    isIgnored: (CauseScore) -> Bool = { _ in false }
+    isIgnored: (CauseScore) -> Bool = { _ in false }, refined: (Candidate) -> Candidate = { $0 }
   ) -> StackDiagnosis {
     let matches = IncidentScope.all(in: base).map { MatchedCauses($0, library) }
     let known = matches.flatMap { matched in
-      MismatchSource(matched: matched).candidates + CauseFileSource(matched: matched).candidates
+      MismatchSource(matched: matched).candidates
+        + CauseFileSource(matched: matched).candidates.map(refined)
     }
     let shown = known.filter { $0.link != nil && $0.cause.isAccepted }.map(\.cause)
     let incidents = base.health.including(shown.provenFaults).incidents

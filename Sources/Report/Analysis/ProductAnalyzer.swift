@@ -4,6 +4,15 @@ package import Findings
 package import ReportModel
 import StackModel
 
+/// What a product adds to a diagnosis; none of it changes a cause or the verdict.
+package struct ProductRemarks {
+  package var effects: [Effect] = []
+  /// Sentences on what could not be examined.
+  package var caveats: [String] = []
+
+  package init() {}
+}
+
 /// Knowledge of one clustered product that patterns cannot hold: its API, members and settings.
 ///
 /// The analysis calls the requirements in the order in which they stand here, on a copy of its own.
@@ -39,10 +48,16 @@ package protocol ProductAnalyzer {
   func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding]
   /// Adds the names that the product's causes and remedies use.
   func complete(_ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence)
-  /// Adds what only the cluster shows, before any remedy exists: the node at fault, and effects.
-  func complete(_ diagnosis: inout StackDiagnosis)
-  /// The remedy, or what to do in its place while the evidence is not enough for it.
-  func permitted(_ remedy: Remedy) -> Remedy
+  /// A candidate of a cause file with what only the cluster shows, before the table chooses.
+  func refined(_ candidate: Candidate) -> Candidate
+  /// What the product has to say beside the chosen causes.
+  func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks
+  /// A past fault, with its explanation if the product has one.
+  func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode
+  /// The remedy with all that the cluster needs, or what to do while the evidence is not enough.
+  func permitted(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy
+  /// A finished remedy of any cause, in which nodes start in the way that the product needs.
+  func startingNodes(in remedy: Remedy, _ base: EvidenceBase) -> Remedy
   /// What the user should know about the parts of the stack that were left out.
   var notices: [String] { get }
   /// The cluster as its nodes describe it; nil without responses.

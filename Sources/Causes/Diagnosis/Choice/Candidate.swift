@@ -42,7 +42,7 @@ package struct Candidate {
   /// The other service that it is about.
   package var peer: String?
   /// Whether the evidence names the service at fault.
-  var isServiceCertain: Bool = false
+  package var isServiceCertain: Bool = false
   /// The ids of the causes that follow from it or only state its class.
   var explains: Set<String> = []
   /// The findings of its incident, where a cause file describes it.

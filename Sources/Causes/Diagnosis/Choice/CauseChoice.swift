@@ -64,7 +64,7 @@ struct CauseChoice {
 
   /// The risks of the candidates that were passed over.
   var risks: [Risk] {
-    chosen.first?.ground == .openRepair ? [] : passedOver.compactMap(\.candidate.risk)
+    passedOver.compactMap(\.candidate.risk)
   }
 
   /// The choice in each incident for which a cause was proposed; empty if there is none.

@@ -49,11 +49,13 @@ struct ClusterSource {
     problems += weaviate.read(responses: files) { _, _ in nil }.problems
     let oneOff = Set(engine.inspections.values.filter(\.isOneOff).map(\.service))
     responses = weaviate.responses.filter { !oneOff.contains($0.service) }
-    expected =
-      ClusterLayout(
-        members: ClusterChoice(project).members, inspections: engine.inspections.values,
-        responding: Set(responses.map(\.service)).sorted()
-      ).expected
+    let inspections = engine.inspections.values
+    let choice = ClusterChoice(project, inspections: inspections, responses: responses)
+    responses.removeAll { choice.otherServices.contains($0.service) }
+    notices += choice.clusters.dropFirst().map {
+      "skipped a separate cluster: \($0.joined(separator: ", "))"
+    }
+    expected = ClusterLayout(choice, inspections: inspections).expected
     if responses.isEmpty {
       problems.append(
         "\(paths.joined(separator: ", ")): no saved Weaviate API responses found "

@@ -14,9 +14,12 @@ extension TriageConclusion {
     let advisor = RemedyAdvisor(
       planner: diagnosis.entries.isEmpty ? nil : planner(stack, explained),
       untrusted: knowledge.untrustedCauses(among: diagnosis.causes),
-      permitted: stack.product.permitted)
+      permitted: { stack.product.permitted($0, diagnosis.base) })
     var advice = advisor.advice(for: diagnosis)
     for (index, cause) in diagnosis.causes.enumerated() {
+      advice.entries[index].remedy = advice.entries[index].remedy.map {
+        stack.product.startingNodes(in: $0, diagnosis.base)
+      }
       advice.entries[index].remark = TakenPort.remark(on: advice.entries[index].remedy, of: cause)
     }
     return advice

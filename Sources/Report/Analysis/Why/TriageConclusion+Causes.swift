@@ -21,8 +21,12 @@ extension TriageConclusion {
     _ base: EvidenceBase
   ) -> ExplainedStack {
     var diagnosis = Diagnostician(stack.causes).diagnose(
-      base, sources: Self.sources(observed, stack.inputs), isIgnored: stack.ignored.covers)
-    stack.product.complete(&diagnosis)
+      base, sources: Self.sources(observed, stack.inputs), isIgnored: stack.ignored.covers,
+      refined: stack.product.refined)
+    let remarks = stack.product.remarks(on: diagnosis)
+    diagnosis.effects += remarks.effects
+    diagnosis.caveats += remarks.caveats
+    diagnosis.recovered = diagnosis.recovered.map(stack.product.explained)
     diagnosis.isErrorLocated = diagnosis.incidents.contains {
       observed.decisive[$0.root].flatMap(observed.trace) != nil
     }

@@ -43,17 +43,23 @@ struct ClusterAnswer {
     let signs = Dictionary(away.map { ($0, 1) }, uniquingKeysWith: +)
     let most = signs.filter { $0.value == signs.values.max() }.keys
     services["weaviate/node-down"] = most.count == 1 ? most.first : nil
+    let stopped = cluster.expected.filter { $0.isRunning == false }.map(\.service)
+    for id in ["weaviate/node-down", "weaviate/raft-quorum-lost"] where stopped.count > 1 {
+      hints[id, default: []].append("Not running: \(stopped.listed(max: 8)).")
+    }
   }
 
-  /// A cause with the node that it is about, and with a known loss in its title.
-  func located(_ cause: DiagnosedCause) -> DiagnosedCause {
-    var located = cause
-    let isLost = !losses.isEmpty || hints[cause.score.id]?.contains(Self.allLost) == true
-    if isLost, cause.score.group == .weaviate, cause.score.id != "weaviate/objects-lost" {
-      located.score.title += ", and data is lost"
+  /// A candidate with the node that it is about, and with a known loss in its title.
+  func located(_ candidate: Candidate) -> Candidate {
+    var (located, cause) = (candidate, candidate.cause)
+    let isLost = !losses.isEmpty || hints[cause.id]?.contains(Self.allLost) == true
+    if isLost, cause.group == .weaviate, cause.id != "weaviate/objects-lost" {
+      cause.title += ", and data is lost"
     }
-    guard let service = services[cause.score.id] else { return located }
-    (located.score.service, located.isServiceCertain) = (service, true)
+    if let service = services[cause.id] {
+      (cause.service, located.isServiceCertain) = (service, true)
+    }
+    located.cause = cause
     return located
   }
 

@@ -15,10 +15,10 @@ package struct ClusterLayout {
   init() {}
 
   package init(
-    members: [WeaviateMember], inspections: [ContainerInspection], responding: [String],
+    _ choice: ClusterChoice, inspections: [ContainerInspection],
     logged: FindingSet = FindingSet()
   ) {
-    self.members = members
+    members = choice.members
     let logNames = Dictionary(
       logged.all("weaviate/raft/node-name").compactMap { finding in
         finding.subject.flatMap { subject in
@@ -27,13 +27,7 @@ package struct ClusterLayout {
       }
     ) { first, _ in first }
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
-    var services = members.map(\.service)
-    if services.isEmpty {
-      let others = OtherClusters.services(inspections, members: [])
-      services = inspections.filter(\.isWeaviate).map(\.service).filter { !others.contains($0) }
-      if services.isEmpty { services = Set(logNames.keys).union(responding).sorted() }
-    }
-    expected = services.map { service in
+    expected = (choice.clusters.first ?? []).map { service in
       let member = members.first { $0.service == service }
       let container = containers[service]
       var node = ExpectedNode(
@@ -53,7 +47,20 @@ package struct ClusterLayout {
 
 extension ContainerInspection {
   /// Whether the container is a Weaviate node; one made by `docker compose run` is not.
-  package var isWeaviate: Bool { !isOneOff && Product.family(ofImage: ownImage) == "weaviate" }
+  package var isWeaviate: Bool {
+    !isOneOff && Product.family(ofImage: ownImage) == "weaviate"
+      && WeaviateNode.runsServer(
+        entrypoint: entrypoint, command: command, variables: assignments.map(\.name))
+  }
+
+  /// Whether a node serves HTTPS only, so that it would log a plain request as an error.
+  package var servesOnlyTLS: Bool { options("--scheme") == ["https"] }
+
+  /// The values of an option in its command.
+  func options(_ name: String) -> [String] {
+    let words = (entrypoint + command).flatMap { $0.split { $0 == "=" || $0.isWhitespace } }
+    return zip(words, words.dropFirst()).filter { $0.0 == name }.map { String($0.1) }
+  }
 
   /// The host name inside the container, unless one was set.
   fileprivate var shortID: String? { id.count >= 12 ? String(id.prefix(12)) : nil }

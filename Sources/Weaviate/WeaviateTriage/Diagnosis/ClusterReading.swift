@@ -7,8 +7,11 @@ import Weaviate
 struct ClusterReading {
   let cluster: ClusterView
   let placement: Placement
+  /// The services that are separate clusters without a leader.
+  let outsiders: [String]
 
-  init(_ cluster: ClusterView) {
+  init(_ cluster: ClusterView, logged: FindingSet = FindingSet()) {
+    outsiders = Self.outsiders(of: cluster, logged)
     self.cluster = cluster
     placement = Placement(cluster)
   }
@@ -35,8 +38,10 @@ struct ClusterReading {
 
   /// The node whose loss would cost most: by collections, then objects, then the size of its group.
   var nodeToKeep: NodeView? {
-    let candidates = cluster.views.filter { $0.localSchema != nil }
-    guard candidates.count > 1 else { return nil }
+    let candidates = cluster.views.filter {
+      $0.localSchema != nil && !outsiders.contains($0.service)
+    }
+    guard candidates.count + outsiders.count > 1 else { return nil }
     return candidates.max { left, right in weight(left) < weight(right) }
   }
 

@@ -18,6 +18,8 @@ struct NodeContainers {
   private static let sidePorts: Set<Int> = [50051, 2112, 6060]
   /// The seconds in which nodes are stopped before placeholders start, and settle after they end.
   private static let restartMargin = 30.0
+  /// The seconds that a start may take; it is the default of RAFT_BOOTSTRAP_TIMEOUT.
+  private static let maxStartTime = 600.0
 
   init(_ engine: EngineRecords, _ layout: ClusterLayout, _ found: FindingSet) {
     self.engine = engine
@@ -28,7 +30,8 @@ struct NodeContainers {
   }
 
   var findings: [Finding] {
-    containers.flatMap { [wrongPort($0), dataInContainer($0), stalled($0)].compactMap { $0 } }
+    let checks = [wrongPort, randomTLSPort, dataInContainer, stalled, starting]
+    return containers.flatMap { container in checks.compactMap { $0(container) } }
       + [freedDisks, readdressing].compactMap { $0 }
   }
 
@@ -65,7 +68,7 @@ struct NodeContainers {
       container.publishedPorts.compactMap { Int($0.containerPort.prefix { $0 != "/" }) }
     )
     .subtracting(Self.sidePorts)
-    let rest = zip(container.command, container.command.dropFirst()).first { $0.0 == "--port" }?.1
+    let rest = container.options("--port").last
     guard container.state.isRunning, container.variable("CLUSTER_ADVERTISE_ADDR") == nil,
       targets.count == 1, let target = targets.first, inner.contains(target),
       "\(target)" != rest ?? "8080",
@@ -78,6 +81,57 @@ struct NodeContainers {
       values: ["host-port": [published.hostPort], "rest-port": [rest ?? "8080"]])
   }
 
+  /// With HTTPS the server ignores `--port`, and without `--tls-port` it takes any free port.
+  private func randomTLSPort(_ container: ContainerInspection) -> Finding? {
+    guard container.servesOnlyTLS, container.options("--tls-port").isEmpty,
+      container.variable("TLS_PORT") == nil,
+      found.finding("weaviate/startup/serving", about: .service(container.service)) != nil
+    else { return nil }
+    let port = container.options("--port").last.flatMap { UInt16($0) } ?? 8080
+    var finding = finding(
+      "weaviate/tls-port-random", .error,
+      "With --scheme https and no --tls-port, nothing listens on \(port)", about: container,
+      values: [:])
+    finding.fixes = [.environment(container.service, "TLS_PORT", "\(port)")]
+    return finding
+  }
+
+  /// A node in its first run that waits for its shards, or for a service that is starting too.
+  private func starting(_ container: ContainerInspection) -> Finding? {
+    func line(_ name: String) -> Finding? {
+      found.finding("weaviate/\(name)", about: .service(container.service))
+    }
+    func isRecent(_ time: Timestamp?, within seconds: Double) -> Bool {
+      time.flatMap { engine.lastLogTime?.seconds(since: $0) } ?? .infinity < seconds
+    }
+    func isNew(_ other: ContainerInspection) -> Bool {
+      other.state.isRunning && !other.state.isPaused && other.restartCount == 0
+        && isRecent(other.state.started, within: Self.maxStartTime)
+    }
+    guard isNew(container), line("api/not-ready") ?? line("api/unreachable") != nil else {
+      return nil
+    }
+    var awaited = "its shards to load"
+    if let wait = line("module/not-ready"), isRecent(wait.last, within: Self.restartMargin) {
+      let text = wait.samples.last?.text ?? ""
+      let host = text.split(separator: "://").dropFirst().first?.prefix { !":/".contains($0) }
+      // A service that listens has started, so the node asks at a wrong place.
+      guard let peer = engine.inspections.values.first(where: { $0.service[...] == host }),
+        isNew(peer), text.contains("connection refused"),
+        (engine.checks.values.first { $0.container == peer.name }?.listeners ?? []).isEmpty
+      else { return nil }
+      awaited = "\(peer.service), which does not listen yet"
+    } else {
+      // A node without a leader logs the same line, and waits in vain.
+      guard isRecent(line("raft/waiting-for-database")?.last, within: 2 * Self.restartMargin),
+        line("api/no-leader") == nil, found.contains("weaviate/api/one-leader")
+      else { return nil }
+    }
+    return finding(
+      "weaviate/start-in-progress", .warning, "\(container.service) waits for \(awaited)",
+      about: container, kind: .api, values: [:])
+  }
+
   /// The compose file has the data on a volume, and the container that was made earlier has not.
   private func dataInContainer(_ container: ContainerInspection) -> Finding? {
     let id = NodeDataPath.notOnVolume.id
@@ -87,7 +141,7 @@ struct NodeContainers {
       !container.mounts.contains(where: { Self.holds($0.destination, path) })
     else { return nil }
     var finding = finding(
-      id, .warning, "The container keeps its data in \(path), which is on no volume",
+      id, .warning, "The container keeps its data in \(path), which is not on a volume",
       about: container, kind: .compose,
       values: [
         "path": [path], "in-container": [path], "mounts": [member.dataPath],

@@ -26,7 +26,7 @@ struct NodeStarts {
 
   /// A remedy that starts several nodes, with a first step that keeps their addresses in order.
   ///
-  /// Compose starts containers side by side, and `docker start` one after the other.
+  /// It serves where `cluster up` cannot, as without compose: `docker start` keeps the given order.
   func ordered(_ remedy: Remedy) -> Remedy {
     var starts = order.compactMap { name in remedy.operations.first { $0.service.service == name } }
     let containers: [String] = starts.compactMap(\.service.container).filter(ShellWord.isSafe)

@@ -1,4 +1,5 @@
 package import Analysis
+import Basics
 package import ComposeChecks
 import ComposeFile
 package import Diagnosis
@@ -17,6 +18,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   private var reading = ClusterReading(ClusterView(expected: [], responses: []))
   private var answer = ClusterAnswer()
   private var starts = NodeStarts()
+  /// Sentences on what was not examined.
+  private var caveats: [String] = []
   private var repair: RepairEvidence?
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
@@ -74,9 +77,13 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     repair = RepairEvidence(responses) ?? repair
     responses.removeAll { $0.request == .repair }
     let inspections = evidence.engine.inspections.values
+    // Bundles of older releases have what such nodes answer to plain requests.
+    let secure = inspections.filter { $0.isWeaviate && $0.servesOnlyTLS }.map(\.service)
+    responses.removeAll { secure.contains($0.service) && [0, 400].contains($0.status) }
     otherProjects = OtherClusters.services(
       inspections, members: evidence.project?.services.map(\.name) ?? [])
-    let choice = ClusterChoice(evidence.project, responses: responses)
+    let choice = ClusterChoice(
+      evidence.project, inspections: inspections, responses: responses, logged: logged)
     let nonMembers = otherProjects.union(
       choice.otherServices + inspections.filter(\.isOneOff).map(\.service))
     var findings = logged
@@ -86,11 +93,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
     let own = responses.filter { !nonMembers.contains($0.service) }
     respondingServices = Set(own.map(\.service)).sorted()
-    layout = ClusterLayout(
-      members: choice.members, inspections: inspections, responding: respondingServices,
-      logged: findings)
-    reading = ClusterReading(ClusterView(expected: layout.expected, responses: own))
-    findings.merge(FindingSet(ClusterFindings.all(of: reading.cluster, reading.placement)))
+    layout = ClusterLayout(choice, inspections: inspections, logged: findings)
+    reading = ClusterReading(ClusterView(expected: layout.expected, responses: own), logged: logged)
+    findings.merge(FindingSet(reading.findings))
     findings.merge(stated)
     findings.merge(FindingSet(OtherClusters.errors(of: otherProjects, inspections, responses)))
     findings.merge(FindingSet(choice.errorsOfOthers(responses)))
@@ -101,6 +106,17 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     findings = repair?.applied(to: findings) ?? findings
+    caveats = findings.all("weaviate/api/index-unproven").flatMap { $0.values["note"] ?? [] }
+    if !secure.allSatisfy(respondingServices.contains) {
+      caveats.append(
+        "The HTTPS API of \(secure.listed(max: 3)) was not asked; `logtriage cluster --node URL` "
+          + "does that.")
+    }
+    if choice.clusters.count > 1, evidence.project == nil, inspections.isEmpty {
+      caveats.append(
+        "No line links the Weaviate servers; if they should be one cluster, run logtriage in the "
+          + "compose folder.")
+    }
     starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
@@ -146,34 +162,49 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     base.values.names["weaviate.endpoints"] = reading.endpoints(layout)
   }
 
-  package func complete(_ diagnosis: inout StackDiagnosis) {
-    // The remedy of any other cause would start nodes or clients in the middle of the repair.
-    if let progress = repair?.progress,
-      var open = diagnosis.entries.first(where: { $0.score.id == repair?.causeID })
-    {
-      open.score.confidence = .confirmed
-      (diagnosis.entries, diagnosis.risks) = ([open], [])
-      diagnosis.effects = [Effect(text: progress)]
-      return
+  package func refined(_ candidate: Candidate) -> Candidate {
+    guard candidate.ground == .openRepair else { return answer.located(candidate) }
+    // The journal needs no second kind of evidence.
+    var open = candidate
+    if open.cause.id == repair?.causeID { open.cause.confidence = .confirmed }
+    return open
+  }
+
+  package func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks {
+    var remarks = ProductRemarks()
+    if let progress = repair?.progress, diagnosis.causes.first?.id == repair?.causeID {
+      remarks.effects = [Effect(text: progress)]
+      return remarks
     }
     if [.faulty, .unknown].contains(diagnosis.verdict) {
-      diagnosis.effects += reading.effects + answer.effects(of: diagnosis.causes)
+      remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
-    diagnosis.entries = diagnosis.entries.map(answer.located)
-    diagnosis.recovered = diagnosis.recovered.map(starts.explained)
+    remarks.caveats = caveats
     let changing = reading.placement.collections.first {
       !$0.countsDiffer && Set($0.counts.values).count > 1
     }
     if let changing {
-      diagnosis.caveats.append(
+      remarks.caveats.append(
         "The counts of \(changing.name) differ slightly, as they do during writes.")
     }
-    if let denied = DeniedAPIAccess(reading.cluster) { diagnosis.caveats.append(denied.caveat) }
+    if let denied = DeniedAPIAccess(reading.cluster) { remarks.caveats.append(denied.caveat) }
+    return remarks
   }
 
-  package func permitted(_ remedy: Remedy) -> Remedy {
-    DeniedAPIAccess(reading.cluster)?.permitted(remedy)
-      ?? starts.ordered(repair?.permitted(remedy) ?? remedy)
+  package func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode {
+    starts.explained(episode)
+  }
+
+  package func permitted(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy {
+    let planned = ClusterPlan(base).completed(remedy)
+    return DeniedAPIAccess(reading.cluster)?.permitted(planned) ?? repair?.permitted(planned)
+      ?? planned
+  }
+
+  package func startingNodes(in remedy: Remedy, _ base: EvidenceBase) -> Remedy {
+    var result = ClusterPlan(base).keepingAddresses(remedy) ?? starts.ordered(remedy)
+    result.trials = remedy.trials.map { startingNodes(in: $0, base) }
+    return result
   }
 
   package var notices: [String] {

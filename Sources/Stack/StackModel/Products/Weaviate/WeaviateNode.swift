@@ -12,15 +12,31 @@ package struct WeaviateNode {
   package let version: WeaviateVersion?
   private let settings: [String: WeaviateSetting]
 
-  /// Nil unless the image is named `weaviate` or the service sets two of `markerVariables`.
+  /// Nil unless it runs the server of an image named `weaviate`, or sets two of `markerVariables`.
   package init?(_ service: ComposeService) {
     let namesIt = service.hasImage(of: "weaviate", atLeast: .repackaged)
     let markers = service.environment.filter { Self.markerVariables.contains($0.name) }
-    guard namesIt || markers.count >= 2 else { return nil }
+    let isServer =
+      namesIt
+      && Self.runsServer(
+        entrypoint: service.entrypoint?.value ?? [], command: service.command?.value ?? [],
+        variables: markers.map(\.name))
+    guard isServer || markers.count >= 2 else { return nil }
     self.service = service
     let isVersioned = service.hasImage(of: "weaviate", atLeast: .similar)
     version = isVersioned ? (service.imageReference?.tag).flatMap(WeaviateVersion.init(tag:)) : nil
     settings = Self.settings(of: service)
+  }
+
+  /// Whether a container of Weaviate's image runs the server, and not a client's script.
+  ///
+  /// A script that wraps the server has its path, its options or one of its variables.
+  package static func runsServer(entrypoint: [String], command: [String], variables: [String])
+    -> Bool
+  {
+    entrypoint.first?.hasSuffix("weaviate") ?? true
+      || variables.contains(where: markerVariables.contains)
+      || (entrypoint + command).contains { $0.contains("bin/weaviate") || $0.contains("--scheme") }
   }
 
   /// Variables that identify Weaviate in an image of another name: `RAFT_JOIN: node1,node2,node3`.
@@ -70,6 +86,11 @@ package struct WeaviateNode {
   package var gossipPort: Int? { port("CLUSTER_GOSSIP_BIND_PORT", default: 7946) }
 
   package var restPort: Int? {
+    if service.option("--scheme", joining: true) == "https",
+      let text = service.option("--tls-port") ?? setting("TLS_PORT")?.text
+    {
+      return Int(text)
+    }
     guard let text = service.option("--port") ?? setting("PORT")?.text else { return 8080 }
     return Int(text)
   }

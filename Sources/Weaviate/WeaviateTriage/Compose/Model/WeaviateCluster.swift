@@ -13,7 +13,7 @@ struct WeaviateCluster {
   let founderIndex: Int
   private let indexByService: [String: Int]
 
-  private init(_ nodes: [WeaviateNode]) {
+  init(_ nodes: [WeaviateNode]) {
     self.nodes = nodes
     wanted = WantedMembership(nodes)
     indexByService = Dictionary(nodes.enumerated().map { ($1.service.name, $0) }) { first, _ in
@@ -30,52 +30,9 @@ struct WeaviateCluster {
   var isMultiNode: Bool { nodes.count > 1 }
 
   /// Groups the Weaviate services of a stack by their CLUSTER_JOIN and RAFT_JOIN entries.
-  ///
-  /// Services without cluster settings are single nodes. A service whose settings match no other
-  /// belongs to the first group.
   static func all(in services: [ComposeService]) -> [WeaviateCluster] {
     let nodes = services.compactMap(WeaviateNode.init)
-    guard nodes.contains(where: \.wantsCluster) else {
-      return nodes.map { WeaviateCluster([$0]) }
-    }
-    let groups = connectedGroups(nodes)
-    let clusters = groups.filter { $0.count > 1 }
-    let alone = groups.filter { $0.count == 1 }.flatMap { $0 }
-    let unmatched = clusters.isEmpty ? alone : alone.filter { nodes[$0].wantsCluster }
-    var result = clusters.map(Set.init)
-    if result.isEmpty {
-      result = [Set(unmatched)]
-    } else {
-      result[0].formUnion(unmatched)
-    }
-    let singles = Set(alone).subtracting(unmatched).map { [$0] as Set }
-    return (result + singles).filter { !$0.isEmpty }
-      .sorted { ($0.min() ?? 0) < ($1.min() ?? 0) }
-      .map { group in WeaviateCluster(group.sorted().map { nodes[$0] }) }
-  }
-
-  /// Indices of nodes that name each other, directly or through others.
-  ///
-  /// - Complexity: near O(names) in the names that all nodes have and mention.
-  private static func connectedGroups(_ nodes: [WeaviateNode]) -> [[Int]] {
-    var groups = DisjointSets(count: nodes.count)
-    let byHost = indexByHost(nodes)
-    var byNodeName: [String: Int] = [:]
-    for (index, node) in nodes.enumerated() {
-      if let name = node.hostname, byNodeName[name] == nil { byNodeName[name] = index }
-    }
-    for (index, node) in nodes.enumerated() {
-      for entry in node.joinEntries {
-        if let other = byHost[entry.host] { groups.unite(index, other) }
-      }
-      // Two nodes that list one name belong together, also when no node has that name.
-      for name in node.raftJoinNames ?? [] {
-        if let other = byNodeName[name] { groups.unite(index, other) }
-        byNodeName[name] = byNodeName[name] ?? index
-      }
-    }
-    return Dictionary(grouping: nodes.indices) { groups.representative(of: $0) }.values
-      .sorted { ($0.first ?? 0) < ($1.first ?? 0) }
+    return NodeLinks.groups(nodes.map(\.links)).map { WeaviateCluster($0.map { nodes[$0] }) }
   }
 }
 
@@ -101,15 +58,6 @@ extension WeaviateCluster {
     Dictionary(
       nodes.enumerated().flatMap { index, node in node.service.hostNames.map { ($0, index) } }
     ) { first, _ in first }
-  }
-}
-
-extension WeaviateNode {
-  /// Whether any setting implies that this server has peers: `CLUSTER_GOSSIP_BIND_PORT: 7100`.
-  fileprivate var wantsCluster: Bool {
-    if setting("CLUSTER_JOIN") != nil || (raftJoin?.count ?? 0) > 1 { return true }
-    return (expect ?? 2) > 1 || setting("CLUSTER_GOSSIP_BIND_PORT") != nil
-      || setting("CLUSTER_DATA_BIND_PORT") != nil
   }
 }
 

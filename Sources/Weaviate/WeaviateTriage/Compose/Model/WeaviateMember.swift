@@ -24,14 +24,18 @@ package struct WeaviateMember: Equatable, Sendable {
 extension ComposeProject {
   /// The Weaviate nodes of each cluster of the project, in the order of the file.
   package var weaviateClusters: [[WeaviateMember]] {
-    WeaviateCluster.all(in: services.filter(\.isActive)).map { cluster in
-      cluster.nodes.enumerated().map { index, node in
-        WeaviateMember(
-          service: node.service.name, node: node.hostname,
-          version: node.version?.description, restPort: node.publishedRestPort,
-          volume: node.service.mount(holding: node.dataPath)?.source, dataPath: node.dataPath,
-          hasJoin: !node.joinEntries.isEmpty, isFounder: index == cluster.founderIndex)
-      }
+    WeaviateCluster.all(in: services.filter(\.isActive)).map(\.members)
+  }
+}
+
+extension WeaviateCluster {
+  var members: [WeaviateMember] {
+    nodes.enumerated().map { index, node in
+      WeaviateMember(
+        service: node.service.name, node: node.hostname,
+        version: node.version?.description, restPort: node.publishedRestPort,
+        volume: node.service.mount(holding: node.dataPath)?.source, dataPath: node.dataPath,
+        hasJoin: !node.joinEntries.isEmpty, isFounder: index == founderIndex)
     }
   }
 }

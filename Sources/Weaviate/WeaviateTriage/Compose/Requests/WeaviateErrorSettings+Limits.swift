@@ -11,7 +11,7 @@ extension WeaviateErrorSettings {
       "memory/import-paused", "request/not-enough-memory")
     return [
       usageLimits, messageSizes, nodes(errors("request/provider-timeout")).map(moduleTimeout),
-      nodes(memory).compactMap(heapLimit),
+      nodes(memory).compactMap(heapLimit), bootstrapTimeouts,
     ].flatMap { $0 }
   }
 
@@ -44,6 +44,22 @@ extension WeaviateErrorSettings {
     let kinds = errors.names("kind").compactMap { variables[$0] }
     return (kinds.isEmpty ? ["COLLECTIONS_COUNT"] : kinds).flatMap {
       raise("usage-limit", "MAXIMUM_ALLOWED_\($0)", errors, default: errors.numbers("limit").max())
+    }
+  }
+
+  /// A timeout is too short if it is below the default, or ended a single node that was loading.
+  private var bootstrapTimeouts: [Finding] {
+    let (variable, fallback) = ("RAFT_BOOTSTRAP_TIMEOUT", 600)
+    let nodes = nodes(errors("raft/bootstrap-timeout", "raft/rejoin-timeout"))
+    let wasLoading =
+      nodes.count == 1 && !errors("raft/rejoin-timeout").isEmpty
+      && !errors("raft/waiting-for-database").isEmpty && !errors("raft/leader-elected").isEmpty
+    return nodes.compactMap { node in
+      let seconds = node.setting(variable).flatMap { Int32($0.text) }.map(Int.init) ?? fallback
+      guard seconds < fallback || wasLoading else { return nil }
+      return finding(
+        "bootstrap-timeout", node.service, "\(variable) is too short", objects: [variable],
+        fixes: [node.change(variable, to: "\(max(fallback, seconds * 2))")])
     }
   }
 

@@ -1,0 +1,105 @@
+import Basics
+import ComposeFile
+import Findings
+import StackModel
+
+/// What one server is called, and which others it names or has seen.
+///
+/// Nothing else makes servers one cluster: independent ones share images, ports and even names.
+struct NodeLinks {
+  /// Its DNS names and addresses.
+  var hosts: [String] = []
+  /// Its node names, as written and as running.
+  var names: [String] = []
+  /// The hosts of CLUSTER_JOIN.
+  var joins: [String] = []
+  /// The names of RAFT_JOIN.
+  var voters: [String] = []
+  /// The members that gossip or RAFT has shown beside it.
+  var peers: [String] = []
+
+  /// How many names are compared with a misspelt one, which bounds the time for a huge file.
+  private static let maxCompared: Int = 64
+
+  /// The indices of the servers of each cluster, in their order.
+  static func groups(_ nodes: [NodeLinks]) -> [[Int]] {
+    var groups = DisjointSets(count: nodes.count)
+    let (byHost, byName) = (index(nodes, by: \.hosts), index(nodes, by: \.names))
+    // Servers that name the same stranger belong together too.
+    var firstToName: [String: Int] = [:]
+    func link(_ index: Int, to word: String, owners: [Int]?) {
+      guard let owners else {
+        if let meant = misspelt(word, by: index, among: nodes) { groups.unite(index, meant) }
+        groups.unite(index, firstToName[word] ?? index)
+        firstToName[word] = index
+        return
+      }
+      // Two clusters may use the same names, so an owner in the own group is the one meant.
+      let own = groups.representative(of: index)
+      guard !owners.contains(where: { groups.representative(of: $0) == own }) else { return }
+      groups.unite(index, owners[0])
+    }
+    for (index, node) in nodes.enumerated() {
+      for host in node.joins where !["", "localhost", "127.0.0.1", "0.0.0.0"].contains(host) {
+        let label = String(host.prefix { $0 != "." })
+        link(index, to: host, owners: byHost[host] ?? byHost[label] ?? byName[host])
+      }
+    }
+    for (index, node) in nodes.enumerated() {
+      for name in node.voters {
+        let owners = byName[name] ?? byHost[name]
+        // A list of one unknown name is a single server's attempt to name itself.
+        if owners != nil || node.voters.count > 1 { link(index, to: name, owners: owners) }
+      }
+      for name in node.peers { link(index, to: name, owners: byName[name] ?? [index]) }
+    }
+    return Dictionary(grouping: nodes.indices) { groups.representative(of: $0) }.values
+      .sorted { $0[0] < $1[0] }
+  }
+
+  private static func index(_ nodes: [NodeLinks], by words: (NodeLinks) -> [String])
+    -> [String: [Int]]
+  {
+    var owners: [String: [Int]] = [:]
+    for (index, node) in nodes.enumerated() {
+      for word in Set(words(node)) { owners[word, default: []].append(index) }
+    }
+    return owners
+  }
+
+  /// The server with the nearest name, if at least half of it agrees; of equal ones a founder.
+  private static func misspelt(_ word: String, by writer: Int, among nodes: [NodeLinks]) -> Int? {
+    guard word.contains(where: \.isLetter), nodes.count <= maxCompared else { return nil }
+    let ranks: [[Int]] = nodes.enumerated().flatMap { index, node in
+      (node.names + node.hosts).prefix(maxCompared).compactMap { name -> [Int]? in
+        let distance = Spelling.distance(word, name)
+        guard distance * 2 <= max(word.count, name.count) else { return nil }
+        return [distance, index == writer ? 1 : 0, node.joins.count, index]
+      }
+    }
+    return ranks.min { $0.lexicographicallyPrecedes($1) }?.last
+  }
+
+  /// Adds the links that a server's variables state, also in a malformed list.
+  mutating func add(settings value: (String) -> String?) {
+    func entries(_ variable: String) -> [String] {
+      (value(variable) ?? "").split { ",;\"'[]".contains($0) || $0.isWhitespace }
+        .compactMap { $0.split(separator: "://").last }.map { GossipEntry(String($0)).host }
+    }
+    names += entries("CLUSTER_HOSTNAME")
+    hosts += entries("CLUSTER_ADVERTISE_ADDR")
+    joins += entries("CLUSTER_JOIN")
+    voters = (voters + entries("RAFT_JOIN")).distinct()
+  }
+}
+
+extension WeaviateNode {
+  var links: NodeLinks {
+    let addresses: [String] = service.networks.compactMap {
+      service.node[path: ["networks", $0.name, "ipv4_address"]]?.text
+    }
+    var links = NodeLinks(hosts: service.hostNames + addresses, names: hostname.map { [$0] } ?? [])
+    links.add { setting($0)?.text }
+    return links
+  }
+}

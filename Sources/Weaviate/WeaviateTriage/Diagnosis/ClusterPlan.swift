@@ -1,0 +1,138 @@
+import Basics
+import Diagnosis
+import Docker
+import Findings
+import Remedies
+import StackModel
+
+/// Completes the remedy of any cause, so that all members run and stay together after it.
+struct ClusterPlan {
+  private let base: EvidenceBase
+  private let nodes: [DeployedService]
+
+  /// The checks below `compose/weaviate/` whose changes let an emptied node find the others.
+  private static let membershipChecks: [String] = [
+    "raft-join-unset", "raft-join-differs", "raft-join-incomplete", "raft-expect-low",
+    "raft-expect-differs", "join-unset", "join-unset-everywhere", "join-self", "join-host-unknown",
+    "join-host-other-product", "join-port-wrong", "join-malformed",
+  ]
+
+  init(_ base: EvidenceBase) {
+    self.base = base
+    nodes = base.clusterNodes.sorted().compactMap { base.stack[$0] }
+  }
+
+  /// A remedy as its cause file has it, with the settings and steps that this cluster needs.
+  func completed(_ remedy: Remedy) -> Remedy {
+    var remedy = nodes.count == 1 ? forSingleNode(remedy) : withMembership(remedy)
+    if remedy.steps.contains(where: { $0.runs("fill") && $0.command?.contains("--read") == false }),
+      (base.products["weaviate"] ?? []).contains(where: {
+        VersionRange("<1.38")?.contains($0) == true
+      })
+    {
+      remedy.title += "; async replication stays on where it fills replicas"
+    }
+    return remedy
+  }
+
+  /// Adds the membership settings before emptied nodes start, which would found a cluster again.
+  private func withMembership(_ remedy: Remedy) -> Remedy {
+    let fixes = Self.membershipChecks.flatMap { base.findings.all("compose/weaviate/\($0)") }
+      .flatMap(\.fixes)
+    guard let start = remedy.steps.firstIndex(where: { $0.runs("start") }), !fixes.isEmpty else {
+      return remedy
+    }
+    var remedy = remedy
+    remedy.changes = (remedy.changes + fixes).distinct { [$0.service, $0.path] }
+    guard !remedy.steps.contains(where: \.appliesEdits) else { return remedy }
+    var writer = StepWriter(
+      StepScope(stack: base.stack, services: [fixes[0].service]), changes: fixes)
+    var edit = StepTemplate("Give all nodes the settings that keep them together")
+    edit.settings = []
+    remedy.steps.insert(contentsOf: writer.steps([edit]), at: start)
+    return remedy
+  }
+
+  /// A single node has no peers, so an edit needs only its recreation, and the usual proof.
+  private func forSingleNode(_ remedy: Remedy) -> Remedy {
+    let needed = remedy.steps.filter { $0.kind != .optional }
+    guard needed.count > 1, needed[0].kind == .edit, remedy.cause.hasPrefix("weaviate/"),
+      remedy.changes.allSatisfy({ $0.service == nodes[0].service }),
+      !needed[1].operations.isEmpty, needed[1].operations.allSatisfy({ $0.action == .update }),
+      needed.dropFirst(2).allSatisfy({ $0.runs("verify") })
+    else { return remedy }
+    let recreation = Remedy.Step(
+      "Recreate \(nodes[0].service), with the same volume",
+      operations: [base.stack.operation(.recreate(.named), on: nodes[0])])
+    var remedy = remedy
+    remedy.steps = [needed[0], recreation] + remedy.steps.filter { $0.kind == .optional }
+    return remedy
+  }
+
+  // MARK: Starts
+
+  /// The remedy with one `cluster up` for all that it starts or recreates of the nodes.
+  ///
+  /// Nil if it starts no node, or that command cannot work on this stack.
+  func keepingAddresses(_ remedy: Remedy) -> Remedy? {
+    func startsNode(_ operation: ContainerOperation) -> Bool {
+      guard base.clusterNodes.contains(operation.service.service) else { return false }
+      return [.start, .recreate(.same), .recreate(.named)].contains(operation.action)
+    }
+    let indices = remedy.steps.indices.filter {
+      remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
+    }
+    guard let first = indices.first, let up = command("up") else { return nil }
+    let own = indices.flatMap { remedy.steps[$0].operations }.filter(startsNode)
+    var remedy = remedy
+    for index in indices.reversed() {
+      let rest = remedy.steps.remove(at: index).operations.filter { !startsNode($0) }
+      guard let verb = rest.first.map({ $0.recreates ? "Recreate" : "Start" }) else { continue }
+      let names = rest.map(\.service.service).joined(separator: ", ")
+      remedy.steps.insert(Remedy.Step("\(verb) \(names)", operations: rest), at: index)
+    }
+    guard let start = step(running: up, for: own) else { return nil }
+    remedy.steps.insert(start, at: first)
+    return remedy
+  }
+
+  /// The step for some operations on nodes, which also starts the members that are stopped.
+  private func step(running up: String, for operations: [ContainerOperation]) -> Remedy.Step? {
+    let stopped = nodes.filter { $0.inspection?.state.isRunning == false }
+    let all = (operations + stopped.map { base.stack.operation(.start, on: $0) })
+      .distinct(by: \.service.service)
+    let names: [String] = all.map(\.service.service)
+    let renewed: [String] = all.filter(\.recreates).map(\.service.service)
+    guard names.allSatisfy(ShellWord.isSafe),
+      let operands = renewed.isEmpty ? "--no-recreate" : ShellWord.line(renewed)
+    else { return nil }
+    var lines = ["\(up) \(operands)"]
+    // A node without CLUSTER_JOIN stays alone, unless a peer starts after it.
+    if names.count == 1, base.values.services[names[0]]?["fetcher"] != nil,
+      let rejoin = command("rejoin"), let name = ShellWord.quoted(names[0])
+    {
+      lines.append("\(rejoin) --yes \(name)")
+    }
+    let task =
+      renewed.isEmpty
+      ? "Start \(names.joined(separator: ", "))"
+      : "Recreate \(renewed.joined(separator: ", "))"
+        + (names == renewed ? "" : ", and start the other nodes")
+    var step = Remedy.Step(
+      task, why: "the command keeps the IP addresses that RAFT has stored",
+      command: lines.joined(separator: "\n"))
+    (step.kind, step.operations, step.isResumable) = (.automatic, all, true)
+    return step
+  }
+
+  /// The `logtriage cluster` command of a verb, if it works on this stack.
+  private func command(_ verb: String) -> String? {
+    base.values.shell["cluster:\(verb)"].flatMap { $0.hasPrefix("logtriage ") ? $0 : nil }
+  }
+}
+
+extension Remedy.Step {
+  fileprivate func runs(_ verb: String) -> Bool {
+    clusterCalls?.contains { $0.starts(with: ["cluster", verb]) } ?? false
+  }
+}
