@@ -62,8 +62,8 @@ package enum Repair {
   case planned(Cause.RemedyPlan, CauseScore, PassageText)
   /// The steps that follow from an observed fact, such as a container that lacks an edit.
   case stated(Remedy)
-  /// The ways to take changes back, in the order in which they are tried.
-  case reversed([Reversal])
+  /// The reverts in the order of their trials, and a repair that may keep the changes.
+  indirect case reversed([Reversal], forward: Repair?)
 }
 
 /// The check of a cause file, before its command is written.

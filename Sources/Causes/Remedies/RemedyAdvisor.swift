@@ -63,7 +63,8 @@ package struct RemedyAdvisor {
       switch cause.repair {
       case nil: break
       case .stated(let remedy): entry.remedy = remedy
-      case .reversed(let reversals): entry.remedy = planner?.remedy(reversals, for: cause.score)
+      case .reversed(let reversals, let forward):
+        entry.remedy = planner?.remedy(reversals, forward: correction(forward), for: cause.score)
       case .planned(let plan, var scored, let text):
         let remedy = RemedyWriter().remedy(plan, for: scored, text)
         if !cause.isServiceCertain { entry.service = Self.service(changedBy: remedy, of: scored) }
@@ -87,6 +88,14 @@ package struct RemedyAdvisor {
       advice.entries.append(entry)
     }
     return advice
+  }
+
+  /// The remedy of a repair, if it corrects a mistake by an edit that `fix --apply` can make.
+  private func correction(_ repair: Repair?) -> Remedy? {
+    guard case .planned(let plan, let scored, let text) = repair else { return nil }
+    let result = completed(
+      RemedyWriter().remedy(plan, for: scored, text), for: scored, plan, after: [])
+    return result.isCorrection && result.remedy.isApplicable ? result.remedy : nil
   }
 
   private func completed(

@@ -12,6 +12,7 @@ package struct RemedyEvidence {
   package var model: Stack = Stack(nil)
   /// The line of the files that the error of each service is about.
   package var places: [String: Place] = [:]
+  package var userChanges: UserChanges = UserChanges()
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

@@ -27,6 +27,13 @@ package struct RemedyPlanner {
       AllowedHostEditor.self, SpellingEditor.self, PlaceEditor.self,
     ]
   }
+  /// The editors that correct a mismatch or a misspelling, and so keep what the user meant.
+  private static var correcting: [any Editor.Type] {
+    [
+      MismatchEditor.self, DollarEditor.self, LineEndEditor.self, MountSourceEditor.self,
+      MountTargetEditor.self, SpellingEditor.self, PlaceEditor.self,
+    ]
+  }
 
   package init(_ text: ProjectText, evidence: RemedyEvidence) {
     self.text = text
@@ -40,6 +47,8 @@ package struct RemedyPlanner {
     var services: [String] = []
     /// Why its diff could not be made.
     var notice: String?
+    /// Whether its edit corrects a mismatch or a misspelling.
+    var isCorrection: Bool = false
   }
 
   /// Completes the steps that were written from the plan of a cause file.
@@ -47,9 +56,10 @@ package struct RemedyPlanner {
     var remedy = written
     var files: [String: [UInt8]] = [:]
     var notice: String?
+    var isCorrection = false
     let fault = RepairCase(cause: cause, plan: plan, text: text, evidence: evidence)
     do {
-      files = try edit(&remedy, fault)
+      (files, isCorrection) = try edit(&remedy, fault)
     } catch {
       notice = "no diff for \(remedy.cause): \(error)"
     }
@@ -59,38 +69,55 @@ package struct RemedyPlanner {
     }
     let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
     let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
+    evidence.userChanges.judge(&remedy, for: fault, isCorrection: isCorrection)
     decide(&remedy, files, for: cause)
-    return Result(remedy: remedy, services: services, notice: notice)
+    return Result(remedy: remedy, services: services, notice: notice, isCorrection: isCorrection)
   }
 
-  /// The remedy that takes the first changes back, with all trials.
-  func remedy(_ reversals: [Reversal], for cause: CauseScore) -> Remedy? {
-    let trials = reversals.map { reversal in
-      var step = Remedy.Step("Take back the change of \(reversal.places.listed(max: 3))")
-      (step.kind, step.diff, step.withoutDiff) = (.edit, .below, step.task)
-      var remedy = Remedy(
-        cause: cause.id, title: step.task,
-        steps: [step] + activation.steps(for: reversal.files, rebuilt: nil))
-      remedy.takenBack = reversal.places
-      (remedy.incident, remedy.effect) = (cause.incident, reversal.effect)
-      attach(reversal.files, note: "", to: &remedy)
-      decide(&remedy, reversal.files, for: cause)
-      if reversal.isHidden {
-        (remedy.patch, remedy.edits) = (nil, [])
-        remedy.replaceDiff()
-      }
-      return remedy
+  /// The first trial with all trials: typing errors, the repair that keeps the changes, reverts.
+  func remedy(_ reversals: [Reversal], forward: Remedy?, for cause: CauseScore) -> Remedy? {
+    let back = reversals.map { trial($0, for: cause) }
+    let ordered =
+      back.filter { $0.effect.kind == .corrects } + [forward].compactMap { $0 }
+      + back.filter { $0.effect.kind != .corrects }
+    var trials = ordered.distinct { $0.files.map(\.after) }
+    for index in trials.indices {
+      (trials[index].cause, trials[index].incident) = (cause.id, cause.incident)
     }
     var first = trials.first
-    first?.trials = trials.filter(\.isApplicable)
+    if first?.isApplicable == true { first?.trials = trials.filter(\.isApplicable) }
     return first
+  }
+
+  private func trial(_ reversal: Reversal, for cause: CauseScore) -> Remedy {
+    let places = reversal.places.listed(max: 3)
+    var step = Remedy.Step(
+      reversal.effect.summary.map { "Revert the change of \(places); this \($0)" }
+        ?? "Correct the typing error in \(places)")
+    (step.kind, step.diff, step.withoutDiff) = (.edit, .below, step.task)
+    var remedy = Remedy(
+      cause: cause.id, title: step.task,
+      steps: [step] + activation.steps(for: reversal.files, rebuilt: nil))
+    (remedy.takenBack, remedy.effect) = (reversal.places, reversal.effect)
+    let jobs = remedy.operations.map(\.service.service).filter(evidence.userChanges.jobs.contains)
+    if let job = jobs.first {
+      remedy.effect.raise(to: .irreversible)
+      remedy.caution = "\(job) would run again, and repeat work that it has done."
+    }
+    attach(reversal.files, note: "", to: &remedy)
+    decide(&remedy, reversal.files, for: cause)
+    if reversal.isHidden {
+      (remedy.patch, remedy.edits) = (nil, [])
+      remedy.replaceDiff()
+    }
+    return remedy
   }
 
   // MARK: Edits
 
   /// Attaches the edits of a remedy and returns the edited files.
   private func edit(_ remedy: inout Remedy, _ fault: RepairCase) throws(ComposePatchError)
-    -> [String: [UInt8]]
+    -> (files: [String: [UInt8]], isCorrection: Bool)
   {
     // The order of steps on a Weaviate cluster was proven on live servers, and stays. So does a
     // step that copies data out and mounts the copy.
@@ -125,7 +152,7 @@ package struct RemedyPlanner {
         remedy.caution = remedy.caution.map { danger + " " + $0 } ?? danger
       }
       attach(files, note: proposal.note, to: &remedy)
-      return files
+      return (files, Self.correcting.contains { $0 == editor })
     }
     remedy.changes = text.project.keepingSwap(remedy.changes)
     let files = try files([:], remedy.changes)
@@ -134,14 +161,14 @@ package struct RemedyPlanner {
       if !remedy.changes.isEmpty, remedy.steps.contains(where: \.isResumable) {
         (remedy.steps, remedy.changes) = (remedy.steps.filter { $0.kind != .edit }, [])
       }
-      return [:]
+      return ([:], false)
     }
     if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {
       let edits = remedy.steps.filter { $0.kind == .edit }
       if !edits.isEmpty { remedy.steps = edits + activation.steps(for: files, rebuilt: nil) }
     }
     attach(files, note: "", to: &remedy)
-    return files
+    return (files, false)
   }
 
   private var activation: Activation { Activation(text: text, evidence: evidence) }
@@ -220,7 +247,7 @@ package struct RemedyPlanner {
         && !hasSameImage($0.service, in: edited)
     }
     remedy.isApplicable =
-      isComplete && cause.confidence >= .likely && cause.group != .weaviate
+      isComplete && cause.confidence >= .likely
       && remedy.effect.kind != .irreversible
       && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }
   }

@@ -17,6 +17,14 @@ package struct RecentChange: Equatable, Sendable, Codable {
     package init(number: Int, isAdded: Bool, text: String) {
       (self.number, self.isAdded, self.text) = (number, isAdded, text)
     }
+
+    /// The first word, which usually names the setting; nil for a comment or a bracket.
+    package var setting: String? {
+      let start = text.drop(while: \.isWhitespace)
+      guard !["#", "//", ";"].contains(where: { start.hasPrefix($0) }) else { return nil }
+      let words = start.split { !$0.isLetter && !$0.isNumber && !"_-./".contains($0) }
+      return words.first { $0 != "-" }.map { String($0.prefix(40)) }
+    }
   }
 
   /// The root of the incident; without one, the service that has the change.
@@ -35,6 +43,12 @@ package struct RecentChange: Equatable, Sendable, Codable {
   package var workedUntil: Timestamp?
   /// Whether the service has shown work with the change.
   package var hasWorkedSince: Bool = false
+  /// Whether the work that fails now has succeeded with the change.
+  package var isCleared: Bool?
+  /// The added line that the error names.
+  package var namedLine: Int?
+  /// The status with which some requests are now refused, as the change asks.
+  package var newStatus: Int?
 
   package init(
     service: String, kind: Kind, name: String, time: Timestamp, secondsBefore: Int? = nil
@@ -46,18 +60,24 @@ package struct RecentChange: Equatable, Sendable, Codable {
   /// `nginx.conf:12`, or the image or container with its name.
   package var place: String {
     guard kind == .file else { return "the \(kind.rawValue) \(name)" }
-    return name + ((lines.first(where: \.isAdded) ?? lines.first).map { ":\($0.number)" } ?? "")
+    let number = namedLine ?? (lines.first(where: \.isAdded) ?? lines.first)?.number
+    return name + (number.map { ":\($0)" } ?? "")
   }
 
   /// `nginx.conf:12, saved 8 s before the failure; worked until 14:02 UTC`.
   package var sentence: String {
     let what = "\(place), \(kind == .file ? "saved" : kind == .image ? "new" : "created")"
     guard let secondsBefore else {
-      return
-        "\(what) at \(clock(time)); \(service) has shown \(hasWorkedSince ? "" : "no ")work since"
+      let result =
+        newStatus.map { "now answers some requests with \($0), as this change asks" }
+        ?? (hasWorkedSince ? "has worked since" : "has logged no success since")
+      return "\(what) at \(clock(time)); \(service) \(result)"
     }
     let ofGit = lines.isEmpty ? "" : commit.map { "; commit \($0)" } ?? "; not committed"
-    let origin = workedUntil.map { "; worked until \(clock($0))" } ?? ofGit
+    let origin =
+      isCleared == true
+      ? "; what fails now has worked with it"
+      : workedUntil.map { "; worked until \(clock($0))" } ?? ofGit
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
   }
 

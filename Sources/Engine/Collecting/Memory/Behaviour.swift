@@ -29,11 +29,13 @@ struct TailLine {
   var text: String { String(decoding: bytes, as: UTF8.self) }
   var isSuccess: Bool { status.map { $0 < 400 } ?? false }
 
-  /// Whether its words report trouble; a counter or setting such as `failed=0` does not.
+  /// Whether its words report trouble; a debug line, or a counter such as `failed=0`, does not.
   var isComplaint: Bool {
     guard status == nil else { return false }
     let text = self.text.lowercased()
     let words = text.split { !$0.isLetter && !$0.isNumber && !"_-/".contains($0) }
+    let level = words.first { $0 == "debug" || $0 == "dbg" || Self.complaints.contains($0) }
+    guard level.map(Self.complaints.contains) ?? true else { return false }
     return Self.phrases.contains { text.contains($0) }
       || words.indices.contains { index in
         Self.complaints.contains(words[index]) && (index == 0 || words[index - 1] != "0")
@@ -68,6 +70,8 @@ struct Behaviour: Codable, Equatable, Sendable {
   private(set) var lines: [UInt64] = []
   private(set) var served: [UInt64] = []
   private(set) var refused: [UInt64] = []
+  /// The ordinary lines that recur after the start; nil in a state of an earlier release.
+  private(set) var work: [UInt64]?
   /// The seconds between two lines of work that it logs by the clock; nil without such work.
   private(set) var period: Double?
 
@@ -84,6 +88,10 @@ struct Behaviour: Codable, Equatable, Sendable {
     lines = kinds { $0.status == nil }
     served = kinds(\.isSuccess)
     refused = kinds { $0.status != nil && !$0.isSuccess }
+    let counts = Dictionary(log.map { ($0.kind, 1) }, uniquingKeysWith: +)
+    let late = log.reversed().filter { $0.time.seconds(since: log[0].time) > Self.startSeconds }
+    work = late.distinct(by: \.kind).prefix(Self.maxKinds)
+      .filter { $0.status == nil && counts[$0.kind] != 1 && !$0.isComplaint }.map(\.kind)
     period = Dictionary(grouping: log.filter { $0.status == nil }, by: \.kind).values
       .compactMap { Self.period(of: $0, now: now) }.min()
   }
@@ -98,6 +106,7 @@ struct Behaviour: Codable, Equatable, Sendable {
   }
 
   mutating func add(_ earlier: Behaviour) {
+    work = Array(((work ?? []) + (earlier.work ?? [])).distinct().prefix(Self.maxKinds))
     for list in [\Behaviour.lines, \.served, \.refused] {
       self[keyPath: list] = Array(
         (self[keyPath: list] + earlier[keyPath: list]).distinct().prefix(Self.maxKinds))

@@ -56,7 +56,7 @@ struct Departures {
       !Difference.words(in: same[0].text).isDisjoint(with: words)
         && !good.behaviour.isShown(by: log, since: same[same.count - 1].time)
     }
-    return departure("complains of a changed setting", lines)
+    return departure("warns about a changed setting", lines)
   }
 
   private var repeatedComplaint: Difference.Departure? {
@@ -67,7 +67,7 @@ struct Departures {
         && last.seconds(since: settled) > Behaviour.startSeconds
         && !good.behaviour.isShown(by: later, since: last)
     }
-    return departure("keeps logging a complaint that it did not log before", lines)
+    return departure("keeps logging a warning that it did not log before", lines)
   }
 
   private var silence: Difference.Departure? {

@@ -13,6 +13,9 @@ final class FileComparison {
     /// Without secrets.
     let lines: [RecentChange.Line]
     let isHidden: Bool
+    let mistake: Difference.Mistake?
+    /// What its text says against a revert.
+    let hold: Difference.Hold?
     /// For a compose or env file, the project with this hunk alone taken back.
     let reverted: ComposeProject?
   }
@@ -28,7 +31,15 @@ final class FileComparison {
   private(set) lazy var written: ComposeProject = load([:])
   private lazy var redactor: Redactor = texts.sorted { $0.key < $1.key }
     .reduce(into: Redactor(isNumbered: false)) { $0.learn($1.value ?? "") }
+  /// How often each word stands in the present files.
+  private lazy var wordCounts: [String: Int] = texts.values.reduce(into: [:]) { counts, text in
+    for word in (text ?? "").split(whereSeparator: { !$0.isLetter }) {
+      counts[word.lowercased(), default: 0] += 1
+    }
+  }
 
+  /// Stands for a line of a file of secrets; unlike a redacted line, it has no line end.
+  private static let hiddenLine = "<secret>"
   private static let maxFileBytes = 128 << 10
   private static let maxHunks = 24
   /// Comparing takes quadratic time in the lines between the first and the last change.
@@ -67,7 +78,9 @@ final class FileComparison {
   private func compare(_ path: String, _ former: String, _ present: String, isSettings: Bool)
     -> [Hunk]?
   {
-    let (old, new, bytes) = (Self.lines(former), Self.lines(present), Array(present.utf8))
+    let (old, new, bytes) = (
+      Difference.lines(of: former), Difference.lines(of: present), Array(present.utf8)
+    )
     let same =
       zip(old, new).prefix { $0 == $1 }.count
       + zip(old.reversed(), new.reversed()).prefix { $0 == $1 }.count
@@ -75,47 +88,90 @@ final class FileComparison {
     var pairs: [(old: Range<Int>, new: Range<Int>)] = []
     for change in LineChange.all(from: bytes, to: Array(former.utf8)) {
       let (gone, added) = (change.lines.indices, change.range)
-      // Neighbouring settings are separate edits.
-      let isLineByLine = gone.count == added.count && added.count <= 4
-      pairs +=
-        isLineByLine ? zip(gone, added).map { ($0..<($0 + 1), $1..<($1 + 1)) } : [(gone, added)]
+      pairs += Self.divided(old[gone.clamped(to: old.indices)], new[added.clamped(to: new.indices)])
     }
-    pairs = pairs.map { ($0.old.clamped(to: old.indices), $0.new.clamped(to: new.indices)) }
     pairs.removeAll { (old[$0.old] + new[$0.new]).allSatisfy(Self.isRemark) }
     guard pairs.count <= Self.maxHunks else { return nil }
     redactor.learn(former)
     redactor.learn(present)
+    let changed = pairs.map { ChangedText(former: old[$0].joined(), present: new[$1].joined()) }
+    for key in changed.flatMap(\.keys) {
+      redactor.learn(secret: key)
+      // Under this name the redactors of a report and of a bundle learn the key too.
+      formerTexts.append("secret=\(key)\n")
+    }
     let (shownOld, shownNew) = (shown(former, of: path), shown(present, of: path))
     return pairs.map { gone, added in
       let undo = Difference.Undo(
         start: added.lowerBound, present: new[added].joined(), former: old[gone].joined())
+      let text = ChangedText(former: undo.former, present: undo.present)
+      let restoresSecret =
+        redactor.credentials(in: undo.former).contains { !Self.holds($0, in: undo.present) }
+        || shownOld[gone].contains { $0.hasSuffix(Self.hiddenLine) }
       return Hunk(
         undo: undo,
         lines: Self.rows(shownOld[gone], isAdded: false)
           + Self.rows(shownNew[added], isAdded: true),
         isHidden: shownOld[gone] != old[gone] || shownNew[added] != new[added],
+        mistake: max(gone.count, added.count) == 1 ? mistake(in: text) : nil,
+        hold: restoresSecret ? .secret : text.pointsToOtherData ? .otherData : nil,
         reverted: isSettings ? undo.applied(to: bytes).map { load([path: $0]) } : nil)
+    }
+  }
+
+  /// Divides adjacent changed lines into separate edits: pairs of settings, or a mistyped line.
+  private static func divided(_ old: ArraySlice<String>, _ new: ArraySlice<String>)
+    -> [(old: Range<Int>, new: Range<Int>)]
+  {
+    if old.count == new.count, new.count <= 4 {
+      return zip(old.indices, new.indices).map { ($0..<($0 + 1), $1..<($1 + 1)) }
+    }
+    for gone in old.indices.prefix(maxHunks) {
+      let mistyped = new.indices.prefix(maxHunks).first {
+        ChangedText(former: old[gone], present: new[$0]).spellings != nil
+      }
+      guard let added = mistyped else { continue }
+      return [
+        (old.startIndex..<gone, new.startIndex..<added), (gone..<(gone + 1), added..<(added + 1)),
+        ((gone + 1)..<old.endIndex, (added + 1)..<new.endIndex),
+      ]
+    }
+    return [(old.indices, new.indices)]
+  }
+
+  /// A respelling alone proves nothing, since the user may have corrected the former text.
+  private func mistake(in text: ChangedText) -> Difference.Mistake? {
+    guard let (old, new) = text.spellings else { return text.isOfSyntax ? .syntax : nil }
+    let isProven = wordCounts[old.lowercased()] != nil && wordCounts[new.lowercased()] == 1
+    return isProven ? .provenSpelling : .spelling
+  }
+
+  /// Whether a text has a secret as a whole, and not as the beginning or end of a longer one.
+  private static func holds(_ secret: String, in text: String) -> Bool {
+    text.ranges(of: secret).contains { range in
+      [text[..<range.lowerBound].last, text[range.upperBound...].first].allSatisfy {
+        $0.map { $0.isWhitespace || "\"'=:,;@&)]}<>".contains($0) } ?? true
+      }
     }
   }
 
   /// The lines without secrets; only a whole file shows which of them are secret.
   private func shown(_ text: String, of path: String) -> [String] {
-    let (lines, redacted) = (Self.lines(text), Self.lines(redactor.redact(text)))
+    let (lines, redacted) = (
+      Difference.lines(of: text), Difference.lines(of: redactor.redact(text))
+    )
     let isSecret =
       SecretFiles.isSecret(path)
       || project.services.flatMap(\.volumes).contains { mount in
         mount.target.hasPrefix("/run/secrets") && mount.projectSource.map(path.isWithin) == true
       }
-    guard !isSecret, redacted.count == lines.count else { return lines.map { _ in "<secret>" } }
+    guard !isSecret, redacted.count == lines.count else {
+      return lines.map { _ in Self.hiddenLine }
+    }
     guard ["users", "passwd"].contains(where: path.hasSuffix) else { return redacted }
-    return redacted.map { "\($0.prefix { $0 != ":" && $0 != "=" && !$0.isWhitespace }) <secret>" }
-  }
-
-  /// The lines of a text with their ends.
-  private static func lines(_ text: String) -> [String] {
-    let parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
-      .map { String(decoding: $0, as: UTF8.self) }
-    return parts.dropLast().map { $0 + "\n" } + parts.suffix(1)
+    return redacted.map {
+      "\($0.prefix { $0 != ":" && $0 != "=" && !$0.isWhitespace }) \(Self.hiddenLine)"
+    }
   }
 
   private static func isRemark(_ line: String) -> Bool {
@@ -124,7 +180,7 @@ final class FileComparison {
   }
 
   private static func rows(_ lines: ArraySlice<String>, isAdded: Bool) -> [RecentChange.Line] {
-    lines.indices.filter { !lines[$0].allSatisfy(\.isWhitespace) }.prefix(12).map { index in
+    lines.indices.filter { !lines[$0].allSatisfy(\.isWhitespace) }.prefix(64).map { index in
       let text = lines[index].prefix(300).prefix { !$0.isNewline }
       return RecentChange.Line(number: index + 1, isAdded: isAdded, text: String(text))
     }

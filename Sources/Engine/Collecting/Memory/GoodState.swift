@@ -18,6 +18,8 @@ struct GoodState: Codable, Equatable, Sendable {
   var lastSeen: Timestamp
   /// Whether the service has shown work, and not merely no fault.
   var isProven: Bool
+  /// Whether it had run to its end, as a job does; nil in a state of an earlier release.
+  var hasEnded: Bool?
 }
 
 /// The good states of one project's services; one file of the store.
@@ -51,6 +53,7 @@ struct ProjectMemory: Codable, Equatable, Sendable {
     var state = state
     let (same, before) = states(of: service, around: state.identity)
     if let same {
+      if same.hasEnded == true { state.hasEnded = true }
       (state.firstSeen, state.isProven) = (same.firstSeen, same.isProven || state.isProven)
       state.behaviour.add(same.behaviour)
     }

@@ -4,6 +4,7 @@ import ComposeFile
 import Docker
 import Findings
 import Platform
+import Redaction
 import ReportModel
 import StackModel
 
@@ -13,7 +14,7 @@ struct PresentService {
   typealias Former = (text: String, commit: String?)
 
   let container: ContainerInspection
-  let log: [TailLine]
+  var log: [TailLine]
   let files: [Workspace.File]
   private(set) var state: GoodState
   /// Whether the container was made from the present settings.
@@ -59,7 +60,7 @@ struct PresentService {
       image: container.image, imageID: container.imageID, imageContent: content,
       mounts: container.mounts.filter(\.isWritable).map(\.identity),
       behaviour: Behaviour(log.filter { $0.time.seconds(since: start) > -1 }, now: now),
-      firstSeen: now, lastSeen: now, isProven: false)
+      firstSeen: now, lastSeen: now, isProven: false, hasEnded: !container.state.isRunning)
   }
 
   /// The resolved settings as `path=value`, with those of the networks and volumes that it names.
@@ -88,6 +89,35 @@ struct PresentService {
     let passes = container.state.health?.status == "healthy" && since == started
     return container.state.isRunning
       && (usual.isShown(by: log, since: since) || passes && usual.served.isEmpty)
+  }
+
+  /// Whether it may be a job, whose earlier command must not run again.
+  func mayBeJob(by good: GoodState?) -> Bool {
+    if let hasEnded = good?.hasEnded { return hasEnded }
+    return good?.isProven != true && service.declaredPorts.isEmpty && service.productKind == nil
+      && !["always", "unless-stopped"].contains(container.restartPolicy)
+  }
+
+  /// The kind of line with which each run begins, if the engine keeps restarting the service.
+  private var banner: UInt64? {
+    container.restartCount > 0 ? log.first { $0.time.seconds(since: started) > -1 }?.kind : nil
+  }
+
+  func failingWork(since good: GoodState?) -> FailingWork {
+    FailingWork(
+      log: log, good: (good ?? state).behaviour,
+      hasCrashed: !container.state.isRunning || container.restartCount > 0, banner: banner,
+      now: state.lastSeen)
+  }
+
+  /// The first start with a change; nil for a file that the program may have reloaded at any time.
+  func firstStart(with change: Difference.Change) -> Timestamp? {
+    guard let file = files.first(where: { $0.path == change.shown.name && $0.role == .mounted })
+    else { return min(started, log.first?.time ?? started) }
+    guard file.saved <= started else { return nil }
+    let banner = banner
+    let starts = log.filter { $0.kind == banner && $0.time >= file.saved }.dropLast()
+    return starts.suffix(max(0, container.restartCount)).first?.time ?? started
   }
 
   // MARK: Changes
@@ -140,8 +170,34 @@ struct PresentService {
         file, hold: settings.map { hold(of: $0.symmetricDifference(present), good) } ?? hold(file))
       (change.shown.lines, change.shown.commit) = (hunk.lines, former.commit)
       (change.undo, change.isHidden) = (hunk.undo, hunk.isHidden)
+      (change.hold, change.mistake) = (change.hold ?? hunk.hold, hunk.mistake)
+      if hunk.mistake == .spelling, warns(about: change) { change.mistake = .provenSpelling }
+      if let settings, hunk.mistake == nil, change.hold == nil {
+        change.hold = Self.hold(
+          restoring: settings.subtracting(present), over: present.subtracting(settings))
+      }
       return change
     }
+  }
+
+  private func warns(about change: Difference.Change) -> Bool {
+    let words = change.changedWords
+    return log.contains {
+      $0.time >= change.shown.time && $0.isComplaint
+        && !Difference.words(in: $0.text).isDisjoint(with: words)
+    }
+  }
+
+  /// A line may choose a secret or a database through a variable, which only the settings show.
+  private static func hold(restoring former: Set<String>, over present: Set<String>)
+    -> Difference.Hold?
+  {
+    let text = ChangedText(
+      former: former.sorted().joined(separator: "\n"),
+      present: present.sorted().joined(separator: "\n"))
+    let secrets = [text.former, text.present].map { Redactor().credentials(in: $0) }
+    return !secrets[0].isSubset(of: secrets[1])
+      ? .secret : text.pointsToOtherData ? .otherData : nil
   }
 
   private func change(_ file: Workspace.File, hold: Difference.Hold?) -> Difference.Change {

@@ -32,7 +32,7 @@ struct StackMemory: Sendable {
     let comparison = FileComparison(survey.project, survey.folder)
     let git = GitHistory(survey.folder, survey.source.environment)
     guard store != nil || git != nil else { return }
-    let services = survey.services.compactMap { service in
+    var services = survey.services.compactMap { service in
       survey.container(of: service.name).map { container in
         PresentService(
           service, container, workspace.services[service.name], survey, comparison,
@@ -49,6 +49,12 @@ struct StackMemory: Sendable {
     let names = Set(survey.project.services.map(\.name))
     memory.services = memory.services.filter { names.contains($0.key) }
     difference.changes = Array(difference.changes.prefix(Self.maxChanges))
+    if !difference.changes.isEmpty {
+      markOwnEdits(OwnEdits(in: survey.folder.path, environment: survey.source.environment))
+      for index in services.indices { removeAnnounced(from: &services[index]) }
+      noteSuccesses(among: services)
+      difference.jobs = services.filter { $0.mayBeJob(by: goodState(of: $0)) }.map(\.name)
+    }
     difference.departure = departure(among: services, now: now)
     formerTexts = comparison.formerTexts
     for (index, change) in difference.changes.enumerated() where change.undo != nil {
@@ -110,6 +116,48 @@ struct StackMemory: Sendable {
     }
   }
 
+  private func goodState(of service: PresentService) -> GoodState? {
+    let (same, before) = memory.states(of: service.name, around: service.state.identity)
+    return same ?? before
+  }
+
+  private mutating func markOwnEdits(_ edits: OwnEdits) {
+    for (index, change) in difference.changes.enumerated() {
+      difference.changes[index].isOwn = change.undo.map {
+        edits.contains($0, in: change.shown.name, since: change.shown.workedUntil)
+      }
+    }
+  }
+
+  /// Takes the refusals that a change asks for out of a service's log, and notes them.
+  private mutating func removeAnnounced(from service: inout PresentService) {
+    for (index, change) in difference.changes.enumerated() where change.shown.workedUntil != nil {
+      guard let announcement = Announcement(of: change, in: service.log) else { continue }
+      let times = Set(announcement.lines.map(\.time))
+      let kinds = Set(announcement.lines.map(\.kind))
+      service.log.removeAll { times.contains($0.time) && kinds.contains($0.kind) && !$0.isSuccess }
+      let samples = announcement.lines.filter { $0.status == nil }.distinct(by: \.kind).prefix(16)
+      difference.changes[index].shown.newStatus = announcement.status
+      difference.announced = (difference.announced ?? [:]).merging(
+        [service.name: samples.map(\.text)], uniquingKeysWith: +)
+    }
+  }
+
+  /// Notes for each change whether the work that fails now has succeeded with it.
+  private mutating func noteSuccesses(among services: [PresentService]) {
+    let work = Dictionary(services.map { ($0.name, $0.failingWork(since: goodState(of: $0))) }) {
+      $1
+    }
+    var known: [Timestamp: [String: Bool]] = [:]
+    for (index, change) in difference.changes.enumerated() where change.shown.workedUntil != nil {
+      difference.changes[index].succeeded = [:]
+      let owner = services.first { $0.name == change.shown.service }
+      guard let start = owner?.firstStart(with: change) else { continue }
+      known[start] = known[start] ?? work.compactMapValues { $0.hasSucceeded(since: start) }
+      difference.changes[index].succeeded = known[start]
+    }
+  }
+
   private static func isOnTrial(since: Timestamp, isProven: Bool, _ now: Timestamp) -> Bool {
     now.seconds(since: since) < (isProven ? trialSeconds.proven : trialSeconds.unproven)
   }
@@ -119,7 +167,7 @@ struct StackMemory: Sendable {
     -> Difference.Departure?
   {
     let recent = difference.changes.filter {
-      $0.shown.workedUntil != nil && $0.hold != .writtenByProgram
+      $0.shown.workedUntil != nil && $0.hold != .writtenByProgram && $0.isOwn != true
         && Self.isOnTrial(since: $0.effective, isProven: $0.shown.hasWorkedSince, now)
     }
     guard let changed = recent.map(\.shown.time).min() else { return nil }

@@ -29,7 +29,14 @@ package struct Difference: Codable, Equatable, Sendable {
   /// Why a change is shown, and never taken back by `fix --apply`.
   package enum Hold: String, Codable, Sendable {
     case source, imageWithData, sameTag, imageGone, dataWritten, adoptedPassword, wholeFile
-    case writtenByProgram, clusterNode
+    case writtenByProgram, clusterNode, secret, job, otherData
+  }
+
+  /// The form of a change that may be a typing error; an error that names it makes it one.
+  package enum Mistake: String, Codable, Sendable {
+    case spelling, syntax
+    /// A misspelling that the rest of the project, or a warning of the program, shows to be one.
+    case provenSpelling
   }
 
   /// Adjacent lines of a file, or an image, in which one service differs.
@@ -45,6 +52,11 @@ package struct Difference: Codable, Equatable, Sendable {
     package var isHidden: Bool = false
     /// Whether the stack was seen well with it, and the service at work.
     package var isProven: Bool = false
+    package var mistake: Mistake?
+    /// Whether a repair has made it.
+    package var isOwn: Bool?
+    /// For each service whose log shows which work fails: whether that has succeeded with it.
+    package var succeeded: [String: Bool]?
 
     package init(_ shown: RecentChange, effective: Timestamp) {
       (self.shown, self.effective) = (shown, effective)
@@ -55,8 +67,9 @@ package struct Difference: Codable, Equatable, Sendable {
       words(isAdded: true).symmetricDifference(words(isAdded: false))
     }
 
-    func words(isAdded: Bool) -> Set<String> {
-      Set(shown.lines.filter { $0.isAdded == isAdded }.flatMap { Difference.words(in: $0.text) })
+    package func words(isAdded: Bool) -> Set<String> {
+      let lines = shown.lines.filter { $0.isAdded == isAdded && $0.setting != nil }
+      return Set(lines.flatMap { Difference.words(in: $0.text) })
     }
   }
 
@@ -76,6 +89,10 @@ package struct Difference: Codable, Equatable, Sendable {
 
   package var changes: [Change] = []
   package var departure: Departure?
+  /// By service, one of each kind of line that comes with the refusals that a change asks for.
+  package var announced: [String: [String]]?
+  /// The services that ran to an end while they worked, or may have.
+  package var jobs: [String]?
   /// The services of which a good state is known, and the files that git knows.
   package var comparedServices: [String] = []
   package var comparedFiles: [String] = []
@@ -84,10 +101,25 @@ package struct Difference: Codable, Equatable, Sendable {
 
   package init() {}
 
+  /// Whether a service's message belongs to a refusal that a change asks for.
+  func announces(_ message: String, of service: String) -> Bool {
+    (announced?[service] ?? []).contains { line in
+      let words = Self.words(in: message).filter { $0.allSatisfy(\.isLetter) }
+      return !words.isEmpty && words.isSubset(of: Self.words(in: line))
+    }
+  }
+
+  /// The lines of a text with their ends.
+  package static func lines(of text: String) -> [String] {
+    let parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
+      .map { String(decoding: $0, as: UTF8.self) }
+    return parts.dropLast().map { $0 + "\n" } + parts.suffix(1)
+  }
+
   /// Words that many errors have, whatever they are about.
   private static let common: Set<String> = [
     "the", "and", "for", "not", "yes", "off", "true", "false", "error", "warn", "warning", "info",
-    "log", "file", "http", "server", "name", "etc", "var", "usr", "lib", "get", "post",
+    "log", "file", "http", "server", "name", "etc", "var", "usr", "lib", "get", "post", "debug",
   ]
 
   /// The words by which a line of a file and a line of a log are compared.
@@ -107,6 +139,10 @@ extension Difference.Hold {
     case .imageGone: "The engine no longer has the old image."
     case .dataWritten: "Data may have been written to the new mount. Save it before you go back."
     case .adoptedPassword: "The server has adopted the new password; give it to its clients."
+    case .secret: "The former secret may have been revoked, so it is never restored."
+    case .job: "A job reads this. With the former text it would repeat work that it has done."
+    case .otherData:
+      "The change points to other data. A revert would leave behind what was written there since."
     case .wholeFile: "The whole file is new, gone or rewritten."
     case .writtenByProgram: "The program may have written this file itself."
     case .clusterNode: "The node may have stored this setting with its data."

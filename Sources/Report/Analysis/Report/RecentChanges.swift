@@ -16,13 +16,16 @@ struct RecentChanges {
   /// Files that were saved within this many seconds of each other were copied, and not edited.
   private static let copyTime = 2.0
 
-  private var difference: Difference { stack.workspace?.difference ?? Difference() }
+  private var difference: Difference { stack.difference }
 
   func all(in report: TriageReport) -> [RecentChange] {
     guard !report.assessment.incidents.isEmpty else {
-      let known = difference.changes.filter { $0.hold != .writtenByProgram }.map(\.shown).filter {
-        $0.workedUntil != nil
+      // A change retires once the stack has been seen to work with it.
+      let open = difference.changes.filter { change in
+        let hasWorked = change.isProven || change.isOwn == true && change.shown.hasWorkedSince
+        return change.hold != .writtenByProgram && (!hasWorked || change.shown.newStatus != nil)
       }
+      let known = open.map(\.shown).filter { $0.workedUntil != nil }
       let sorted = known.sorted {
         ($0.hasWorkedSince ? 0 : 1, $0.time) > ($1.hasWorkedSince ? 0 : 1, $1.time)
       }
@@ -31,7 +34,7 @@ struct RecentChanges {
     return report.assessment.incidents.prefix(16).flatMap { incident -> [RecentChange] in
       let root = incident.root
       let failures = [incident.since, stack.lastError(of: root)].compactMap { $0 }
-      let suspects = SuspectedChanges(stack: stack).suspects(of: root).map(\.change.shown)
+      let suspects = SuspectedChanges(stack: stack).suspects(of: root).map(\.shown)
       let code = report.code.first { $0.service == root }?.file
       let changes = suspects.isEmpty ? hints(for: root, before: failures, code: code) : suspects
       return changes.prefix(Self.maxShown).map { change in

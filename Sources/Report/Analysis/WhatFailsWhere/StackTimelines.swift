@@ -164,7 +164,9 @@ struct StackTimelines {
   /// Marks the lines that the user accepts, and each finding that rests on such lines alone.
   private func markIgnored(in timeline: inout ServiceTimeline, _ ignored: IgnoreList) {
     for (index, symptom) in timeline.symptoms.enumerated()
-    where ignored.covers(symptom, of: timeline.name) {
+    where ignored.covers(symptom, of: timeline.name)
+      || evidence.workspace?.difference?.announces(symptom.text, of: timeline.name) == true
+    {
       timeline.symptoms[index].isIgnored = true
     }
     let own = symptomOfFinding.reversed().prefix { $0.finding.service == timeline.name }

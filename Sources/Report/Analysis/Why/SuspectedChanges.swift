@@ -1,10 +1,8 @@
 import Basics
-import ComposeFile
 import Diagnosis
 import Docker
 import Findings
 import Health
-import Redaction
 import ReportModel
 import StackModel
 
@@ -14,18 +12,22 @@ struct SuspectedChanges: CauseSource {
   struct Suspect {
     var change: Difference.Change
     var link: Candidate.Link?
-    /// The higher, the earlier it is shown and taken back.
+    /// The higher, the earlier it is shown and reverted.
     var rank: Int
+    /// The line of its file that the error names.
+    var line: Int?
+    /// Whether it is a typing error, so that the former text is what the user meant.
+    var isMistake: Bool = false
   }
 
   let stack: ObservedStack
 
   /// A service that has worked for so many seconds after a change did not fail of it.
   private static let maxDelay = 600.0
-  /// So many changes are taken back alone, and so many of them in pairs.
-  private static let maxTried = (alone: 4, inPairs: 3)
+  /// A change without a link that has worked for so many seconds is not even a hint.
+  private static let hintSeconds = 60.0
 
-  private var difference: Difference { stack.workspace?.difference ?? Difference() }
+  private var difference: Difference { stack.difference }
 
   func candidates(for symptoms: [IncidentSymptoms]) -> [Candidate] {
     symptoms.compactMap { symptoms in
@@ -34,7 +36,7 @@ struct SuspectedChanges: CauseSource {
       guard let first = linked.first else { return nil }
       let title =
         linked.count == 1 || first.link == .named
-        ? "The change of \(first.change.shown.place) broke it"
+        ? "The change of \(first.shown.place) broke it"
         : "One of \(linked.count) changes broke it"
       let isConfirmed = first.link == .named && first.change.shown.workedUntil != nil
       var candidate = Candidate(
@@ -44,13 +46,14 @@ struct SuspectedChanges: CauseSource {
       candidate.cause.incident = root
       candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
       candidate.quote(line?.text.isEmpty == false ? line : nil)
-      let held = hold(of: first.change, symptoms)
-      let trials = reversals(of: linked.map(\.change).filter { hold(of: $0, symptoms) == nil })
-      if trials.isEmpty || held != nil && first.link == .named {
+      let reverts = Reverts(stack: stack, symptoms: symptoms)
+      let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
+      candidate.peer = first.change.shown.service
+      if trials.isEmpty || held != nil && first.link == .named || held == .adoptedPassword {
         candidate.advise([Remedy.Step("Check the change of \(first.change.shown.place)")])
         candidate.cause.facts = [held?.reason].compactMap { $0 }
       } else {
-        candidate.repair = .reversed(trials)
+        candidate.repair = .reversed(trials, forward: nil)
       }
       return candidate
     }
@@ -73,14 +76,20 @@ struct SuspectedChanges: CauseSource {
     let onset = departure(of: root)?.first ?? incident?.since
     let all = difference.changes.prefix(256).compactMap { change -> Suspect? in
       let shown = change.shown
+      guard change.isOwn != true else { return nil }
       let nearness = shown.service == root ? 2 : servers.contains(shown.service) ? 1 : 0
       let isFileNamed = error.contains(shown.name.lastPathPart ?? shown.name)
-      let numbers = isFileNamed ? error.split { !$0.isNumber }.compactMap { Int($0) } : []
+      let numbers = Self.lineNumbers(of: shown.name, in: error)
       let marked = (decisive?.places ?? []).filter { $0.isWrong && $0.file == shown.name }.map(
         \.line)
+      let hasSucceeded = hasSucceeded(with: change, in: root)
+      // Beside work that has succeeded, a plain word that both have is a coincidence.
+      let namedWords = change.changedWords.intersection(words).filter {
+        !hasSucceeded || $0.contains("_")
+      }
       let isNamed =
-        !change.changedWords.isDisjoint(with: words)
-        || shown.lines.contains { (numbers + marked).contains($0.number) }
+        !namedWords.isEmpty || shown.lines.contains { (numbers + marked).contains($0.number) }
+        || change.mistake == .syntax && isFileNamed
       // A running server also reports what its clients do wrong.
       let isInvolved =
         incident?.affected.contains(shown.service) == true || words.contains(shown.service)
@@ -95,6 +104,11 @@ struct SuspectedChanges: CauseSource {
       let shared = min(3, change.words(isAdded: true).intersection(words).count)
       let rank = (isNamed ? 16 : 0) + (isFileNamed ? 4 : 0) + 3 * nearness + shared
       var suspect = Suspect(change: change, rank: rank)
+      let withWord = shown.lines.filter {
+        $0.isAdded && !Difference.words(in: $0.text).isDisjoint(with: namedWords)
+      }
+      suspect.line = (numbers + marked).first ?? (withWord.count == 1 ? withWord[0].number : nil)
+      suspect.isMistake = change.mistake == .provenSpelling || change.mistake != nil && isNamed
       guard let worked = shown.workedUntil else {
         // Git does not know that the old lines worked.
         let failed = [onset, stack.lastError(of: root)].compactMap { $0 }.max()
@@ -102,17 +116,41 @@ struct SuspectedChanges: CauseSource {
         return nearness > 0 && shown.time <= failed ?? shown.time ? suspect : nil
       }
       let isLater = onset.map { $0 > worked && shown.time.seconds(since: $0) > 2 } ?? false
+      let delay = (onset ?? stack.lastError(of: root))?.seconds(since: change.effective) ?? 0
       let hasLasted =
-        change.isProven && !isNamed && departure(of: root) == nil
-        || shown.hasWorkedSince && onset?.seconds(since: change.effective) ?? 0 > Self.maxDelay
+        !isNamed && (hasSucceeded || change.isProven && departure(of: root) == nil)
+        || shown.hasWorkedSince && delay > Self.maxDelay
       if isRelated, !hasLasted, isNamed || change.hold != .writtenByProgram {
         suspect.link = isNamed ? .named : isLater ? nil : .followsChange
       }
-      return suspect
+      suspect.change.shown.isCleared = hasSucceeded && change.succeeded != nil
+      let hasRetired =
+        change.isProven || (shown.hasWorkedSince || hasSucceeded) && delay > Self.hintSeconds
+      return suspect.link == nil && hasRetired ? nil : suspect
     }
     let ranked = all.sorted { ($0.rank, $0.change.shown.time) > ($1.rank, $1.change.shown.time) }
     let linked = ranked.filter { $0.link != nil }
     return (linked.isEmpty ? ranked : linked).distinct(by: \.change.shown.place)
+  }
+
+  /// Whether the work that now fails, at a root or else at its clients, has succeeded with a change.
+  private func hasSucceeded(with change: Difference.Change, in root: String) -> Bool {
+    // Earlier releases noted only whether the changed service had worked at all.
+    guard let succeeded = change.succeeded else {
+      return change.shown.hasWorkedSince && departure(of: change.shown.service) == nil
+    }
+    let ofClients = succeeded.filter { servers(of: $0.key).contains(root) }.values
+    return succeeded[root] ?? (!ofClients.isEmpty && !ofClients.contains(false))
+  }
+
+  /// The lines that an error names in a file: `a.conf:9`, or `line 9` beside the file's name.
+  private static func lineNumbers(of path: String, in error: String) -> [Int] {
+    let name = path.lastPathPart ?? path
+    let words = error.contains(name) ? error.split { " :,;()[]\"'=".contains($0) } : []
+    return zip(words, words.dropFirst()).compactMap { before, number in
+      before.hasSuffix(name) || before.lowercased().hasPrefix("line")
+        ? Int(number.prefix(while: \.isNumber).prefix(9)) : nil
+    }
   }
 
   /// The services that one needs, directly or not.
@@ -123,62 +161,15 @@ struct SuspectedChanges: CauseSource {
     }
     return found
   }
-
-  // MARK: Taking back
-
-  /// What speaks against taking a change back, in any of the services that have it.
-  private func hold(of change: Difference.Change, _ symptoms: IncidentSymptoms) -> Difference.Hold?
-  {
-    let same = difference.changes.filter { $0.shown.place == change.shown.place }
-    let services = Set(same.map(\.shown.service))
-    if let hold = same.compactMap(\.hold).first { return hold }
-    if !stack.clusterNodes.isDisjoint(with: services) { return .clusterNode }
-    guard change.isHidden, change.changedWords.isEmpty else { return nil }
-    // A client with the old password is refused, or one with the new password works.
-    let failing = Set(stack.incidents.flatMap { [$0.root] + $0.affected })
-    let isClient = { !stack.model.dependencies(of: $0).isDisjoint(with: services) }
-    let clients = same.map(\.shown).filter { isClient($0.service) }
-    let isAdopted =
-      clients.contains { $0.hasWorkedSince && !failing.contains($0.service) }
-      || clients.isEmpty && symptoms.classes.contains(.wrongCredentials)
-        && services.allSatisfy { stack.model.dependencies(of: $0).isEmpty }
-        && failing.contains(where: isClient)
-    return isAdopted ? .adoptedPassword : nil
-  }
-
-  /// The trials, the smallest first: single changes, then pairs, then all.
-  private func reversals(of changes: [Difference.Change]) -> [Reversal] {
-    let all = changes.indices.filter { reversal(of: [changes[$0]]) != nil }
-    let paired = all.prefix(Self.maxTried.inPairs)
-    let pairs: [[Int]] = paired.flatMap { second in
-      paired.filter { $0 < second }.map { [$0, second] }
-    }
-    let sets: [[Int]] = all.prefix(Self.maxTried.alone).map { [$0] } + pairs + [all]
-    return sets.distinct().filter { !$0.isEmpty }.compactMap { set in
-      reversal(of: set.map { changes[$0] })
-    }
-  }
-
-  private func reversal(of changes: [Difference.Change]) -> Reversal? {
-    var files: [String: [UInt8]] = [:]
-    // From the end, so that the lines above keep their numbers.
-    for change in changes.sorted(by: { $0.undo?.start ?? 0 > $1.undo?.start ?? 0 }) {
-      let path = change.shown.name
-      guard let undo = change.undo, ProjectPath.joined("", path) == path,
-        stack.workspace?.isLive == true || !Placeholder.occurs(in: undo.former),
-        let edited = (files[path] ?? stack.evidence.editableFile(path)).flatMap(undo.applied)
-      else { return nil }
-      files[path] = edited
-    }
-    return Reversal(
-      places: changes.map(\.shown.place), files: files,
-      isHidden: changes.contains(where: \.isHidden), effect: RemedyEffect(.reverts))
-  }
 }
 
-extension StackEvidence {
-  /// A file of the input, or a changed file of a running project that is no evidence otherwise.
-  func editableFile(_ path: String) -> [UInt8]? {
-    workspace?.difference?.texts[path].map { Array($0.utf8) } ?? readFile(path)
+extension SuspectedChanges.Suspect {
+  /// What a report shows; a new block is cited at the line that the error names.
+  var shown: RecentChange {
+    var shown = change.shown
+    if shown.lines.allSatisfy(\.isAdded), shown.lines.contains(where: { $0.number == line }) {
+      shown.namedLine = line
+    }
+    return shown
   }
 }

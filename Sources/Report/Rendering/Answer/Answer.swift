@@ -83,7 +83,7 @@ struct Answer {
       .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
     let changed = report.changes.prefix(1).map { change in
       let others = report.changes.dropFirst().map(\.place)
-      let more = others.isEmpty ? "" : "; also \(Phrase.list(others))"
+      let more = others.isEmpty ? "" : ". Also changed: \(Phrase.list(others))"
       return Remark(label: .changed, text: change.sentence + change.removal + more)
     }
     return changed + capped(risks.prefix(1) + notes + risks.dropFirst())

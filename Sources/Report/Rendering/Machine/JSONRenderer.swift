@@ -170,6 +170,7 @@ extension JSONRenderer {
         }),
       "patch": .optional(remedy.patch?.text),
       "file": .optional(remedy.file),
+      "effect": .string(remedy.effect.kind.rawValue),
       "automatic": .bool(remedy.isAutomatic),
       "edits": .array(
         remedy.edits.map {

@@ -75,7 +75,8 @@ struct ReportPage {
     }
     let excerpts = fault.excerpts.map { Item(Inline(code: $0.location), [.figure($0)]) }
     let blocks: [Block] =
-      [.list(.places, quotes + excerpts), .bullets(fault.facts)] + fault.changes.flatMap(\.blocks)
+      [.list(.places, quotes + excerpts), .bullets(fault.facts)]
+      + fault.blamedChanges.flatMap(\.blocks)
     guard answer.faults.count > 1,
       let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy })
     else { return blocks }
@@ -111,7 +112,7 @@ struct ReportPage {
   }
 
   private var otherChanges: Section {
-    let shown = answer.faults.prefix(Self.maxFaults).flatMap(\.changes)
+    let shown = answer.faults.prefix(Self.maxFaults).flatMap(\.blamedChanges)
     let changes = report.changes.filter { !shown.contains($0) }.flatMap(\.blocks)
     return Section(
       "Recent changes", rank: answer.faults.isEmpty ? .open : .folded, anchor: "changes", changes)
@@ -270,6 +271,13 @@ private struct ChangedLines: Figure {
       Inline(
         Wrapping.cut(row.text, width: width), row.isAdded.map { $0 ? .added : .removed } ?? .faint)
     }
+  }
+}
+
+extension Fault {
+  /// The change that a ticket shows before the fix; it folds the others.
+  fileprivate var blamedChanges: [RecentChange] {
+    changes.prefix(1).filter { $0.isCleared != true }
   }
 }
 

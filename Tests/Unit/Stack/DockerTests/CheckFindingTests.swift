@@ -61,6 +61,13 @@ import Testing
     #expect(model(logs).connectionFindings(for: logs).map(\.id) == ["container/peer-came-up"])
   }
 
+  @Test(arguments: [("--port=80", []), ("--port=4369", ["check/port-closed"])])
+  mutating func aServerStartsUntilItsOwnPortIsOpen(option: String, expected: [String]) {
+    api.command = ["serve", option]
+    check.listeners = [ListeningSocket(scope: .all, port: 4369)]
+    #expect(ids(refused) == expected)
+  }
+
   @Test(arguments: [(30, []), (300, ["check/port-closed"])])
   mutating func aServerMayOpenItsPortsOneByOne(uptime: Int, expected: [String]) {
     api.exposedPorts = ["80/tcp", "4369/tcp"]

@@ -1,4 +1,6 @@
 @testable import TriageCLI
+import Collecting
+import Diagnosis
 import Foundation
 import Testing
 
@@ -44,7 +46,99 @@ import Testing
     let report = project.report()
     #expect(report.contains("1 - workers = 2\n  1 + workers = 0\n"), "\(report)")
     #expect(
-      report.contains("worked until") && report.contains("Take back the change of shop.conf:1"))
+      report.contains("worked until") && report.contains("Revert the change of shop.conf:1"))
+  }
+
+  /// The effect of the first remedy, if `fix --apply` would carry it out.
+  private func effect() throws -> String? {
+    try project.json("remedies").first { $0["automatic"] as? Bool == true }?["effect"] as? String
+  }
+
+  @Test(
+    arguments: [
+      ("colour", "colur", "FATAL: what is colur?", "corrects"),
+      ("colour", "colur", "giving up", "reverts"),
+      ("red", "reds", "FATAL: what is reds?", "reverts"),
+      ("= red", "= 'red", "FATAL: bad syntax in /etc/shop.conf", "corrects"),
+      ("= red", "= 'red", "giving up", "reverts"),
+      ("colour", ";colour", "FATAL: bad syntax in /etc/shop.conf", "reverts"),
+      ("= 2", "= 200", "FATAL: 200 is too many", "reverts"),
+      ("password =", "pasword =", "FATAL: what is pasword?", "corrects"),
+      ("hiddenPw", "hiddenPw2", "giving up", nil),
+      ("password = Kx93hiddenPw\n", "", "giving up", nil),
+      ("colour", "db_name = other\ncolour", "giving up", nil),
+    ] as [(String, String, String, String?)])
+  func theEffectFollowsTheChange(old: String, new: String, log: String, wanted: String?) throws {
+    try deploy(old, new, log: log)
+    #expect(try effect() == wanted, "\(project.report())")
+  }
+
+  @Test(arguments: [
+    ("FATAL: unknown key in /etc/shop.conf:3", "shop.conf:3; this removes 1 line (zipp)"),
+    ("giving up", "shop.conf:2; this removes 3 lines (deny, zipp and tls)"),
+  ])
+  func aRevertSaysWhatGoes(log: String, text: String) throws {
+    try deploy("colour", "deny = all\nzipp = on\ntls = on\ncolour", log: log)
+    let report = project.report()
+    #expect(report.contains(text) && report.contains("--apply --revert"), "\(report)")
+  }
+
+  @Test func aCorrectionKeepsTheNewLinesBesideIt() throws {
+    try deploy("colour", "deny = all\ncolur", log: "FATAL: what is colur?")
+    let edits = try project.json("remedies").first?["edits"] as? [[String: Any]]
+    #expect(edits?.map { $0["new"] as? String } == ["colour"])
+  }
+
+  @Test(arguments: [(3, "corrects"), (4, "reverts")])
+  func aSemicolonIsAddedOnlyAtTheNamedPlace(line: Int, wanted: String) throws {
+    try deploy(Self.settings, "a 1;\n", exit: nil, log: Self.served)
+    _ = project.report()
+    try deploy(Self.settings, "a 1;\nb 2\nc 3;\nd 4;\n", log: "FATAL: in /etc/shop.conf:\(line)")
+    #expect(try effect() == wanted)
+  }
+
+  @Test(arguments: [(0, false), (nil, true)] as [(Int?, Bool)])
+  func onlyAServerGetsItsEarlierCommand(exit: Int?, isReverted: Bool) throws {
+    let compose = "services:\n  db: {image: 'shop:1'}\n  step: {image: 'shop:1', command: load 2}\n"
+    let project = try MadeProject(compose)
+    project.remembers = true
+    try project.add("db", log: Self.served)
+    try project.add("step", exit: exit, log: Self.served)
+    _ = project.report()
+    try project.save("compose.yaml", compose.replacing("load 2", with: "load 3"), at: 197)
+    project.removeContainers()
+    try project.add("db", log: Self.served)
+    try project.add("step", exit: 1, log: "giving up")
+    let report = project.report()
+    #expect(report.contains("load 3") && report.contains("Revert") == isReverted, "\(report)")
+  }
+
+  @Test(arguments: [("blue", false), ("green", true)])
+  func aRepairsOwnEditIsNotBlamed(written: String, isBlamed: Bool) throws {
+    let after = Self.settings.replacing("red", with: written)
+    OwnEdits.record(
+      [.init(path: "shop.conf", before: Array(Self.settings.utf8), after: Array(after.utf8))],
+      in: project.path, environment: ["XDG_STATE_HOME": project.statePath])
+    try deploy("red", "blue")
+    #expect(project.report().contains("changed:") == isBlamed)
+  }
+
+  @Test func aChangeThatHasWorkedRetires() throws {
+    try deploy("red", "blue", exit: nil, log: Self.served)
+    #expect(project.report().contains("changed:"))
+    #expect(!project.report().contains("changed:"))
+  }
+
+  @Test(arguments: [("Gr8Walnut5521", true), ("aquamarine-dark", false)])
+  func aChangedValueIsHiddenIfItLooksLikeAKey(value: String, isHidden: Bool) throws {
+    try deploy("red", "Bl4Hazelnut907", exit: nil, log: Self.served)
+    if isHidden { _ = project.report() }
+    try deploy("red", value)
+    let bundle = project.path + "/../bundle.tar.gz"
+    _ = CollectCommand.run(arguments: ["-p", "shop", "-o", bundle], terminal: project.terminal)
+    let status = try project.shell("tar xzOf ../bundle.tar.gz | grep -qE 'Hazelnut|\(value)'")
+    #expect((status == 1) == isHidden)
+    #expect(project.report().contains("(the value changed)") == isHidden)
   }
 
   @Test func aCommentIsNoChange() throws {
@@ -54,21 +148,21 @@ import Testing
 
   @Test func theChangeThatTheErrorNamesComesFirst() throws {
     try deploy("2\ncolour = red", "3\ncolour = mauve", log: "FATAL: what is mauve?")
-    #expect(project.report().contains("Take back the change of shop.conf:2"))
+    #expect(project.report().contains("Revert the change of shop.conf:2"))
   }
 
   @Test(arguments: [(143, "bye"), (1, "FATAL: write /data/x: No space left on device")])
   func aStopOrAFullDiskIsNotBlamedOnAnEdit(exit: Int, log: String) throws {
     try deploy("red", "blue", exit: exit, log: log)
     let report = project.report()
-    #expect(!report.contains("Take back") && !report.contains("compose/changed"), "\(report)")
+    #expect(!report.contains("Revert") && !report.contains("compose/changed"), "\(report)")
   }
 
   @Test func sourceCodeIsOnlyShown() throws {
     try project.save("shop.py", "serve(0)\n", at: 197)
     try deploy("red", "red")
     let report = project.report()
-    #expect(report.contains("+ serve(0)") && !report.contains("Take back"), "\(report)")
+    #expect(report.contains("+ serve(0)") && !report.contains("Revert"), "\(report)")
   }
 
   @Test(arguments: [
@@ -81,7 +175,7 @@ import Testing
       "api", exit: 1, mount: #"{"Type":"bind","Source":"/srv/new","Destination":"/data","RW":true}"#
     )
     let report = project.report()
-    #expect(report.contains(reason) && !report.contains("Take back"), "\(report)")
+    #expect(report.contains(reason) && !report.contains("Revert"), "\(report)")
   }
 
   @Test func anOldSecretIsHiddenInTheChangeAndInTheLog() throws {
@@ -114,7 +208,7 @@ import Testing
 
   @Test func aStateWithoutWorkDoesNotReplaceAProvenOne() throws {
     try deploy("= 2", "= 3", exit: nil, log: "listening on :80")
-    #expect(project.report().contains("api has shown no work since"))
+    #expect(project.report().contains("api has logged no success since"))
     try deploy("= 2", "= 4")
     #expect(project.report().contains("- workers = 2"))
   }
@@ -131,7 +225,7 @@ import Testing
     try deploy("red", "mauve", exit: nil, log: Self.served)
     _ = project.report()
     try deploy("red", "mauve", log: log)
-    #expect(project.report().contains("Take back") == isBlamed)
+    #expect(project.report().contains("Revert") == isBlamed)
   }
 
   @Test func theStoreIsPrivate() throws {
@@ -169,19 +263,18 @@ import Testing
     if isOldGone { try project.shell("rm ../engine/image") }
     try deploy("red", "red")
     let report = project.report()
-    #expect(report.contains("shop:1 (before: aa") && !report.contains("Take back"), "\(report)")
+    #expect(report.contains("shop:1 (before: aa") && !report.contains("Revert"), "\(report)")
     #expect(report.contains("no longer has the old image") == isOldGone)
   }
 
-  @Test(arguments: [("db", false), ("api", true)])
-  func aPasswordThatTheServerHasAdoptedStays(edited: String, isTakenBack: Bool) throws {
+  @Test(arguments: ["db", "api"]) func noPasswordIsRestored(edited: String) throws {
     let project = try Self.clientAndServer()
     try project.save("\(edited).conf", Self.settings.replacing("Kx93", with: "Zq41"), at: 197)
     try project.add("db")
     try project.add("api", exit: 1, log: "FATAL: password authentication failed for user \"a\"")
     let report = project.report()
     #expect(report.contains("changed: \(edited).conf:3"), "\(report)")
-    #expect(report.contains("Take back") == isTakenBack, "\(report)")
+    #expect(!report.contains("Revert"), "\(report)")
   }
 
   @Test(arguments: [("api", false), ("db", true)])

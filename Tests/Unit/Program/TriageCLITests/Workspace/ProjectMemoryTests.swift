@@ -2,6 +2,8 @@
 import Analysis
 import ComposeFile
 import Findings
+import Foundation
+import ReportModel
 import TestSupport
 import Testing
 
@@ -43,11 +45,68 @@ import Testing
 
   @Test(arguments: [
     ("Tue upload rejected", true), ("key doesn't fit", true), ("Tue login failed", false),
-    ("done, failed=0", false),
+    ("done, failed=0", false), ("DEBUG lookup failed", false), ("ERROR no debug port", true),
   ])
   func onlyANewKindOfComplaintCounts(line: String, counts: Bool) {
     let found = departure(from: log("Mon login failed", at: [5]), to: log(line, at: 140..<160))
     #expect((found != nil) == counts)
+  }
+
+  private func requests(_ path: String, _ status: Int, at seconds: Range<Int>) -> [TailLine] {
+    log("10.0.0.1 - - \"GET \(path) HTTP/1.1\" \(status) 15", at: seconds)
+  }
+
+  private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
+    let good = Behaviour(requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
+    return FailingWork(log: lines, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
+      .hasSucceeded(since: time(100))
+  }
+
+  @Test(arguments: [("/a", 100..<110, true), ("/b", 100..<110, false), ("/a", 90..<101, false)])
+  func onlyTheFailingRequestClearsAChange(path: String, seconds: Range<Int>, clears: Bool) {
+    let lines = requests(path, 200, at: seconds) + requests("/a", 500, at: 120..<130)
+    #expect(hasSucceeded(lines) == clears)
+  }
+
+  @Test(arguments: [("sent", true), ("loading", false)])
+  func onlyKnownWorkBeforeACrashClearsAChange(line: String, clears: Bool) {
+    #expect(hasSucceeded(log(line, at: 100..<110), hasCrashed: true) == clears)
+  }
+
+  @Test func workThatGoesOnIsNotTheFailingWork() {
+    let lines =
+      log("sent", at: 100..<120) + log("upload failed", at: [120]) + log("sent", at: [121])
+    #expect(hasSucceeded(lines) == nil)
+  }
+
+  @Test(
+    arguments: [
+      ("rate_limit 5", true, 429, 200, true), ("rate_limit 5", true, 429, 429, false),
+      ("rate_limit 5", true, 500, 200, false), ("colour red", true, 429, 200, false),
+      ("route '/a'", false, 404, 200, true), ("route '/c'", false, 404, 200, false),
+    ] as [(String, Bool, Int, Int, Bool)])
+  func aChangeAnnouncesOnlyItsOwnRefusals(
+    text: String, isAdded: Bool, status: Int, others: Int, isAnnounced: Bool
+  ) {
+    var shown = RecentChange(service: "api", kind: .file, name: "a.conf", time: time(100))
+    shown.lines = [.init(number: 1, isAdded: isAdded, text: text)]
+    let lines = requests("/a", status, at: 100..<105) + requests("/b", others, at: 105..<110)
+    let found = Announcement(of: .init(shown, effective: time(100)), in: lines)
+    #expect((found != nil) == isAnnounced)
+  }
+
+  @Test(arguments: [
+    ("DB_NAME: a", "DB_NAME: b", true), ("datadir=/a", "", true), ("TITLE: a", "TITLE: b", false),
+    ("URL=postgres://u@db/a", "URL=postgres://u@db/b", true),
+    ("URL=postgres://u@db:1/a", "URL=postgres://v@db:2/a?ssl=on", false),
+  ])
+  func otherDataIsRecognised(former: String, present: String, isOther: Bool) {
+    #expect(ChangedText(former: former, present: present).pointsToOtherData == isOther)
+  }
+
+  @Test func aStateOfAnEarlierReleaseOpens() throws {
+    let text = #"{"lines":[1],"served":[2],"refused":[]}"#
+    #expect(try JSONDecoder().decode(Behaviour.self, from: Data(text.utf8)).served == [2])
   }
 
   @Test(arguments: 0..<40)

@@ -103,15 +103,24 @@ import Testing
     #expect(project.report().contains("+ read_only: true") == isShown)
   }
 
-  @Test func noProgramThatTheRepositoryConfiguresRuns() throws {
+  @Test func theTargetOfALinkIsNoFormerText() throws {
+    let project = try Self.project(isCommitted: false)
+    try Self.edit(project)
+    try project.shell("mv shop.conf real.conf && ln -s real.conf shop.conf")
+    try project.commit()
+    #expect(!project.report().contains("- real.conf"))
+  }
+
+  @Test(arguments: [("filter=x diff=x", false), ("diff=x", true)])
+  func noProgramThatTheRepositoryConfiguresRuns(attributes: String, isCompared: Bool) throws {
     let project = try Self.project()
     let keys = [
       "core.fsmonitor", "core.pager", "diff.external", "filter.x.clean", "diff.x.textconv",
     ]
     for key in keys { try project.shell("git config \(key) 'touch \(project.path)/ran; cat'") }
-    try project.save(".gitattributes", "* filter=x diff=x\n")
+    try project.save(".gitattributes", "* \(attributes)\n")
     try Self.edit(project)
-    #expect(project.report().contains("+ workers = 0"))
+    #expect(project.report().contains("+ workers = 0") == isCompared)
     #expect(!FileManager.default.fileExists(atPath: project.path + "/ran"))
   }
 }

@@ -1,0 +1,49 @@
+import Diagnosis
+import Findings
+import StackModel
+
+/// The lines that the user has changed since the stack last worked, each as `FILE:LINE`.
+package struct UserChanges {
+  /// The services that run to an end.
+  package let jobs: Set<String>
+  package var lines: Set<String> = []
+  /// The lines that a job reads, and those with a new secret or database.
+  package var ofJobs: Set<String> = []
+  package var ofLogins: Set<String> = []
+
+  package init(jobs: Set<String> = []) { self.jobs = jobs }
+
+  /// Sets the effect of a remedy whose edits come from an editor or a cause file.
+  func judge(_ remedy: inout Remedy, for fault: RepairCase, isCorrection: Bool) {
+    guard !remedy.edits.isEmpty else { return }
+    let replaced = remedy.edits.filter { $0.replacement != nil }
+    let places = replaced.map { "\($0.file):\($0.line)" }
+    let kind = isCorrection ? fault.mismatch?.kind : nil
+    let isOfLogin = [.user, .password, .sharedSecret, .database].contains(kind)
+    // To listen on loopback alone may be meant as protection.
+    let undoesEdit = (!isCorrection || kind == .loopbackOnly) && !lines.isDisjoint(with: places)
+    let removesSetting = !isCorrection && remedy.changes.contains { $0.value == nil }
+    if undoesEdit || removesSetting || !isCorrection && fault.cause.group == .weaviate {
+      remedy.effect.raise(to: .reverts)
+    }
+    if kind == nil && !ofJobs.isDisjoint(with: places)
+      || isOfLogin && !ofLogins.isDisjoint(with: places)
+    {
+      remedy.effect.raise(to: .irreversible)
+      let warning =
+        isOfLogin
+        ? "This undoes your new secret or database. If you meant it, change the server instead."
+        : "The job may then repeat work that it has done before."
+      remedy.caution = [warning, remedy.caution].compactMap { $0 }.joined(separator: " ")
+    }
+    if remedy.effect.kind == .reverts {
+      let count = remedy.edits.count
+      remedy.effect.removedLines = replaced.count
+      remedy.effect.summary = "changes \(count) line\(count == 1 ? "" : "s") of your settings"
+    }
+    // A port or a login also depends on what the server has opened or stored.
+    remedy.effect.isProvenByFiles =
+      [.unknownHost, .localhost, .quotes].contains(kind)
+      && fault.mismatch?.certainty ?? .doubtful >= .likely
+  }
+}
