@@ -38,6 +38,8 @@ package struct NodeView: Sendable {
   var equalObjects: [String: Int] = [:]
   /// Whether a request for one object returned one, per collection; missing if it failed.
   var hasObject: [String: Bool] = [:]
+  /// Nil unless its vector indexes were tested.
+  var indexes: [IndexReading]?
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not queried.
@@ -72,9 +74,12 @@ package struct NodeView: Sendable {
   ///
   /// A 403 with `leader not found` does not count: 1.25 to 1.38 return it for the schema
   /// (`weaviate/weaviate adapters/handlers/rest/handlers_schema.go @v1.32.0`).
+  /// Nor does one for the optional replication API: with RBAC, 1.32.5 forbids it even to root.
   package var isUnauthorized: Bool {
-    failures.values.contains {
-      $0.status == 401 || ($0.status == 403 && !$0.message.contains("leader not found"))
+    failures.contains { request, failure in
+      guard failure.status == 403 else { return failure.status == 401 }
+      return !request.path.hasPrefix("/v1/replication/")
+        && !failure.message.contains("leader not found")
     }
   }
 
@@ -130,6 +135,8 @@ extension NodeView {
       break
     case .equalObjects(let collection):
       equalObjects[collection] = value["count"]?.integer
+    case .indexTest:
+      indexes = value["indexes"]?.elements.compactMap(IndexReading.init)
     case .meta:
       version = value["version"]?.string
       modules = Set((value["modules"]?.members ?? [:]).keys)

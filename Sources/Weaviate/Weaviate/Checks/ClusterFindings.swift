@@ -45,6 +45,7 @@ package enum ClusterFindings {
       + PlacementChecks.findings(cluster, placement) + CountChecks.findings(cluster, placement)
       + ClusterIntactCheck.findings(cluster) + AddressCheck.findings(cluster)
       + ReadCheck.findings(cluster) + LossChecks.neverStored(cluster, placement)
+      + IndexChecks.findings(cluster)
   }
 
   /// Makes a finding of kind `api` about a service, a node or a collection.

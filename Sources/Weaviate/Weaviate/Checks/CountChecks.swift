@@ -52,6 +52,15 @@ enum CountChecks {
           values: ["counts": [text], "collection": [collection.name]])
       ]
     }
+    if listed != nil {
+      let note = "all replicas of \(collection.name) list the same objects, but count \(text)"
+      return [
+        ClusterFindings.finding(
+          "objects-equal", .info,
+          "All replicas list the same objects, although their counts differ",
+          about: subject, samples: samples, values: ["note": [note]])
+      ]
+    }
     guard collection.countsDiffer else {
       return [
         ClusterFindings.finding(

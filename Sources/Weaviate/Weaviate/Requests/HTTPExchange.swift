@@ -35,7 +35,7 @@ struct HTTPExchange {
   }
 
   /// Serializes a request; control characters in headers are dropped, to prevent header injection.
-  private static func bytes(of request: HTTPRequest, to address: WebAddress) -> [UInt8] {
+  static func bytes(of request: HTTPRequest, to address: WebAddress) -> [UInt8] {
     var lines = [
       "\(request.method.rawValue) \(address.target) HTTP/1.1", "Host: \(address.authority)",
       "User-Agent: logtriage", "Accept: application/json", "Accept-Encoding: identity",

@@ -1,5 +1,6 @@
 import Basics
 import Findings
+import JSON
 import Platform
 
 /// Queries every node of a cluster, with read-only requests.
@@ -10,6 +11,12 @@ package struct NodeQuery: Sendable {
   package let endpoints: [NodeEndpoint]
   /// The API key or OIDC token; nil for none.
   package var bearer: String?
+  /// The keys that single nodes are known to accept; they take the place of `bearer`.
+  package var acceptedKeys: [NodeEndpoint: String] = [:]
+  /// The services whose vector indexes are tested, within one more timeout for all of them.
+  package var indexTestServices: Set<String> = []
+  /// The seconds for comparing the objects of replicas; nil for a part of the timeout.
+  package var comparisonSeconds: Double?
   /// Gives the keys of the nodes that refused a request; it is called at most once.
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one response; a server gives up on its peers after 30.
@@ -53,7 +60,9 @@ package struct NodeQuery: Sendable {
     let alive = ready.filter { $0.saved.status != 0 }.map(\.endpoint)
     let general: [SavedResponse.APIRequest] = [.meta, .nodes, .statistics, .schema, .schemaLocal]
     var completed = send(
-      alive.flatMap { node in general.map { Exchange(node, $0, bearer: bearer) } })
+      alive.flatMap { node in
+        general.map { Exchange(node, $0, bearer: acceptedKeys[node] ?? bearer) }
+      })
     if bearer != nil {
       let keyless = Set(completed.filter(\.response.refusesAnyKey).map(\.endpoint))
       resend(&completed, to: keyless) { _ in nil }
@@ -72,14 +81,31 @@ package struct NodeQuery: Sendable {
     if !recounted.isEmpty, alive == endpoints {
       outcome.responses += comparisons(outcome.responses, keys)
     }
+    let tested = ready.filter { $0.saved.status == 200 }.map(\.endpoint).filter {
+      indexTestServices.contains($0.service) && !silent.contains($0)
+    }
+    outcome.responses += tested.compactMap {
+      indexTest(of: $0, bearer: keys[$0] ?? nil, seconds: timeout / Double(tested.count))
+    }
     return outcome
+  }
+
+  private func indexTest(of node: NodeEndpoint, bearer: String?, seconds: Double) -> SavedResponse?
+  {
+    progress("testing the vector indexes of \(node.service)")
+    let test = IndexTest(base: node.base, bearer: bearer, transport: transport, seconds: seconds)
+    guard let readings = test.run() else { return nil }
+    var result = Exchange(node, .indexTest, bearer: nil)
+    let body: JSONValue = .object(["indexes": .array(readings.map(\.json))])
+    result.response = HTTPResponse(status: 200, body: body.bytes)
+    return result.saved
   }
 
   /// Compares the objects of the replicas whose counts still differ, for some seconds in all.
   private func comparisons(_ responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
     -> [SavedResponse]
   {
-    let deadline = ContinuousClock.now + .seconds(remainingSeconds / 3)
+    let deadline = ContinuousClock.now + .seconds(comparisonSeconds ?? remainingSeconds / 3)
     let differing = Placement(ClusterView(expected: [], responses: responses)).collections.filter {
       $0.countsDiffer && CountChecks.areReplicas($0, nodes: endpoints.count)
     }

@@ -20,6 +20,7 @@ extension SavedResponse.APIRequest {
     case .recount(let collection, let isOwn): "recount-\(isOwn ? "own-" : "")\(collection)"
     case .equalObjects(let collection): "equal-objects-\(collection)"
     case .repair: "repair"
+    case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
     }
@@ -29,7 +30,7 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""), .repair,
+      .shardingState(""), .repair, .indexTest,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

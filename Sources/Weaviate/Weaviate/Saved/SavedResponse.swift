@@ -27,6 +27,8 @@ package struct SavedResponse: Sendable {
     case tenants(String)
     /// The moves and copies of replicas that run or ran (1.31 and later).
     case operations
+    /// The readings of `IndexTest`; no object is saved.
+    case indexTest
     /// How far a repair has come; it is read from its journal, and never sent.
     case repair
   }
