@@ -113,7 +113,7 @@ class Cluster:
 
     def joins(self) -> None:
         """Repairs the split from its first command."""
-        for command in SET_ASIDE, START, f"{RECOVER} --port {self.stack.free_port}":
+        for command in SET_ASIDE, START, RECOVER:
             self.run(command)
         assert "verified" in self.run("verify") and self.titles() == ["kept", "two"]
 
@@ -173,7 +173,7 @@ def stopped_nodes() -> None:
         (NODES, "copy-raft --yes --from node1 node2", "raft.broken"),
         (["node3"], REPAIR_SEGMENT, "node1/damaged"),
     ]:
-        cluster = Cluster(down=down)
+        cluster = Cluster(down=down, stale=["node2"])
         cluster.shell(cluster.refuses("nodes-not-ready", command)[0])
         assert not cluster.did("up"), "a container was recreated"
         cluster.again()
@@ -352,7 +352,7 @@ def segment_without_its_path() -> None:
 
 @case
 def mistyped_collection() -> None:
-    cluster = Cluster(has_lone_shard=False)
+    cluster = Cluster()
     cluster.shell(cluster.refuses("unknown-collection", "repair-shards --yes --collection Articles node1")[0])
     assert "it has (Article)" in cluster.message
     cluster.run(REPAIR_COLLECTION)
@@ -369,7 +369,7 @@ def other_replicas_differ() -> None:
 
 @case
 def replica_with_newer_objects() -> None:
-    cluster = Cluster(stale=["node2", "node3"], has_lone_shard=False)
+    cluster = Cluster(stale=["node2", "node3"])
     cluster.shell(cluster.refuses("replicas-differ", REPAIR_COLLECTION)[0])
     cluster.again()
     assert cluster.did("node1/damaged")
@@ -387,7 +387,7 @@ def missed_deletes() -> None:
 
 @case
 def shard_without_second_replica() -> None:
-    Cluster().moves_to_new_cluster(REPAIR_COLLECTION)
+    Cluster(has_lone_shard=True).moves_to_new_cluster(REPAIR_COLLECTION)
 
 
 @case

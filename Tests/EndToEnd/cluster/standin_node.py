@@ -4,6 +4,7 @@ It has the habits that repairs depend on, as real servers showed them: without R
 leads a cluster of its own but spreads shards over all nodes; a node stores a foreign shard only if it
 knows a collection of that name; a shard's folder appears at the first read; a listing shows the asked
 node's own replicas; a write to an unknown collection makes it with guessed settings.
+The answers for a gap after a kill, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
 import http.server, json, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
 
@@ -14,6 +15,8 @@ MEMBERS = [NAME] if IS_ALONE else ENV["LAB_MEMBERS"].split(",")
 ADDRESS = f"{socket.gethostbyname(socket.gethostname())}:8300"
 RAFT, LOCK = DATA / "raft/raft.db", threading.Lock()
 state = json.loads(RAFT.read_text()) if RAFT.exists() else None
+HAS_RBAC = ENV.get("AUTHORIZATION_RBAC_ENABLED") == "true"
+CONFLICT = 'cannot achieve consistency level "{}": read repair error: conflict: object has been deleted on another replica'
 
 
 class Refusal(Exception):
@@ -52,9 +55,33 @@ def read(name, shard):
     with LOCK: return {one["id"]: one for path in folder(name, shard).iterdir() for one in map(json.loads, path.read_text().splitlines())}
 
 
-def store(name, shard, one):
+def store(name, shard, one, is_batch=False):
     if name not in state["classes"]: return
     with LOCK, (folder(name, shard) / "segment.db").open("a") as file: file.write(json.dumps(one) + "\n")
+    # A batch flushes the log of the index too early; only an orderly stop writes the rest.
+    if is_batch and one["id"][0] in "0123":
+        with LOCK, (DATA / name.lower() / shard / "unflushed").open("a") as file: file.write(one["id"] + "\n")
+
+
+def unindexed(name, shard): return [id for path in DATA.glob(f"{name.lower()}/{shard}/unindexed") for id in path.read_text().split()]
+
+
+def rebuild(name, shard):
+    """Searches find nothing until the index is whole."""
+    if ENV.get("ASYNC_INDEXING") != "true": raise Refusal(501, "async indexing is not enabled")
+    if NAME not in shards(name).get(shard, []): raise Refusal(404, "shard not found")
+    path = DATA / name.lower() / shard / "unindexed"
+    path.write_text("\n".join(read(name, shard)))
+    threading.Timer(2, path.unlink).start()
+
+
+def register(leader, kind, name, entry):
+    if leader == state["leader"]: state.setdefault(kind, {})[name] = entry; save()
+
+
+def announce(kind, name, entry):
+    """Gives a user, a role or an alias to all nodes of this cluster."""
+    for node in states(): ask(node, "register", state["leader"], kind, name, entry)
 
 
 def define(leader, name, collection):
@@ -67,7 +94,7 @@ def define(leader, name, collection):
     save()
 
 
-INTERNAL = {"state": lambda: state, "read": read, "store": store, "define": define}
+INTERNAL = {"state": lambda: state, "read": read, "store": store, "define": define, "unindexed": unindexed, "register": register}
 
 
 def join():
@@ -108,13 +135,13 @@ def shards(name):
     return state["classes"][name]["shards"]
 
 
-def write(one):
+def write(one, is_batch=False):
     name, now = one["class"], int(time.time() * 1000)
     if name not in state["classes"]: create({"class": name, "properties": [{"name": key, "dataType": ["text"], "tokenization": "word"} for key in one["properties"]]})
     shard = list(shards(name))[zlib.crc32(one["id"].encode()) % len(shards(name))]
-    one = {key: one[key] for key in ("class", "id", "properties", "vector") if key in one} | {"creationTimeUnix": now, "lastUpdateTimeUnix": now}
+    one = {key: one[key] for key in ("class", "id", "properties", "vector", "deleted") if key in one} | {"creationTimeUnix": now, "lastUpdateTimeUnix": now}
     for node in shards(name)[shard]:
-        if node not in absent_nodes(): ask(node, "store", name, shard, one)
+        if node not in absent_nodes(): ask(node, "store", name, shard, one, is_batch)
     return one
 
 
@@ -124,14 +151,27 @@ def absent_nodes():
 
 
 def listing(name):
-    found = [one for shard, holders in shards(name).items() for one in ask(NAME if NAME in holders else holders[0], "read", name, shard).values()]
+    found = [one for shard, holders in shards(name).items() for one in ask(NAME if NAME in holders else holders[0], "read", name, shard).values() if "deleted" not in one]
     return sorted(found, key=lambda one: one["id"])
 
 
-def newest(name, id):
-    found = [one for shard, holders in shards(name).items() for node in holders if node in MEMBERS and (one := ask(node, "read", name, shard).get(id))]
-    if not found: raise Refusal(404, "")
-    return max(found, key=lambda one: one["lastUpdateTimeUnix"])
+def versions(name, id, nodes):
+    return [one for shard, holders in shards(name).items() for node in holders if node in nodes and (one := ask(node, "read", name, shard).get(id))]
+
+
+def refuse_conflict(name, id, level, prefix=""):
+    if level not in ("QUORUM", "ALL") or name not in state["classes"]: return
+    if 0 < sum("deleted" in one for one in versions(name, id, MEMBERS)) < max(map(len, shards(name).values())): raise Refusal(500, prefix + CONFLICT.format(level))
+
+
+def newest(name, id, query):
+    refuse_conflict(name, id, query.get("consistency_level"), f"repo: object by id: search index {name.lower()}: ")
+    # Replicas are asked by name only where one has a delete; otherwise any of them answers.
+    found = versions(name, id, MEMBERS)
+    if "node_name" in query and any("deleted" in one for one in found): found = versions(name, id, [query["node_name"]])
+    best = max(found, key=lambda one: one["lastUpdateTimeUnix"], default=None)
+    if not best or "deleted" in best: raise Refusal(404, "")
+    return best
 
 
 def fill(name):
@@ -147,17 +187,33 @@ def fill(name):
 def graphql(query):
     verb, name = re.search(r"(Aggregate|Get) *\{ *(\w+)", query).groups()
     if "consistencyLevel:ALL" in query: fill(name)
+    if "nearObject" in query:
+        missing = {id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "unindexed", name, shard)}
+        found = [{"_additional": {"id": one["id"]}} for one in listing(name) if "vector" in one and one["id"] not in missing]
+        return {"data": {verb: {name: [{"meta": {"count": len(found)}}] if verb == "Aggregate" else found[:1]}}}
     after = "".join(re.findall(r'after:"([^"]*)"', query))
     rows = [{"meta": {"count": len(listing(name)) + len(list((DATA / name.lower()).glob("miscounted*")))}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in listing(name) if one["id"] > after]
     return {"data": {verb: {name: rows}}}
 
 
-def respond(method, path, query, body):
+def respond(method, path, query, body, authorization):
     if path[0] == "internal": return INTERNAL[path[1]](*body)
+    if path == ["debug", "index", "rebuild", "vector"]: return rebuild(query["collection"], query["shard"])
     path = path[1:]
     if path == [".well-known", "live"]: return {}
     if not state: raise Refusal(503, "no leader")
+    if HAS_RBAC and path[0] != ".well-known" and authorization != "Bearer " + ENV["AUTHENTICATION_APIKEY_ALLOWED_KEYS"]: raise Refusal(401, "unauthorized: invalid api key: invalid token")
     match method, path:
+        case "GET", ["replication", "sharding-state"] if HAS_RBAC: raise Refusal(403, f"rbac: invalid domain: {query['collection']}")
+        case "GET", ["authz", "roles"]: return [{"name": "viewer", "permissions": []}] * HAS_RBAC + list(state.get("roles", {}).values())
+        case "POST", ["authz", "roles"]: return announce("roles", body["name"], body)
+        case "GET", ["users", "db"]: return list(state.get("users", {}).values())
+        case "POST", ["users", "db", name]:
+            announce("users", name, {"active": True, "apiKeyFirstLetters": "k00", "createdAt": str(time.time()), "dbUserType": "db_user", "roles": [], "userId": name})
+            return {"apikey": "k00-made-up-key"}
+        case "POST", ["authz", "users", name, "assign"]: return announce("users", name, state["users"][name] | {"roles": body["roles"]})
+        case "GET", ["aliases"]: return {"aliases": list(state.get("aliases", {}).values())}
+        case "POST", ["aliases"]: announce("aliases", body["alias"], body); return body
         case "GET", [".well-known", "ready"]: return {}
         case "GET", ["meta"]: return {"version": "1.32.5", "modules": {}}
         case "GET", ["cluster", "statistics"]:
@@ -173,10 +229,11 @@ def respond(method, path, query, body):
         case "POST", ["schema"]: return create(body)
         case "PUT", ["schema", name]: change(name, {"settings": body, "shards": shards(name)}); fill(name); return body
         case "DELETE", ["schema", name]: change(name, None); return {}
-        case "POST", ["objects"]: return write(body)
-        case "POST", ["batch", "objects"]: return [write(one) | {"result": {"status": "SUCCESS"}} for one in body["objects"]]
+        case "POST", ["objects"]: refuse_conflict(body["class"], body["id"], query.get("consistency_level")); return write(body)
+        case "DELETE", ["objects", name, id]: return write({"class": name, "id": id, "deleted": True})
+        case "POST", ["batch", "objects"]: return [write(one, is_batch=True) | {"result": {"status": "SUCCESS"}} for one in body["objects"]]
         case "GET", ["objects"]: return {"objects": [one for one in listing(query["class"]) if one["id"] > query.get("after", "")][:int(query["limit"])]}
-        case "GET", ["objects", name, id]: return newest(name, id)
+        case "GET", ["objects", name, id]: return newest(name, id, query)
         case "POST", ["graphql"]: return graphql(body["query"])
     raise Refusal(404, f"path /v1/{'/'.join(path)} was not found")
 
@@ -186,7 +243,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         url, body = urllib.parse.urlsplit(self.path), self.rfile.read(int(self.headers.get("content-length", 0)))
-        try: status, reply = 200, respond(self.command, url.path.strip("/").split("/"), dict(urllib.parse.parse_qsl(url.query)), json.loads(body or "null"))
+        try: status, reply = 202 if url.path.startswith("/debug") else 200, respond(self.command, url.path.strip("/").split("/"), dict(urllib.parse.parse_qsl(url.query)), json.loads(body or "null"), self.headers.get("authorization"))
         except Refusal as refusal: status, reply = refusal.args[0], {"error": [{"message": refusal.args[1]}]}
         data = json.dumps(reply, separators=(",", ":")).encode()
         self.send_response(status); self.send_header("Content-Length", str(len(data))); self.end_headers(); self.wfile.write(data)
@@ -197,10 +254,18 @@ class Server(http.server.ThreadingHTTPServer):
     request_queue_size = 128
 
 
+def stop(*_):
+    LOCK.acquire()
+    for path in DATA.glob("*/*/unflushed"): path.unlink()
+    os._exit(0)
+
+
+for path in DATA.glob("*/*/unflushed"): path.rename(path.with_name("unindexed"))
 BEGAN = time.monotonic()
 print(json.dumps({"address": ADDRESS, "level": "info", "msg": "tcp transport"}), flush=True)
-signal.signal(signal.SIGTERM, lambda *_: (LOCK.acquire(), os._exit(0)))
+signal.signal(signal.SIGTERM, stop)
 if IS_ALONE: join()
 server = Server(("", 8080), Handler)
 if not IS_ALONE: threading.Thread(target=join, daemon=True).start()
+threading.Thread(target=Server(("127.0.0.1", 6060), Handler).serve_forever, daemon=True).start()
 server.serve_forever()

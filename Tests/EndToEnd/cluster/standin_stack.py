@@ -50,7 +50,7 @@ class Stack:
     was_split = False           # whether the nodes follow several leaders until the first change
     image = None                # that of the containers, if the compose file has another
     has_images = True
-    has_lone_shard = True       # whether only the first node has shard b
+    has_lone_shard = False      # whether only the first node has shard b
     version = None              # that of /v1/meta
     leader_host = "cluster"     # tells two clusters apart
     taken = ()                  # services whose port another program has
@@ -214,6 +214,7 @@ class Stack:
         if verb == "image": return {"status": int(not self.has_images)}
         if verb == "volume": return {"out": "".join(f"shop_weaviate-data-{n}\n" for n in (1, 2, 3))}
         if verb == "inspect": return {"out": "shop\n"}
+        if verb == "container" and rest[1] in self.open: return {"out": json.dumps([{**self.state(rest[1]), "NetworkSettings": {"Ports": {"8080/tcp": [{"HostIp": "127.0.0.1", "HostPort": str(self.open[rest[1]][1])}]}}}])}
         if verb == "container": return {"out": json.dumps([{**self.state(rest[1]), "Config": {"Image": self.image, "Hostname": rest[1], "Env": [f"PERSISTENCE_DATA_PATH={DATA}"]}, "Mounts": [{"Destination": "/data", "Source": "/mount"}]}])}
         if verb == "system": self.make_room()
         if verb in ("debug", "sudo"): self.note(verb, *rest); self.counts = {}
@@ -242,7 +243,7 @@ class Stack:
         if "-v" in options: return self.inside(options["-v"][0].split(":")[0], options["--entrypoint"] + rest[1:])
         if "--name" in options:
             self.note("open", rest[0], "with", *options["-e"])
-            self.open[options["--name"][0]] = rest[0], int(options["--publish"][0].split("=")[1].split(":")[-2])
+            self.open[options["--name"][0]] = rest[0], int(options["--publish"][0].split("=")[1].split(":")[-2] or self.reserve(0, None))
             self.stores.setdefault(rest[0], Store(self.old.get(rest[0], {"Article": {1: ("kept", 500)}}), self.factor))
             return {}
         if options["--entrypoint"] != ["sleep"] or self.fails == "sleep": return self.inside(rest[0], options["--entrypoint"] + rest[1:])
@@ -318,7 +319,7 @@ class Stack:
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
-        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "leaderAddress": f"{owner or self.leader_host}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
+        if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "raft": {"state": "Follower"}, "leaderAddress": f"{owner or self.leader_host}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
         if path.startswith("nodes"):
             def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]
             return 200, {"nodes": [{"name": name, "shards": shards(name), "status": "HEALTHY"} for name in names]}
@@ -359,6 +360,7 @@ class Stack:
 
     def graphql(self, store, service, owner, body):
         name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
+        if "Aggregate" in body and "nearObject" in body: return 200, {"data": {"Aggregate": {name: [{"meta": {"count": len(store.objects[name]) * (service not in self.unindexed)}}]}}}
         if "Aggregate" in body:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}

@@ -28,6 +28,7 @@ enum CommandRegistry {
     ClusterFillCommand.self, ClusterWritableCommand.self, ClusterSaveCommand.self,
     ClusterLoadCommand.self, ClusterSetAsideCommand.self, ClusterRecoverCommand.self,
     ClusterCopyRaftCommand.self, ClusterRepairShardsCommand.self, ClusterRepairDiskCommand.self,
+    ClusterRebuildIndexCommand.self, ClusterServeOldCommand.self,
     ClusterRestoreNamesCommand.self, ClusterRestoreVotersCommand.self,
     ClusterCopyCredentialsCommand.self, ClusterShrinkCommand.self,
   ]

@@ -71,7 +71,8 @@ enum ClusterRecoverCommand: RepairCommand {
         "--into-existing", .text("COLLECTION"), isRepeatable: true,
         summary: "copy into it, although it was made anew with other settings"),
       OptionSyntax(
-        "--port", .integer("PORT", 1...65_000), summary: "first port of the temporary nodes"),
+        "--port", .integer("PORT", 1...65_000),
+        summary: "first port of the temporary nodes (default: any)"),
     ],
     discussion:
       "Opens before-repair of each named node as a temporary node, and copies from all in "
@@ -85,7 +86,7 @@ enum ClusterRecoverCommand: RepairCommand {
     recovery.isShared = words.has("--shared")
     recovery.hasOrphans = words.has("--orphans")
     recovery.accepted = words.all("--into-existing")
-    recovery.port = words["--port"].flatMap { Int($0) } ?? recovery.port
+    recovery.port = words["--port"].flatMap { Int($0) }
     let target = try repair.node(words.required("--to"))
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
       let progress = CopyProgress(columns: nil)
@@ -93,6 +94,41 @@ enum ClusterRecoverCommand: RepairCommand {
       output += CopyPage(report, copy, width: 80, isRecovery: true).text
       return report
     }
+  }
+}
+
+/// `logtriage cluster serve-old`.
+enum ClusterServeOldCommand: RepairCommand {
+  static let syntax = step(
+    "serve-old", "open the data that a repair has set aside",
+    operands: .words("SERVICE", 1...100),
+    discussion: "Starts a temporary node on before-repair of each named node, and prints its "
+      + "address and the command that removes it.",
+    example: "--yes node2")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    for node in try repair.nodes(words.operands) { output += try repair.serveOldData(of: node) }
+  }
+}
+
+/// `logtriage cluster rebuild-index`.
+enum ClusterRebuildIndexCommand: RepairCommand {
+  static let syntax = step(
+    "rebuild-index", "rebuild vector indexes that miss objects",
+    operands: .words("SERVICE", 0...100),
+    options: [
+      OptionSyntax(
+        "--collection", .text("NAME"), isRepeatable: true,
+        summary: "only this one, also where a difference is only a note")
+    ],
+    discussion: "Tests the indexes, recreates the nodes with ASYNC_INDEXING and "
+      + "DEBUG_ENDPOINTS_ENABLED, rebuilds, and recreates them without. Vector search in these "
+      + "collections finds nothing meanwhile. No object and none of your files is changed.",
+    example: "--yes")
+
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+    try repair.rebuildIndexes(
+      through: repair.nodes(words.operands), named: words.all("--collection"))
   }
 }
 

@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import Collecting
 import ComposePatch
+import Docker
 import Findings
 import Live
 import Platform
@@ -59,13 +60,24 @@ struct LocalRepairHost: RepairHost {
 
   var freeKilobytes: Int? { FileSystem.space(at: ".").map { Int($0.freeBytes >> 10) } }
 
-  func isTaken(_ port: PublishedPort) -> Bool {
+  func isTaken(_ port: WeaviateAdmin.PublishedPort) -> Bool {
     let name = SocketAddress.Name(host: port.address, port: UInt16(clamping: port.number))
     guard let address = SocketAddress.resolve([name], timeout: 1)[name]?.first,
       let socket = try? Socket(connectingTo: address)
     else { return false }
     _ = Poller.wait(reading: [], writing: [socket.descriptor], timeout: .seconds(1))
     return !socket.hasFailed
+  }
+
+  var reachesContainers: Bool {
+    let program = DockerProgram(environment: commandContext.environment)
+    guard Machine.runsContainers, let json = try? program.query(.info) else { return false }
+    let info = EngineInfo(json: json)
+    return !info.isDesktop && !info.isRootless
+  }
+
+  func entries(of folder: String) -> [String] {
+    (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
   }
 
   func read(_ path: String) -> String? {

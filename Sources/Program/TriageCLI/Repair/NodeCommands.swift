@@ -25,7 +25,7 @@ enum ClusterVerifyCommand: RepairCommand {
   static let syntax = step(
     "verify", "check for one cluster whose replicas agree and can be read",
     options: [
-      OptionSyntax("--orphans", summary: "also fail if a folder's collection is in no schema"),
+      OptionSyntax("--orphans", summary: "keep the repair open if a collection is in no schema"),
       OptionSyntax(
         "--lost", .text("PART"), isRepeatable: true, summary: "a known loss, for the last line"),
       OptionSyntax("--no-split", summary: "only check that there is at most one leader"),
@@ -33,16 +33,28 @@ enum ClusterVerifyCommand: RepairCommand {
     ],
     changes: false,
     discussion: "Waits until all nodes are ready, follow one leader, see each other, have the same "
-      + "collections, hold the same ids and versions, and find something in each vector index. "
+      + "collections, hold the same ids and versions, and find every object by its vector. "
       + "It gives up when nothing has changed for two minutes, or a node crashes. Then it ends an "
       + "open repair: it settles the inventory, starts the clients again, and lists what is "
       + "lost, left behind or not looked at.",
     example: "--timeout 60")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    guard !words.has("--no-split") else { return try repair.requireNoSplit() }
-    guard !words.has("--names") else { return try repair.requireFittingNames() }
-    try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"), result: &output)
+    guard let verdict = try verdict(repair, words) else { return }
+    output = verdict.line + "\n"
+    if let next = verdict.next { throw RepairError.failed("the cluster is not whole", next: next) }
+  }
+
+  /// Nil where the options ask for a single check.
+  static func verdict(_ repair: ClusterRepair, _ words: CommandWords) throws -> ClusterVerdict? {
+    if words.has("--no-split") {
+      try repair.requireNoSplit()
+    } else if words.has("--names") {
+      try repair.requireFittingNames()
+    } else {
+      return try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"))
+    }
+    return nil
   }
 }
 
@@ -50,13 +62,17 @@ enum ClusterVerifyCommand: RepairCommand {
 enum ClusterUpCommand: RepairCommand {
   static let syntax = step(
     "up", "start the project so that nodes keep their IP addresses",
+    operands: .words("SERVICE", 0...100),
+    options: [OptionSyntax("--no-recreate", summary: "only start the stopped nodes, as they are")],
     discussion:
       "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
-      + "their old addresses. It refuses an image that is older than a node's container.",
+      + "their old addresses. It refuses an image that is older than a node's container. "
+      + "If nodes are named, only these get new containers, and no client is started.",
     example: "--yes")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    try repair.upProject()
+    guard !words.has("--no-recreate") else { return try repair.upProject(only: []) }
+    try repair.upProject(only: words.operands.isEmpty ? nil : repair.nodes(words.operands))
   }
 }
 
@@ -133,7 +149,7 @@ enum ClusterFillCommand: RepairCommand {
     options: [
       OptionSyntax("--read", summary: "only read the collections whose replicas differ, at ALL")
     ],
-    discussion: "Enables async replication, for good, for collections with a factor above 1. Where "
+    discussion: "Enables async replication, for good, for collections whose replicas differ. Where "
       + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead.",
     example: "--yes")
 

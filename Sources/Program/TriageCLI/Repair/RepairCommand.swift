@@ -1,6 +1,3 @@
-import Live
-import Platform
-import Weaviate
 import WeaviateAdmin
 import WeaviateTriage
 
@@ -37,45 +34,16 @@ extension RepairCommand {
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
     var output = ""
-    func failure(_ reason: String, next: String) -> CommandLineProgram.Outcome {
-      (output, "error: \(reason)\nnext: \(next).\n", ExitStatus.found.rawValue)
-    }
     do {
-      let options = try RepairOptions.read(words, commandContext)
-      guard EngineLocation(environment: commandContext.environment) == .local else {
-        throw RepairError.refused(
-          .remoteEngine, "the engine is remote", next: "Run this command on its machine")
-      }
-      // From here on a signal ends the command between two calls, after its cleanup.
-      Interruption.holdEverySignal()
-      let host = LocalRepairHost(
-        commandContext: commandContext, composeFiles: words.all("--file"),
-        isQuiet: words.has("--quiet")
-      )
-      let transport = WebTransport(environment: commandContext.environment, perHost: 16)
-      let repair = try ClusterRepair(options, host: host, transport: transport)
-      do {
-        try run(repair, words, output: &output)
-      } catch {
-        if let note = repair.stoppedClientsNote { host.log(note) }
-        throw error
-      }
+      try ClusterStep.perform(words, commandContext) { try run($0, words, output: &output) }
       return (output, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
-    } catch RepairError.refused(let kind, let reason, let next)
-      where !commandContext.isInterrupted()
-    {
-      return failure("\(reason) (\(kind.rawValue))", next: next)
-    } catch RepairError.failed(let reason, let next) where !commandContext.isInterrupted() {
-      return failure(reason, next: next)
     } catch {
-      let reason = commandContext.isInterrupted() ? "interrupted" : "\(error)"
-      return (
-        output, "error: \(reason); run the same command again\n", ExitStatus.incomplete.rawValue
-      )
+      let failure = ClusterStep.Failure(error, isInterrupted: commandContext.isInterrupted())
+      return (output, "error: \(failure.reason)\nnext: \(failure.next).\n", failure.status.rawValue)
     }
   }
 }

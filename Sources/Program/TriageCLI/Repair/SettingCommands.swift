@@ -32,7 +32,7 @@ enum ClusterRestoreVotersCommand: RepairCommand {
     example: "--into compose.yaml --yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    let port = words["--port"].flatMap { Int($0) } ?? ClusterRepair.Recovery().port
+    let port = words["--port"].flatMap { Int($0) } ?? 18_080
     try repair.restoreVoters(words.operands, in: words.required("--into"), port: port)
   }
 }

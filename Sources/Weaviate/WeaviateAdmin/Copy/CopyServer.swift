@@ -91,12 +91,18 @@ struct CopyServer: Sendable {
     try exchange(method, [(path, body)])[0]
   }
 
-  /// Reads objects until each response is 200 or 404: a guess could replace a newer version.
+  /// Reads objects until each response is 200, 404 or a conflict, which no wait ends.
+  ///
+  /// A guess could replace a newer version.
   func lookUp(_ paths: [String]) throws(CopyError) -> [HTTPResponse] {
     var backoff = Backoff()
     while true {
       let responses = try exchange(.get, paths.map { ($0, nil) })
-      guard let unsure = responses.first(where: { ![200, 404].contains($0.status) }) else {
+      guard
+        let unsure = responses.first(where: {
+          ![200, 404].contains($0.status) && !$0.isDeleteConflict
+        })
+      else {
         return responses
       }
       try pause(&backoff, unsure.message)
@@ -202,6 +208,9 @@ struct CopyServer: Sendable {
 }
 
 extension HTTPResponse {
+  /// Whether one replica has deleted the object and another has not heard of that.
+  var isDeleteConflict: Bool { status == 500 && message.contains("deleted on another replica") }
+
   /// Whether the server is temporarily unavailable, whatever the request was.
   var isUnavailable: Bool {
     switch status {

@@ -92,6 +92,10 @@ struct PartitionReader {
     let responses = try target.lookUp(objects.map { $0.partition.objectPath($0.id) })
     var result = objects
     for (index, response) in responses.enumerated() {
+      guard !response.isDeleteConflict else {
+        result[index].target = try newestReplica(of: objects[index], on: target)
+        continue
+      }
       let stored = StoredObject(JSONPieces(response.body), in: objects[index].partition)
       guard response.status == 404 || stored != nil else {
         throw CopyError(message: "\(target.base) does not answer as Weaviate does")
@@ -99,5 +103,27 @@ struct PartitionReader {
       result[index].target = response.status == 404 ? nil : stored
     }
     return result
+  }
+
+  /// Asks the replicas one by one, which works during a conflict; nil if none has the object.
+  private static func newestReplica(
+    of object: ObjectVersions, on target: CopyServer
+  ) throws(CopyError) -> StoredObject? {
+    let partition = object.partition
+    let holders = try ClusterMembers.holders(of: partition.collection, on: target) ?? [:]
+    let paths: [String] = Set(holders.values.joined()).sorted().map {
+      partition.replicaPath(object.id, on: $0) + "&include=vector"
+    }
+    // A node without the shard answers with an error.
+    let answers = target.getOnce(paths).filter { [200, 404].contains($0.status) }
+    guard let replicas = holders.values.map(\.count).max(), answers.count >= replicas else {
+      throw CopyError(
+        message: "a replica has deleted \(partition.label(object.id)), and not all others answer; "
+          + "give the same command again when all nodes are ready", isPartial: true)
+    }
+    return answers.filter { $0.status == 200 }
+      .compactMap { StoredObject(JSONPieces($0.body), in: partition) }.max {
+        $0.updated < $1.updated
+      }
   }
 }

@@ -3,15 +3,12 @@ import Weaviate
 
 /// The requests that repairs share.
 extension ClusterRepair {
-  func base(of node: RepairNode) throws -> String {
-    try requirePublished([node])
-    return node.base ?? ""
-  }
-
   /// Sends a request with each key that the node may take, and last without one.
+  ///
+  /// With `isOptional`, a forbidden endpoint is returned like any other failure.
   func send(
     _ node: RepairNode, _ path: String, _ method: HTTPRequest.Method = .get, body: String? = nil,
-    headers: [String] = []
+    headers: [String] = [], isOptional: Bool = false
   ) throws -> HTTPResponse {
     guard !host.isInterrupted else { throw RepairError.interrupted }
     var request = HTTPRequest(
@@ -23,6 +20,7 @@ extension ClusterRepair {
       guard response.isDenied, !response.isUnavailable else { return response }
       denial = denial ?? response
     }
+    if isOptional, let denial { return denial }
     throw refusal(
       .keyRefused, "\(node.service) refuses \(path) (\(denial?.message ?? ""))",
       next: "Put an administrator's key into WEAVIATE_API_KEY, or name its file with --key-file")
@@ -90,7 +88,7 @@ extension ClusterRepair {
   {
     let key: String =
       options.keys(nodes[0]).isEmpty ? "" : #" -H "Authorization: Bearer $WEAVIATE_API_KEY""#
-    let url: String = Self.shellLine(["\(try base(of: nodes[0]))/v1/schema/\(collection)"])
+    let url: String = Self.shellLine(["\(printedBase(of: nodes[0]))/v1/schema/\(collection)"])
     return "curl -s\(key) \(url) | sed 's/\(old)/\(new)/' | "
       + "curl -s\(key) -X PUT -H 'Content-Type: application/json' -d @- \(url)"
   }

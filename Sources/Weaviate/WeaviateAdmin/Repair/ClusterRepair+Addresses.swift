@@ -49,6 +49,16 @@ extension ClusterRepair {
     try call("-d", wholeProject ? [] : wanted.services)
   }
 
+  /// Applies the compose file to some nodes, and starts the other stopped ones as they are.
+  func up(_ wanted: [RepairNode], starting others: [RepairNode]) throws {
+    guard !(wanted + others).isEmpty else { return }
+    let old = addresses(of: wanted + others)
+    let flags: [String] = ["--no-start", "--pull", "missing", "--no-deps"] + grace(wanted)
+    if !wanted.isEmpty { try compose(["up"] + flags + wanted.services) }
+    try startInOrder(old)
+    try startAnywhere(wanted + others)
+  }
+
   /// The known addresses, the lowest first; a node without peers needs none.
   func addresses(of wanted: [RepairNode]) -> [NodeAddress] {
     guard nodes.count > 1 else { return [] }
@@ -66,7 +76,7 @@ extension ClusterRepair {
     }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
   }
 
-  private static func addresses(in container: JSONValue?) -> [String] {
+  static func addresses(in container: JSONValue?) -> [String] {
     (container?["NetworkSettings"]?["Networks"]?.members ?? [:]).sorted { $0.key < $1.key }
       .compactMap { $0.value["IPAddress"]?.string }.filter { !$0.isEmpty }
   }

@@ -10,7 +10,10 @@ extension ClusterRepair {
   /// With `fromContainer` the data is on no volume, and the node stays stopped.
   package func save(_ wanted: [RepairNode], fromContainer: Bool = false) throws {
     guard !fromContainer else { return try saveFromContainers(wanted) }
-    try confirm("save the data of \(wanted.list) in this folder")
+    let restarted = try wanted.filter { try isRunning($0) && !disk(of: $0).isInMemory }
+    let pause: String =
+      restarted.isEmpty ? "" : ", which stops and starts \(restarted.list), one at a time"
+    try confirm("save the data of \(wanted.list) in this folder\(pause)")
     for node in wanted { try saveVolume(of: node) }
   }
 

@@ -1,18 +1,19 @@
+import Basics
 import JSON
 import Weaviate
 
 /// The end of a repair: what is lost, and what is left behind.
 extension ClusterRepair {
-  /// The collections whose shards are empty on all nodes although they should not be.
-  func shardLosses(_ check: inout DataCheck) throws -> [ShardLoss] {
+  /// A sentence for each collection whose shards are empty on all nodes although they should not be.
+  func shardLosses(_ stored: [ShardCopy], _ journal: RepairJournal, _ check: inout DataCheck) throws
+    -> [String]
+  {
     let sharded = try collections(on: nodes[0]).filter {
       check.counts[$0.name] ?? 0 > 0 && $0.desiredShards ?? 1 > 1
     }
-    guard !sharded.isEmpty else { return [] }
-    guard let stored = try? nodes.flatMap(liveShards) else {
-      check.unseen.insert("the files of the shards, which cannot be listed")
-      return []
-    }
+    // During a split, writes to some shards are refused; the inventory says which had objects.
+    let split = journal.inventory.settings { !journal.aside.isEmpty && !journal.aside.contains($0) }
+    let listed = Set(journal.inventory.shards.map(\.path))
     let (filled, names) = (Set(stored.map(\.path)), Set(nodes.compactMap(\.name)))
     let found = try sharded.compactMap { collection -> ShardLoss? in
       let holders = try placement(of: collection, on: nodes[0]).holders
@@ -20,15 +21,16 @@ extension ClusterRepair {
       // A holder that is none of these nodes has files that were not listed.
       let empty: Int = holders.count { shard, holders in
         !filled.contains("\(folder)/\(shard)") && holders.isSubset(of: names)
+          && (split[collection.name] == nil || listed.contains("\(folder)/\(shard)"))
       }
       return ShardLoss(
         collection: collection.name, empty: empty, total: holders.count,
         objects: check.counts[collection.name] ?? 0)
     }
-    for loss in found where !loss.isLikely {
+    for loss in found where !loss.isCertain {
       check.unseen.insert("whether the empty shards of \(loss.collection) ever held objects")
     }
-    return found.filter(\.isLikely)
+    return found.filter(\.isCertain).map(\.sentence)
   }
 
   /// A sentence for each folder of old data that the journal does not account for.
@@ -40,7 +42,9 @@ extension ClusterRepair {
   }
 
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.
-  func listLeftovers(_ journal: RepairJournal) throws {
+  ///
+  /// With `keepsData` it offers no removal: the files may be the last copy of what is missing.
+  func listLeftovers(_ journal: RepairJournal, keepsData: Bool) throws {
     var items: [(what: String, command: String)] = []
     // The journal stays: it tells later reports why nodes started with empty volumes.
     var files: [String] = [ledgerPath, "full-disk.txt"]
@@ -52,13 +56,19 @@ extension ClusterRepair {
       let removal: [String] = ["rm", "-r"] + names.map { "\(node.dataPath)/\($0)" }
       if !names.isEmpty {
         let words: [String] = ["docker"] + prefix + ["exec", node.service] + removal
-        items.append(("old data on \(node.service)", Self.shellLine(words)))
+        items.append(
+          (
+            "old data on \(node.service)",
+            Self.shellLine(keepsData ? Array(removal.dropFirst(2)) : words)
+          ))
       }
-      files += ["\(node.service)-data.tar"] + (node.port.map { ["schema-\($0).json"] } ?? [])
+      files += ["\(node.service)-data.tar", node.schemaFile]
     }
     files = files.filter { host.size(of: $0) != nil }
+    files += try (composeFiles() + [".env"]).flatMap { versions(of: "\($0).before") }
     if !files.isEmpty {
-      items.append(("files in this folder", Self.shellLine(["rm", "-r"] + files)))
+      items.append(
+        ("files in this folder", Self.shellLine((keepsData ? [] : ["rm", "-r"]) + files)))
     }
     for name in journal.switchedOn where NodeQuery.isPlain(name) {
       let command = try settingCommand(
@@ -66,10 +76,20 @@ extension ClusterRepair {
       items.append(("async replication of \(name), which keeps its replicas alike", command))
     }
     guard !items.isEmpty else { return }
-    host.log("left behind or switched on; remove each when you are sure that nothing is missing:")
+    let advice: String =
+      keepsData ? "keep the files" : "remove each when you are sure that nothing is missing"
+    host.log("left behind or switched on; \(advice):")
     for item in items {
       host.log("  \(item.what):")
       host.log("    \(item.command)")
+    }
+  }
+
+  /// A file if it exists, and those versions of it that have a time behind their name.
+  private func versions(of path: String) -> [String] {
+    let folder: String = path.folderPrefix
+    return host.entries(of: folder.isEmpty ? "." : folder).map { folder + $0 }.sorted().filter {
+      $0 == path || $0.hasPrefix("\(path).") && Int($0.dropFirst(path.count + 1)) != nil
     }
   }
 

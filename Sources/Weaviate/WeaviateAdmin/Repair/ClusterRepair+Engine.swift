@@ -31,6 +31,7 @@ extension ClusterRepair {
     _ arguments: [String], input: String? = nil, output: String? = nil, isCleanup: Bool = false
   ) throws -> String {
     guard isCleanup || !host.isInterrupted else { throw RepairError.interrupted }
+    if arguments.contains(where: ["up", "start", "stop", "restart"].contains) { forgetRoutes() }
     return try host.docker(EngineCall(arguments: arguments, input: input, output: output))
   }
 
@@ -73,6 +74,15 @@ extension ClusterRepair {
     return JSONValue(try docker(["container", "inspect"] + ids).utf8)?.elements.first {
       !isComposed || $0["Config"]?["Labels"]?["com.docker.compose.oneoff"]?.string != "True"
     }
+  }
+
+  /// The compose files of the project: those that were named, or those of a node's container.
+  func composeFiles() throws -> [String] {
+    let named = zip(options.compose, options.compose.dropFirst()).filter { $0.0 == "-f" }.map(\.1)
+    guard named.isEmpty else { return named }
+    let labels = try nodes.compactMap(inspection).first?["Config"]?["Labels"]
+    return (labels?["com.docker.compose.project.config_files"]?.string ?? "").split(separator: ",")
+      .map(String.init).filter { !$0.hasSuffix(Self.rebuildFile) }
   }
 
   func logs(of nodes: [RepairNode], _ filter: String...) throws -> [String] {

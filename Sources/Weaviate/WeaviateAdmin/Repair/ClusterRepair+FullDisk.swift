@@ -44,7 +44,6 @@ extension ClusterRepair {
     try confirm("restart \(full.list) once there is room, and replace what was half written")
     try host.write(work.text, to: Work.path)
     try requireRoom(stillFull, of: full)
-    try requirePublished(nodes)
     var inMemory: [RepairNode] = []
     for node in full {
       guard try disk(of: node).isInMemory else {

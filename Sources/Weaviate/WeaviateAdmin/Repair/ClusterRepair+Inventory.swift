@@ -56,7 +56,8 @@ extension ClusterRepair {
   /// Asks in three ways: old versions have no sharding state, and `/v1/nodes` omits idle shards.
   func placement(of collection: CollectionSchema, on node: RepairNode) throws -> ShardPlacement {
     var holders: [String: Set<String>] = [:]
-    let state = try send(node, "/v1/replication/sharding-state?collection=\(collection.name)")
+    let state = try send(
+      node, "/v1/replication/sharding-state?collection=\(collection.name)", isOptional: true)
     for shard in JSONValue(state.body)?["shardingState"]?["shards"]?.elements ?? [] {
       let names: [String] = (shard["replicas"]?.elements ?? []).compactMap(\.string)
       holders[shard["shard"]?.string ?? "", default: []].formUnion(names)
@@ -121,8 +122,7 @@ extension ClusterRepair {
     guard !problems.isEmpty else { return }
     throw RepairError.failed(
       "not all old data is in the cluster: \(problems.joined(separator: "; "))",
-      next: "Keep the volumes and the archives in this folder, and run `logtriage` to see why. "
-        + "A shard whose objects were all deleted looks the same. "
+      next: "Keep the volumes and the archives in this folder. "
         + "\(try wayWithout(absent + shards.map(\.folder)))")
   }
 

@@ -145,11 +145,13 @@ extension ClusterRepair {
       let list: [String] = voters.map { "\($0.name) with the external volume \($0.volume)" }
       throw refusal(
         .fileNotEditable, "\(nodes[0].service) in \(file) cannot be copied",
-        next: "Add these nodes by hand, each with a port of its own, and run this command again: "
+        next: "Add these nodes by hand, and run this command again: "
           + list.joined(separator: ", "))
     }
-    try confirm(
-      "add " + voters.map { "\($0.name) (\($0.volume))" }.joined(separator: ", ") + " to \(file)")
+    let added: [String] = voters.map {
+      "\($0.name) (\($0.volume)\(nodes[0].port == nil ? "" : ", on 127.0.0.1:\($0.port)"))"
+    }
+    try confirm("add \(added.joined(separator: ", ")) to \(file)")
     try keepOlder("\(file).before")
     try host.write(text, to: "\(file).before")
     try host.write(edited, to: file)

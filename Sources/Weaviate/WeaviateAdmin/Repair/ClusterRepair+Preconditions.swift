@@ -105,8 +105,14 @@ extension ClusterRepair {
     var journal = earlier.stage == .listed ? earlier : RepairJournal()
     (journal.stage, journal.aside) = (.listed, wanted.services)
     (journal.clients, journal.switchedOn) = (earlier.clients, earlier.switchedOn)
-    if earlier.isOpen { journal.losses = earlier.losses }
+    if earlier.isOpen {
+      (journal.notedLosses, journal.left) = (earlier.notedLosses, earlier.left)
+    }
     journal.leave(leaving)
+    // Nodes that an open repair has emptied no longer list their users.
+    for service in earlier.aside where earlier.isOpen && earlier.stage >= .moved {
+      journal.inventory.access["earlier \(service)"] = earlier.inventory.access[service]
+    }
     let leaders = try survey(into: &journal)
     journal.inventory.shards = journal.inventory.withoutDamaged(shards)
     try requireUnion(journal, leaders: leaders)
@@ -140,6 +146,7 @@ extension ClusterRepair {
     var clusters: [String: Set<String>] = [:]
     for node in nodes {
       if let own = try ownSchema(of: node) { journal.inventory.schemas[node.service] = own.classes }
+      if let own = try access(of: node) { journal.inventory.access[node.service] = own }
       guard let own = try statistics(of: node).first(where: { $0.name == node.name }),
         !own.leader.isEmpty
       else { continue }

@@ -11,8 +11,8 @@ extension ClusterRepair {
     package var hasOrphans = false
     /// The collections to copy into, although a client made them anew with other settings.
     package var accepted: [String] = []
-    /// The first port for the temporary nodes.
-    package var port = 18_080
+    /// The first port for the temporary nodes; nil lets the engine choose.
+    package var port: Int?
 
     package init() {}
   }
@@ -40,10 +40,9 @@ extension ClusterRepair {
           ? "Give it the volume that it had when the repair began, and run this command again"
           : "Name only nodes that were set aside")
     }
-    try requirePublished(nodes)
     try requireNames(emptied)
     try requireStartable(nodes)
-    let ports: [Int] = try freePorts(emptied.count, from: recovery.port)
+    let ports: [Int]? = try recovery.port.map { try freePorts(emptied.count, from: $0) }
     let clients = try runningClients()
     try confirm(
       Self.pausePlan(clients) + "open the old data of \(emptied.list), and copy it into the cluster"
@@ -60,15 +59,37 @@ extension ClusterRepair {
     try requireOldSettings(on: target, recovery)
     try recordShardsNeverStored(asking: target, owners: nodes.filter { !emptied.contains($0) })
     if recovery.isShared { try restoreShards(on: emptied, asking: target) }
-    let sources = zip(emptied, ports).map { OldData(repair: self, owner: $0, port: $1) }
+    let sources = emptied.enumerated().map { OldData(repair: self, owner: $1, port: ports?[$0]) }
     defer { for source in sources { source.close() } }
     var rounds = try RecoveryRounds(repair: self, sources: sources, target: target)
     try rounds.run(recovery, copy: copy)
     try createEmptyCollections(on: target)
     try requireOldSettings(on: target, recovery)
     try requireSettled(asking: target)
+    try copyAccess(to: target)
     try record { $0.stage = .recovered }
     host.log("each collection and each shard of the inventory is accounted for")
+  }
+
+  /// Opens the old data of a node and leaves it open; returns where it is, and how to close it.
+  package func serveOldData(of node: RepairNode) throws -> String {
+    try requireProject()
+    guard try !journal().isOpen else { throw refusal(ofOpenRepair: "a repair is open") }
+    guard try hasOldData(node) else {
+      throw refusal(
+        .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
+        next: "Name only nodes that were set aside")
+    }
+    try confirm("start a temporary node on the old data of \(node.service)")
+    let old = OldData(repair: self, owner: node)
+    do { try old.open() } catch {
+      old.close()
+      throw error
+    }
+    var served = old.node
+    served.service = old.container
+    return "\(old.node.service) is at \(printedBase(of: served)); to close it:\n  "
+      + Self.shellLine(["docker", "rm", "-f", old.container]) + "\n"
   }
 
   /// Fails if `set-aside` has begun and not ended: nodes with their old data would merge.
@@ -107,7 +128,7 @@ extension ClusterRepair {
       let differences = Inventory.differences(
         of: current, from: old[name] ?? [], nodes: nodes.count)
       guard !differences.isEmpty else { continue }
-      var words: [String] = ["--to", target.service, "--port", "\(recovery.port)"]
+      var words: [String] = ["--to", target.service]
       words += (recovery.isShared ? ["--shared"] : []) + (recovery.hasOrphans ? ["--orphans"] : [])
       let again = command("recover --yes", words + ["--into-existing", name] + journal.aside)
       throw refusal(

@@ -15,24 +15,9 @@ extension ClusterRepair {
     throw refusal(
       .noProject, reason,
       next: "Stop the clients, and run `\(command("save --yes"))`. Describe the nodes in a "
-        + "compose file, with the same images and settings, a published API port, and their "
+        + "compose file, with the same images and settings, and their "
         + "volumes as external volumes. Then run `\(stop) && docker compose up -d`, and "
         + "`logtriage fix --apply`")
-  }
-
-  /// Fails unless this machine can reach the API of these nodes.
-  func requirePublished(_ wanted: [RepairNode]) throws {
-    guard let first = wanted.first(where: { $0.base == nil }) else { return }
-    let hidden: [RepairNode] = nodes.filter { $0.base == nil }
-    let reason = "port \(first.innerPort) of \(hidden.list) is not published on a fixed port"
-    try requireProject(because: reason)
-    // A new port needs a new container.
-    try requireOnDisk(hidden)
-    throw refusal(
-      .portNotPublished, reason,
-      next: "Run `\(command("save --yes"))`. Publish the port on 127.0.0.1 in the compose "
-        + "file, with no other edit. Then run `\(command("up --yes")) && "
-        + "\(command("rejoin --yes"))`, and this command again")
   }
 
   /// Fails unless these nodes have a name that a new container keeps.
@@ -128,7 +113,7 @@ extension ClusterRepair {
   func refusal(toRepair collection: String, readingFrom sources: [RepairNode], _ reason: String)
     -> RepairError
   {
-    let from: [String] = (sources.isEmpty ? nodes : sources).compactMap(\.base).flatMap {
+    let from: [String] = (sources.isEmpty ? nodes : sources).map(printedBase).flatMap {
       ["--from", $0]
     }
     let words: String = Self.shellLine(from + ["--collection", collection, "--to", "NEW_URL"])

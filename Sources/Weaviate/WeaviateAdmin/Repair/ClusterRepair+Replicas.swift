@@ -3,7 +3,7 @@ import Weaviate
 
 /// Filling replicas, and letting shards take writes again.
 extension ClusterRepair {
-  /// Makes the replicas of all collections with a factor above 1 catch up.
+  /// Makes the replicas that are behind catch up; other collections keep their settings.
   ///
   /// From 1.38 on a server reports async replication as on, so nothing is sent to it.
   package func fill() throws {
@@ -12,8 +12,10 @@ extension ClusterRepair {
     if nodes.contains(where: { $0.isOn("ASYNC_REPLICATION_DISABLED") }) {
       return try readAtAll(replicated.flatMap { try partitions(of: $0, on: node) })
     }
-    let off = replicated.filter { !$0.isAsync }.map(\.name)
-    guard !off.isEmpty else { return host.log("async replication fills all replicas already") }
+    let off = replicated.filter { !$0.isAsync && (try? areAlike($0)) != true }.map(\.name)
+    guard !off.isEmpty else {
+      return host.log("the replicas are alike, or async replication fills them already")
+    }
     try confirm("switch async replication on for good in \(off.joined(separator: ", "))")
     for name in off {
       // The text is sent back as it came, since a parser would round large numbers.
@@ -34,15 +36,28 @@ extension ClusterRepair {
     }
   }
 
+  /// Whether all replicas of a collection are known to hold the same objects.
+  private func areAlike(_ collection: CollectionSchema) throws -> Bool {
+    let (active, inactive) = try tenants(of: collection, on: nodes[0])
+    // A node that still loads lets its peers answer, so the files have to agree too.
+    let files = try nodes.flatMap(liveShards).filter { $0.folder == collection.name.lowercased() }
+    let copies: [[ShardCopy]] = Array(Dictionary(grouping: files, by: \.shard).values)
+    return try inactive == 0
+      && copies.allSatisfy { $0.count >= min(collection.factor, nodes.count) }
+      && !active.contains(where: replicasDiffer)
+  }
+
+  private func replicasDiffer(_ partition: CopyPartition) throws -> Bool {
+    try Set(nodes.map { try count(partition, on: $0) }).count > 1
+      || replicaProblem(of: partition) != nil
+  }
+
   /// Repairs the collections whose replicas differ in their counts, ids or versions, at once.
   package func readRepair() throws {
     try wait(for: nodes)
     let all = try collections(on: nodes[0]).filter { $0.factor > 1 }
     let partitions = try all.flatMap { try self.partitions(of: $0, on: nodes[0]) }
-    let unequal = try partitions.filter { partition in
-      try Set(nodes.map { try count(partition, on: $0) }).count > 1
-        || replicaProblem(of: partition) != nil
-    }
+    let unequal = try partitions.filter(replicasDiffer)
     try readAtAll(unequal)
     let undecided: [String] = Set(try unequal.filter(hasMissedDeletes).map(\.collection)).sorted()
     guard !undecided.isEmpty else { return }
@@ -63,7 +78,7 @@ extension ClusterRepair {
     try forEachDifference(in: partition) { difference in
       let path = "/v1/objects/\(partition.collection)/\(difference.id)?consistency_level=ALL"
       let response = try send(nodes[0], path + partition.tenantQuery)
-      if response.message.contains("deleted on another replica") { deleted += 1 }
+      if response.isDeleteConflict { deleted += 1 }
     }
     return deleted > 0
   }
@@ -149,7 +164,6 @@ extension ClusterRepair {
   /// Recreates nodes, which resets their shards; on a tmpfs it only sets the shards to READY.
   package func recreateWritable(_ wanted: [RepairNode]) throws {
     let onDisk = try wanted.filter { try !disk(of: $0).isInMemory }
-    try requirePublished(onDisk)
     try requireStartable(onDisk)
     try requireOnVolume(onDisk)
     if !onDisk.isEmpty { try confirm("apply the compose file to \(onDisk.list)") }

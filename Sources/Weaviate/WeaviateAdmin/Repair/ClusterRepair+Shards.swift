@@ -33,7 +33,6 @@ extension ClusterRepair {
         .map { Segment(node: node, path: $0) }
     }
     guard !segments.isEmpty else { return host.log("the damaged files are no longer there") }
-    try requirePublished(damaged)
     try requireRestartable(damaged)
     let others = nodes.filter { !damaged.contains($0) }
     let schema = try collections(on: readyNode())
@@ -125,7 +124,6 @@ extension ClusterRepair {
 
   /// Renames the files with property lengths that are empty or cut off; a node makes them anew.
   package func repairLengths(on damaged: [RepairNode]) throws {
-    try requirePublished(damaged)
     try confirm("rename the damaged proplengths files of \(damaged.list)")
     for node in damaged {
       let renamed = try script(Self.renameLengths, on: node)
@@ -211,7 +209,7 @@ extension ClusterRepair {
         toRepair: collection, readingFrom: [node],
         "before 1.32 a node cannot rebuild the vector index of \(collection)")
     }
-    guard node.isOn("ASYNC_INDEXING"), node.isOn("DEBUG_ENDPOINTS_ENABLED") else {
+    guard Self.rebuildSettings.allSatisfy(node.isOn) else {
       let reason = "\(node.service) lacks the settings to rebuild the vector index of \(collection)"
       try requireProject(because: reason)
       throw refusal(
@@ -230,16 +228,14 @@ extension ClusterRepair {
       try up([node])
     }
     _ = try waitUntil("ready", node, within: 120)
-    let base = "http://localhost:6060/debug/index/rebuild/vector?collection=\(collection)"
     guard !moved.isEmpty else {
       throw RepairError.unexpected("\(node.service) has no log of a vector index of \(collection)")
     }
     for index in moved {
       let parts = index.split(separator: "/")
       guard parts.count == 2 else { continue }
-      let vector: String =
-        parts[1] == "main" ? "" : "&vector=\(parts[1].trimmingPrefix("vectors_"))"
-      try exec(node, ["wget", "-qO-", "\(base)&shard=\(parts[0])\(vector)"])
+      let vector: String? = parts[1] == "main" ? nil : String(parts[1].trimmingPrefix("vectors_"))
+      try requestRebuild(of: collection, shard: String(parts[0]), vector: vector, on: node)
     }
     host.log("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
   }

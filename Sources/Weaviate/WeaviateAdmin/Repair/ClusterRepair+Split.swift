@@ -35,6 +35,7 @@ extension ClusterRepair {
       journal = planned
     }
     let (moved, clients) = (try nodes(journal.aside), try runningClients())
+    if let warning = journal.inventory.keyWarning(aside: journal.aside) { host.log(warning) }
     try confirm(
       Self.pausePlan(clients) + "save the schemas, stop \(nodes.list), and move the data of "
         + "\(moved.list) into \(Self.asideFolder)")
@@ -101,15 +102,15 @@ extension ClusterRepair {
   /// Reads the schemas again, now that no client changes them.
   private func saveSchemas() throws {
     for node in nodes {
-      guard let schema = try ownSchema(of: node), let port = node.port else {
+      guard let schema = try ownSchema(of: node) else {
         if try journal().inventory.schemas[node.service] == nil {
           host.log("warning: \(node.service) does not send its schema")
         }
         continue
       }
       try record { $0.inventory.schemas[node.service] = schema.classes }
-      try keepOlder("schema-\(port).json")
-      try host.write(schema.text, to: "schema-\(port).json")
+      try keepOlder(node.schemaFile)
+      try host.write(schema.text, to: node.schemaFile)
     }
   }
 

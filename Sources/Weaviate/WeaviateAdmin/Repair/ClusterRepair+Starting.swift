@@ -1,3 +1,4 @@
+import JSON
 import Weaviate
 
 /// Waiting for nodes, and starting them in an order that forms one cluster.
@@ -31,14 +32,24 @@ extension ClusterRepair {
   }
 
   /// Does what `docker compose up -d` does, with the nodes first and at their old addresses.
-  package func upProject() throws {
-    try requireStartable(nodes)
+  ///
+  /// With `named` nodes, only these get new containers, and no client is started.
+  package func upProject(only named: [RepairNode]? = nil) throws {
+    try requireStartable(named ?? nodes)
     let journal = try journal()
     if journal.isOpen, journal.stage < .recovered {
       throw refusal(ofOpenRepair: "a repair is open")
     }
-    try confirm("apply the compose file, and start the nodes with their old addresses")
-    try up(nodes, wholeProject: true)
+    let change: String = named == [] ? "" : "apply the compose file, and "
+    try confirm("\(change)start the nodes with their old addresses")
+    if let named {
+      let stopped = try nodes.filter {
+        try !named.contains($0) && inspection(of: $0)?["State"]?["Running"]?.bool == false
+      }
+      try up(named, starting: stopped)
+    } else {
+      try up(nodes, wholeProject: true)
+    }
     try mendSwap()
   }
 
@@ -51,7 +62,7 @@ extension ClusterRepair {
 
   /// Gives nodes that have just started new addresses, if they got each other's.
   private func mendSwap() throws {
-    for node in nodes where node.base != nil { _ = try waitUntil("live", node, within: 20) }
+    for node in nodes { _ = try waitUntil("live", node, within: 20) }
     if try areAddressesSwapped() { try readdress(isCertain: true) }
   }
 
@@ -98,7 +109,6 @@ extension ClusterRepair {
   /// Applies the compose file to one node after the other, each when the last one is back.
   package func rollingRestart() throws {
     try requireRestartable(nodes)
-    try requirePublished(nodes)
     try requireOnVolume(nodes)
     try confirm("apply the compose file to \(nodes.list), one at a time")
     for node in nodes {
@@ -131,7 +141,7 @@ extension ClusterRepair {
     if try !isCertain && !areAddressesSwapped() {
       let problem = try poll(for: options.isConfirmed ? 60 : 0) {
         if try isJoining() { return "nodes are still trying to join" }
-        return try nodes.first { try $0.base != nil && !isReady($0) }
+        return try nodes.first { try !isReady($0) }
           .map { "\($0.service) is not ready" }
       }
       guard problem != nil, try isJoining() else {
@@ -164,16 +174,15 @@ extension ClusterRepair {
     let founders: [RepairNode] = nodes.filter { !$0.hasJoin }
     if !founders.isEmpty, founders.count < nodes.count {
       try startAnywhere(founders)
-      for node in founders where node.base != nil { _ = try waitUntil("live", node, within: 20) }
+      for node in founders { _ = try waitUntil("live", node, within: 20) }
     }
     try startAnywhere(nodes)
   }
 
   /// Waits for the nodes, and restarts the leader if it is still connected to an old address.
   private func waitOrRestartLeader() throws {
-    let published = nodes.filter { $0.base != nil }
-    for node in published where try !waitUntil("ready", node, within: 90) {
-      let name = try leaders(of: published).first
+    for node in nodes where try !waitUntil("ready", node, within: 90) {
+      let name = try leaders(of: nodes).first
       if let leader = nodes.first(where: { name != nil && $0.name == name }) {
         host.log("restarting the leader, \(leader.service)")
         try restart(leader)

@@ -1,3 +1,4 @@
+import Findings
 import JSON
 import Weaviate
 
@@ -5,10 +6,8 @@ import Weaviate
 extension ClusterRepair {
   /// Fails unless the nodes form one cluster that has all its data; then it ends the repair.
   ///
-  /// Replicas fill in bursts, so it waits as long as the problem changes within two minutes.
   /// `lost` are the parts that a report has found lost; without any, a new diagnosis is asked.
-  /// `result` takes the last word on the repair, also where a loss is a failure.
-  package func verify(orphans: Bool, lost: [String], result: inout String) throws {
+  package func verify(orphans: Bool, lost: [String]) throws -> ClusterVerdict {
     let journal = try journal()
     guard !journal.isOpen || journal.stage == .recovered else {
       throw refusal(
@@ -23,30 +22,88 @@ extension ClusterRepair {
     }
     try endMoveOfSplitCluster(journal)
     var check = DataCheck()
-    var (last, since) = ("", host.now)
-    let problem = try poll {
-      guard let found = try clusterProblem() ?? dataProblem(&check) else { return nil }
-      if found != last { (last, since) = (found, host.now) }
-      guard host.now - since < 120 else { throw try unverified(found) }
-      return found
-    }
-    if let problem { throw try unverified(problem) }
+    let wholeness = try waitUntilWhole(&check)
     if journal.isOpen { try requireSettled(asking: nodes[0]) }
-    if orphans { try requireNoOrphans() }
-    let losses = try shardLosses(&check)
+    let stored: [ShardCopy]? =
+      try orphans ? nodes.flatMap(liveShards) : try? nodes.flatMap(liveShards)
+    if stored == nil { check.unseen.insert("the files of the shards, which cannot be listed") }
+    let strays = try shardsInNoSchema(stored ?? [], journal)
+    let recovery: String =
+      "To get it back, run `\(command("set-aside --yes", nodes.services))`, and go on with "
+      + "`logtriage fix --apply`"
+    if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
+    let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
+    var verdict = ClusterVerdict(nodeCount: nodes.count, remarks: try missingAccess(journal))
     try resumeClients()
-    if journal.isOpen { try record { ($0.stage, $0.ended) = (.finished, Int(host.now)) } }
+    try record {
+      $0.verifiedLosses = emptied + (strays.map { ["\($0), whose files remain"] } ?? [])
+      if $0.isOpen { ($0.stage, $0.ended) = (.finished, Int(host.now)) }
+    }
     let parts: [String] = lost.isEmpty && isComposed ? host.lostParts(of: project) : lost
-    let sentences: [String] =
-      journal.losses + parts.map { "data of \($0) is lost" } + losses.map(\.sentence)
+    verdict.losses =
+      try self.journal().losses + parts.map { "data of \($0) is lost" }
       + unaccountedOldData(journal)
-    // What a repair left behind may be the last copy of what is missing.
-    if sentences.isEmpty { try listLeftovers(journal) }
+    addShortfalls(wholeness.faults, journal, to: &verdict)
+    if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
+    if strays != nil { verdict.next = recovery }
+    try listLeftovers(journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
     for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
-    result = conclusion(sentences) + "\n"
-    // A loss that the nodes show is a failure; one that the journal has was announced.
-    guard losses.contains(where: \.isCertain) else { return }
-    throw RepairError.failed("shards are lost", next: "Import their objects again")
+    for note in wholeness.notes { host.log("note: \(note)") }
+    return verdict
+  }
+
+  private func addShortfalls(
+    _ faults: [Finding], _ journal: RepairJournal, to verdict: inout ClusterVerdict
+  ) {
+    verdict.shortfalls = faults.map(Wholeness.phrase)
+    if !journal.rebuilding.isEmpty {
+      verdict.shortfalls.append("a rebuild of vector indexes is not finished")
+    }
+    if !journal.rebuilding.isEmpty || faults.contains(where: { $0.id == "weaviate/api/index-gap" })
+    {
+      verdict.next = "Run `\(command("rebuild-index --yes"))`"
+    } else if !faults.isEmpty {
+      verdict.next = "Run `logtriage`, which shows the repair"
+    }
+    if let note = journal.leftNote(command: command("serve-old --yes", journal.aside)) {
+      verdict.shortfalls.append(note)
+    }
+  }
+
+  /// Replicas fill in bursts, so this waits as long as the problem changes within two minutes.
+  private func waitUntilWhole(_ check: inout DataCheck) throws -> Wholeness {
+    var (last, since) = (String?.none, host.now)
+    _ = try poll {
+      let found = try wholeness(testsIndexes: false).obstacle ?? dataProblem(&check)
+      if found != last { (last, since) = (found, host.now) }
+      return host.now - since < 120 ? found : nil
+    }
+    if let last { throw try unverified(last, next: check.next[last]) }
+    // A node that has just started can lack a shard or a module for some seconds.
+    var result: Wholeness?
+    _ = try poll(for: 10) {
+      result = try wholeness(testsIndexes: true)
+      return result?.obstacle ?? result?.faults.first.map(Wholeness.phrase)
+    }
+    guard let result, result.obstacle == nil else { throw try unverified(result?.obstacle ?? "") }
+    return result
+  }
+
+  /// Asks the nodes what a report asks them, with more time.
+  private func wholeness(testsIndexes: Bool) throws -> Wholeness {
+    let endpoints = try nodes.map {
+      NodeEndpoint(service: $0.service, node: $0.name, base: try base(of: $0))
+    }
+    var query = NodeQuery(endpoints, transport: transport)
+    (query.timeout, query.comparisonSeconds) = (60, options.timeout)
+    query.indexTestServices = testsIndexes ? Set(nodes.services) : []
+    for (node, endpoint) in zip(nodes, endpoints) {
+      // This request fails with the way on if no key may see the cluster.
+      _ = try statistics(of: node)
+      query.acceptedKeys[endpoint] = try acceptedKey(of: node)
+    }
+    let expected = nodes.map { ExpectedNode(service: $0.service, node: $0.name) }
+    return Wholeness(ClusterView(expected: expected, responses: query.run().responses))
   }
 
   /// Closes the journal of data that has reached its volumes, so that the split can be repaired next.
@@ -62,21 +119,11 @@ extension ClusterRepair {
       next: "Run `logtriage fix --apply`, which repairs that next")
   }
 
-  private func conclusion(_ losses: [String]) -> String {
-    let result: String =
-      nodes.count == 1
-      ? "the node is ready, and its objects can be read"
-      : "one cluster of \(nodes.count) nodes, replicas agree, objects can be read"
-    guard !losses.isEmpty else { return "verified: \(result)" }
-    return "warning: \(result), but \(losses.joined(separator: "; ")). Keep the old data and the "
-      + "archives; only they, a backup or an import bring back what is missing"
-  }
-
-  private func unverified(_ problem: String) throws -> RepairError {
+  private func unverified(_ problem: String, next: String? = nil) throws -> RepairError {
     // While a repair is open, a report has no other cause.
     let option = try journal().causeID.map { " --ignore \($0)" } ?? ""
     return .failed(
-      "the repair is not complete: \(problem)", next: "Run `logtriage\(option)` to see why")
+      "the repair is not complete: \(problem)", next: next ?? "Run `logtriage\(option)` to see why")
   }
 
   /// Fails if the nodes follow different leaders, because joining them would lose collections.
@@ -95,41 +142,14 @@ extension ClusterRepair {
       next: "Repair the split cluster with `logtriage fix --apply`")
   }
 
-  private func clusterProblem() throws -> String? {
-    var leaders: Set<String> = []
-    var schemas: Set<Set<String>> = []
-    for node in nodes {
-      guard try isReady(node) else { return "\(node.service) is not ready" }
-      let members = try statistics(of: node)
-      leaders.formUnion(members.map(\.leader))
-      let list = JSONValue(try send(node, "/v1/nodes").body)?["nodes"]?.elements ?? []
-      let seen = list.compactMap(NodeStatus.init).count { $0.status == "HEALTHY" }
-      guard seen >= nodes.count else {
-        return "\(node.service) sees \(seen) of \(nodes.count) nodes as healthy"
-      }
-      let schema = try send(node, "/v1/schema", headers: ["consistency: false"])
-      guard let collections = CollectionSettings.all(schema.body) else {
-        return "\(node.service) does not send its schema: \(schema.message)"
-      }
-      schemas.insert(Set(collections.keys))
-    }
-    if leaders.contains("") { return "a node has no leader" }
-    if leaders.count > 1 { return "the nodes follow different leaders" }
-    return schemas.count > 1 ? "the nodes have different collections" : nil
-  }
-
-  /// Fails if a node has objects of a collection that is in no schema.
-  private func requireNoOrphans() throws {
+  /// Names the objects of collections that are in no schema; nil without any.
+  private func shardsInNoSchema(_ stored: [ShardCopy], _ journal: RepairJournal) throws -> String? {
     var found = Inventory()
     let schema: [JSONValue]? = try ownSchema(of: readyNode())?.classes
     for node in nodes { found.schemas[node.service] = schema }
-    found.shards = found.withoutDamaged(try nodes.flatMap(liveShards))
+    found.shards = found.withoutDamaged(stored).filter { !journal.isLeft($0.folder) }
     let orphans = found.orphans(outside: [])
-    guard !orphans.isEmpty else { return }
-    throw refusal(
-      .collectionInNoSchema, "no schema has the collection of \(orphans.summary)",
-      next: "To get it back, run `\(command("set-aside --yes", nodes.services))`, and go on "
-        + "with `logtriage fix --apply`")
+    return orphans.isEmpty ? nil : "no schema has the collection of \(orphans.summary)"
   }
 
   /// Prints the folders that hold shards.

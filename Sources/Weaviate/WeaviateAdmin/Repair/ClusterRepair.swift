@@ -25,14 +25,17 @@ package struct ClusterRepair: Sendable {
     package init() {}
   }
 
-  private final class Progress: Sendable {
+  /// What one command has found out so far.
+  final class Memory: Sendable {
     let isConfirmed = Atomic<Bool>(false)
+    /// The base URL of each service.
+    let routes = Mutex<[String: String]>([:])
   }
 
-  private let progress = Progress()
+  let memory = Memory()
   let host: any RepairHost
   let transport: any NodeTransport
-  let options: Options
+  var options: Options
   package private(set) var nodes: [RepairNode] = []
   /// The name of the compose project.
   private(set) var project = "weaviate"
@@ -44,6 +47,11 @@ package struct ClusterRepair: Sendable {
   /// Reads the nodes from the engine.
   package init(_ options: Options, host: any RepairHost, transport: any NodeTransport) throws {
     (self.options, self.host, self.transport) = (options, host, transport)
+    // A report takes its files from the containers, which name the settings of a stopped rebuild.
+    if let index = options.compose.dropFirst().firstIndex(where: { $0.hasSuffix(Self.rebuildFile) })
+    {
+      self.options.compose.removeSubrange(index - 1...index)
+    }
     guard isComposed else {
       let list = try docker(["container", "inspect"] + options.containers)
       nodes = zip(options.containers, JSONValue(list.utf8)?.elements ?? []).map {
@@ -87,12 +95,12 @@ package struct ClusterRepair: Sendable {
   /// Prints the plan; without confirmation the command ends here.
   func confirm(_ plan: String) throws {
     guard options.isConfirmed else { throw RepairError.notConfirmed(plan) }
-    progress.isConfirmed.store(true, ordering: .relaxed)
+    memory.isConfirmed.store(true, ordering: .relaxed)
     host.log("going to \(plan)")
   }
 
   /// Whether the command may have changed something.
-  var hasConfirmedPlan: Bool { progress.isConfirmed.load(ordering: .relaxed) }
+  var hasConfirmedPlan: Bool { memory.isConfirmed.load(ordering: .relaxed) }
 
   /// Repeats a test until it finds no problem; returns the last problem when the time is up.
   func poll(for seconds: Double = .infinity, _ problem: () throws -> String?) throws -> String? {
@@ -107,6 +115,7 @@ package struct ClusterRepair: Sendable {
         nextMessage = host.now + 20
       }
       host.pause(min(2, options.timeout / 4))
+      forgetRoutes()
     }
     return nil
   }

@@ -75,6 +75,8 @@ struct Inventory: Equatable, Sendable {
   /// By service, the settings of its collections; no entry for a node that did not send them.
   var schemas: [String: [JSONValue]] = [:]
   var shards: [ShardCopy] = []
+  /// By service, its users, roles and aliases.
+  var access: [String: AccessList] = [:]
 
   /// By collection, the settings that some nodes had for it.
   func settings(on isIncluded: (String) -> Bool = { _ in true }) -> [String: [JSONValue]] {

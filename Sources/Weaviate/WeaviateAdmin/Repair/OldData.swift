@@ -5,20 +5,22 @@ import Weaviate
 final class OldData {
   let repair: ClusterRepair
   let owner: RepairNode
-  private let port: Int
+  /// Nil lets the engine choose.
+  private let port: Int?
+  private var base: String?
 
-  init(repair: ClusterRepair, owner: RepairNode, port: Int) {
+  init(repair: ClusterRepair, owner: RepairNode, port: Int? = nil) {
     (self.repair, self.owner, self.port) = (repair, owner, port)
   }
 
   private static let folder = ClusterRepair.asideFolder
-  private var container: String { "\(repair.project)-\(Self.folder)-\(owner.service)" }
+  var container: String { "\(repair.project)-\(Self.folder)-\(owner.service)" }
 
   /// The temporary node, for requests.
   var node: RepairNode {
     var node = owner
     node.service = "the old data of \(owner.service)"
-    node.base = "http://127.0.0.1:\(port)"
+    node.base = base
     return node
   }
 
@@ -37,7 +39,7 @@ final class OldData {
       if owner.environment["REPLICATION_MINIMUM_FACTOR"] != nil {
         settings.append("REPLICATION_MINIMUM_FACTOR=1")
       }
-      let publish = "--publish=127.0.0.1:\(port):\(owner.innerPort)"
+      let publish = "--publish=127.0.0.1:\(port.map(String.init) ?? ""):\(owner.innerPort)"
       try repair.composeRun(
         owner, ["-d", "--name", container, publish] + settings.flatMap { ["-e", $0] })
       try waitUntilOpen()
@@ -47,6 +49,8 @@ final class OldData {
   private func waitUntilOpen() throws {
     var isReady = false
     _ = try repair.poll {
+      let inspection = JSONValue(try repair.docker(["container", "inspect", container]).utf8)
+      base = repair.route(to: inspection?.elements.first ?? .null, port: owner.innerPort)
       isReady = try repair.isReady(node)
       guard !isReady else { return nil }
       let running = try repair.docker(["ps", "--quiet", "--filter", "name=\(container)"])
@@ -95,11 +99,31 @@ final class OldData {
 
   /// Adds the settings of the open node to the inventory, if the real node did not send them.
   func recordSettings() throws {
+    if try repair.journal().inventory.access[owner.service] == nil {
+      let access = try repair.access(of: node)
+      try repair.record { $0.inventory.access[owner.service] = access }
+    }
     guard try repair.journal().inventory.schemas[owner.service] == nil else { return }
     let rebuilt = try rebuiltFolders()
     let all: [JSONValue] = try repair.require(node, "/v1/schema")["classes"]?.elements ?? []
     let original = all.filter { !rebuilt.contains($0["class"]?.string?.lowercased() ?? "") }
     try repair.record { $0.inventory.schemas[owner.service] = original }
+  }
+
+  /// Whether the node has loaded every shard of a collection, and counts no object in any.
+  func holdsOnlyDeletes(_ name: String) throws -> Bool {
+    guard let collection = try repair.collections(on: node).first(where: { $0.name == name }) else {
+      return true
+    }
+    let (active, inactive) = try repair.tenants(of: collection, on: node)
+    guard inactive == 0, try active.allSatisfy({ try repair.count($0, on: node) == 0 }) else {
+      return false
+    }
+    let list = JSONValue(try repair.send(node, "/v1/nodes/\(name)?output=verbose").body)
+    let shards: [JSONValue] = (list?["nodes"]?.elements ?? []).flatMap {
+      $0["shards"]?.elements ?? []
+    }
+    return !shards.isEmpty && shards.allSatisfy { $0["loaded"]?.bool == true }
   }
 
   // MARK: Collections that cannot be listed

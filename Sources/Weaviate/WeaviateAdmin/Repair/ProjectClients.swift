@@ -90,10 +90,11 @@ extension ClusterRepair {
     return ids.isEmpty ? nil : Self.shellLine(["docker", "start"] + ids)
   }
 
-  /// What to add to the message of a failure while clients are stopped.
-  package var stoppedClientsNote: String? {
-    guard let clients = try? journal().clients, let start = try? clientStart() else { return nil }
-    return "the clients (\(Self.names(clients))) stay stopped until `cluster verify` succeeds; "
-      + "`\(start)` starts them now"
+  /// Says after a failure that clients are stopped.
+  package func logStoppedClients() {
+    guard let clients = try? journal().clients, let start = try? clientStart() else { return }
+    host.log(
+      "the clients (\(Self.names(clients))) stay stopped until `cluster verify` succeeds; "
+        + "`\(start)` starts them now")
   }
 }

@@ -105,6 +105,8 @@ struct RecoveryRounds {
   }
 
   /// Copies, and notes the shards as read where objects of their collection were compared.
+  ///
+  /// A shard without any object is settled only if its temporary node has loaded it.
   private func settle(
     _ served: [ShardCopy], from opened: [OldData], folders: Set<String>?,
     copy: (ClusterCopy) -> CopyReport
@@ -133,7 +135,10 @@ struct RecoveryRounds {
           + (try failed.isEmpty ? "" : ". \(repair.wayWithout(failed))"))
     }
     var read: [ShardCopy] = []
-    for collection in report.collections where collection.tally.compared > 0 {
+    for collection in report.collections
+    where try collection.tally.compared > 0
+      || opened.allSatisfy({ try $0.holdsOnlyDeletes(collection.name) })
+    {
       read += served.filter { $0.folder == collection.name.lowercased() }
       guard collection.tally.undecided > 0 else { continue }
       try repair.recordLoss(

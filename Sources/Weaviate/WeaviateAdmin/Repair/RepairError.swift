@@ -22,7 +22,6 @@ package enum Refusal: String, Sendable {
   case noNodes = "no-nodes"
   case unknownNode = "unknown-node"
   case noContainer = "no-container"
-  case portNotPublished = "port-not-published"
   case keyRefused = "key-refused"
   case nodesNotReady = "nodes-not-ready"
 

@@ -9,6 +9,10 @@ package protocol RepairHost: Sendable {
   var freeKilobytes: Int? { get }
   /// Whether a program listens on a port.
   func isTaken(_ port: PublishedPort) -> Bool
+  /// Whether the addresses of containers are on this machine, and not in a virtual one.
+  var reachesContainers: Bool { get }
+  /// The names in a folder.
+  func entries(of folder: String) -> [String]
   /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
   func rename(_ path: String, to newPath: String) throws

@@ -27,8 +27,12 @@ package struct RepairJournal: Equatable, Sendable {
   var clients: [String: String] = [:]
   /// The collections whose async replication the repair switched on.
   var switchedOn: [String] = []
-  /// What is lost, or may be, each as a sentence.
-  package var losses: [String] = []
+  /// What the steps of the repair found lost, or maybe lost, each as a sentence.
+  var notedLosses: [String] = []
+  /// What the last `verify` found lost in the volumes, which a report does not read.
+  var verifiedLosses: [String] = []
+  /// The collections whose vector indexes are being rebuilt.
+  package var rebuilding: [String] = []
   /// The collections that the user leaves in the old data.
   var left: [String] = []
   /// The number of voters in the cluster that is kept; nil if unknown.
@@ -52,11 +56,22 @@ package struct RepairJournal: Equatable, Sendable {
 
   /// Accounts for collections without copying them; the repair then ends with a warning.
   mutating func leave(_ names: [String]) {
-    for name in names where !left.contains(name) {
-      left.append(name)
-      losses.append(
-        "old objects of \(name) were left in the volumes, and may not be in the cluster")
-    }
+    for name in names where !left.contains(name) { left.append(name) }
+  }
+
+  /// What is lost, or may be; a report and `verify` both name it.
+  package var losses: [String] { notedLosses + verifiedLosses }
+
+  /// Where the data is that was left on purpose, and how to read it; nil without any.
+  package var leftNote: String? {
+    leftNote(command: "logtriage cluster serve-old --yes \(ClusterRepair.shellLine(aside))")
+  }
+
+  /// The same with a command that has the options of the stack.
+  package func leftNote(command: String) -> String? {
+    guard !left.isEmpty else { return nil }
+    return "old objects of \(left.joined(separator: ", ")) were left in "
+      + "\(ClusterRepair.asideFolder); `\(command)` serves them"
   }
 
   /// Whether a collection, given by its name or its folder, is left in the old data.
@@ -94,8 +109,10 @@ package struct RepairJournal: Equatable, Sendable {
       "shards": .array(inventory.shards.map(\.json)), "read": list(read.sorted()),
       "restored": list(restored.sorted()), "accepted": list(accepted),
       "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
-      "losses": list(losses), "left": list(left), "shared": .bool(isShared),
-      "voters": number(voters), "ended": number(ended),
+      "losses": list(notedLosses), "left": list(left), "shared": .bool(isShared),
+      "voters": number(voters), "ended": number(ended), "verifiedLosses": list(verifiedLosses),
+      "rebuilding": list(rebuilding),
+      "access": .object(inventory.access.mapValues(\.json)),
     ]
     return JSONValue.object(members).line + "\n"
   }
@@ -115,7 +132,13 @@ extension RepairJournal {
     guard inventory.shards.count == shards.elements.count else { return nil }
     (aside, accepted) = (list("aside"), list("accepted"))
     (read, restored) = (Set(list("read")), Set(list("restored")))
-    (switchedOn, losses) = (list("switchedOn"), list("losses"))
+    (switchedOn, rebuilding) = (list("switchedOn"), list("rebuilding"))
+    // Older releases listed what was left on purpose among the losses.
+    notedLosses = list("losses").filter {
+      list("left").isEmpty || !$0.contains(" were left in the volumes")
+    }
+    verifiedLosses = list("verifiedLosses")
+    inventory.access = (value["access"]?.members ?? [:]).mapValues(AccessList.init)
     (left, voters, ended) = (list("left"), value["voters"]?.integer, value["ended"]?.integer)
     isShared = value["shared"]?.bool ?? inventory.settings().values.contains { $0.count > 1 }
     clients = (value["clients"]?.members ?? [:]).compactMapValues(\.string)
@@ -161,6 +184,6 @@ extension ClusterRepair {
   }
 
   func recordLoss(_ sentence: String) throws {
-    try record { if !$0.losses.contains(sentence) { $0.losses.append(sentence) } }
+    try record { if !$0.notedLosses.contains(sentence) { $0.notedLosses.append(sentence) } }
   }
 }

@@ -20,6 +20,8 @@ package struct RepairNode: Equatable, Sendable {
   var dataPath: String { environment["PERSISTENCE_DATA_PATH"] ?? "./data" }
   var hasJoin: Bool { environment["CLUSTER_JOIN"]?.isEmpty == false }
   var port: String? { base?.split(separator: ":").last.map(String.init) }
+  /// The file in which `set-aside` saves its schema.
+  var schemaFile: String { "schema-\(port ?? service).json" }
 
   /// Whether a variable has a value that the server reads as true.
   func isOn(_ variable: String) -> Bool {
@@ -71,7 +73,7 @@ extension RepairNode {
     return arguments.drop { $0 != "--port" }.dropFirst().first.flatMap { Int($0) } ?? 8080
   }
 
-  private static func base(_ address: JSONValue?, _ port: JSONValue?) -> String? {
+  static func base(_ address: JSONValue?, _ port: JSONValue?) -> String? {
     guard let port = port?.integer, port > 0 else { return nil }
     let bound = address?.string ?? ""
     let host = ["", "0.0.0.0", "::"].contains(bound) ? "localhost" : bound

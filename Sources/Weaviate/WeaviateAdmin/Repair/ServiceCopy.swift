@@ -14,7 +14,7 @@ struct ServiceCopy {
   /// Nil unless the service's own lines give its name, port and volume: a copy must share none.
   func adding(_ voters: [Voter], to text: String) -> String? {
     var lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-    guard let name = node.name, let port = node.port, let volume = node.volume,
+    guard let name = node.name, let volume = node.volume,
       let start = lines.firstIndex(where: {
         $0.hasPrefix(" ") && $0.split(separator: " ") == ["\(node.service):"]
       })
@@ -28,7 +28,9 @@ struct ServiceCopy {
       !$0.contains("container_name:") && !$0.contains("CLUSTER_JOIN")
     }
     guard block.contains(where: { $0.contains("CLUSTER_HOSTNAME") && $0.contains(name) }),
-      ["\(port):", "\(volume):"].allSatisfy({ text in block.contains { $0.contains(text) } })
+      [node.port, volume].compactMap({ $0 }).allSatisfy({ text in
+        block.contains { $0.contains("\(text):") }
+      })
     else { return nil }
     let join = "\(node.service):\(node.environment["CLUSTER_GOSSIP_BIND_PORT"] ?? "7946")"
     let copies = voters.flatMap { voter in
@@ -36,8 +38,7 @@ struct ServiceCopy {
         + block.dropFirst().flatMap { line -> [String] in
           guard line.contains("CLUSTER_HOSTNAME") else {
             return [
-              line.replacing("\(volume):", with: "\(voter.name)-data:")
-                .replacing("\(port):\(node.innerPort)", with: "\(voter.port):\(node.innerPort)")
+              published(line, at: voter.port).replacing("\(volume):", with: "\(voter.name)-data:")
             ]
           }
           return [
@@ -53,6 +54,15 @@ struct ServiceCopy {
     let volumes = voters.map { "\(pad)\($0.name)-data: {name: \($0.volume), external: true}" }
     lines.insert(contentsOf: volumes, at: section + 1)
     return lines.joined(separator: "\n")
+  }
+
+  /// A line with the node's API port replaced by one that only this machine reaches.
+  private func published(_ line: String, at port: Int) -> String {
+    guard let old = node.port, let range = line.firstRange(of: "\(old):\(node.innerPort)") else {
+      return line
+    }
+    let start = line[..<range.lowerBound].lastIndex { " \"'[,".contains($0) } ?? line.startIndex
+    return line[...start] + "127.0.0.1:\(port):\(node.innerPort)" + line[range.upperBound...]
   }
 
   private static func indent(_ line: String) -> Int { line.prefix { $0 == " " }.count }

@@ -26,10 +26,9 @@ struct ShardLoss: Equatable, Sendable {
   }
 
   var isCertain: Bool { chance < 0.001 }
-  var isLikely: Bool { chance < 0.1 }
 
   var sentence: String {
-    "\(collection) \(isCertain ? "has lost" : "may have lost") \(empty) of its \(total) shards: "
+    "\(collection) has lost \(empty) of its \(total) shards: "
       + "they hold no object on any node, and the others hold \(objects)"
   }
 }

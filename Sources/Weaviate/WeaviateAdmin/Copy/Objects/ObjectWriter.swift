@@ -65,17 +65,22 @@ struct ObjectWriter {
         to: "/v1/objects?consistency_level=ALL")
       var transient: [Failure] = []
       var taken: [ObjectVersions] = []
+      var conflicting: [ObjectVersions] = []
       for (object, response) in zip(waiting, responses) {
         if response.status == 200 {
           accept(object)
         } else if response.message.contains("id '\(object.id)' already exists") {
           taken.append(object)
+        } else if response.isDeleteConflict {
+          conflicting.append(object)
         } else if response.isUnavailable || BatchResult.isTransient(response.message) {
           transient.append((object, response.message))
         } else {
           try reject(object, response.message)
         }
       }
+      // Only a batch writes over the delete that some replicas have.
+      try replace(stillMissing(conflicting), among: count)
       transient += try settle(taken, wereSent: tries > 0, among: count)
       guard let message = transient.first?.message else { return }
       tries += 1

@@ -50,6 +50,8 @@ private final class FakeHost: RepairHost, NodeTransport {
   func size(of path: String) -> Int? { nil }
   var freeKilobytes: Int? { nil }
   func isTaken(_ port: PublishedPort) -> Bool { takenPorts.contains(port.number) }
+  var reachesContainers: Bool { false }
+  func entries(of folder: String) -> [String] { [] }
   func lostParts(of project: String) -> [String] { [] }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
@@ -151,6 +153,16 @@ private final class FakeHost: RepairHost, NodeTransport {
 
   @Test func temporaryNodesAvoidThePortsOfServicesAndPrograms() throws {
     #expect(try FakeHost(takenPorts: [3]).repair().freePorts(2, from: 1) == [2, 4])
+  }
+
+  @Test(arguments: ["1:8080", "\"0.0.0.0:1:8080\""])
+  func aRestoredVoterIsPublishedOnlyOnLoopback(port: String) throws {
+    var node = try FakeHost().repair().nodes[0]
+    (node.environment["CLUSTER_HOSTNAME"], node.volume) = ("n1", "v1")
+    let text =
+      "  a:\n    ports: [\(port)]\n    volumes: [v1:/d]\n    CLUSTER_HOSTNAME: n1\nvolumes:"
+    let edited = ServiceCopy(node: node).adding([.init(name: "n2", volume: "x", port: 7)], to: text)
+    #expect(edited?.replacing("\"", with: "").contains("[127.0.0.1:7:8080]") == true)
   }
 
   @Test func tooFewFreePortsAreARefusal() throws {

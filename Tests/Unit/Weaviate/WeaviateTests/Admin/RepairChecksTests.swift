@@ -27,13 +27,13 @@ private func json(_ text: String) -> JSONValue { JSONValue(text.utf8) ?? .null }
   }
 
   @Test func anEmptyShardOfASmallCollectionIsChance() {
-    #expect(ShardLoss(collection: "Docs", empty: 1, total: 3, objects: 4)?.isLikely == false)
+    #expect(ShardLoss(collection: "Docs", empty: 1, total: 3, objects: 4)?.isCertain == false)
   }
 
   @Test(arguments: [(8, false), (40, true)])
   func anyHalfOfManyShardsMayBeEmptyByChance(objects: Int, isLoss: Bool) {
     #expect(
-      ShardLoss(collection: "Docs", empty: 6, total: 12, objects: objects)?.isLikely == isLoss)
+      ShardLoss(collection: "Docs", empty: 6, total: 12, objects: objects)?.isCertain == isLoss)
   }
 
   @Test(arguments: [("int", true), ("text[]", true), ("uuid", false), ("text", false)])

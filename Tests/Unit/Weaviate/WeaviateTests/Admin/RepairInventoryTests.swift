@@ -34,7 +34,7 @@ private func copy(_ service: String, _ shard: String, bytes: Int = 1) -> ShardCo
   @Test func aJournalIsReadAsItWasWritten() {
     var journal = RepairJournal()
     journal.expectInPlace([copy("n1", "a", bytes: 1 << 40)], [json(#"{"class":"Docs"}"#)], on: "n1")
-    (journal.read, journal.clients, journal.losses) = (["n1/docs/a"], ["1f": "app"], ["some"])
+    (journal.read, journal.clients, journal.notedLosses) = (["n1/docs/a"], ["1f": "app"], ["some"])
     #expect(RepairJournal(journal.text) == journal)
   }
 

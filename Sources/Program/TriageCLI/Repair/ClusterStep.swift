@@ -1,0 +1,106 @@
+import Live
+import Platform
+import Weaviate
+import WeaviateAdmin
+
+/// Runs a `logtriage cluster` command of a repair, and gives its result as a value.
+enum ClusterStep {
+  struct Result {
+    /// What to print, without the verdict.
+    var output: String = ""
+    /// Only a full `verify` has one.
+    var verdict: ClusterVerdict?
+    var failure: Failure?
+  }
+
+  struct Failure {
+    var reason: String
+    var next: String = "Run this command again"
+    var status: ExitStatus = .found
+
+    init(_ error: any Error, isInterrupted: Bool) {
+      switch error as? RepairError {
+      case _ where isInterrupted: (reason, status) = ("interrupted", .incomplete)
+      case .refused(let kind, let text, let way):
+        (reason, next) = ("\(text) (\(kind.rawValue))", way)
+      case .failed(let text, let way): (reason, next) = (text, way)
+      default: (reason, status) = ("\(error)", .incomplete)
+      }
+    }
+
+    /// The one way on, for a user who ran `again` and not the step itself.
+    func wayOn(again: String) -> String {
+      let way: String = next.replacing("`logtriage fix --apply`", with: "`\(again)`")
+        .replacing("this command again", with: "`\(again)` again")
+        .replacing("go on with the repair", with: "go on with `\(again)`")
+      return way.contains(again) ? "\(way)." : "\(way). Then run `\(again)`."
+    }
+  }
+
+  /// Runs the words behind `logtriage`.
+  static func run(_ call: [String], timeout: Double?, _ context: CommandContext) -> Result {
+    var result = Result()
+    do {
+      let (command, words) = try parse(call, timeout: timeout)
+      try perform(words, context) { repair in
+        if command == ClusterVerifyCommand.self {
+          result.verdict = try ClusterVerifyCommand.verdict(repair, words)
+        } else {
+          try command.run(repair, words, output: &result.output)
+        }
+      }
+    } catch {
+      result.failure = Failure(error, isInterrupted: context.isInterrupted())
+    }
+    return result
+  }
+
+  /// What the user has to know before agreeing to these steps; it changes nothing.
+  static func warnings(_ calls: [[String]], _ context: CommandContext) -> [String] {
+    calls.compactMap { call in
+      guard let (command, words) = try? parse(call, timeout: nil),
+        command == ClusterSetAsideCommand.self, let repair = try? repair(words, context)
+      else { return nil }
+      return try? repair.keyWarning(settingAside: repair.nodes(words.operands))
+    }
+  }
+
+  /// Does some work on the cluster that the options select.
+  static func perform(
+    _ words: CommandWords, _ context: CommandContext, _ work: (ClusterRepair) throws -> Void
+  ) throws {
+    let repair = try repair(words, context)
+    // From here on a signal ends the command between two calls, after its cleanup.
+    Interruption.holdEverySignal()
+    do { try work(repair) } catch {
+      repair.logStoppedClients()
+      throw error
+    }
+  }
+
+  private static func parse(_ call: [String], timeout: Double?) throws
+    -> (any RepairCommand.Type, CommandWords)
+  {
+    guard let (found, rest) = CommandRegistry.find(call),
+      let command = found as? any RepairCommand.Type
+    else { throw UsageError("the step is no command of a repair") }
+    let limit: [String] = timeout.map { ["--timeout", "\(Int($0))"] } ?? []
+    return (command, try CommandWords(limit + rest, of: command.syntax))
+  }
+
+  private static func repair(_ words: CommandWords, _ context: CommandContext) throws
+    -> ClusterRepair
+  {
+    let (options, environment) = (try RepairOptions.read(words, context), context.environment)
+    guard EngineLocation(environment: environment) == .local else {
+      throw RepairError.refused(
+        .remoteEngine, "the engine is remote", next: "Run this command on its machine")
+    }
+    let host = LocalRepairHost(
+      commandContext: context, composeFiles: words.all("--file"), isQuiet: words.has("--quiet"))
+    let transport = ContainerTransport(
+      WebTransport(environment: environment, perHost: 16),
+      engine: DockerProgram(environment: environment).name, environment: environment)
+    return try ClusterRepair(options, host: host, transport: transport)
+  }
+}

@@ -1,0 +1,28 @@
+/// The last word on a cluster whose nodes have joined, and whose replicas agree.
+package struct ClusterVerdict: Equatable, Sendable {
+  var nodeCount: Int
+  /// What is lost, or may be.
+  var losses: [String] = []
+  /// The faults that remain, and the data that was left on purpose.
+  var shortfalls: [String] = []
+  /// What the user still has to do about users, roles and aliases.
+  var remarks: [String] = []
+  /// The way on if the nodes show a fault or a loss; `verify` then fails.
+  package var next: String?
+
+  package var isWhole: Bool { losses.isEmpty && shortfalls.isEmpty }
+
+  /// The verdict in words; scripts read the first one.
+  package var line: String {
+    let state: String =
+      nodeCount == 1
+      ? "the node is ready, and its objects can be read"
+      : "one cluster of \(nodeCount) nodes, replicas agree, objects can be read"
+    guard !isWhole else { return (["verified: \(state)"] + remarks).joined(separator: "; ") }
+    let warning =
+      "warning: \(state), but \((losses + shortfalls + remarks).joined(separator: "; "))"
+    guard !losses.isEmpty else { return warning }
+    return "\(warning). Keep the old data and the archives; only they, a backup or an import "
+      + "bring back what is missing"
+  }
+}
