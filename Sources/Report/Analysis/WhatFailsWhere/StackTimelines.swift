@@ -99,6 +99,7 @@ struct StackTimelines {
       if timeline.isAccepted { accepted.insert(name) }
       timelines.append(timeline)
     }
+    for standstill in Standstill.all(in: engine, model) { add(standstill) }
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
     }
@@ -138,6 +139,20 @@ struct StackTimelines {
     symptom.isIgnored = signatures.ignored.covers(symptom, of: departure.service)
     symptom.isSummary = true
     timelines[index].symptoms.append(symptom)
+  }
+
+  /// Adds a fault that a reading shows; the services between it and a client hang without an error.
+  private mutating func add(_ standstill: Standstill) {
+    let (cause, name) = (standstill.candidate.cause, standstill.service.name)
+    guard !signatures.ignored.covers(cause) else { return }
+    for (index, timeline) in timelines.enumerated() {
+      if timeline.name == name {
+        timelines[index].faults.append(
+          ServiceTimeline.ReportedError(cause.title, since: cause.first))
+      } else if model.reach(of: timeline.name).contains(name) {
+        timelines[index].dependencies.insert(name)
+      }
+    }
   }
 
   private mutating func addLog(

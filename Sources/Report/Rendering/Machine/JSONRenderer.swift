@@ -36,6 +36,7 @@ package struct JSONRenderer: Sendable {
       "recovered": .array(assessment.recovered.map(recovered)),
       "remedies": .array(assessment.remedies.map(remedy)),
       "nextCheck": assessment.nextCheck.map(nextCheck) ?? .null,
+      "readings": report.readings.map(table) ?? .null,
       "effects": .array(assessment.effects.map(effect)),
       "onset": assessment.onset.map(onset) ?? .null,
       "timeline": .array(assessment.timeline.map(step)),
@@ -237,11 +238,13 @@ extension JSONRenderer {
   private func effect(_ effect: Effect) -> JSONOutput {
     .members([
       "text": .string(effect.text),
-      "table": effect.table.map { table in
-        .members([
-          "columns": .strings(table.columns), "rows": .array(table.rows.map(JSONOutput.strings)),
-        ])
-      } ?? .null,
+      "table": effect.table.map(table) ?? .null,
+    ])
+  }
+
+  private func table(_ table: Effect.Table) -> JSONOutput {
+    .members([
+      "columns": .strings(table.columns), "rows": .array(table.rows.map(JSONOutput.strings)),
     ])
   }
 

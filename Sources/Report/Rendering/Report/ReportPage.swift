@@ -27,7 +27,9 @@ struct ReportPage {
 
   var document: Document {
     var sections =
-      fixes + [nextCheck, services, cluster, effects, risks, causes, ruledOut, pastFaults]
+      fixes + [
+        nextCheck, services, readings, cluster, effects, risks, causes, ruledOut, pastFaults,
+      ]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
     // Beside known causes, the reader has no further lines to judge.
     let isSettled =
@@ -156,6 +158,11 @@ struct ReportPage {
     return Section(
       "Services", anchor: "services",
       [.figure(map), .table(columns: ["service", "state", "why"], rows: rows)])
+  }
+
+  private var readings: Section {
+    Section(
+      "Readings", anchor: "readings", report.readings.map { [.grid($0.columns, $0.rows)] } ?? [])
   }
 
   private var cluster: Section {
