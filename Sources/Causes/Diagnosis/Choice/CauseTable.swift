@@ -82,17 +82,23 @@ enum CauseTable {
         })
     case .failedBuild: CauseRow(replaces: { $1.saysLessThanCompose })
     case .composeOutput: CauseRow(yields: { !$1.saysLessThanCompose })
-    // A cause that is certain keeps its name, and is repaired by the text that is known to work.
+    // A cause that is certain keeps its name, and its correction is tried before a revert.
     case .change:
       CauseRow(
         yields: { own, lower in
-          lower.cause.group == .weaviate || own.link != .named && lower.comesWithoutChange
+          lower.cause.group == .weaviate
+            || own.link != .named && lower.explainsFailure(without: own)
             || own.remedy != nil && lower.ground != .lastResort
         },
         inherit: { own, replaced in
-          guard own.remedy == nil, [.mismatch, .causeFile].contains(replaced.ground),
+          guard case .reversed(let reversals, _) = own.repair else { return }
+          let isCertain =
             replaced.cause.confidence == .confirmed
-          else { return }
+            || replaced.ground == .mismatch && replaced.link == .sameClass
+          if isCertain || replaced.ground != .mismatch {
+            own.repair = .reversed(reversals, forward: replaced.repair)
+          }
+          guard isCertain, [.mismatch, .causeFile].contains(replaced.ground) else { return }
           (own.cause, own.text, own.finding) = (replaced.cause, replaced.text, replaced.finding)
         })
     // A known error of another kind outweighs a reading that is no failure by itself.
@@ -144,10 +150,16 @@ extension Candidate {
     ground == .mismatch || complaints.contains { $0.kind == .compose }
   }
 
-  /// Whether a stack that nobody has touched can fail in this way.
-  fileprivate var comesWithoutChange: Bool {
-    [.diskFull, .outOfMemory, .dataDamaged, .kernelSetting].contains(cause.failureClass)
+  /// Whether a stack that nobody has touched can fail in this way, or the fault is surely elsewhere.
+  fileprivate func explainsFailure(without change: Candidate) -> Bool {
+    let ofOperation: [FailureClass?] = [
+      .diskFull, .outOfMemory, .dataDamaged, .kernelSetting, .tls, .clock, .dataLocked,
+      .databaseNotPrepared, .limitReached,
+    ]
+    return ground == .reading || ofOperation.contains(cause.failureClass)
       || cause.supporting.contains("container/network-disconnected")
+      || ground == .causeFile && cause.confidence == .confirmed && !restsOnFiles
+        && cause.service != change.peer
   }
 
   /// Whether it says no more than that the program raised an error.

@@ -95,6 +95,10 @@ struct MismatchSource {
     let mentions = texts.map(mismatch.mention)
     let isNamed = mentions.contains(.this)
     guard isNamed || !mentions.contains(.another) else { return nil }
+    // HTTP words a refused secret alike for every client.
+    if mismatch.kind == .sharedSecret, texts.contains(where: { $0.contains("401 Unauthorized") }) {
+      return isNamed ? .sameClassAndNamed : .sameClass
+    }
     if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
     return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
   }

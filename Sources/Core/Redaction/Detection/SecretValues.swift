@@ -105,7 +105,8 @@ enum SecretValues {
 
   /// Whether a value has the form of a key, also of one that a person made up: `Gr8Walnut5521`.
   static func mayBeKey(_ value: ArraySlice<UInt8>) -> Bool {
-    guard value.count >= 12, value.first?.isAlphanumeric == true, !value.contains(UInt8(ascii: "."))
+    guard value.count >= 12, value.count(where: \.isDigit) > 1, value.first?.isAlphanumeric == true,
+      !value.contains(UInt8(ascii: "."))
     else { return false }
     return looksLikeKey(value) || isUUID(value) || isStrong(value)
   }

@@ -38,6 +38,8 @@ extension TriageConclusion {
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
     known.model = stack.model
+    known.userChanges = (evidence.workspace?.difference ?? Difference()).userChanges(
+      in: stack.model)
     for line in explained.decisive { known.places[line.service] = line.places.first }
     let paths = Set(evidence.paths).union((evidence.workspace?.difference?.texts ?? [:]).keys)
     var text = ProjectText(project, paths: Array(paths), readFile: evidence.editableFile)

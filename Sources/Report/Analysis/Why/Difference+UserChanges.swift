@@ -6,7 +6,12 @@ import StackModel
 extension Difference {
   /// The services that run to an end, by their good states or by the files.
   func jobs(in model: Stack) -> Set<String> {
-    model.awaitedToEnd.union(model.services.filter(\.looksOneShot).map(\.name) + (jobs ?? []))
+    // Earlier releases did not note the jobs, so only what is set up like a server is none.
+    let possible = model.services.filter {
+      $0.likelyPorts.isEmpty && !["always", "unless-stopped"].contains($0.restart?.value)
+    }
+    return model.awaitedToEnd.union(
+      model.services.filter(\.looksOneShot).map(\.name) + (jobs ?? possible.map(\.name)))
   }
 
   /// The changes as the planner of remedies needs them, so that no editor undoes one unnoticed.

@@ -136,9 +136,7 @@ struct SuspectedChanges: CauseSource {
   /// Whether the work that now fails, at a root or else at its clients, has succeeded with a change.
   private func hasSucceeded(with change: Difference.Change, in root: String) -> Bool {
     // Earlier releases noted only whether the changed service had worked at all.
-    guard let succeeded = change.succeeded else {
-      return change.shown.hasWorkedSince && departure(of: change.shown.service) == nil
-    }
+    guard let succeeded = change.succeeded else { return change.shown.hasWorkedSince }
     let ofClients = succeeded.filter { servers(of: $0.key).contains(root) }.values
     return succeeded[root] ?? (!ofClients.isEmpty && !ofClients.contains(false))
   }

@@ -75,7 +75,8 @@ struct TerminalAnswer {
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
       page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
-      return page.verbatim(fixCommand + " --apply", indent: 7) { _ in .note }
+      let options = remedy.effect.kind == .reverts ? " --apply --revert" : " --apply"
+      return page.verbatim(fixCommand + options, indent: 7) { _ in .note }
     }
     // The title is often the first step.
     if outline.isOneChange || outline.steps.first?.action.hasPrefix(remedy.title) == true {

@@ -43,10 +43,18 @@ struct SecretMismatches {
       !stack.settings(of: service.name).contains { $0.text.contains(secret.text) }
     }
     let unmatched = own.filter { secret in !demanded.contains { $0.text == secret.text } }
+    let others = stack.clients(of: server).flatMap { stack.settings(of: $0.name) }
+    func likeness(_ wrong: Setting, _ right: Setting) -> Int {
+      // Names that differ belong together if another client has the secret under this name, or
+      // if the client names it like the address and the server lists it as the allowed one.
+      let isPair =
+        others.contains { $0.name == wrong.name && $0.text == right.text }
+        || !connection.family.isEmpty && wrong.words.starts(with: connection.family)
+          && right.words.contains("ALLOWED") && !right.text.contains(",")
+      return Set(wrong.words).intersection(right.words).count + (isPair ? 1 : 0)
+    }
     let pairs = unmatched.flatMap { wrong in
-      lacking.map {
-        (wrong: wrong, right: $0, likeness: Set(wrong.words).intersection($0.words).count)
-      }
+      lacking.map { (wrong: wrong, right: $0, likeness: likeness(wrong, $0)) }
     }
     let best = pairs.filter { pair in
       pair.likeness > 0 && pairs.allSatisfy { $0.likeness <= pair.likeness }

@@ -59,6 +59,19 @@ import Testing
     #expect(try !MadeStack(compose, appEndsWith: Self.mute).report().contains("password-not-set]"))
   }
 
+  @Test(arguments: [("SEARCH_API_KEY", true), ("MAPS_API_KEY", false)])
+  func aForgottenClientGetsTheKeyThatAnotherHas(name: String, isEdited: Bool) throws {
+    let compose = """
+      services:
+        store: {image: finder, environment: {ADMIN_SECRET: Right-one-7}}
+        web: {image: shop, environment: {URL: 'http://store', SEARCH_API_KEY: Right-one-7}}
+        app: {image: shop, environment: {URL: 'http://store', \(name): Old-one-6}}
+
+      """
+    let report = try MadeStack(compose, appEndsWith: "error: HTTP/1.1 401 Unauthorized").report()
+    #expect(report.contains("Let app use the secret that store expects") == isEdited, "\(report)")
+  }
+
   @Test func aSecretIsNamedByItsPlace() throws {
     let report = try Self.stack(Self.mute, host: "store", password: "Old-one-6").report()
     #expect(report.contains("DB_PASSWORD differs from POSTGRES_PASSWORD, line 2"))
