@@ -23,6 +23,15 @@ package struct ProjectSite {
     throws(FixFailure)
   {
     let labels = ProjectLabels(containers)
+    if !containers.isEmpty, Set(containers.map(\.project)).count == 1,
+      LocalProjectFiles(labels) == nil
+    {
+      let site = Site(containers)
+      let reason = site.reasonWithoutFiles ?? "compose did not make these containers"
+      throw FixFailure(
+        reason: "--apply needs the project's files, and \(reason). Without --apply, logtriage fix "
+          + "prints the steps; settings are changed in \(site.settingsPlace)", kind: .usage)
+    }
     guard let name = labels.name, let files = LocalProjectFiles(labels),
       let invocation = labels.invocation
     else {

@@ -32,6 +32,13 @@ package struct RepairReview {
       var remedy = remedy
       remedy.steps.removeAll { $0.operations.contains(where: \.keepsCopy) }
       let renewing = remedy.operations.filter { $0.recreates || $0.action == .update }
+      // The old container is removed before podman-compose runs, so that must be known to work.
+      if isStrict, renewing.contains(where: { $0.invocation?.program == .podman }),
+        site.refusal(of: renewing) != nil
+      {
+        let warning = "podman-compose is not installed, or does not accept the project's files."
+        remedy.obstacles.append(Remedy.Obstacle(.site, service: "", warning, isDestructive: true))
+      }
       for operation in renewing.distinct(by: \.service.service) {
         let name = operation.service.service
         guard let service = services[name] ?? ServiceReview(operation, site, seconds: seconds)

@@ -32,9 +32,19 @@ final class ServiceReview {
   private var written: ComposeService? { project?[service: name] }
 
   /// The project as compose resolves it with the variables of this shell.
-  private lazy var project: ComposeProject? = compose("config").map { text in
-    ComposeProject(files: ["config"], profiles: ["*"]) { $0 == "config" ? Array(text.utf8) : nil }
-  }
+  private lazy var project: ComposeProject? = {
+    guard !isOfPodmanCompose else {
+      guard let files = LocalProjectFiles(ProjectLabels(containers)) else { return nil }
+      return ComposeProject(
+        files: files.composeFiles, environment: site.environment, readFile: files.read)
+    }
+    return compose("config").map { text in
+      ComposeProject(files: ["config"], profiles: ["*"]) { $0 == "config" ? Array(text.utf8) : nil }
+    }
+  }()
+
+  /// podman-compose has no dry run that compares, and no hash of one service.
+  private var isOfPodmanCompose: Bool { operation.invocation?.program == .podman }
 
   private func compose(_ words: String...) -> String? {
     site.text(of: operation.compose + words, seconds: seconds)
@@ -53,10 +63,12 @@ final class ServiceReview {
   /// The obstacles that other changes make; nil if none was found, and none is ruled out.
   lazy var otherChanges: [Remedy.Obstacle]? = {
     var others = PendingChanges(of: container, in: project ?? ComposeProject { _ in nil })
-    var isSame = isSameByCompose
+    var isSame = isOfPodmanCompose ? nil : isSameByCompose
     if isSame == true {
       // The hash covers the name that a service calls a volume by, not the volume behind it.
       others.changes.removeAll { !$0.isOfVolume }
+    } else if isOfPodmanCompose {
+      if written != nil, isNewerThanFiles { isSame = true }
     } else if let written, let project,
       let text = site.text(of: ["container", "inspect", container.id], seconds: seconds)
     {
@@ -89,7 +101,7 @@ final class ServiceReview {
     // says nothing about changed networks. A dry run decides those cases.
     var trial = operation
     trial.action = .recreate(.same)
-    if operation.invocation?.program != .podman, project != nil, !getsVariables,
+    if project != nil, !getsVariables,
       let call = ContainerOperation.calls(of: [trial], isAbsolute: true)?.first
     {
       let result = site.run(["compose", "--dry-run"] + call.dropFirst(), seconds: seconds)
@@ -100,7 +112,9 @@ final class ServiceReview {
         guard words.contains("Recreate") else { return true }
         // Releases of compose hash the same settings differently, and older ones go by image ids.
         let isOwn = compose("version", "--short").map(container.isMade(byCompose:)) ?? true
-        if isOwn, namedImage == Self.short(container.imageID) { return false }
+        if isOwn, !container.networks.isEmpty, namedImage == Self.short(container.imageID) {
+          return false
+        }
       }
     }
     let hash = compose("config", "--hash", name)?.split(whereSeparator: \.isWhitespace).last ?? ""
@@ -115,7 +129,9 @@ final class ServiceReview {
       let created = containers.compactMap(\.created).min()
     else { return false }
     let read = ComposeProject(files: files.composeFiles, readFile: files.read)
-    let paths = invocation.files + (invocation.environmentFiles ?? [".env"]) + read.files
+    let paths =
+      invocation.files + (invocation.environmentFiles ?? [".env"]) + read.files
+      + (read[service: name]?.environmentFiles.map(\.path) ?? [])
     return paths.compactMap { try? FileMetadata(path: invocation.absolute($0)) }
       .allSatisfy { $0.modified * 1e9 < Double(created.nanoseconds) }
   }

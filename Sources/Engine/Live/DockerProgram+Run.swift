@@ -11,6 +11,14 @@ extension DockerProgram {
     package var lastLine: String { DockerProgram.errorMessage(output, "docker") }
   }
 
+  /// The bytes of a small file in a container, which need not run; nil for a folder or an empty file.
+  package func file(_ path: String, in container: String) -> [UInt8]? {
+    let archive = DockerInvocation.archive(container, path: path).arguments.flatMap {
+      try? output(of: $0, seconds: 10, limit: 256 << 10)
+    }
+    return ArchiveHead(archive ?? []).flatMap { $0.content.isEmpty ? nil : Array($0.content) }
+  }
+
   /// Runs the program with any arguments, which unlike a `DockerInvocation` may change containers.
   ///
   /// The environment is passed whole, since compose reads variables from it. Arguments that begin

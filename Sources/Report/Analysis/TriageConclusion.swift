@@ -80,7 +80,8 @@ package struct TriageConclusion {
     of stack: ExaminedStack, _ assessed: AssessedFindings, _ explained: ExplainedStack,
     _ advice: Advice, _ observed: ObservedStack
   ) -> TriageReport {
-    var assessment = Assessment(explained.diagnosis, advice)
+    var assessment = SiteAdvice(observed.known, stack.model).adapted(
+      Assessment(explained.diagnosis, advice))
     assessment.services = assessment.services.map(OwnCode(stack: observed).withProjectPaths)
     var report = TriageReport(
       toolVersion: Release.version, patternsDigest: library.digest,

@@ -11,6 +11,9 @@ package struct CheckList: Sendable {
   /// The checks that apply to any stack.
   package static let general: CheckList = general(skippingHostsIn: [])
 
+  /// The check that needs no written file.
+  package static let mismatches: CheckList = CheckList([MismatchCheck(skippedVariables: [])])
+
   /// The checks that apply to any stack, without variables whose hosts a product's check reports.
   package static func general(skippingHostsIn variables: Set<String>) -> CheckList {
     CheckList([

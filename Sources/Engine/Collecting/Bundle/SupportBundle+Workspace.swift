@@ -2,6 +2,7 @@ import Analysis
 import ComposeFile
 import Docker
 import Live
+import StackModel
 
 extension SupportBundle {
   /// The project that is surveyed in its folder.
@@ -11,18 +12,32 @@ extension SupportBundle {
     let images: EngineImages
   }
 
+  /// The project folder, or else that of the mounted settings, with a closing slash.
+  func folder(at site: Site) -> String? {
+    site.hasFiles ? source.projectFiles(inspections)?.folder : site.settingsFolder.map { $0 + "/" }
+  }
+
   /// Nil unless the containers are of one local project; the engine is asked for its images from now.
   func localProject(_ evidence: StackEvidence) -> LocalProject? {
-    guard let project = evidence.writtenProject, Set(inspections.map(\.project)).count <= 1,
-      let folder = source.projectFiles(inspections)?.folder,
+    guard var project = evidence.writtenProject ?? evidence.described?.project,
+      Set(inspections.map(\.project)).count <= 1,
+      let folder = folder(at: evidence.site),
       ReadableFolders(source.environment).contains(folder.isEmpty ? "." : folder)
     else { return nil }
+    // What a remote engine mounts is not in this folder, so no edit here is a change of it.
+    for index in project.services.indices where evidence.site.isRemote {
+      project.services[index].volumes = project.services[index].volumes.map { written in
+        var mount = written
+        mount.source = written.projectSource.map { folder + $0 } ?? written.source
+        return mount
+      }
+    }
     return LocalProject(
       project: project, folder: ProjectFolder(folder.isEmpty ? "." : folder),
       images: EngineImages(source, of: inspections))
   }
 
-  /// The member on the project's folder; a saved bundle has none without a local project.
+  /// The member on the project's site and folder.
   mutating func workspaceMembers(
     _ start: Workspace, _ local: LocalProject?, listed: [ListedContainer]?,
     logs: [String: [UInt8]], isLocal: Bool
@@ -38,8 +53,6 @@ extension SupportBundle {
       workspace = survey.workspace(workspace)
       memory = StackMemory(survey, workspace)
       workspace.difference = memory?.difference
-    } else if !workspace.isLive {
-      return []
     }
     return [Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))]
   }

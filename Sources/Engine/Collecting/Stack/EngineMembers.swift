@@ -24,9 +24,12 @@ struct EngineMembers {
     }
   }
 
+  /// Waits for the engine's settings alone.
+  var info: EngineInfo { EngineInfo(json: infoMember.value.bytes) }
+
   /// Waits for the responses.
   func read() -> (members: [SupportBundle.Member], info: EngineInfo) {
-    let (info, name) = (EngineInfo(json: infoMember.value.bytes), "engine-version.json")
+    let (info, name) = (self.info, "engine-version.json")
     let version =
       info.version.map { SupportBundle.Member(name: name, bytes: Array("\($0)\n".utf8)) }
       ?? Self.member(name, .version, program)

@@ -67,7 +67,9 @@ package struct LiveEvidence {
     var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.responses))
     evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
     evidence.problems = reading.problems
+    evidence.site = Site(reading.inspections)
     readCompose(reading.inspections, into: &evidence)
+    evidence.site.hasFiles = evidence.writtenProject != nil || reading.inspections.isEmpty
     return evidence
   }
 
@@ -84,10 +86,23 @@ package struct LiveEvidence {
   private func readCompose(
     _ inspections: [ContainerInspection], into evidence: inout StackEvidence
   ) {
-    guard let files = projectFiles(inspections) else { return }
-    let project = ProjectLabels(inspections, planned: planned).project(
+    let labels = ProjectLabels(inspections, planned: planned)
+    guard let files = projectFiles(inspections) else {
+      let paths = labels.invocation.map { $0.files.map($0.absolute) } ?? []
+      evidence.site.deniedFiles = paths.filter(LocalProjectFiles.isDenied)
+      return
+    }
+    var denied: [String] = []
+    let project = labels.project(
       files: files.composeFiles, environment: environment, environmentFiles: files.environmentFiles,
-      folder: files.folder.lastPathPart, readFile: files.read)
+      folder: files.folder.lastPathPart
+    ) { name in
+      if LocalProjectFiles.isDenied(files.path(name)) { denied.append(name) }
+      return files.read(name)
+    }
+    // A project that lacks a part of its values would be accused of that.
+    evidence.site.deniedFiles = denied.distinct()
+    guard denied.isEmpty else { return }
     evidence.notices += project.warnings.prefix(20).map { "\($0)" }
     (evidence.writtenProject, evidence.readFile) = (project, files.read)
     evidence.project = project.services.isEmpty ? nil : project

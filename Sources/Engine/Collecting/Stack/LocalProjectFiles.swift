@@ -47,10 +47,26 @@ package struct LocalProjectFiles {
     paths = labelled?.paths.filter { labelled?.environmentFiles?.contains($0.key) == true } ?? [:]
   }
 
+  /// The files of a folder without a compose file.
+  init(folder: String, limit: ReadableFolders) {
+    (self.folder, self.limit) = (folder, limit)
+    (composeFiles, environmentFiles, paths) = ([], nil, [:])
+  }
+
+  /// Whether a file exists, and the user has no permission to read it.
+  static func isDenied(_ path: String) -> Bool {
+    FileManager.default.fileExists(atPath: path)
+      && !FileManager.default.isReadableFile(atPath: path)
+  }
+
+  func path(_ name: String) -> String {
+    paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
+  }
+
   package func read(_ name: String) -> [UInt8]? { read(name, maxBytes: 4 << 20) }
 
   func read(_ name: String, maxBytes: Int) -> [UInt8]? {
-    let path = paths[name] ?? (name.hasPrefix("/") ? name : folder + name)
+    let path = path(name)
     guard limit.contains(path) else { return nil }
     return (try? DescriptorSource(path: path).bytes(limit: maxBytes)).map(PlainText.utf8)
   }

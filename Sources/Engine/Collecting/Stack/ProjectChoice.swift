@@ -130,9 +130,22 @@ package struct ProjectChoice: Equatable, Sendable {
     let own = listed.filter { $0.folder.map(FolderProject.resolved) == folder && !$0.isOneOff }
     // Several projects may have been started from one folder.
     let names = own.compactMap(\.project).distinct()
+    if names.isEmpty { return deployedElsewhere(among: listed, environment) }
     guard names.count > 1 else { return names.first }
     let usual = defaultName(project(environment))
     return names.contains(usual) ? usual : names.first
+  }
+
+  /// The project of this name on a server, whose folder there has another path.
+  ///
+  /// On a local engine, a project of the same name in another folder is another project.
+  private func deployedElsewhere(among listed: [ListedContainer], _ environment: [String: String])
+    -> String?
+  {
+    let name = defaultName(project(environment))
+    guard let folder = listed.first(where: { $0.project == name })?.folder else { return nil }
+    let isTunnel = EngineLocation.usesNetwork(environment) && !FolderProject.isProject(folder)
+    return isTunnel || EngineLocation(environment: environment) != .local ? name : nil
   }
 
   private func defaultName(_ project: ComposeProject) -> String {

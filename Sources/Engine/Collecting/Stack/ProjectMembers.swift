@@ -27,7 +27,9 @@ enum ProjectMembers {
   static func all(of evidence: StackEvidence, folder: String?, logs: [[UInt8]]) -> [SupportBundle
     .Member]
   {
-    guard let project = evidence.writtenProject, let folder else { return [] }
+    guard let project = evidence.writtenProject ?? evidence.described?.project, let folder else {
+      return []
+    }
     let sources = project.services.flatMap(\.volumes).compactMap(\.projectSource)
     var search = EditableFiles(project: project, folder: folder + ".")
     search.blamedNames = Set(logs.flatMap(blamedNames))
@@ -43,6 +45,13 @@ enum ProjectMembers {
       guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),
         let bytes = evidence.readFile(path), bytes.count <= min(maxFileBytes, room)
       else { return nil }
+      if evidence.described != nil {
+        // The folder is no project's: only mounted text is taken, and none that passes for a compose file.
+        let isCompose = bytes.split(separator: 0x0A).contains { $0.starts(with: "services:".utf8) }
+        guard sources.contains(where: path.isWithin), !isCompose, !bytes.contains(0) else {
+          return nil
+        }
+      }
       room -= bytes.count
       return SupportBundle.Member(name: path, bytes: bytes, isSecret: secret.contains(path))
     }

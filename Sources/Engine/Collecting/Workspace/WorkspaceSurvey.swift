@@ -35,7 +35,7 @@ struct WorkspaceSurvey {
     }
     addImages(to: &workspace)
     addObstacles(to: &workspace)
-    askCompose(&workspace)
+    if workspace.site?.hasFiles != false { askCompose(&workspace) }
     return workspace
   }
 

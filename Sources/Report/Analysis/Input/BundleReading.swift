@@ -2,6 +2,7 @@ import Diagnosis
 import EvidenceFiles
 package import Redaction
 import ReportModel
+import StackModel
 
 /// An analysed bundle: its files and the outcome, not yet redacted.
 package struct BundleReading {
@@ -29,6 +30,10 @@ extension EvidenceIntake {
     let settings = [EvidenceKind.composeFile, .environmentFile, .inspect].flatMap(files)
     func isSecret(_ file: EvidenceFile) -> Bool {
       file.projectFile?.isSecret ?? SecretFiles.isSecret(file.path)
+    }
+    // A report quotes this text, in which a secret may be escaped in another way.
+    if let text = EvidenceReader(self).described?.text {
+      redactor.learn(file: "compose.yaml", text, isSecret: false)
     }
     let others = files.filter {
       $0.entry.size <= 64 << 10 && ($0.projectFile != nil || isSecret($0))

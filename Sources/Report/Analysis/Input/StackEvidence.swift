@@ -2,6 +2,7 @@ package import ComposeFile
 package import Docker
 package import Findings
 package import ReportModel
+package import StackModel
 
 /// All evidence on a stack except its logs, from files or from a running engine.
 package struct StackEvidence {
@@ -16,6 +17,9 @@ package struct StackEvidence {
   /// The project as it was read, also if no service of it could be.
   package var writtenProject: ComposeProject?
   var workspace: Workspace?
+  package var site: Site = Site()
+  /// What stands in for the project at a site without files.
+  package var described: DescribedProject?
   /// The product analyzer, with the API responses that it has read.
   package var product: any ProductAnalyzer
   /// Compose's own output, by file.

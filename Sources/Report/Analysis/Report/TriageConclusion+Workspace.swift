@@ -3,13 +3,19 @@ import Diagnosis
 import Docker
 import Findings
 import ReportModel
+import StackModel
 
 extension TriageConclusion {
   /// Adds to a report the project folder and its recent changes.
   static func addFolder(of stack: ObservedStack, to report: inout TriageReport) {
     report.changes = RecentChanges(stack: stack).all(in: report)
     report.isLive = stack.workspace?.isLive ?? false
-    report.folder = stack.workspace?.folder
+    let site = stack.evidence.site
+    report.folder = site.hasFiles ? stack.workspace?.folder : nil
+    guard !site.hasFiles, report.assessment.isBroken || !site.deniedFiles.isEmpty else { return }
+    report.notes.append(
+      site.reasonWithoutFiles.map { "The settings are those of the containers, since \($0)." }
+        ?? "To change a setting, create the container again from \(site.settingsPlace).")
   }
 
   /// The parser's warnings that a diagnosis already reports, as compose's refusal of the files.

@@ -56,7 +56,10 @@ struct ExaminedStack {
   ) -> FindingSet {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
-    guard let project = evidence.project else { return findings }
+    guard let project = evidence.project else {
+      findings.merge(CheckList.mismatches.findings(in: model))
+      return findings
+    }
     let checked = evidence.product.composeChecks.findings(in: model)
     findings.merge(FindingSet(checked.all.filter { !TriageConclusion.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values

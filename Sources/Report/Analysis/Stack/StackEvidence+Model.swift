@@ -10,7 +10,8 @@ extension StackEvidence {
       return service.imageTime.map { ImageBuild(time: $0, sources: sources) }
     }
     return Stack(
-      project, files: InputFiles(paths: paths, readFile: readFile), engine: engine,
-      logged: logged.all, loggedServices: logs.map(\.service), builds: builds)
+      project ?? described?.project, files: InputFiles(paths: paths, readFile: readFile),
+      engine: engine,
+      logged: logged.all, loggedServices: logs.map(\.service), builds: builds, site: site)
   }
 }

@@ -25,10 +25,10 @@ extension TriageConclusion {
     return advice
   }
 
-  /// The planner of edits and diffs; nil without a compose file.
+  /// The planner of edits and diffs; nil where no settings are known.
   private func planner(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyPlanner? {
     let (evidence, base) = (stack.evidence, explained.diagnosis.base)
-    guard let project = evidence.project else { return nil }
+    guard let project = evidence.project ?? evidence.described?.project else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }

@@ -26,7 +26,11 @@ struct FileExcerpt: Equatable {
   static func of(_ remedy: Remedy?, _ findings: [FindingGroup]) -> [FileExcerpt] {
     // Beside added lines, a removed one is replaced.
     let isWhole = remedy.map(showsAllEdits) ?? false
-    let wrong = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
+    let all = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
+    // Of the same edit in several services, the line that the cause's own finding cites comes first.
+    let cited = findings.first { $0.kind == .compose }?.samples.first?.location
+    let own = all.filter { all.count > maxLines && "\($0.file):\($0.line)" == cited }
+    let wrong = own + all.filter { !own.contains($0) }
     let edits = wrong.prefix(maxLines).map(withWholePath)
     guard edits.isEmpty else {
       var excerpts = byFile(
@@ -111,9 +115,13 @@ struct FileExcerpt: Equatable {
 
   /// `docker-compose.yaml:23`: the file and its marked line.
   var location: String {
-    (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)\(remark)" }
+    guard hasNumbers else { return file }
+    return (lines.first { $0.marked != nil } ?? lines.first).map { "\(file):\($0.number)\(remark)" }
       ?? file
   }
+
+  /// False for the settings of a container, which stand in no file.
+  var hasNumbers: Bool { file != "docker inspect" }
 
   /// The width of the longest line number.
   var digits: Int { lines.map { String($0.number).count }.max() ?? 1 }
@@ -124,7 +132,7 @@ struct FileExcerpt: Equatable {
     let indent = lines.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
     let empty = blanks(digits) + " |"
     return lines.flatMap { line -> [(gutter: String, text: String, isMark: Bool)] in
-      let number = String(line.number)
+      let number = hasNumbers ? String(line.number) : ""
       let (text, column, length) = Self.fit(line, indent: indent, room: room)
       let row = (gutter: blanks(digits - number.count) + number + " |", text: text, isMark: false)
       guard line.marked != nil else { return [row] }

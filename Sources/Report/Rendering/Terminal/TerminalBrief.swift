@@ -42,7 +42,7 @@ struct TerminalBrief {
     } else if let excerpt = fault.excerpts.first,
       let line = excerpt.lines.first(where: { $0.marked != nil }) ?? excerpt.lines.first
     {
-      write("\(excerpt.file):\(line.number)") {
+      write(excerpt.hasNumbers ? "\(excerpt.file):\(line.number)" : excerpt.file) {
         Wrapping.cut(String(line.text.drop { $0 == " " }), width: $0)
       }
     } else if let fact = fault.facts.first {

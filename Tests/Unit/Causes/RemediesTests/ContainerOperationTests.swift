@@ -84,7 +84,8 @@ import Testing
     (invocation.folder, invocation.program) = ("/srv", .podman)
     #expect(
       Self.command(.recreate(.same)) { $0.invocation = invocation }
-        == "docker compose -f deploy/a.yaml up -d --no-deps api")
+        == "docker rm --force --ignore shop-api-1\npodman-compose -f deploy/a.yaml up -d --no-deps api"
+    )
   }
 
   @Test func aModeIsChangedOnTheVolumesOfTheContainer() {

@@ -39,6 +39,11 @@ package struct EvidenceReader {
     let labels = ProjectLabels(engine.inspections.values, planned: evidence.workspace?.planned)
     evidence.writtenProject = writtenProject(labels, &evidence.inputs, &evidence.notices)
     evidence.project = evidence.writtenProject.flatMap { $0.services.isEmpty ? nil : $0 }
+    let saved = SavedSite(intake, evidence.workspace)
+    (evidence.site, evidence.described) = (saved.site, saved.described)
+    if let text = saved.described?.text {
+      evidence.readFile = { $0 == DescribedProject.source ? text : fileReader($0) }
+    }
     let home =
       evidence.project?.mainFiles.first.flatMap(folders.project)
       ?? HomeProject.name(engine.inspections.values, evidence.project)
@@ -176,9 +181,15 @@ package struct EvidenceReader {
   /// What the labels of the input's containers say about their project.
   var labels: ProjectLabels { ProjectLabels(intake.containers, planned: workspace?.planned) }
 
+  /// What stands in for the project at a site without files.
+  var described: DescribedProject? { SavedSite(intake, workspace).described }
+
   /// The files that the compose project names or mounts.
   var projectFiles: [ProjectFile] {
-    guard !intake.files(.composeFile).isEmpty else { return [] }
+    guard !intake.files(.composeFile).isEmpty else {
+      return described.map { ProjectFile.all(of: $0.project, paths: intake.files.map(\.path)) }
+        ?? []
+    }
     var (inputs, problems): ([TriageReport.Input], [String]) = ([], [])
     guard let project = writtenProject(labels, &inputs, &problems) else { return [] }
     return ProjectFile.all(of: project, paths: intake.files.map(\.path))
