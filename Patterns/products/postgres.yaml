@@ -58,7 +58,7 @@ rules:
     any-program: true
     object: '{user}'
     meaning: The client logs in as a role that this cluster never got, often because the volume was made with another POSTGRES_USER.
-    fix: Create the role, or let the client and the health check use the name in POSTGRES_USER.
+    fix: Let the client or the health check (pg_isready -U) use the name in POSTGRES_USER. Create the role only if a client needs its own.
     source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48
   - match: 'psql:/docker-entrypoint-initdb.d/{script}:{line}: ERROR:'
     class: database-not-prepared

@@ -45,7 +45,7 @@ rules:
   - match: '*** FATAL CONFIG FILE ERROR (Redis {version}) ***'
     class: setting-invalid
     meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
-    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
+    fix: Correct the option that the log quotes; the line after it says what is wrong.
     source: redis/redis src/config.c @4f8cdc2a
   - match: 'Fatal error loading the DB, check server logs. Exiting.'
     class: data-damaged

@@ -32,7 +32,7 @@ rules:
   - match: '*** FATAL CONFIG FILE ERROR (Version {version}) ***'
     class: setting-invalid
     meaning: 'A line of the config or an option of command: is refused; the next lines quote it and give the reason.'
-    fix: Correct that option; with an empty ${REDIS_PASSWORD} the reason is a wrong number of arguments.
+    fix: Correct the option that the log quotes; the line after it says what is wrong.
     source: valkey-io/valkey src/config.c @55bbbe09
   - match: "Can't handle RDB format version {version}"
     class: data-version

@@ -72,7 +72,13 @@ package struct RemedyAdvisor {
         if written.contains(where: remedy.hasSameSteps) { break }
         written.append(remedy)
         scored.service = entry.service ?? cause.score.service
-        let result = completed(remedy, for: scored, plan, after: advice.remedies)
+        var result = completed(remedy, for: scored, plan, after: advice.remedies)
+        let fit = AdviceConditions(result.remedy, of: scored, text, planner?.evidence)?.outcome
+        if case .undecided(let check) = fit {
+          if advice.entries.isEmpty { advice.nextCheck = check ?? advice.nextCheck }
+          break
+        }
+        if case .replaced(let sentence) = fit { result.remedy.replaceAdvice(by: sentence) }
         // An editor may find the wrong value in another service than the one that fails.
         if let changed = result.services.first, !result.services.contains(scored.service ?? "") {
           entry.service = changed
@@ -131,6 +137,11 @@ package struct RemedyAdvisor {
 }
 
 extension Remedy {
+  /// Replaces the first step; those that bring a change into effect stay.
+  fileprivate mutating func replaceAdvice(by sentence: String) {
+    (title, steps) = (sentence, [Step(sentence)] + steps.dropFirst())
+  }
+
   fileprivate func hasSameSteps(as other: Remedy) -> Bool {
     steps == other.steps && changes == other.changes && danger == other.danger
   }

@@ -13,6 +13,8 @@ package struct RemedyEvidence {
   /// The line of the files that the error of each service is about.
   package var places: [String: Place] = [:]
   package var userChanges: UserChanges = UserChanges()
+  /// Files of the project that a log may name, relative to its folder.
+  package var projectFiles: [String] = []
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

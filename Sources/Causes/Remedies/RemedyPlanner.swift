@@ -9,7 +9,7 @@ import StackModel
 /// Completes a remedy with edits, and decides whether it is automatic.
 package struct RemedyPlanner {
   private let text: ProjectText
-  private let evidence: RemedyEvidence
+  let evidence: RemedyEvidence
 
   /// The editors that take precedence over the setting changes of a cause file or finding.
   private static var preferred: [any Editor.Type] {

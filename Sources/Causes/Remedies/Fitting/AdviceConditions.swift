@@ -1,0 +1,170 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Health
+import StackModel
+
+/// Compares advice that no editor could turn into an edit with the stack at hand.
+struct AdviceConditions {
+  enum Outcome {
+    case fits
+    /// This sentence fits in its place.
+    case replaced(String)
+    /// Several guesses remain; the check tells them apart, if one can be written.
+    case undecided(NextCheck?)
+  }
+
+  private let cause: CauseScore
+  private let advice: String
+  private let scope: StepScope
+  private let service: DeployedService
+  private let error: String
+  private let isDown: Bool
+  private let model: Stack
+  private let projectFiles: [String]
+
+  /// Nil for a remedy that rests on a wrong value, or that begins with a command.
+  init?(_ remedy: Remedy, of cause: CauseScore, _ text: PassageText, _ evidence: RemedyEvidence?) {
+    scope = StepScope(cause.supporting, subjects: cause.subjects, faulty: cause.service, text)
+    let first = remedy.steps.first
+    guard cause.group != .weaviate, cause.mismatch == nil, first?.kind ?? .manual == .manual,
+      first?.command == nil, let service = scope.service(as: nil),
+      text.base.decisive[service.service]?.places.first?.isWrong != true
+    else { return nil }
+    (self.cause, self.service, advice) = (cause, service, first?.task ?? "")
+    error = text.base.decisive[service.service]?.evidence.text ?? ""
+    isDown = text.base.health.services[service.service]?.isDown == true
+    (model, projectFiles) = (evidence?.model ?? Stack(nil), evidence?.projectFiles ?? [])
+  }
+
+  private var name: String { service.isNamed ? service.service : "the service" }
+  private var isOfClass: Bool { cause.group == .failureClass }
+  /// Whether the advice is that for any failure of the class, and not that of a product's rule.
+  private var isGeneral: Bool { isOfClass && scope.found["fix"] == nil }
+
+  var outcome: Outcome {
+    let decided: Outcome? =
+      switch cause.failureClass {
+      case .connectionRefused where isOfClass && advice.contains("localhost"): ofRefusal
+      case .nameNotResolved where isGeneral: ofUnknownHost
+      case .notReadyYet where isGeneral: ofEarlyStart
+      case .listensElsewhere where advice.contains("0.0.0.0"): ofLoopback
+      case .outOfMemory where isOfClass && advice.contains("memory limit"): ofMemory
+      case .deviceMissing where isGeneral: ofDevice
+      case .fileMissing: ofMissingFile
+      // Without a path, the refusal may as well be that of a login or a system call.
+      case .pathNotPermitted where isGeneral && !error.contains("/") && cause.objects.isEmpty:
+        .undecided(nil)
+      default: nil
+      }
+    // The advice for stored data begins with a backup, which a program's own seldom does.
+    let mayPassOn =
+      isGeneral && ![.dataDamaged, .dataVersion, .dataLocked].contains(cause.failureClass)
+    let logged = mayPassOn ? LoggedAdvice.sentence(in: error) : nil
+    return decided ?? logged.map { .replaced("The message says: \($0)") } ?? .fits
+  }
+
+  private func check(_ command: String, of word: String? = nil, _ why: String) -> Outcome {
+    var scope = scope
+    scope.found["word"] = word.map { [$0] }
+    return .undecided(
+      scope.command(command).map { NextCheck($0, separates: [cause.id], why: why) })
+  }
+
+  /// The other service that the error names.
+  private var namedPeer: String? {
+    let isAboutPeer = cause.failureClass?.isAboutPeer == true
+    return model.directory.services(in: error, acceptsBareNames: isAboutPeer).first { $0 != name }
+  }
+
+  private var ofRefusal: Outcome? {
+    let address = cause.objects.joined(separator: " ")
+    if ["localhost", "127.0.0.1", "::1"].contains(where: { address.contains($0) }) { return nil }
+    let servers = model.servers(of: name).subtracting([name])
+    if !isDown, namedPeer == nil, servers.count == 1, let server = servers.first,
+      scope.found["host"]?.first?.first?.isNumber == true
+    {
+      return check(
+        "{exec} getent hosts {found.word}", of: server,
+        "shows the address of \(server). If there is none, \(server) is down. If the error has "
+          + "another, restart \(name). If it has the same, \(server) does not listen on that port")
+    }
+    return check(
+      "docker ps --all",
+      "shows whether \(namedPeer ?? "the server") is down, started after the error, or has another port"
+    )
+  }
+
+  private var ofUnknownHost: Outcome? {
+    if let peer = namedPeer {
+      return check(
+        "docker ps --all --format '{{.Names}} {{.Status}} {{.Networks}}'",
+        "shows whether \(peer) is down, or on another network than \(name)")
+    }
+    let hosts = cause.objects.map { String($0.prefix { $0 != ":" }) }.filter {
+      $0.contains(".") && $0.last?.isLetter == true
+    }
+    guard hosts.count == 1 else { return nil }
+    return check(
+      "nslookup {found.word}", of: hosts[0],
+      "shows whether the name is wrong, or only the DNS of the container fails")
+  }
+
+  private var ofEarlyStart: Outcome? {
+    let peer = namedPeer
+    let awaited = (service.written?.dependencies ?? []).filter { $0.service == peer ?? $0.service }
+    guard !awaited.isEmpty, awaited.allSatisfy({ $0.condition != .started }) else { return nil }
+    return .replaced(
+      "Restart \(name), and let it retry. Its depends_on has no effect after a reboot, or if the "
+        + "health check passes too early")
+  }
+
+  /// A port is opened only for a client outside of the container.
+  private var ofLoopback: Outcome? {
+    let refused = (scope.found["refused"] ?? []).flatMap { Endpoint.all(in: $0) }
+    let isOnlyLocal = !refused.isEmpty && refused.allSatisfy(\.isLoopback) && service.ports.isEmpty
+    return isOnlyLocal && scope.peer == nil ? .undecided(nil) : nil
+  }
+
+  private var ofMemory: Outcome? {
+    let hasNoLimit = service.written.map { $0.memoryLimit == nil } ?? false
+    guard namedPeer != nil || isGeneral && hasNoLimit else { return nil }
+    return check(
+      "docker stats --no-stream",
+      "shows which container is at its limit, or uses up the memory of the host or virtual machine")
+  }
+
+  private var ofDevice: Outcome? {
+    let keys = [["devices"], ["gpus"], ["deploy", "resources", "reservations", "devices"]]
+    guard keys.contains(where: { service.written?.node[path: $0] != nil }) else { return nil }
+    let device = cause.objects.first { $0.hasPrefix("/dev/") }
+    return check(
+      device == nil ? "ls /dev" : "ls -l {found.word}", of: device,
+      "shows whether the host has the device. If not, it lacks the driver. If so, \(name) requests "
+        + "another device, or too few of its capabilities")
+  }
+
+  private var ofMissingFile: Outcome? {
+    guard let written = service.written else { return nil }
+    let sources = model.services.flatMap(\.volumes).compactMap(\.projectSource)
+    for path in cause.objects + (scope.found["path"] ?? []) where path.hasPrefix("/") {
+      if let mount = written.mount(holding: path) {
+        guard isGeneral, mount.kind == .bind, let source = mount.source else { return nil }
+        let file = source + path.dropFirst(mount.target.count)
+        return .replaced(
+          "Put the file at \(file), which \(name) sees as \(path), or correct the path")
+      }
+      let unmounted = projectFiles.filter { file in
+        file.lastPathPart == path.lastPathPart && !sources.contains(where: file.isWithin)
+      }
+      // A running server also misses the files that its visitors ask for.
+      guard isDown, written.build == nil, unmounted.count == 1 else { continue }
+      return .replaced(
+        "No service mounts \(unmounted[0]). Add ./\(unmounted[0]):\(path):ro to the volumes of "
+          + "\(name) in \(written.origin.file)")
+    }
+    return nil
+  }
+}
