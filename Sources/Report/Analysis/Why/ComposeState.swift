@@ -18,6 +18,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
   case orphan = "compose/orphan"
   case jobFailed = "compose/job-failed"
   case changed = "compose/changed"
+  case upgraded = "compose/image-upgraded"
 
   /// What the state means, for `logtriage explain`.
   package var summary: String {
@@ -33,6 +34,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .imageOutdated: "A container runs an image that is older than its source files"
     case .orphan: "A container belongs to a service that the files no longer have"
     case .changed: "A file or an image differs from the last state in which the service worked"
+    case .upgraded: "The failure began when the service got another version of its image"
     case .jobFailed: "A service that others wait for ended with an error"
     }
   }
@@ -45,6 +47,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .imageOutdated: .oldImage
     case .orphan: .portHolder
     case .changed: .change
+    case .upgraded: .causeFile
     case .jobFailed: .failedJob
     default: .noContainer
     }
@@ -75,7 +78,8 @@ extension Candidate {
       state.ground, link: link, state.rawValue, title, service: service, confidence: confidence,
       failureClass: failureClass)
     cause.explanation = state.summary + "."
-    cause.isComposeState = true
+    // An upgrade is inferred, so a report shows the lines that speak for it.
+    cause.isComposeState = state != .upgraded
   }
 
   /// A state that causes no failure, with the command that ends it.

@@ -7,7 +7,7 @@ import ReportModel
 struct ExplainedStack {
   var diagnosis: StackDiagnosis
   /// The decisive lines in the order of the incidents.
-  let decisive: [DecisiveLine]
+  var decisive: [DecisiveLine]
   /// The places in source code where errors were raised.
   let code: [CodeLocation]
   /// The findings of the stack, and those on which only a cause rests.
@@ -37,10 +37,12 @@ extension TriageConclusion {
     }
     diagnosis.risks += assessed.ignoredSettings
     let decisive = Self.decisive(assessed, for: diagnosis)
-    return ExplainedStack(
+    var explained = ExplainedStack(
       diagnosis: diagnosis, decisive: decisive,
       code: OwnCode(stack: observed).locations(of: decisive, diagnosis.services),
       findings: findings.all)
+    explained.addDetails(of: observed, stack.places)
+    return explained
   }
 
   /// The sources of causes beside the cause files and the mismatches; their order does not matter.
@@ -52,6 +54,7 @@ extension TriageConclusion {
     // Files that compose refuses say nothing about the containers.
     guard refused.cause == nil else { return sources }
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
+    sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -1,0 +1,57 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Findings
+import Health
+import Places
+import StackModel
+
+extension ExplainedStack {
+  /// Adds what the compose files say about each cause: its key, and what its services share.
+  mutating func addDetails(of stack: ObservedStack, _ places: ServicePlaces) {
+    for (index, cause) in diagnosis.causes.enumerated() where cause.confidence > .possible {
+      diagnosis.entries[index].score.facts += shared(by: cause, stack)
+      guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
+        continue
+      }
+      let (line, name) = (decisive[position], cause.service ?? decisive[position].service)
+      if cause.id == ComposeState.upgraded.rawValue {
+        decisive[position].places += places.keys(of: name).image("this is now another version")
+      } else if cause.isComposeState {
+        continue
+      } else if let suspicion = UpgradedImages(stack: stack).suspicion(about: line) {
+        diagnosis.entries[index].score.facts.append(suspicion)
+        decisive[position].places += places.keys(of: line.service).image("this names no version")
+      } else if line.places.isEmpty, cause.group != .weaviate {
+        let complaint = Complaint(line.evidence.text, failureClass: cause.failureClass)
+        // The output of compose may be about any service.
+        let names = name == ServiceTimeline.composeName ? stack.model.services.map(\.name) : [name]
+        let found = names.prefix(ServicePlaces.maxServices).compactMap {
+          places.keys(of: $0).place(of: complaint)
+        }
+        if found.count == 1 { decisive[position].places = found }
+      }
+    }
+  }
+
+  /// A sentence on what only the services that fail in the same way have in common.
+  private func shared(by cause: CauseScore, _ stack: ObservedStack) -> [String] {
+    func parts(_ service: ComposeService) -> [String] {
+      service.environmentFiles.map { "the env file \($0.path)" }
+        + service.volumes.compactMap(\.source).map { "the mount of \($0)" }
+        + [service.image?.value].compactMap { $0.map { "the image \($0)" } }
+    }
+    let names = decisive.map(\.service).filter {
+      let health = diagnosis.base.health.services[$0]
+      return health?.incident == cause.incident && health?.status.state == .failing
+        && !stack.clusterNodes.contains($0)
+    }
+    let members = names.compactMap(stack.model.service(named:)).map(parts)
+    guard members.count > 1, cause.mismatch == nil else { return [] }
+    let others = Set(stack.model.services.filter { !names.contains($0.name) }.flatMap(parts))
+    let common = members[0].filter { part in
+      !others.contains(part) && members.allSatisfy { $0.contains(part) }
+    }
+    return common.isEmpty ? [] : ["The failing services share \(common.listed(max: 3))"]
+  }
+}
