@@ -1,0 +1,139 @@
+@testable import Weaviate
+@testable import WeaviateAdmin
+import Findings
+import Synchronization
+
+/// Nodes with the objects of one collection, and their engine, for a report and for `verify`.
+final class SimulatedCluster: RepairHost, NodeTransport {
+  struct Replica {
+    var objects: Int = 8
+    var version: Int = 1
+    var withoutVector: Int = 0
+    var unindexed: Int = 0
+    /// What a plain count and a filtered count have too many.
+    var surplus: Int = 0
+    var filteredSurplus: Int = 0
+    /// The shards that have object files.
+    var files: [String] = ["article/a", "article/b", "article/c"]
+  }
+
+  let files = Mutex<[String: String]>([:])
+  let lines = Mutex<[String]>([])
+  private let clock = Mutex(0.0)
+  private let saved: [SavedResponse]
+  private let replicas: [Replica]
+  private let settings: String
+  private let bodies: [String: String]
+
+  /// `settings` are members of the collection's schema, and `bodies` further responses by path.
+  init(
+    _ replicas: [Replica], _ cluster: FakeCluster? = nil,
+    settings: String = #""vectorizer":"none""#,
+    bodies: [String: String] = [:]
+  ) {
+    let whole = FakeCluster(replicas.count) { nodes in
+      for index in nodes.indices { nodes[index].schema = ["Article": replicas.count] }
+    }
+    saved = (cluster ?? whole).responses
+    (self.replicas, self.settings, self.bodies) = (replicas, settings, bodies)
+  }
+
+  /// The findings of a report after an unclean end.
+  var report: [Finding] {
+    let endpoints = (1...replicas.count).map {
+      NodeEndpoint(service: "weaviate-\($0)", node: "node\($0)", base: "http://localhost:\($0)")
+    }
+    var query = NodeQuery(endpoints, transport: self)
+    (query.indexTestServices, query.timeout) = (Set(endpoints.map(\.service)), 600)
+    let expected = endpoints.map { ExpectedNode(service: $0.service, node: $0.node) }
+    return ClusterFindings.all(
+      of: ClusterView(expected: expected, responses: query.run().responses))
+  }
+
+  func verify(_ journal: RepairJournal? = nil, lost: [String] = []) throws -> ClusterVerdict {
+    let repair = try ClusterRepair(ClusterRepair.Options(), host: self, transport: self)
+    if let journal { write(journal.text, to: repair.journalPath) }
+    return try repair.verify(orphans: false, lost: lost)
+  }
+
+  // MARK: The nodes
+
+  func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
+    requests.map { request in
+      guard let address = WebAddress(request.url) else { return HTTPResponse(status: 0) }
+      let path: String =
+        address.target == "/v1/nodes" || address.target.hasPrefix("/v1/nodes/")
+        ? "/v1/nodes?output=verbose" : address.target
+      if path.contains("sharding-state") { return HTTPResponse(status: 403) }
+      if let text = bodies[path] ?? body(request, path, replicas[Int(address.port) - 1]) {
+        return HTTPResponse(status: 200, body: Array(text.utf8))
+      }
+      let found = saved.first {
+        $0.service == "weaviate-\(address.port)" && $0.request.path == path
+      }
+      return HTTPResponse(status: found?.status ?? 404, body: found?.body ?? [])
+    }
+  }
+
+  private func body(_ request: HTTPRequest, _ path: String, _ own: Replica) -> String? {
+    if path == "/v1/schema", request.headers.isEmpty {
+      return """
+        {"classes":[{"class":"Article","replicationConfig":{"factor":\(replicas.count)},
+        "shardingConfig":{"desiredCount":3},\(settings)}]}
+        """
+    }
+    if path.hasPrefix("/v1/objects") {
+      let objects: [String] = (0..<(path.contains("after=1") ? 0 : own.objects)).map {
+        let vector: String = $0 < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1]}"#
+        return #"{"id":"\#(10_000 + $0)","lastUpdateTimeUnix":\#(own.version)\#(vector)}"#
+      }
+      return #"{"objects":[\#(objects.joined(separator: ","))]}"#
+    }
+    guard let query = request.body else { return nil }
+    let indexed: Int = own.objects - own.withoutVector - own.unindexed
+    if query.contains("Get") {
+      return #"{"data":{"Get":{"Article":[\#(indexed > 0 ? "{}" : "")]}}}"#
+    }
+    let stored: Int = own.objects + (query.contains("where") ? own.filteredSurplus : own.surplus)
+    let count: Int = query.contains("nearObject") ? indexed : stored
+    return #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#
+  }
+
+  // MARK: The engine
+
+  func docker(_ call: EngineCall) throws -> String {
+    let words = call.arguments
+    if words.contains("ls") { throw RepairError.unexpected("no such folder") }
+    if words.contains(where: { $0.contains(ShardCopy.listing) }),
+      let number = Int(words[3].suffix(1))
+    {
+      return replicas[number - 1].files.map { "9 ./\($0)/lsm/objects/1.db\n" }.joined()
+    }
+    guard words.contains("config") else { return "" }
+    let services: [String] = (1...replicas.count).map {
+      """
+      "weaviate-\($0)":{"image":"a/weaviate:1","ports":[{"target":8080,"published":"\($0)"}],
+      "environment":{"CLUSTER_HOSTNAME":"node\($0)"}}
+      """
+    }
+    return #"{"services":{\#(services.joined(separator: ","))}}"#
+  }
+
+  func size(of path: String) -> Int? { read(path)?.count }
+  func read(_ path: String) -> String? { files.withLock { $0[path] } }
+  func write(_ text: String, to path: String) { files.withLock { $0[path] = text } }
+  func entries(of folder: String) -> [String] { files.withLock { Array($0.keys) } }
+  var freeKilobytes: Int? { nil }
+  var reachesContainers: Bool { false }
+  func isTaken(_ port: PublishedPort) -> Bool { false }
+  func lostParts(of project: String) -> [String] { [] }
+  func rename(_ path: String, to newPath: String) {}
+  func remove(_ path: String) {}
+  func setEnvironment(_ values: [String: [String: String?]]) {}
+  var now: Double { clock.withLock { $0 } }
+  /// Nothing changes here, so one pause ends every wait.
+  func pause(_ seconds: Double) { clock.withLock { $0 += 1000 } }
+  var isInterrupted: Bool { false }
+  func log(_ line: String) { lines.withLock { $0.append(line) } }
+  var printed: String { lines.withLock { $0.joined(separator: "\n") } }
+}
