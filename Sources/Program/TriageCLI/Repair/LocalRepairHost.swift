@@ -73,7 +73,7 @@ struct LocalRepairHost: RepairHost {
     let program = DockerProgram(environment: commandContext.environment)
     guard Machine.runsContainers, let json = try? program.query(.info) else { return false }
     let info = EngineInfo(json: json)
-    return !info.isDesktop && !info.isRootless
+    return info.virtualMachine == nil && !info.isRootless
   }
 
   func entries(of folder: String) -> [String] {
