@@ -123,7 +123,7 @@ extension OptionSyntax {
   /// The option of every command that checks a running stack.
   static let exec: OptionSyntax = OptionSyntax(
     "--exec",
-    summary: "let checks run cat and df inside containers (for Docker Desktop and remote engines)")
+    summary: "let checks run read-only commands in containers, and ask databases about locks")
   static let ignore: OptionSyntax = OptionSyntax(
     "--ignore", .text("ID[@SERVICE]"), isRepeatable: true,
     summary: "accept a known finding or cause, in all services or in one")

@@ -34,6 +34,7 @@ extension TriageConclusion {
     findings.merge(FindingSet(diagnosis.ownFindings))
     for (index, cause) in diagnosis.causes.enumerated() {
       diagnosis.entries[index].score.facts += stack.places.facts(on: cause)
+      diagnosis.entries[index].score.facts += OperatingCauses(stack: observed).facts(on: cause)
     }
     diagnosis.risks += assessed.ignoredSettings
     let decisive = Self.decisive(assessed, for: diagnosis)
@@ -55,6 +56,7 @@ extension TriageConclusion {
     guard refused.cause == nil else { return sources }
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
+    sources.append(OperatingCauses(stack: stack))
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }
