@@ -215,8 +215,8 @@ let package = Package(
     tests(
       "Engine/FixTests",
       [
-        "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Fixing", "Monitoring",
-        "Redaction", "TriageCLI", "WeaviateTriage",
+        "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings", "Fixing",
+        "Monitoring", "Redaction", "Remedies", "StackModel", "TriageCLI", "WeaviateTriage",
       ]),
     tests("Program/TriageKitTests", ["TriageKit"]),
     tests(

@@ -40,6 +40,11 @@ package struct RepairProgress {
   private static let minHealthySeconds = 6.0
   /// The minimum failing time, since clients fail briefly after their server is recreated.
   private static let minFailingSeconds = 30.0
+  /// For so long after a start, an error may stem from the repair's own restart.
+  private static let settlingSeconds = 15.0
+  private static let restartErrors: [FailureClass?] = [
+    .connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet,
+  ]
 
   /// Begins to judge a repair.
   ///
@@ -64,8 +69,20 @@ package struct RepairProgress {
     let isHealthy =
       showsWork && !isStarting && !hasCrashed
       && [.healthy, .recovered].contains(assessment?.verdict)
+    // An analysis that failed does not end a failure.
+    let wasFailing = assessment == nil && failingSince != nil
+    var assessment = assessment
+    if !hasCrashed, seconds >= startedAfter + Self.minFailingSeconds, let all = assessment?.causes,
+      !all.isEmpty
+    {
+      // Clients that could not reach their server while it restarted are no next fault.
+      let real = all.filter {
+        cause.matches($0) || !Self.restartErrors.contains($0.failureClass) || outlastsRestart($0)
+      }
+      if real.isEmpty { assessment = nil } else { assessment?.causes = real }
+    }
     // A service may crash before the command that started it has ended.
-    let isFailing = hasCrashed || assessment.map(isFailing) ?? false
+    let isFailing = hasCrashed || assessment.map(isFailing) ?? wasFailing
     if isStarting { startedAfter = seconds }
     healthySince = isHealthy ? healthySince ?? seconds : nil
     // Clients fail while their server starts, so that time does not count.
@@ -79,6 +96,24 @@ package struct RepairProgress {
     let end = isStarting ? startTimeout : min(startedAfter + timeout, startTimeout)
     guard seconds >= end, !isHealthy else { return nil }
     return isFailing || failure == .otherFault ? failure : .notShownYet
+  }
+
+  /// As `observe`, for a cluster whose own check has passed: only a fault that goes on counts.
+  package func observe(verified assessment: Assessment?, after seconds: Double) -> Outcome? {
+    if assessment?.isBroken == false { return .repaired }
+    guard seconds >= Self.minFailingSeconds else { return nil }
+    guard let assessment else { return seconds < timeout ? nil : .notShownYet }
+    let lasting = assessment.causes.filter(outlastsRestart)
+    if lasting.contains(where: cause.matches) { return .notRepaired }
+    let isDown = assessment.services.contains {
+      [.startFailed, .crashLoop, .crashed, .notRunning].contains($0.basis)
+    }
+    let isUnexplained = assessment.causes.isEmpty && assessment.verdict == .faulty
+    return isDown || isUnexplained || !lasting.isEmpty ? .otherFault : .repaired
+  }
+
+  private func outlastsRestart(_ cause: CauseScore) -> Bool {
+    cause.last.map { $0.seconds(since: since) > startedAfter + Self.settlingSeconds } ?? true
   }
 
   /// Whether there is evidence of a fault that is newer than the repair.

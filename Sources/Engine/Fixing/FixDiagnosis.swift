@@ -1,5 +1,6 @@
 package import Analysis
 import Basics
+import Collecting
 package import Diagnosis
 package import Docker
 import Findings
@@ -22,11 +23,15 @@ package struct FixDiagnosis {
   var checks: [ContainerCheck] = []
   /// When each service last wrote to its log.
   var lastRecords: [String: Timestamp] = [:]
+  var requests: [RecentRequest] = []
+  /// A note on an earlier repair that has not ended.
+  package var unfinished: String?
 
   /// The causes whose steps come from a `.logtriage` folder.
   package var untrusted: Set<String> = []
   /// The kinds of obstacles that the user has accepted.
   package var accepted: Set<Remedy.Obstacle.Kind> = []
+  package var consent: Consent = .given([])
 
   /// The project's settings files by their paths, from which an edit may copy a hidden value.
   var projectFiles: [String: [UInt8]] = [:]
@@ -91,7 +96,7 @@ package struct FixDiagnosis {
     let hasLogged =
       container.state.started.flatMap { lastRecords[service]?.seconds(since: $0) } ?? -.infinity
       > -2
-    if isFinishedJob(service) { return "\(service) has run to its end, with status 0." }
+    if isFinishedJob(service) { return "\(service) exited with code 0." }
     guard container.state.status == "running" else { return nil }
     if container.state.health?.status == "healthy" { return "\(service) passes its health check." }
     if checks.contains(where: { $0.container == container.name && $0.listeners?.isEmpty == false })
@@ -104,20 +109,13 @@ package struct FixDiagnosis {
   /// The uptime after which a container that has been restarted counts as running.
   private static let steadySeconds = 60
 
-  /// The cause that a remedy repairs.
-  package func cause(ofRemedy index: Int) -> CauseScore? {
-    let id = assessment.remedies[index].cause
-    let earlier = assessment.remedies[..<index].count { $0.cause == id }
-    return assessment.causes.filter { $0.id == id }.dropFirst(earlier).first
-  }
-
   /// The indices of the remedies that repair the first cause of an incident.
   ///
   /// A further cause may be a symptom of the first, so only a fresh diagnosis can tell.
   package var leadingRemedies: [Int] {
     var incidents: Set<String?> = []
     return assessment.remedies.indices.filter {
-      incidents.insert(cause(ofRemedy: $0)?.incident).inserted
+      incidents.insert(assessment.remedies[$0].incident).inserted
     }
   }
 
@@ -131,7 +129,7 @@ package struct FixDiagnosis {
     let kinds = obstacles(toRemedy: index).map(\.kind).distinct()
     if kinds.contains(.site) { return [Remedy.Obstacle.Kind.site.decision + "."] }
     let options = Set(accepted.union(kinds).map(\.option)).subtracting([""]).sorted()
-    let line = (["To go on:", command] + options).joined(separator: " ")
+    let line = (["To continue:", command] + options).joined(separator: " ")
     return kinds.isEmpty ? [] : kinds.map { $0.decision + "." } + [line]
   }
 
@@ -147,6 +145,10 @@ extension FixDiagnosis {
     containers = isRunning ? reading.outcome.containers : []
     checks = reading.outcome.checks
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
+    for log in isRunning ? reading.intake.files(.log) : [] {
+      let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []
+      requests += RecentRequest.all(in: bytes, at: log.path, of: containers)
+    }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)
     // The script is run on this machine, so the path of its folder has to stay whole.
@@ -168,7 +170,14 @@ extension BundleReading {
   package func reviewed(_ environment: [String: String]) -> BundleReading {
     var reading = self
     reading.reviewRemedies(environment, isStrict: false)
+    if let note = unfinishedRepair(environment) { reading.outcome.report.notes.insert(note, at: 0) }
     return reading
+  }
+
+  /// A note on a repair of this project that was killed, or whose rollback failed.
+  package func unfinishedRepair(_ environment: [String: String]) -> String? {
+    let folder = ProjectLabels(outcome.containers).folder
+    return folder.isEmpty ? nil : FixJournal(environment).unfinishedNote(in: folder)
   }
 
   /// Adds to the remedies of a running stack the obstacles that its engine and compose show.
@@ -198,7 +207,7 @@ extension Remedy.Obstacle.Kind {
   /// What the user has to decide.
   package var decision: String {
     switch self {
-    case .otherChanges: "Take those changes back, or decide to deploy them too"
+    case .otherChanges: "Revert those changes, or decide to deploy them too"
     case .olderImage: "Keep the newer image, or back up its data"
     case .unsavedData: "Move that data to a volume, or decide that the service can do without it"
     case .unsetVariable: "Set that variable as it was at the start"

@@ -25,6 +25,10 @@ package struct FixScript {
   }
 
   package var text: String {
+    Self.joined(diagnosis.unfinished.map { Self.comment("UNFINISHED: \($0)") } ?? []) + script
+  }
+
+  private var script: String {
     let assessment = diagnosis.shown
     guard !assessment.remedies.isEmpty else {
       return Self.joined(
@@ -39,7 +43,13 @@ package struct FixScript {
         folder.map { "cd \($0) || exit" } ?? "# Run this in the folder of the compose file.",
         "set -e   # each step relies on the one before it",
       ])
-      parts.append(lines(ofRemedy: chosen, isRun: true) + check(ofRemedy: chosen))
+      let remedy = diagnosis.assessment.remedies[chosen]
+      let warning = remedy.isFinal ? nil : remedy.effect.warning.map { Self.comment($0) }
+      // Unlike `patch`, `logtriage edit` leaves a record for `--undo`.
+      let isRecorded = !diagnosis.containers.isEmpty && !remedy.steps.contains(where: \.isResumable)
+      parts.append(
+        (warning ?? []) + lines(ofRemedy: chosen, isRun: true, isRecorded: isRecorded)
+          + check(ofRemedy: chosen))
     }
     for index in assessment.remedies.indices where index != chosen {
       let isLater = chosen != nil || !diagnosis.leadingRemedies.contains(index)
@@ -94,6 +104,7 @@ package struct FixScript {
     }
     let wayOn = diagnosis.wayOn(toRemedy: index, by: fixCommand)
     guard wayOn.isEmpty else { return (["Not run."] + wayOn).joined(separator: " ") }
+    if let refusal = lackingConsent(to: diagnosis.assessment.remedies[index]) { return refusal }
     let edit = editCommand(ofRemedy: index)
     guard edit.isExact else {
       return "Not run: the edit needs a secret that no file has in that form. In the project's "
@@ -104,6 +115,15 @@ package struct FixScript {
     }
     return isWhole
       ? nil : "Not run: a step has no command. Follow all steps by hand, in this order."
+  }
+
+  /// Why the effect of a remedy keeps it out of the script; cluster commands carry their own `--yes`.
+  private func lackingConsent(to remedy: Remedy) -> String? {
+    guard !remedy.isFinal, !diagnosis.permits(remedy) else { return nil }
+    let option = diagnosis.disturbed(by: remedy).isEmpty ? remedy.effect.kind.option : "--apply"
+    let accepted = Set(diagnosis.accepted.map(\.option)).sorted()
+    let next = option.isEmpty ? [] : ["To continue:", fixCommand] + accepted + [option]
+    return (["Not run."] + diagnosis.warnings(about: remedy) + next).joined(separator: " ")
   }
 
   /// A remedy without its secrets, whose steps keep their edits even if the diff is left out.
@@ -129,12 +149,16 @@ package struct FixScript {
     return ["# Check the result", words.joined(separator: " ")]
   }
 
-  private func lines(ofRemedy index: Int, isRun: Bool) -> [String] {
+  private func lines(ofRemedy index: Int, isRun: Bool, isRecorded: Bool = false) -> [String] {
     let remedy = shownRemedy(index)
-    let title = diagnosis.shown.causes.first { $0.id == remedy.cause }?.title ?? remedy.title
+    let title = diagnosis.shown.cause(of: remedy)?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }
     var edits = editCommand(ofRemedy: index).lines
+    if isRecorded, case let list = editList(of: diagnosis.assessment.remedies[index]), list.isExact
+    {
+      edits = list.lines
+    }
     if !isRun { edits = edits.map { "#    \($0)" } }
     // Where no step names the diff, all steps rely on it.
     if !remedy.steps.contains(where: \.appliesEdits) { lines += edits }
@@ -168,6 +192,10 @@ package struct FixScript {
         remedy.steps.contains(where: \.isResumable) ? Self.patchOnce : "patch -p1 --forward"
       return (["\(start) <<'DIFF'"] + Self.split(patch) + ["DIFF"], true)
     }
+    return editList(of: remedy)
+  }
+
+  private func editList(of remedy: Remedy) -> (lines: [String], isExact: Bool) {
     guard !remedy.files.isEmpty else { return ([], true) }
     let writer = EditListWriter(
       remedy.files, project: diagnosis.projectFiles,

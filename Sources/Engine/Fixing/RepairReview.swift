@@ -79,7 +79,7 @@ package struct RepairReview {
     else { return open }
     guard let files = service.unsavedFiles else {
       let warning =
-        "Docker did not say whether \(name) holds files on no volume, which a new container would lose."
+        "Could not check \(name) for files outside volumes, which a new container would lose."
       return open + [Remedy.Obstacle(.unsavedData, service: name, warning, isDestructive: true)]
     }
     if !remedy.obstacles.contains(where: { $0.service == name && $0.kind == .unsavedData }) {
@@ -89,7 +89,8 @@ package struct RepairReview {
     if !copies.isEmpty,
       let index = remedy.steps.firstIndex(where: { $0.operations.contains(operation) })
     {
-      let step = Remedy.Step("Save the files of \(name) that are on no volume", operations: copies)
+      let step = Remedy.Step(
+        "Save the files that \(name) keeps outside volumes", operations: copies)
       remedy.steps.insert(step, at: index)
     }
     return open

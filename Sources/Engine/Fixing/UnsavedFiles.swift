@@ -60,7 +60,7 @@ struct UnsavedFiles {
     guard !data.isEmpty else { return nil }
     return Remedy.Obstacle(
       .unsavedData, service: container.service,
-      "\(container.name) holds files on no volume, which a new container would not have: "
+      "\(container.name) has files outside volumes, which a new container would lose: "
         + data.joined(separator: ", ") + ".")
   }
 

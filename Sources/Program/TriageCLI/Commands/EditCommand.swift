@@ -16,8 +16,9 @@ enum EditCommand: Command {
     "edit", summary: "make the edits that a script of logtriage fix lists",
     operands: .none, options: [],
     discussion: [
-      "The script of logtriage fix calls it where a line holds a secret, or a file has Windows line "
-        + "ends. It reads the edits from standard input: @ FILE:LINE, and below it lines marked as in "
+      "The script of logtriage fix calls it for a running stack, where a line holds a secret, or "
+        + "where a file has Windows line ends."
+        + " It reads the edits from standard input: @ FILE:LINE, and below it lines marked as in "
         + "a diff. {{*}} matches any text; {{1}} matches it too, and writes it into a new line. "
         + "@ FILE:LF gives a file Unix line ends.",
       "It changes all files or none, and only below the current folder. They keep their line ends, "
@@ -51,11 +52,10 @@ enum EditCommand: Command {
     let after = try list.applied(to: before)
     let files = list.paths.filter { before[$0] != after[$0] }.map {
       FixJournal.Entry.File(
-        path: "\(folder)/\($0)", before: Data(before[$0] ?? []), after: Data(after[$0] ?? []))
+        path: "\(folder)/\($0)", before: before[$0] ?? [], after: after[$0] ?? [])
     }
     guard !files.isEmpty else { return ("the edits are there already\n", "", 0) }
-    _ = try FixJournal(commandContext.environment).write(
-      .init(project: folder, folder: folder, files: files, commands: []))
+    try FixJournal(commandContext.environment).edit(files, in: folder)
     return ("edited \(files.count.counting("file"))\n", "", 0)
   }
 }

@@ -1,6 +1,8 @@
 import Diagnosis
 import Collecting
 import Fixing
+import Redaction
+import ReportModel
 
 /// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
 struct FixCommand: Command {
@@ -13,14 +15,18 @@ struct FixCommand: Command {
       OptionSyntax(
         "--apply", summary: "edit the files, recreate or restart what must be, and check the result"
       ),
-      OptionSyntax("--yes", summary: "apply without asking"),
-      FixSession.clusterOption,
+      OptionSyntax("--yes", summary: "correct mistakes without asking"),
+      OptionSyntax(
+        "--revert", summary: "with --yes, or for the script: also revert changes of your own"),
+      OptionSyntax(
+        "--repair-cluster",
+        summary: "with --yes: agree to stop a Weaviate cluster and move its data"),
       OptionSyntax(
         "--with-other-changes",
         summary: "go on although a new container gets other edits or another image too"),
       OptionSyntax(
         "--discard-unsaved", summary: "go on although the service loses data outside of volumes"),
-      OptionSyntax("--undo", summary: "restore the files that the last --apply edited"),
+      OptionSyntax("--undo", summary: "restore the files that the last repair edited"),
       OptionSyntax(
         "--timeout", .seconds(1...3600),
         summary:
@@ -34,8 +40,10 @@ struct FixCommand: Command {
         + "--apply nothing is changed.",
       "--apply needs a running compose project whose files are on this machine. It applies only "
         + "confirmed and likely causes, one at a time. It stops where a new container would also get "
-        + "other changes, or would lose data, and says how to go on. If a service that ran cannot "
-        + "start after the repair, it goes back.",
+        + "other changes, or would lose data, and says how to continue. It rolls back an edit "
+        + "that has not helped, and also after Ctrl-C, SIGTERM or a closed terminal.",
+      "--yes only corrects a proven mismatch, a misspelling or broken syntax. To remove or restore "
+        + "a setting, answer the question or add --revert.",
     ],
     examples: [
       "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",
@@ -59,8 +67,10 @@ struct FixCommand: Command {
       do {
         let project = ProjectChoice(from: ".", options: .init(words), terminal.environment)
         let lines = try FixJournal(terminal.environment)
-          .undo(words.operands.first ?? words["--project-name"] ?? project?.folder ?? ".")
-        return (lines.map { $0 + "\n" }.joined(), "", 0)
+          .undo(words.operands.first ?? words["--project-name"] ?? project?.folder ?? ".") {
+            words.has("--yes") || !commandContext.canAsk || FixSession.confirms("Undo \($0)?")
+          }
+        return (SanitizedText.lines(lines.map { $0 + "\n" }.joined()), "", 0)
       } catch {
         return ExitStatus.found.error(error.reason)
       }
@@ -78,17 +88,19 @@ struct FixCommand: Command {
         (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
       )
     }
-    var session = FixSession(
-      source: source, commandContext: commandContext, needsConfirmation: !words.has("--yes"),
-      timeout: words["--timeout"].flatMap(Double.init))
-    let hasConsent = words.has(FixSession.clusterOption.name)
-    return try session.repairCluster(diagnosis, hasConsent: hasConsent) ?? session.apply(diagnosis)
+    let session = FixSession(source, commandContext)
+    return session.conclude(
+      try session.apply(diagnosis, timeout: words["--timeout"].flatMap(Double.init)))
   }
 }
 
 extension FixFailure {
+  var status: ExitStatus { kind.status }
+}
+
+extension FixFailure.Kind {
   var status: ExitStatus {
-    switch kind {
+    switch self {
     case .unavailable: .incomplete
     case .usage: .usage
     case .notApplied: .found

@@ -24,6 +24,7 @@ struct FixSource {
   private let redacts: Bool
   private let allowsExec: Bool
   let accepted: Set<Remedy.Obstacle.Kind>
+  let consent: Consent
   /// The command that diagnoses the same input again.
   let commandLine: String
   /// Whether an env file that a bundle lacks may be read from beside it.
@@ -37,6 +38,9 @@ struct FixSource {
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
     accepted = Set([.otherChanges, .olderImage, .unsavedData].filter { words.has($0.option) })
+    consent =
+      words.has("--apply") && !words.has("--yes")
+      ? .asked : .given(Set([.reverts, .movesData].filter { words.has($0.option) }))
     let options = ProjectChoice.Options(words)
     commandLine =
       FixInvocation(operands: words.operands, patterns: words.all("--patterns"), options)?
@@ -70,7 +74,7 @@ struct FixSource {
     case .running(var stack, _):
       stack.allowsExec = allowsExec
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
-      let collected: CollectedStack
+      var collected: CollectedStack
       do {
         defer { terminal.showProgress("") }
         collected = try stack.collect(progress: terminal.showProgress)
@@ -78,6 +82,8 @@ struct FixSource {
         guard let fallback else { throw FixFailure(reason: error.reason) }
         return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)
       }
+      // A restart silences many faults, so what a repair sees while it waits is no good state.
+      if !isReviewed { collected.remember = { _ in [] } }
       let diagnosis = try diagnose([.collected(collected)], isRunning: true, isReviewed: isReviewed)
       // Without the engine's description of the containers, no repair can be planned.
       guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {
@@ -97,7 +103,8 @@ struct FixSource {
       if isReviewed { reading.reviewRemedies(terminal.environment, isStrict: true) }
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
-      diagnosis.accepted = accepted
+      (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
+      if isReviewed { diagnosis.unfinished = reading.unfinishedRepair(terminal.environment) }
       return diagnosis
     } catch {
       let reason = error.messages.joined(separator: "; ")

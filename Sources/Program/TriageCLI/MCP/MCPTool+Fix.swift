@@ -22,7 +22,8 @@ extension MCPTool {
     let target = try ToolTarget(call["target"], call)
     let source = try call.fixSource(target)
     let diagnosis = try source.diagnose(isReviewed: true)
-    let index = diagnosis.containers.isEmpty ? nil : FixSession.next(in: diagnosis, after: [])
+    let index = diagnosis.containers.isEmpty ? nil : diagnosis.nextRemedy()
+    let remedy = index.map { diagnosis.assessment.remedies[$0] }
     let script = FixScript(diagnosis, fixCommand: source.commandLine)
     // `fix` numbers its placeholders by itself.
     let text = Placeholder.masking(index.map(script.plan) ?? script.text).text
@@ -37,8 +38,14 @@ extension MCPTool {
         "This is only an outline, since the plan is too long. Run no step from it: the command "
           + "logtriage fix prints the whole script."
       ]
-    } else if let index, call.options.has("--allow-fix") {
-      let plan = ShownPlan(target: target.operand, diagnosis.assessment.remedies[index])
+    } else if let remedy, !diagnosis.permits(remedy) {
+      answer.notes =
+        diagnosis.warnings(about: remedy) + [
+          "Only the user can decide that; do not make the change yourself. The user can run: "
+            + "logtriage fix --apply"
+        ]
+    } else if let remedy, call.options.has("--allow-fix") {
+      let plan = ShownPlan(target: target.operand, remedy)
       answer.notes = ["apply_fix carries out exactly this, with plan: \(try plan.save(for: call))"]
     } else if index != nil {
       answer.notes = ["This server changes nothing. The user can run: logtriage fix --apply"]
@@ -56,33 +63,34 @@ extension MCPTool {
     name: "apply_fix",
     description: "Carries out the plan that plan_fix showed: edits files, recreates or restarts "
       + "containers, and waits up to five minutes for the result. It refuses if the plan has "
-      + "changed since, or if data would be lost. Show the plan to the user first.",
+      + "changed since, if data would be lost, or if it is more than the correction of a mistake. "
+      + "An edit that does not help is rolled back. Show the plan to the user first.",
     parameters: [Parameter(name: "plan", isRequired: true, description: "The id from plan_fix.")],
     isReadOnly: false
   ) { call in
     let plan = try ShownPlan.take(call["plan"] ?? "", for: call)
     let source = try call.fixSource(try ToolTarget(plan.target, call))
-    var (questions, isAgreed) = (0, false)
-    var session = FixSession(
-      source: source, commandContext: call.commandContext, needsConfirmation: true, timeout: nil)
+    let session = FixSession(source, call.commandContext)
     session.agreement = { remedy in
-      questions += 1
-      let isCancelled = FileSystem.kind(of: "\(call.folder)/\(ToolProcess.cancelledFile)") != nil
-      guard questions == 1, !isCancelled else { return false }
-      isAgreed = plan == ShownPlan(target: plan.target, remedy)
-      return isAgreed
+      FileSystem.kind(of: "\(call.folder)/\(ToolProcess.cancelledFile)") == nil
+        && plan == ShownPlan(target: plan.target, remedy)
     }
-    let outcome = session.apply(try source.diagnose(isReviewed: true))
+    let result = try session.apply(try source.diagnose(isReviewed: true), timeout: nil)
+    let outcome = session.conclude(result)
     var answer = ToolAnswer(sections: [
       .init(
         text: Placeholder.masking(outcome.output + outcome.errors).text, keeps: .last,
         more: "plan_fix showed them")
     ])
-    answer.isError = outcome.status != 0 && questions < 2
-    if questions > 1 {
+    answer.isError = outcome.status != 0
+    switch result.outcome {
+    case .notApplied where result.hasProgress, .nextFault:
+      answer.isError = false
       answer.notes = ["The plan was carried out. Call plan_fix for the next fault."]
-    } else if !isAgreed {
+    case .notApplied, .noRemedy:
       answer.notes = ["The plan no longer fits the stack, so nothing was changed. Call plan_fix."]
+    case .notRepaired: answer.notes = ["The plan has not ended the fault; do not apply it again."]
+    default: break
     }
     return answer
   }

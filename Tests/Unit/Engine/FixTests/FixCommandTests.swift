@@ -55,36 +55,6 @@ import Testing
     #expect(script.text.contains("nothing to repair") != hasRisk)
   }
 
-  @Test(arguments: [("new", "old", true), ("newer", "newer", false)])
-  func undoRestoresOnlyAFileThatIsAsTheFixLeftIt(now: String, then: String, isUndone: Bool) throws {
-    let folder = try TemporaryFolder()
-    try folder.write("a.conf", "old")
-    let file = folder.url.appending(path: "a.conf")
-    let journal = FixJournal(["XDG_STATE_HOME": folder.url.path()])
-    let edit = FixJournal.Entry.File(
-      path: file.path(), before: Data("old".utf8), after: Data("new".utf8))
-    _ = try journal.write(.init(project: "shop", folder: "/shop", files: [edit], commands: []))
-    try folder.write("a.conf", now)
-    #expect(((try? journal.undo("shop")) != nil) == isUndone)
-    #expect(try String(contentsOf: file, encoding: .utf8) == then)
-  }
-
-  @Test func undoRestoresAllRepairsOfOneCommand() throws {
-    let folder = try TemporaryFolder()
-    try folder.write("a.conf", "0")
-    let file = folder.url.appending(path: "a.conf")
-    let journal = FixJournal(["XDG_STATE_HOME": folder.url.path()])
-    for (number, session) in ["earlier", "last", "last"].enumerated() {
-      let edit = FixJournal.Entry.File(
-        path: file.path(), before: Data("\(number)".utf8), after: Data("\(number + 1)".utf8))
-      var entry = FixJournal.Entry(project: "shop", folder: "/shop", files: [edit], commands: [])
-      entry.session = session
-      _ = try journal.write(entry)
-    }
-    _ = try journal.undo("shop")
-    #expect(try String(contentsOf: file, encoding: .utf8) == "1")
-  }
-
   @Test(arguments: [
     (#""listeners": [],"#, ["api"]), (#""listeners": [{"scope": "all", "port": 80}],"#, []),
     ("", []),

@@ -15,7 +15,9 @@ import Testing
   }
 
   /// The lines that run, without those that every script has.
-  private static func commands(_ remedies: Remedy..., accepted: Set<Remedy.Obstacle.Kind> = [])
+  private static func commands(
+    _ remedies: Remedy..., accepted: Set<Remedy.Obstacle.Kind> = [], consent: Consent = .given([])
+  )
     -> [Substring]
   {
     let causes = remedies.map {
@@ -25,7 +27,8 @@ import Testing
     }
     let assessment = Assessment(verdict: .faulty, summary: "", causes: causes, remedies: remedies)
     let diagnosis = FixDiagnosis(
-      assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted)
+      assessment: assessment, shown: assessment, redactor: Redactor(), accepted: accepted,
+      consent: consent)
     return FixScript(diagnosis).text.split(separator: "\n").filter { line in
       !["#", "set -e", "{", "}", "echo ", "--- ", "+++ ", "@@ "].contains(where: line.hasPrefix)
     }
@@ -36,6 +39,16 @@ import Testing
       Self.commands(Self.remedy("a/b", "save")) == [
         "save", "patch -p1 --forward <<'DIFF'", "+new", "DIFF", "logtriage --wait",
       ])
+  }
+
+  @Test(arguments: [
+    (RemedyEffect.Kind.corrects, false, true), (.reverts, false, false), (.reverts, true, true),
+    (.irreversible, true, false),
+  ])
+  func theScriptNeedsTheConsentOfItsEffect(kind: RemedyEffect.Kind, mayRevert: Bool, runs: Bool) {
+    var remedy = Self.remedy("a/b", "save")
+    remedy.effect.kind = kind
+    #expect(Self.commands(remedy, consent: .given(mayRevert ? [.reverts] : [])).isEmpty != runs)
   }
 
   @Test func noEditRunsBesideAStepWithoutACommand() {

@@ -1,0 +1,84 @@
+import Basics
+package import Diagnosis
+import StackModel
+
+/// The effects that the user has agreed to, or can be asked about.
+package enum Consent: Equatable, Sendable {
+  /// A person answers a question that names the effect.
+  case asked
+  /// Corrections, and these further effects, are agreed to in advance.
+  case given(Set<RemedyEffect.Kind>)
+
+  func covers(_ kind: RemedyEffect.Kind) -> Bool {
+    guard case .given(let kinds) = self else { return kind != .irreversible }
+    return kind == .corrects || kinds.contains(kind)
+  }
+}
+
+extension RemedyEffect.Kind {
+  /// The option of `fix` that agrees to it; empty if there is none.
+  package var option: String {
+    switch self {
+    case .reverts: "--revert"
+    case .movesData: "--repair-cluster"
+    case .corrects, .irreversible: ""
+    }
+  }
+}
+
+extension RemedyEffect {
+  /// What the user agrees to beyond a correction.
+  var warning: String? {
+    switch kind {
+    case .corrects: nil
+    case .reverts:
+      "This \(summary ?? "removes or restores a setting"). You may have meant that change."
+    case .movesData:
+      "This repair may stop the cluster and its clients, and move data. fix --undo cannot revert it."
+    case .irreversible: "No rollback can undo this repair, so it is only shown."
+    }
+  }
+}
+
+extension FixDiagnosis {
+  /// The services that serve, and that a remedy would interrupt for a mere suspicion.
+  func disturbed(by remedy: Remedy) -> [String] {
+    guard !remedy.effect.isNamedByError else { return [] }
+    return remedy.operations.filter(\.endsProcess).map(\.service.service).distinct().filter(serves)
+  }
+
+  /// The sentences that say what consent a remedy needs.
+  package func warnings(about remedy: Remedy) -> [String] {
+    [remedy.effect.warning].compactMap { $0 }
+      + disturbed(by: remedy).map {
+        "It interrupts \($0), which still serves, for a change that is only suspected."
+      }
+  }
+
+  /// Whether the consent covers a remedy; only a person can agree to disturb a service.
+  package func permits(_ remedy: Remedy) -> Bool {
+    consent.covers(remedy.effect.kind) && (consent == .asked || disturbed(by: remedy).isEmpty)
+  }
+
+  /// The `fix --apply` command with all options that a remedy needs.
+  package func command(applying remedy: Remedy, by fix: String) -> String {
+    let obstacles = Set(accepted.union(remedy.obstacles.map(\.kind)).map(\.option)).sorted()
+    let isAsked = consent == .asked || !disturbed(by: remedy).isEmpty
+    let words =
+      [fix, "--apply"] + obstacles + (isAsked ? [] : ["--yes", remedy.effect.kind.option])
+    return words.filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  /// The remedy that `fix --apply` takes next; without a permitted one, the one that it refuses.
+  package func nextRemedy(where isNew: (Remedy) -> Bool = { _ in true }) -> Int? {
+    let all = assessment.remedies
+    let open = leadingRemedies.filter { index in
+      let isOfCluster = all[index].isClusterRepair && !untrusted.contains(all[index].cause)
+      return (isOfCluster || canApply(remedy: index)) && isNew(all[index])
+    }
+    // The other incidents may follow from a broken cluster, or else from a change.
+    if let first = open.first, all[first].effect.kind == .movesData { return first }
+    let ordered = open.filter { !all[$0].trials.isEmpty } + open
+    return ordered.first { all[$0].attempts.contains(where: permits) } ?? ordered.first
+  }
+}

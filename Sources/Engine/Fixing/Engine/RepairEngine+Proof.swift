@@ -1,0 +1,114 @@
+import Diagnosis
+import Findings
+import Remedies
+import StackModel
+
+/// The part of a repair that waits for its result.
+extension RepairEngine {
+  private typealias Observation = (outcome: RepairProgress.Outcome, sentences: [String])
+
+  /// The longest time without a line of progress.
+  private static let silentSeconds = 10.0
+
+  /// Decides whether a complete attempt has helped; nil after a signal.
+  func judge(_ remedy: Remedy, check: OperationResult?) -> Verdict? {
+    if case .verifiedWithLoss(let line) = check {
+      return (RepairResult(.partlyRepaired, [line]), nil)
+    }
+    if remedy.isFinal { return judgeCluster(remedy, check: check).map { ($0, nil) } }
+    guard let (outcome, sentences) = observe(remedy) else { return nil }
+    // Only a proven state may be remembered as good.
+    let fresh = try? site.diagnose(isTrial: outcome == .notShownYet)
+    if outcome == .repaired { return (RepairResult(.repaired, sentences), nil) }
+    guard !site.isInterrupted else { return nil }
+    guard let fresh else { return (RepairResult(.notRepaired, sentences), nil) }
+    let root = remedy.incident ?? ""
+    if outcome == .notShownYet {
+      // A program may log its error once, before the command that started it has ended.
+      let fails =
+        !remedy.effect.isNamedByError && remedy.started.contains(root)
+        && fresh.status(of: root)?.state == .failing
+      return (RepairResult(fails ? .notRepaired : .notShown, sentences), nil)
+    }
+    let stopped = stopped(by: remedy, in: fresh)
+    guard stopped.isEmpty else {
+      let harm = "\(stopped.joined(separator: ", ")) ran before the repair, and did not after it."
+      return (RepairResult(.notRepaired, sentences + [harm]), nil)
+    }
+    if fresh.hasEnded(incidentOf: root, in: diagnosis) {
+      keep()
+      return (RepairResult(.nextFault, ["\(root) works again."] + sentences), fresh)
+    }
+    // A wrong edit changes the error too, so the attempt stays open until the next one has helped.
+    let next = nextRemedy(in: fresh).map { fresh.assessment.remedies[$0] }
+    let continues =
+      remedy.effect.kind == .corrects && next != nil
+      && (outcome == .otherFault || next?.cause == remedy.cause && next?.effect.kind == .corrects)
+    return (RepairResult(continues ? .nextFault : .notRepaired, sentences), fresh)
+  }
+
+  /// The services that ran before a remedy started them anew, and do not now.
+  func stopped(by remedy: Remedy, in fresh: FixDiagnosis) -> [String] {
+    diagnosis.running.intersection(remedy.started).subtracting(fresh.running)
+      .subtracting(fresh.jobs).sorted()
+  }
+
+  /// A cluster is repaired if its own check has passed, and a diagnosis no longer finds the cause.
+  private func judgeCluster(_ remedy: Remedy, check: OperationResult?) -> RepairResult? {
+    guard case .verified(let line) = check else {
+      return RepairResult(
+        .notShown, ["The steps are done, but none has checked the cluster and its data."])
+    }
+    guard let (outcome, sentences) = observe(remedy) else { return nil }
+    if outcome == .notRepaired { return RepairResult(.notRepaired, sentences) }
+    if outcome == .notShownYet { return RepairResult(.notShown, sentences) }
+    var end = RepairResult(.repaired, [line])
+    end.otherFault = outcome == .otherFault ? sentences.first : nil
+    return end
+  }
+
+  /// Analyses the stack until the result is known; nil after a signal.
+  private func observe(_ remedy: Remedy) -> Observation? {
+    let (start, since) = (site.seconds, site.engineTime)
+    var progress = RepairProgress(
+      of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
+    let proof = RepairProof(of: remedy, before: diagnosis)
+    var lastLine = 0.0
+    user.show("waiting for the result")
+    while !site.isInterrupted {
+      site.pause()
+      let seconds = site.seconds - start
+      let now = try? site.diagnose(isTrial: true)
+      guard !site.isInterrupted else { break }
+      var summary = now?.headline ?? "The engine does not answer."
+      let outcome: RepairProgress.Outcome?
+      if remedy.isFinal {
+        outcome = progress.observe(verified: now?.assessment, after: seconds)
+      } else {
+        // A server that is still starting logs no error, and has not shown that it works.
+        let starting = now?.starting.intersection(remedy.started).min()
+        let gap = now.flatMap(proof.gap)
+        if let gap, now?.isBroken == false { summary = gap }
+        if let starting { summary = "\(starting) is still starting." }
+        outcome = progress.observe(
+          now?.assessment, isStarting: starting != nil,
+          hasCrashed: now?.crashed.isDisjoint(with: remedy.started) == false,
+          showsWork: gap == nil, after: seconds)
+      }
+      if outcome == .repaired, let now { return (.repaired, proof.sentences(in: now)) }
+      if let outcome { return (outcome, [summary]) }
+      if seconds - lastLine >= Self.silentSeconds {
+        user.show("  after \(Int(seconds)) s:", summary)
+        lastLine = seconds
+      }
+    }
+    return nil
+  }
+}
+
+extension Remedy {
+  var repairedCause: RepairedCause {
+    RepairedCause(
+      id: cause, incident: incident, repairedServices: operations.map(\.service.service))
+  }
+}

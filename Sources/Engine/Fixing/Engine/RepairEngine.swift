@@ -1,0 +1,227 @@
+import Basics
+import Diagnosis
+import Redaction
+import Remedies
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The one loop of `fix --apply`: plan, ask, review, record, write, run, prove, keep or roll back.
+///
+/// An ordinary repair is one attempt, a revert several, and a cluster's one without a rollback.
+package final class RepairEngine {
+  /// An attempt that was begun, and is neither kept nor rolled back yet.
+  struct Attempt {
+    let remedy: Remedy
+    let record: FixJournal.Record
+    /// Whether a container may have changed.
+    var hasRun: Bool = false
+    /// Whether all operations have succeeded.
+    var isComplete: Bool = false
+  }
+
+  let site: any RepairSite
+  let user: any RepairUser
+  let journal: FixJournal
+  /// Seconds to wait for a result; nil waits longer while a service is starting.
+  let timeout: Double?
+  /// The `fix` command that diagnoses the same input.
+  let command: String
+  /// The diagnosis whose remedy is being applied.
+  private(set) var diagnosis: FixDiagnosis
+  private(set) var session: String = UUID().uuidString
+  /// The newest is last.
+  var open: [Attempt] = []
+  /// What was done so far; the outcome is set at the end.
+  var result: RepairResult = RepairResult(.notApplied)
+  private var tried: [Remedy] = []
+
+  private static let maxRepairs = 8
+
+  package init(
+    _ diagnosis: FixDiagnosis, site: any RepairSite, user: any RepairUser, journal: FixJournal,
+    timeout: Double?, command: String
+  ) {
+    (self.diagnosis, self.site, self.user, self.journal) = (diagnosis, site, user, journal)
+    (self.timeout, self.command) = (timeout, command)
+  }
+
+  /// Repairs one fault after the other.
+  package func run() -> RepairResult {
+    var lock: AnyObject?
+    defer { withExtendedLifetime(lock) {} }
+    var end: RepairResult
+    do {
+      lock = try journal.lock(site.folder)
+      let unfinished = journal.records(of: site.folder, suffix: FixJournal.openSuffix)
+      if let record = unfinished.first(where: \.canUndo) {
+        user.show("UNFINISHED", record.unfinishedNote)
+        // This run builds on that edit, so one `--undo` has to restore both.
+        session = record.entry.session ?? session
+      }
+      end = try repairAll()
+      if [.repaired, .noRemedy(isBroken: false)].contains(end.outcome) {
+        for record in unfinished { journal.finish(record) }
+      }
+    } catch {
+      // A signal also ends the engine's commands, whose failure then says nothing.
+      end =
+        site.isInterrupted
+        ? RepairResult(.interrupted) : RepairResult(.failed(error.kind), [error.reason])
+    }
+    switch end.outcome {
+    case .notRepaired: while !open.isEmpty { abandon(keepsProven: true) }
+    case .interrupted, .failed: while !open.isEmpty { abandon(keepsProven: false) }
+    default: keep()
+    }
+    (result.outcome, result.sentences) = (end.outcome, end.sentences.map(redacted))
+    (result.otherFault, result.continuation) = (end.otherFault, end.continuation)
+    result.undoCommand =
+      journal.records(of: site.folder).first { $0.entry.session == session && $0.canUndo }?
+      .undoCommand
+    if result.undoCommand != nil { result.isRolledBack = false }
+    return result
+  }
+
+  private func repairAll() throws(FixFailure) -> RepairResult {
+    guard var index = diagnosis.nextRemedy() else { return refusal() }
+    while true {
+      user.show(FixScript(diagnosis).plan(ofRemedy: index))
+      let remedy = diagnosis.assessment.remedies[index]
+      let (end, fresh) = try repair(remedy)
+      guard end.outcome == .nextFault, let fresh, let next = nextRemedy(in: fresh) else {
+        return end
+      }
+      user.show("")
+      user.show("NEXT FAULT", "\(remedy.cause) is gone, and the stack has another fault.")
+      (diagnosis, index, result.hasProgress) = (fresh, next, true)
+    }
+  }
+
+  /// Makes the attempts of one remedy until one helps.
+  private func repair(_ remedy: Remedy) throws(FixFailure) -> Verdict {
+    var end = RepairResult(.notApplied)
+    var restarted = diagnosis.jobs.union(diagnosis.beyondRestart)
+    var withheld: Remedy?
+    for (number, planned) in remedy.attempts.enumerated() {
+      guard !site.isInterrupted else { return (RepairResult(.interrupted), nil) }
+      // The first refusal says how to continue; more of them would hide it.
+      guard withheld == nil || diagnosis.permits(planned) else { continue }
+      introduce(planned, number: number, of: remedy.attempts.count)
+      _ = try files(of: planned)
+      guard diagnosis.permits(planned), isClear(planned) else {
+        withheld = withheld ?? planned
+        continue
+      }
+      guard try user.agrees(to: planned, in: site.name) else { break }
+      // The question may have waited long, and an earlier trial may have replaced containers.
+      let trial = try site.review(planned)
+      guard isClear(trial) else {
+        withheld = withheld ?? trial
+        continue
+      }
+      site.holdSignals()
+      if !trial.effect.isNamedByError, let restart = trial.restart(without: restarted) {
+        restarted.formUnion(restart.started)
+        if let healed = try healing(by: restart) { return (healed, nil) }
+      }
+      tried.append(trial)
+      let verdict = try attempt(trial)
+      end = verdict.end
+      guard end.outcome == .notRepaired, number + 1 < remedy.attempts.count else {
+        guard end.outcome == .notRepaired, withheld != nil else { return verdict }
+        break
+      }
+      user.show("Still failing.", redacted(end.sentences.joined(separator: " ")))
+      abandon(keepsProven: false)
+      guard result.leftovers.isEmpty else { break }
+    }
+    end.continuation = withheld.map { diagnosis.command(applying: $0, by: command) }
+    return (end, nil)
+  }
+
+  /// Restarts with the user's text, since a revert would get the credit for its own restart.
+  private func healing(by restart: Remedy) throws(FixFailure) -> RepairResult? {
+    user.show("The error does not name the change, so a restart with your text comes first.")
+    var end = try attempt(restart).end
+    // Beside another fault, an attempt is kept if it has ended its own incident.
+    let isKept = open.isEmpty
+    abandon(keepsProven: false)
+    guard end.outcome == .repaired || isKept else {
+      if end.outcome == .interrupted { return end }
+      user.show("Nothing shows that the restart has helped.")
+      return nil
+    }
+    end.sentences.insert("A restart has ended the fault; your change stays.", at: 0)
+    return end
+  }
+
+  /// The next remedy that neither repeats an attempt of this run nor reverts its edit.
+  func nextRemedy(in fresh: FixDiagnosis) -> Int? {
+    guard tried.count < Self.maxRepairs else { return nil }
+    return fresh.nextRemedy { next in
+      !tried.contains { earlier in
+        let isElsewhere =
+          !next.edits.isEmpty
+          && !next.edits.contains { edit in
+            earlier.edits.contains { $0.file == edit.file && $0.line == edit.line }
+          }
+        let isSameCause = fresh.assessment.cause(of: next).map(earlier.repairedCause.matches)
+        return isSameCause != false && !isElsewhere
+          || next.files.contains { earlier.files.map(\.before).contains($0.after) }
+      }
+    }
+  }
+
+  // MARK: Before the change
+
+  private func introduce(_ trial: Remedy, number: Int, of count: Int) {
+    user.show("")
+    if count > 1 { user.show("TRIAL \(number + 1) of at most \(count)", redacted(trial.title)) }
+    // The plan has shown the first diff.
+    if number > 0, let patch = trial.patch { user.show(redacted(patch.text)) }
+    for warning in diagnosis.warnings(about: trial) + site.warnings(about: trial) {
+      user.show("", redacted(warning))
+    }
+  }
+
+  /// Whether the user has accepted all obstacles; the others are shown.
+  private func isClear(_ remedy: Remedy) -> Bool {
+    let obstacles = remedy.obstacles.filter { !diagnosis.accepted.contains($0.kind) }
+    for one in obstacles {
+      user.show("not tried:", redacted("\(one.warning) \(one.kind.decision)."))
+    }
+    return obstacles.isEmpty
+  }
+
+  /// Says for each remedy what keeps it from being applied, and how to continue.
+  private func refusal() -> RepairResult {
+    user.show(FixScript(diagnosis).outline)
+    guard !diagnosis.assessment.remedies.isEmpty else {
+      return RepairResult(.noRemedy(isBroken: diagnosis.isBroken))
+    }
+    for index in diagnosis.leadingRemedies {
+      let remedy = diagnosis.shown.remedies[index]
+      user.show("\nnot applied: \(remedy.cause)")
+      if remedy.isApplicable {
+        for line in diagnosis.wayOn(toRemedy: index, by: command + " --apply") {
+          user.show("  " + line)
+        }
+      } else if remedy.effect.kind == .irreversible {
+        user.show("  " + (remedy.effect.warning ?? ""))
+      } else {
+        let step = remedy.steps.firstIndex { $0.kind == .manual }.map { $0 + 1 }
+        user.show(
+          step.map { "  Step \($0) is yours to decide or to run; follow the steps above." }
+            ?? "  Read the steps above, and run them yourself if you agree.")
+        user.show("  To get them as a script: \(command)")
+      }
+    }
+    return RepairResult(.notApplied)
+  }
+
+  func redacted(_ text: String) -> String { diagnosis.redactor.redact(text) }
+}

@@ -1,0 +1,50 @@
+import Collecting
+import Diagnosis
+import Findings
+import ReportModel
+
+/// The work that failed before a repair, and that has to succeed after it.
+struct RepairProof {
+  /// The services that have to show work.
+  private let services: [String]
+  /// The requests of the incident that failed; one of them has to succeed.
+  private let requests: [RecentRequest]
+  /// Whether a running service failed after changes, so that a restart alone may silence it.
+  private let doubtsChanges: Bool
+
+  init(of remedy: Remedy, before: FixDiagnosis) {
+    // Where only their clients failed, the services that were started have to show their work.
+    let failed = remedy.started.intersection(before.troubled)
+    services = (failed.isEmpty ? remedy.started : failed).sorted()
+    doubtsChanges = !remedy.takenBack.isEmpty && before.running.contains(remedy.incident ?? "")
+    let members = before.members(ofIncident: remedy.incident ?? "").intersection(before.running)
+    let own = members.flatMap(before.requests(of:))
+    let errors = own.filter { $0.status >= 500 }
+    // A refusal is an ordinary answer, unless it is all that shows a change to be wrong.
+    requests = errors.isEmpty && doubtsChanges ? own.filter { $0.status >= 400 } : errors
+  }
+
+  /// A sentence on what a diagnosis does not show yet; nil if it shows all.
+  func gap(in now: FixDiagnosis) -> String? {
+    if let failed = requests.map(\.service).min(), success(in: now) == nil {
+      return "No request that failed at \(failed) has succeeded since."
+    }
+    let unproven = now.changes.first { doubtsChanges && requests.isEmpty && !$0.hasWorkedSince }
+    let silent = services.first { now.work(of: $0) == nil } ?? unproven?.service
+    return silent.map { "\($0) logs no error, but nothing shows yet that it works." }
+  }
+
+  func sentences(in now: FixDiagnosis) -> [String] {
+    let served = success(in: now).map { "A request that failed at \($0.service) succeeds now." }
+    return ["No fault is left."] + ([served] + services.map(now.work)).compactMap { $0 }
+  }
+
+  private func success(in now: FixDiagnosis) -> RecentRequest? {
+    now.requests.first { new in
+      new.status < 400
+        && requests.contains {
+          $0.service == new.service && $0.kind == new.kind && $0.time < new.time
+        }
+    }
+  }
+}

@@ -1,0 +1,41 @@
+/// How a run of ``RepairEngine`` has ended; no text has a secret.
+package struct RepairResult: Sendable {
+  package enum Outcome: Equatable, Sendable {
+    /// No remedy is known, or nothing is broken.
+    case noRemedy(isBroken: Bool)
+    /// The repair was refused or declined.
+    case notApplied
+    case repaired
+    /// A cluster works again, but data is missing.
+    case partlyRepaired
+    /// The service that failed works, and the stack has another fault.
+    case nextFault
+    /// Nothing fails, and nothing shows yet that the failed work succeeds.
+    case notShown
+    case notRepaired
+    case interrupted
+    case failed(FixFailure.Kind)
+  }
+
+  package var outcome: Outcome
+  /// The proof, or what still fails.
+  package var sentences: [String] = []
+  /// The fault that a repaired cluster's project still has.
+  package var otherFault: String?
+  /// The command that continues a repair that was refused or stopped.
+  package var continuation: String?
+  /// What was done to files and containers, each as a phrase.
+  package var done: [String] = []
+  /// Whether edits were made, and files and containers no longer have any of them.
+  package var isRolledBack: Bool = false
+  /// Whether an attempt has ended a fault before the outcome came about.
+  package var hasProgress: Bool = false
+  /// Why edits that have not helped are still in the files or the containers.
+  package var leftovers: [String] = []
+  /// Nil unless an edit is left that can be undone.
+  package var undoCommand: String?
+
+  init(_ outcome: Outcome, _ sentences: [String] = [], continuation: String? = nil) {
+    (self.outcome, self.sentences, self.continuation) = (outcome, sentences, continuation)
+  }
+}

@@ -1,0 +1,45 @@
+package import Diagnosis
+package import Findings
+
+/// The running project, the clock and the signals, as ``RepairEngine`` needs them.
+package protocol RepairSite {
+  var name: String { get }
+  /// The project folder, to which the paths of edits are relative.
+  var folder: String { get }
+  /// The resolved path of an edited file; nil if it is outside the folder.
+  func resolvedPath(of path: String) -> String?
+
+  /// Analyses the stack; the state of a trial is neither reviewed nor remembered as good.
+  func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis
+  /// The remedy with the obstacles that the present containers show, and steps that save files.
+  func review(_ remedy: Remedy) throws(FixFailure) -> Remedy
+  /// What the user should know before the cluster commands of a remedy run.
+  func warnings(about remedy: Remedy) -> [String]
+  /// Takes note that a remedy's edits are written, and returns why compose refuses them.
+  func accept(editsOf remedy: Remedy) -> String?
+
+  /// Makes one call of the engine, and returns the message of its failure.
+  func run(_ call: [String]) -> String?
+  func run(cluster call: [String]) -> OperationResult
+  /// A call of the engine as shell text.
+  func line(_ call: [String]) -> String
+
+  /// The clock that stamps the logs, which may be another machine's.
+  var engineTime: Timestamp { get }
+  /// Seconds on a clock that never jumps.
+  var seconds: Double { get }
+  /// Waits between two analyses.
+  func pause()
+  /// From now on, a signal sets `isInterrupted` instead of ending the process.
+  func holdSignals()
+  var isInterrupted: Bool { get }
+}
+
+/// The terminal or the assistant, which sees a repair and agrees to it.
+package protocol RepairUser {
+  /// Shows a plan or a line of progress, which has no secrets.
+  func show(_ text: String)
+  /// Shows prose beside a label.
+  func show(_ label: String, _ text: String)
+  func agrees(to remedy: Remedy, in project: String) throws(FixFailure) -> Bool
+}

@@ -1,0 +1,69 @@
+import Collecting
+import Diagnosis
+import Docker
+import Findings
+
+/// What the services do, as far as it decides whether a repair may touch them and has helped.
+extension FixDiagnosis {
+  /// The verdict with the id of the first cause, without secrets.
+  var headline: String { shown.summary + (shown.causes.first.map { " [\($0.id)]" } ?? "") }
+
+  func status(of service: String) -> ServiceStatus? {
+    assessment.services.first { $0.name == service }
+  }
+
+  private func services(where holds: (ServiceStatus) -> Bool) -> Set<String> {
+    Set(assessment.services.filter(holds).map(\.name))
+  }
+
+  /// The services that have run to their end, or for whose end another waits.
+  ///
+  /// Starting one repeats its work, so neither a rollback nor a mere restart does.
+  var jobs: Set<String> {
+    let conditions = containers.compactMap { $0.labels["com.docker.compose.depends_on"] }
+      .flatMap { $0.split(separator: ",") }
+    return services { status in
+      status.state == .completed
+        || conditions.contains { $0.hasPrefix("\(status.name):service_completed") }
+    }
+  }
+
+  var unstartable: Set<String> { services { $0.basis == .startFailed } }
+
+  /// The services of which the engine has shown that a restart does not help.
+  var beyondRestart: Set<String> { unstartable.union(services { $0.basis == .crashLoop }) }
+
+  func members(ofIncident root: String) -> Set<String> {
+    Set([root] + (assessment.incidents.first { $0.root == root }?.affected ?? []))
+  }
+
+  /// Whether the services of an earlier incident are well, or at least its root runs again.
+  func hasEnded(incidentOf root: String, in before: FixDiagnosis) -> Bool {
+    let judged = before.running.contains(root) ? before.members(ofIncident: root) : [root]
+    return before.troubled.contains(root) && work(of: root) != nil
+      && troubled.isDisjoint(with: judged)
+  }
+
+  /// The last answers of a service since its incident began.
+  func requests(of service: String) -> [RecentRequest] {
+    let incident = assessment.incidents.first { members(ofIncident: $0.root).contains(service) }
+    guard let since = incident?.since ?? status(of: service)?.since else { return [] }
+    // The line of a request may precede that of its error.
+    return requests.filter { $0.service == service && $0.time.seconds(since: since) > -1 }
+  }
+
+  /// Whether a restart of a service would interrupt work that succeeds.
+  func serves(_ service: String) -> Bool {
+    func works(_ name: String) -> Bool {
+      let answers = requests(of: name)
+      return running.contains(name)
+        && (!troubled.contains(name) || answers.count { $0.status < 400 } * 2 > answers.count)
+    }
+    guard works(service) else { return false }
+    let clients = services { $0.dependsOn.contains(service) }
+    let isPublished = containers.contains { $0.service == service && !$0.publishedPorts.isEmpty }
+    // A server that looks well serves nobody if all its clients fail.
+    return troubled.contains(service)
+      || (clients.isEmpty ? isPublished : clients.contains(where: works))
+  }
+}

@@ -1,0 +1,125 @@
+import Basics
+import Collecting
+import Diagnosis
+import Findings
+import Platform
+import ReportModel
+import StackModel
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Restoring the user's text, for a rollback and for `fix --undo`.
+extension FixJournal {
+  /// The age from which the user may have another repair in mind.
+  private static let recentSeconds: Double = 3600
+
+  /// Restores the files of the last repair of a folder or project, and returns what to print.
+  ///
+  /// `confirm` is asked with the name of a repair that is not recent.
+  package func undo(_ target: String, confirm: (String) -> Bool = { _ in true })
+    throws(FixFailure) -> [String]
+  {
+    let all = records(of: target)
+    guard let last = all.first else {
+      throw FixFailure(
+        reason: "no edit of \(target == "." ? "this folder" : target) is left to undo")
+    }
+    let lock = try lock(last.entry.folder)
+    defer { withExtendedLifetime(lock) {} }
+    let own = last.entry.session.map { id in all.filter { $0.entry.session == id } } ?? [last]
+    func forget() { for record in own { try? FileManager.default.removeItem(atPath: record.path) } }
+    let edits = own.filter { !$0.entry.files.isEmpty }
+    let isFinal = own.contains { $0.entry.isFinal == true }
+    guard !edits.isEmpty, !isFinal else {
+      var reason = "the last repair, \(last.name), "
+      reason += isFinal ? "changed a cluster and cannot be undone" : "has left no edit to undo"
+      reason += try savedTexts(of: edits)
+      forget()
+      if let earlier = records(of: target).first {
+        reason += "\nThe same command now takes the repair before it, \(earlier.name)."
+      }
+      throw FixFailure(reason: reason)
+    }
+    guard Timestamp.systemTime.seconds(since: last.time) < Self.recentSeconds || confirm(last.name)
+    else { throw FixFailure(reason: "nothing was undone") }
+    let restored = try restore(edits)
+    forget()
+    let danger = edits.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
+    let commands = edits.flatMap(\.entry.commands).distinct().map { "  " + $0 }
+    let heading = "The containers still run with the edit. To roll them back too:"
+    return edits.map { "undoing \($0.name)" } + restored.map { "restored \($0)" } + danger
+      + (commands.isEmpty ? [] : [heading] + commands)
+  }
+
+  /// Removes the edits of records, the newest first, from all files or none; returns the paths.
+  func restore(_ records: [Record]) throws(FixFailure) -> [String] {
+    var files: [String: Entry.File] = [:]
+    for record in records {
+      for file in record.entry.files {
+        guard let present = files[file.path]?.after ?? Self.contents(file.path),
+          let text = file.removed(from: Array(present))
+        else {
+          throw FixFailure(
+            reason: "\(file.path) has changed in the lines of the repair \(record.name), so no "
+              + "file was restored" + (try savedTexts(of: records)))
+        }
+        let before = Array(files[file.path]?.before ?? present)
+        files[file.path] = Entry.File(path: file.path, before: before, after: text)
+      }
+    }
+    try write(files.values.sorted { $0.path < $1.path })
+    return files.keys.sorted()
+  }
+
+  /// Saves the oldest text of each file as a private plain file, and returns a line on each.
+  private func savedTexts(of records: [Record]) throws(FixFailure) -> String {
+    let files = records.reversed().flatMap(\.entry.files).distinct(by: \.path)
+    var lines = ""
+    for (index, file) in files.enumerated() {
+      let folder = savedFolder(of: String(FNV.hash(records[0].path.utf8), radix: 16))
+      guard let copy = folder.map({ "\($0)/\(index + 1)-\(file.path.lastPathPart ?? "")" }),
+        (try? NewFile.write(file.before, to: copy, isPrivate: true)) != nil
+      else {
+        throw FixFailure(
+          reason: "the old text of \(file.path) cannot be saved beside \(records[0].path); free "
+            + "some space, and run logtriage fix --undo")
+      }
+      lines += "\nThe old text of \(file.path) is in \(copy)"
+    }
+    return lines
+  }
+
+  /// A note on a repair of a folder that was killed, or whose rollback failed.
+  func unfinishedNote(in folder: String) -> String? {
+    guard let record = records(of: folder, suffix: Self.openSuffix).first(where: \.canUndo)
+    else { return nil }
+    do { _ = try lock(record.entry.folder) } catch { return nil }
+    return record.unfinishedNote + " logtriage fix --apply continues from there."
+  }
+}
+
+extension FixJournal.Record {
+  var canUndo: Bool { !entry.files.isEmpty && entry.isFinal != true }
+
+  var undoCommand: String { "logtriage fix --undo \(ShellWord.quoted(entry.project) ?? ".")" }
+
+  var unfinishedNote: String {
+    "The repair \(name) is unfinished, and its edit may still be in effect. "
+      + "\(undoCommand) restores your text."
+  }
+
+  fileprivate var time: Timestamp {
+    let digits = (path.lastPathPart ?? "").prefix(while: \.isNumber)
+    return Timestamp(nanoseconds: Int64(digits + "000") ?? 0)
+  }
+
+  /// `"Correct the port" of 2026-03-01 14:02 UTC`.
+  fileprivate var name: String {
+    let files = entry.files.compactMap(\.path.lastPathPart).listed(max: 3)
+    return "\"\(entry.title ?? "Edit \(files)")\" of \(Phrase.clock(time).prefix(16)) UTC"
+  }
+}

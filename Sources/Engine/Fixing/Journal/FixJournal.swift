@@ -1,0 +1,170 @@
+import Basics
+import Collecting
+import Live
+import Platform
+
+#if canImport(FoundationEssentials)
+package import FoundationEssentials
+#else
+package import Foundation
+#endif
+
+/// The record of all repairs, and the only writer of the user's files.
+///
+/// The records lie outside of the project, where no commit and no mount picks up their secrets.
+package struct FixJournal {
+  /// One attempt at a repair; the entries of earlier releases lack the optional fields.
+  package struct Entry: Codable {
+    package struct File: Codable {
+      /// Absolute.
+      package var path: String
+      package var before: Data
+      package var after: Data
+
+      package init(path: String, before: [UInt8], after: [UInt8]) {
+        (self.path, self.before, self.after) = (path, Data(before), Data(after))
+      }
+    }
+
+    var project: String
+    var folder: String
+    var files: [File]
+    /// The commands that bring the files into effect.
+    var commands: [String] = []
+    /// What the attempt does, without secrets.
+    var title: String?
+    /// The same for all entries that `--undo` restores together.
+    var session: String?
+    /// Whether an edit may name another image, whose program may have converted the data.
+    var changesImage: Bool?
+    /// Whether it repairs a cluster, whose nodes would split again with their old settings.
+    var isFinal: Bool?
+  }
+
+  /// A stored entry; its name has its time, and says whether the attempt has ended.
+  struct Record {
+    var entry: Entry
+    var path: String
+
+    var isOpen: Bool { path.hasSuffix(FixJournal.openSuffix) }
+  }
+
+  let folder: String?
+  var overwrite: (String, [UInt8]) throws -> Void = FileSystem.overwrite
+
+  static let openSuffix: String = ".open.json"
+  static let imageDanger: String =
+    "DANGER: The earlier image may refuse or damage data that the present one wrote. "
+    + "Back up the volumes before you go back to it."
+
+  package init(_ environment: [String: String]) {
+    folder = StateFolder.path(environment).map { $0 + "/undo" }
+  }
+
+  /// Records and makes edits that no further step follows; it changes all files or none.
+  package func edit(_ files: [Entry.File], in folder: String, isFinal: Bool = false)
+    throws(FixFailure)
+  {
+    let record = try begin(
+      Entry(project: folder, folder: folder, files: files, isFinal: isFinal))
+    do {
+      try write(files)
+    } catch {
+      if files.allSatisfy({ Self.contents($0.path) == $0.before }) { discard(record) }
+      throw error
+    }
+    finish(record)
+  }
+
+  // MARK: Records
+
+  /// Stores an entry as unfinished; a repair without edits goes on even if the disk is full.
+  func begin(_ entry: Entry) throws(FixFailure) -> Record {
+    if let folder {
+      let path = "\(folder)/\(Int64(Date().timeIntervalSince1970 * 1e6))\(Self.openSuffix)"
+      try? FileSystem.makeFolders(folder)
+      if (try? NewFile.write(JSONEncoder().encode(entry), to: path, isPrivate: true)) != nil {
+        return Record(entry: entry, path: path)
+      }
+    }
+    guard !entry.files.isEmpty else { return Record(entry: entry, path: "") }
+    let problem = folder.map { "no copy can be kept in \($0)" } ?? "HOME is not set"
+    throw FixFailure(reason: "\(problem); set XDG_STATE_HOME to a folder with free space")
+  }
+
+  /// Marks an attempt as ended, by a rename, which needs no free space.
+  func finish(_ record: Record) {
+    guard record.isOpen else { return }
+    try? FileManager.default.moveItem(
+      atPath: record.path, toPath: record.path.dropLast(Self.openSuffix.count) + ".json")
+  }
+
+  /// Ends an attempt that left no edit; its entry keeps `--undo` from taking an earlier repair.
+  func discard(_ record: Record) {
+    var entry = record.entry
+    (entry.files, entry.commands, entry.changesImage) = ([], [], nil)
+    if let empty = try? begin(entry) { finish(empty) }
+    try? FileManager.default.removeItem(atPath: record.path)
+  }
+
+  /// The records of a folder or project, the newest first.
+  func records(of target: String, suffix: String = ".json") -> [Record] {
+    guard let folder, let names = try? FileSystem.names(in: folder) else { return [] }
+    let resolved = FolderProject.resolved(target)
+    return names.filter { $0.hasSuffix(suffix) }.sorted(by: >).compactMap { name in
+      let path = "\(folder)/\(name)"
+      let entry = Self.contents(path).flatMap { try? JSONDecoder().decode(Entry.self, from: $0) }
+      guard let entry, entry.folder == resolved || entry.project == target else { return nil }
+      return Record(entry: entry, path: path)
+    }
+  }
+
+  /// Keeps other repairs out of a project's folder while the result is retained.
+  func lock(_ project: String) throws(FixFailure) -> FileDescriptor? {
+    guard let folder else { return nil }
+    do {
+      try FileSystem.makeFolders(folder)
+      let name = String(FNV.hash(project.utf8), radix: 16)
+      if let lock = try FileSystem.lock("\(folder)/\(name).lock") { return lock }
+    } catch {
+      // `begin` reports a folder that cannot be written.
+      return nil
+    }
+    throw FixFailure(
+      reason: "another repair is running in \(project); wait for its end", kind: .notApplied)
+  }
+
+  /// Makes a private folder for the files that one command saves.
+  func savedFolder(of session: String) -> String? {
+    guard let path = folder.map({ "\($0)/\(session.prefix(8).lowercased())" }) else { return nil }
+    let made: Void? = try? FileManager.default.createDirectory(
+      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    return made.map { path }
+  }
+
+  // MARK: The user's files
+
+  /// Fails unless each file has the text for which its edit was made.
+  static func requireUnchanged(_ files: [Entry.File]) throws(FixFailure) {
+    guard let file = files.first(where: { contents($0.path) != $0.before }) else { return }
+    throw FixFailure(
+      reason: "\(file.path) has changed since the analysis; it was not edited, run it again",
+      kind: .notApplied)
+  }
+
+  /// Edits the files; where one cannot be written, the others are restored.
+  func write(_ files: [Entry.File]) throws(FixFailure) {
+    try Self.requireUnchanged(files)
+    for (index, file) in files.enumerated() where file.before != file.after {
+      do {
+        try overwrite(file.path, Array(file.after))
+      } catch {
+        for earlier in files[..<index] { try? overwrite(earlier.path, Array(earlier.before)) }
+        let reason = (error as? SystemError)?.reason ?? "\(error)"
+        throw FixFailure(reason: "\(file.path) cannot be written: \(reason)")
+      }
+    }
+  }
+
+  static func contents(_ path: String) -> Data? { FileManager.default.contents(atPath: path) }
+}

@@ -1,0 +1,112 @@
+import Collecting
+import Diagnosis
+import Findings
+import Fixing
+import Live
+import Platform
+import Redaction
+import WeaviateAdmin
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// A compose project on this machine, as the site of `fix --apply`.
+struct LocalRepairSite: RepairSite {
+  private let project: ProjectSite
+  private let source: FixSource
+  private let commandContext: CommandContext
+  private let user: any RepairUser
+  private let timeout: Double?
+  private let redactor: Redactor
+  /// The command that continues the repair of a cluster.
+  private let again: String
+  private let start = ContinuousClock.now
+
+  init(
+    _ diagnosis: FixDiagnosis, _ source: FixSource, _ commandContext: CommandContext,
+    user: any RepairUser, timeout: Double?
+  ) throws(FixFailure) {
+    project = try ProjectSite(diagnosis.containers, commandContext.environment)
+    (self.source, self.commandContext) = (source, commandContext)
+    (self.user, self.timeout, redactor) = (user, timeout, diagnosis.redactor)
+    again =
+      diagnosis.assessment.remedies.first(where: \.isClusterRepair).map {
+        diagnosis.command(applying: $0, by: source.commandLine)
+      } ?? source.commandLine + " --apply"
+  }
+
+  var name: String { project.name }
+  var folder: String { project.folder }
+
+  func resolvedPath(of path: String) -> String? { project.resolvedPath(of: path) }
+
+  func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis {
+    try source.diagnose(isReviewed: !isTrial)
+  }
+
+  func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
+    guard remedy.operations.contains(where: { $0.recreates || $0.action == .update }) else {
+      return remedy
+    }
+    let present = try ProjectSite(diagnose(isTrial: true).containers, commandContext.environment)
+    return RepairReview(present, isStrict: true).reviewed([remedy])[0]
+  }
+
+  func warnings(about remedy: Remedy) -> [String] {
+    let calls = remedy.steps.flatMap { $0.clusterCalls ?? [] }
+    return calls.isEmpty ? [] : inFolder { ClusterStep.warnings(calls, commandContext) } ?? []
+  }
+
+  func accept(editsOf remedy: Remedy) -> String? {
+    OwnEdits.record(remedy.files, in: folder, environment: commandContext.environment)
+    return project.refusal(of: remedy.operations)
+  }
+
+  func run(_ call: [String]) -> String? {
+    let result = project.run(call)
+    return result.status == 0 ? nil : result.lastLine
+  }
+
+  func run(cluster call: [String]) -> OperationResult {
+    guard let result = inFolder({ ClusterStep.run(call, timeout: timeout, commandContext) }) else {
+      return .failed("\(folder) cannot be entered.", hasAdvice: false)
+    }
+    var redactor = redactor
+    if !result.output.isEmpty { user.show(redactor.redact(result.output)) }
+    if let failure = result.failure {
+      return .failed(
+        "error: \(failure.reason)\nnext: \(failure.wayOn(again: again))", hasAdvice: true)
+    }
+    return result.verdict.map { $0.isWhole ? .verified($0.line) : .verifiedWithLoss($0.line) }
+      ?? .done
+  }
+
+  /// The cluster commands keep their journal and archives in the current folder.
+  private func inFolder<Value>(_ work: () -> Value) -> Value? {
+    let origin = FileManager.default.currentDirectoryPath
+    guard FileManager.default.changeCurrentDirectoryPath(folder) else { return nil }
+    defer { _ = FileManager.default.changeCurrentDirectoryPath(origin) }
+    return work()
+  }
+
+  func line(_ call: [String]) -> String { project.line(call) ?? "docker" }
+
+  var engineTime: Timestamp {
+    let output = project.run(["info", "--format", "{{.SystemTime}}"]).output
+    let times = output.split(separator: 10).compactMap {
+      Timestamp(rfc3339: String(decoding: $0, as: UTF8.self))
+    }
+    return times.first ?? .systemTime
+  }
+
+  var seconds: Double { (ContinuousClock.now - start) / .seconds(1) }
+
+  func pause() { Poller.sleep(seconds: 2) }
+
+  func holdSignals() { Interruption.holdEverySignal() }
+
+  var isInterrupted: Bool { Interruption.isRequested }
+}

@@ -1,0 +1,178 @@
+@testable import Collecting
+@testable import Diagnosis
+import Docker
+import Findings
+@testable import Fixing
+import Foundation
+import Redaction
+import Remedies
+@testable import StackModel
+import TestSupport
+
+/// One service `app` that reads two real files when it starts; any call can fail or be the last.
+final class FakeRepairSite: RepairSite, RepairUser {
+  enum Mishap: CaseIterable {
+    case failsOnce, failsForGood, signal, kill
+  }
+
+  static let usersText: String = "user\n"
+  private static let paths = ["a.conf", "b.conf"]
+
+  private let root: TemporaryFolder
+  let name: String = "shop"
+  var folder: String { root.url.appending(path: "shop").resolvingSymlinksInPath().path() }
+  var journal: FixJournal { FixJournal(["XDG_STATE_HOME": folder]) }
+
+  var trials: [Remedy] = []
+  var consent: Consent = .given([.reverts, .movesData])
+  /// The text with which `app` works after a start.
+  var cure: String = "right\n"
+  var refusedText: String?
+  var check: OperationResult = .verified("whole")
+  /// The statuses of the kinds of requests, before and after the cure.
+  var answers: (before: [UInt64: Int], after: [UInt64: Int]) = ([:], [:])
+  var writesDataAfterStart: Bool = false
+  var mishap: (kind: Mishap, step: Int)?
+
+  private(set) var steps: Int = 0
+  /// The texts with which `app` was started.
+  private(set) var starts: [String] = []
+  private(set) var seconds: Double = 0
+  private(set) var isInterrupted: Bool = false
+
+  var works: Bool { starts.last == cure }
+  var texts: Set<String> {
+    Set(Self.paths.map { (try? String(contentsOfFile: "\(folder)/\($0)", encoding: .utf8)) ?? "" })
+  }
+
+  init(_ trials: [Remedy]) throws {
+    (root, self.trials) = (try TemporaryFolder(), trials)
+    for path in Self.paths { try root.write("shop/" + path, Self.usersText) }
+  }
+
+  static func remedy(_ text: String, _ kind: RemedyEffect.Kind = .corrects, isNamed: Bool = true)
+    -> Remedy
+  {
+    var service = DeployedService("app")
+    service.container = "app"
+    var edit = Remedy.Step("Edit")
+    edit.kind = .edit
+    let restart = Remedy.Step("Restart", operations: [.init(action: .restart, service: service)])
+    var remedy = Remedy(cause: "weaviate/fault", title: "Edit", steps: [edit, restart])
+    remedy.files = paths.map {
+      .init(path: $0, before: Array(usersText.utf8), after: Array(text.utf8))
+    }
+    (remedy.incident, remedy.isApplicable) = ("app", true)
+    (remedy.effect.kind, remedy.effect.isNamedByError) = (kind, isNamed)
+    if kind == .movesData {
+      remedy.steps.append(Remedy.Step("Check", command: "logtriage cluster verify"))
+      remedy.steps[2].isResumable = true
+    }
+    return remedy
+  }
+
+  /// Runs the engine; after a kill, the files are as they were at that moment.
+  func repair() throws -> RepairResult {
+    var journal = journal
+    journal.overwrite = { [write = journal.overwrite] path, text in
+      if self.fails() { throw FixFailure(reason: "the disk is full") }
+      try write(path, text)
+    }
+    let result = RepairEngine(
+      diagnosis, site: self, user: self, journal: journal, timeout: nil, command: "fix"
+    ).run()
+    if FileManager.default.fileExists(atPath: snapshot) {
+      let folder = folder
+      try FileManager.default.removeItem(atPath: folder)
+      try FileManager.default.moveItem(atPath: snapshot, toPath: folder)
+    }
+    return result
+  }
+
+  private var snapshot: String { root.url.appending(path: "killed").path() }
+
+  private func fails() -> Bool {
+    defer { steps += 1 }
+    guard let (kind, step) = mishap, steps >= step else { return false }
+    if kind == .signal { isInterrupted = true }
+    if kind == .kill, steps == step {
+      try? FileManager.default.copyItem(atPath: folder, toPath: snapshot)
+    }
+    return kind == .failsForGood || kind == .failsOnce && steps == step
+  }
+
+  private static let inspect = """
+    [{"Id": "a", "Name": "/app",
+      "State": {"Status": "running", "Running": true, "Health": {"Status": "healthy"}},
+      "Config": {"Image": "app", "Labels": {"com.docker.compose.service": "app"}}}]
+    """
+
+  private var diagnosis: FixDiagnosis {
+    var assessment = Assessment(verdict: works ? .healthy : .faulty, summary: "")
+    assessment.services = [
+      ServiceStatus(
+        name: "app", state: works ? .healthy : .failing, reason: "",
+        since: Timestamp(nanoseconds: 0))
+    ]
+    if !works, var remedy = trials.first {
+      remedy.trials = trials
+      assessment.remedies = [remedy]
+      assessment.causes = [
+        CauseScore(
+          id: remedy.cause, confidence: .likely, title: "", explanation: "", last: engineTime,
+          incident: "app")
+      ]
+    }
+    var diagnosis = FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor())
+    diagnosis.containers = (try? ContainerInspection.list(json: Array(Self.inspect.utf8))) ?? []
+    diagnosis.consent = consent
+    diagnosis.requests = (works ? answers.after : answers.before).map {
+      RecentRequest(service: "app", kind: $0.key, status: $0.value, time: engineTime)
+    }
+    return diagnosis
+  }
+
+  // MARK: RepairSite
+
+  func diagnose(isTrial: Bool) throws(FixFailure) -> FixDiagnosis {
+    if fails() { throw FixFailure(reason: "no answer") }
+    return diagnosis
+  }
+
+  func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
+    if fails() { throw FixFailure(reason: "no answer") }
+    var remedy = remedy
+    if writesDataAfterStart, !starts.isEmpty {
+      remedy.obstacles = [Remedy.Obstacle(.unsavedData, service: "app", "app has data.")]
+    }
+    return remedy
+  }
+
+  func accept(editsOf remedy: Remedy) -> String? {
+    fails() || texts.first == refusedText ? "refused" : nil
+  }
+
+  func run(_ call: [String]) -> String? {
+    if fails() { return "failed" }
+    starts.append(texts.joined())
+    return nil
+  }
+
+  func run(cluster call: [String]) -> OperationResult {
+    fails() ? .failed("failed", hasAdvice: false) : check
+  }
+
+  /// Decades behind this machine's clock.
+  var engineTime: Timestamp { Timestamp(nanoseconds: Int64(seconds * 1e9)) }
+  func resolvedPath(of path: String) -> String? { "\(folder)/\(path)" }
+  func warnings(about remedy: Remedy) -> [String] { [] }
+  func line(_ call: [String]) -> String { call.joined(separator: " ") }
+  func pause() { seconds += 30 }
+  func holdSignals() {}
+
+  // MARK: RepairUser
+
+  func show(_ text: String) {}
+  func show(_ label: String, _ text: String) {}
+  func agrees(to remedy: Remedy, in project: String) -> Bool { !fails() }
+}

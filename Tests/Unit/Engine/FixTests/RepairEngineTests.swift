@@ -1,0 +1,148 @@
+@testable import Diagnosis
+import Findings
+@testable import Fixing
+import Remedies
+import TestSupport
+import Testing
+
+@Suite struct RepairEngineTests {
+  private typealias Site = FakeRepairSite
+
+  private static func site(seed: UInt64) throws -> Site {
+    var dice = SeededGenerator(seed: seed)
+    let kind: RemedyEffect.Kind = [.corrects, .reverts, .movesData][Int(seed % 3)]
+    let count = kind == .reverts ? Int.random(in: 1...3, using: &dice) : 1
+    let isNamed = kind != .reverts || Bool.random(using: &dice)
+    let site = try Site((0..<count).map { Site.remedy("trial \($0)\n", kind, isNamed: isNamed) })
+    site.cure = "trial \(Int.random(in: 0...count, using: &dice))\n"
+    return site
+  }
+
+  @Test(arguments: UInt64(0)..<12, FakeRepairSite.Mishap.allCases)
+  func afterAMishapAtAnyStepTheTextIsSafeAndTheResultTrue(
+    seed: UInt64, mishap: FakeRepairSite.Mishap
+  ) throws {
+    let undisturbed = try Self.site(seed: seed)
+    _ = try undisturbed.repair()
+    try #require(undisturbed.steps > 5)
+    for step in 0..<undisturbed.steps {
+      let site = try Self.site(seed: seed)
+      site.mishap = (mishap, step)
+      let result = try site.repair()
+      if mishap != .kill { Self.expectTruth(of: result, at: site, "step \(step)") }
+      guard site.texts != [Site.usersText] else { continue }
+      guard !site.trials[0].isFinal else {
+        let refusal = #expect(throws: FixFailure.self) { try site.journal.undo("shop") }
+        #expect(refusal?.reason.contains("The old text of") == true)
+        continue
+      }
+      let hint = mishap == .kill ? site.journal.unfinishedNote(in: "shop") : result.undoCommand
+      #expect(hint?.contains("logtriage fix --undo shop") == true, "step \(step)")
+      _ = try site.journal.undo("shop")
+      #expect(site.texts == [Site.usersText], "step \(step)")
+    }
+  }
+
+  private static func expectTruth(of result: RepairResult, at site: Site, _ step: Comment) {
+    let isAsBefore =
+      site.texts == [Site.usersText] && [nil, Site.usersText].contains(site.starts.last)
+    if result.isRolledBack { #expect(isAsBefore, step) }
+    switch result.outcome {
+    case .repaired: #expect(site.works && site.texts == [site.cure], step)
+    case .notApplied: #expect(isAsBefore && site.starts.isEmpty, step)
+    case .notShown: #expect(site.trials[0].isFinal, step)
+    case .notRepaired, .interrupted, .failed:
+      #expect(isAsBefore || site.trials[0].isFinal || !result.leftovers.isEmpty, step)
+      if site.isInterrupted { #expect(result.leftovers.isEmpty, step) }
+    case .nextFault, .partlyRepaired, .noRemedy: Issue.record(step)
+    }
+  }
+
+  @Test(arguments: [
+    (RemedyEffect.Kind.corrects, nil), (.reverts, "fix --apply --yes --revert"),
+    (.movesData, "fix --apply --yes --repair-cluster"),
+  ])
+  func yesAloneOnlyCorrects(kind: RemedyEffect.Kind, continuation: String?) throws {
+    let site = try Site([Site.remedy("right\n", kind)])
+    site.consent = .given([])
+    #expect(try site.repair().continuation == continuation)
+    #expect(site.starts.isEmpty == (kind != .corrects))
+  }
+
+  @Test func aFailedCorrectionDoesNotLeadIntoARevert() throws {
+    let site = try Site([Site.remedy("wrong\n"), Site.remedy("right\n", .reverts)])
+    site.consent = .given([])
+    #expect(try site.repair().continuation == "fix --apply --yes --revert")
+    #expect(site.starts == ["wrong\n", Site.usersText])
+  }
+
+  @Test(arguments: [(false, "user\n"), (true, "former\n")])
+  func aRestartComesFirstUnlessTheErrorNamesTheChange(isNamed: Bool, cure: String) throws {
+    let site = try Site([Site.remedy("former\n", .reverts, isNamed: isNamed)])
+    site.cure = cure
+    #expect(try site.repair().sentences[0].hasPrefix("A restart") != isNamed)
+    #expect(site.starts == [cure] && site.texts == [cure])
+  }
+
+  @Test(arguments: [(200, false, false), (200, true, true), (500, false, true)])
+  func aServiceThatServesIsNotInterruptedForASuspicion(status: Int, isNamed: Bool, starts: Bool)
+    throws
+  {
+    let site = try Site([Site.remedy("right\n", .reverts, isNamed: isNamed)])
+    site.answers.before = [1: 500, 2: 200, 3: status]
+    _ = try site.repair()
+    #expect(site.starts.isEmpty != starts)
+  }
+
+  @Test(arguments: [(true, "wrong\n"), (false, "user\n")])
+  func anEditThatDoesNotHelpStaysOnlyIfTheFilesProveIt(isProven: Bool, text: String) throws {
+    let site = try Site([Site.remedy("wrong\n")])
+    site.trials[0].effect.isProvenByFiles = isProven
+    #expect(try site.repair().outcome == .notRepaired)
+    #expect(site.texts == [text])
+  }
+
+  @Test func aTrialThatComposeRefusesDoesNotEndTheOthers() throws {
+    let site = try Site([Site.remedy("half\n", .reverts), Site.remedy("right\n", .reverts)])
+    site.refusedText = "half\n"
+    #expect(try site.repair().outcome == .repaired)
+    #expect(site.starts == ["right\n"])
+  }
+
+  @Test func aRollbackLeavesAContainerThatGotData() throws {
+    let site = try Site([Site.remedy("wrong\n"), Site.remedy("right\n")])
+    site.writesDataAfterStart = true
+    #expect(try site.repair().leftovers.joined().hasSuffix("app has data."))
+    #expect(site.starts == ["wrong\n"] && site.texts == [Site.usersText])
+  }
+
+  @Test(arguments: [(UInt64(1), RepairResult.Outcome.repaired), (2, .notShown)])
+  func onlyARequestThatFailedProvesTheRepair(served: UInt64, outcome: RepairResult.Outcome) throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.answers = ([1: 500], [served: 200])
+    #expect(try site.repair().outcome == outcome)
+  }
+
+  @Test(arguments: [
+    (OperationResult.verified(""), RepairResult.Outcome.repaired), (.done, .notShown),
+    (.verifiedWithLoss(""), .partlyRepaired),
+  ])
+  func aClusterIsJudgedByItsCheck(check: OperationResult, outcome: RepairResult.Outcome) throws {
+    let site = try Site([Site.remedy("right\n", .movesData)])
+    site.check = check
+    #expect(try site.repair().outcome == outcome)
+  }
+
+  @Test(arguments: [(Int64(3), false), (28, true)])
+  func onlyAnErrorThatOutlastsTheRestartIsANextFault(second: Int64, isNext: Bool) {
+    var progress = RepairProgress(
+      of: RepairedCause(id: "a/b", incident: nil), since: Timestamp(nanoseconds: 0), timeout: 60,
+      startTimeout: 60)
+    let cause = CauseScore(
+      id: "c/d", confidence: .likely, title: "", explanation: "",
+      last: Timestamp(nanoseconds: second * 1_000_000_000), failureClass: .connectionRefused)
+    let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    #expect(progress.observe(verified: faulty, after: 30) == (isNext ? .otherFault : .repaired))
+    #expect(progress.observe(faulty, after: 60) == (isNext ? .otherFault : .notShownYet))
+  }
+}
