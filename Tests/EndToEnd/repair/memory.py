@@ -49,7 +49,9 @@ class Stack(Project):
         self.deploy(edited)
         report = self.run("$LT", status=1, timeout=120)
         assert "compose/changed" in report and "worked until" in report, report
-        said = self.run("$LT fix --apply --yes --timeout 15")
+        refusal = self.run("$LT fix --apply --yes --timeout 15", status=1)
+        assert "--yes --revert" in refusal and self.settings.read_text() == edited, refusal
+        said = self.run("$LT fix --apply --yes --revert --timeout 15")
         assert self.settings.read_text() == wanted, said
         self.run("$LT fix --undo")
         assert self.settings.read_text() == edited
@@ -69,7 +71,7 @@ def stopped_database(stack: Stack) -> None:
     stack.run("docker compose stop db")
     report = stack.run("$LT", status=1, timeout=120)
     assert "app.conf" not in report, report
-    said = stack.run("$LT fix --apply --yes --timeout 15 || true")
+    said = stack.run("$LT fix --apply --yes --revert --timeout 15 || true")
     assert stack.settings.read_text() == edited, said
 
 
