@@ -24,6 +24,20 @@ rules:
     meaning: A file that counts the lengths of properties is damaged, mostly after the power or the disk failed.
     fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true, then remove the variable; no objects are lost.
     source: read in logs of Weaviate 1.19 to 1.32; moving the file was tried on 1.32 and 1.39
+  - match: 'deserialize commit log {}: unrecognized commit type'
+    class: data-damaged
+    meaning: The log of a vector index is damaged; the objects are stored apart from it.
+    source: read in logs of Weaviate 1.32
+  - match: 'TLS handshake error from {}: client sent an HTTP request to an HTTPS server'
+    role: noise
+    meaning: A client used plain HTTP; the server works.
+    source: read in logs of Weaviate 1.32
+  - match: 'shard {}: resolve node name "{node}" to host'
+    class: cluster-membership
+    object: '{node}'
+    meaning: A shard belongs to the node {node}, and no running node has that name.
+    fix: If {node} is the id of this node's earlier container, set CLUSTER_HOSTNAME to it; otherwise start that node.
+    source: weaviate/weaviate issue 3655
   - match: "vector lengths don't match"
     class: setting-invalid
     object: embedding model

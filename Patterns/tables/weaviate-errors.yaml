@@ -12,6 +12,8 @@
 - {error: weaviate/api/dynamic-index-refused, id: feature-off, switch: ASYNC_INDEXING, to: true}
 - {error: weaviate/request/db-users-off, id: feature-off, switch: AUTHENTICATION_DB_USERS_ENABLED, to: true}
 - {error: weaviate/request/graphql-off, id: feature-off, switch: DISABLE_GRAPHQL, to: false}
+- {error: weaviate/request/replica-movement-off, id: feature-off, switch: REPLICA_MOVEMENT_ENABLED, to: true}
+- {error: weaviate/request/replica-movement-off, id: feature-off, switch: REPLICA_MOVEMENT_DISABLED, to: false}
 - {error: weaviate/request/tokenizer-off, id: feature-off, switch: ENABLE_TOKENIZER_, ending: tokenizer, to: true}
 - error: weaviate/request/query-maximum
   id: query-maximum

@@ -34,7 +34,7 @@ remedy:
             to one name or one name for each key
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/key-lists
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -26,7 +26,7 @@ remedy:
             key when it connects
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/client-key
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -23,7 +23,7 @@ remedy:
         - do: Give the client the key of its user from AUTHENTICATION_APIKEY_ALLOWED_KEYS
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/client-key
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -26,7 +26,7 @@ remedy:
             AUTHENTICATION_APIKEY_USERS on Weaviate, or let the client send no key
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/keys-off
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

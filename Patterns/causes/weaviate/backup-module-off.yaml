@@ -28,7 +28,7 @@ remedy:
             container
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/backup-module-off
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

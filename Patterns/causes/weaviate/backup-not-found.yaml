@@ -32,7 +32,7 @@ remedy:
       set: {}
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/backup-path
-      command: '{up}'
+      operation: recreate
       otherwise: []
     - do: >-
         Compare the id with the folders below the backup path, as Weaviate's container sees them

@@ -30,7 +30,7 @@ remedy:
         - do: Add the name of the Weaviate service to no_proxy and NO_PROXY of the client
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/client-proxied
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -62,6 +62,11 @@ remedy:
       command: '{cluster:readdress} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read
+      unless: [weaviate/api/holds-nothing]
       command: '{cluster:verify}'
+      otherwise: []
+    - do: Check for one cluster, and name what was lost before
+      when: [weaviate/api/holds-nothing]
+      command: "{cluster:verify} --lost 'the earlier containers'"
       otherwise: []
 source: recordings data-path-not-on-volume

@@ -19,6 +19,8 @@ evidence:
   - weaviate/api/counts-differ
 requires: [weaviate/disk/set-readonly, weaviate/shard/read-only]
 refuted-by:
+  - finding: weaviate/shard/read-only-memory
+    because: the line names the memory as the reason
   - finding: weaviate/memory/set-readonly
     because: memory, not the disk, exceeded its threshold
 over-when: [weaviate/disk/set-ready, weaviate/api/shards-writable]
@@ -64,7 +66,7 @@ remedy:
     - do: Fill the replicas
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

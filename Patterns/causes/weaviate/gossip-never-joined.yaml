@@ -46,8 +46,7 @@ remedy:
       command: '{cluster:verify} --no-split'
     - do: Restart it while the others run
       for-each: weaviate.alone
-      command: |-
-        {restart}
+      operation: restart
     - do: Wait until it is ready
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
       command: '{cluster:rejoin} --yes {weaviate.alone.services}'
@@ -56,7 +55,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -53,8 +53,7 @@ remedy:
       when: [compose/weaviate/join-unset-founder]
     - do: Restart the node that the others do not list
       for-each: weaviate.missing
-      command: |-
-        {restart}
+      operation: restart
       unless: [compose/weaviate/join-unset-founder]
     - do: Give the nodes new IP addresses if they still try to join after a minute
       why: nodes that start together can get each other's old address; they then exit after ten minutes
@@ -64,7 +63,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

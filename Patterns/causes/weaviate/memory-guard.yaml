@@ -36,7 +36,7 @@ remedy:
         - do: Raise GOMEMLIMIT, and the container's memory limit with it
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/heap-limit
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

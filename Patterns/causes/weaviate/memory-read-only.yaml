@@ -8,7 +8,7 @@ evidence:
   - {finding: weaviate/memory/set-readonly, expected: true}
   - {finding: weaviate/api/shards-read-only, counts: 2, expected: true}
   - {finding: weaviate/shard/read-only, counts: 2}
-requires: [weaviate/memory/set-readonly]
+requires: [weaviate/memory/set-readonly, weaviate/shard/read-only-memory]
 refuted-by:
   - finding: weaviate/api/shards-writable
     because: all checked shards are READY
@@ -38,7 +38,7 @@ remedy:
     - do: Fill the replicas
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -26,7 +26,7 @@ remedy:
         - do: Raise GRPC_MAX_MESSAGE_SIZE, in bytes, on Weaviate, or send smaller batches
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/message-size
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

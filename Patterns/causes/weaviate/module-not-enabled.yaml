@@ -27,7 +27,7 @@ remedy:
             also needs that service's address
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/module-off
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -42,7 +42,7 @@ remedy:
             Weaviate
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/node-proxied
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -46,7 +46,7 @@ remedy:
     - do: Recreate {service}; a restart would keep the old settings
       unless: [compose/weaviate/for-error/role]
       for-each: compose/weaviate/for-error/permissions
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -14,7 +14,7 @@ remedy:
   steps:
     - do: Under ports of {service}, change the mapping to {found.host-port}:{found.rest-port}
     - do: Recreate {service}; its volume is kept
-      command: '{up}'
+      operation: recreate
     - do: Wait until it is ready
       why: a node without CLUSTER_JOIN contacts nobody; if it stays alone, another node is restarted
       command: '{cluster:rejoin} --yes {service}'

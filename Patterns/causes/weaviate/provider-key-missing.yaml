@@ -31,7 +31,7 @@ remedy:
             send the header that it names
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/provider-key
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -26,7 +26,7 @@ remedy:
             into the client's request header
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/provider-key-refused
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -27,7 +27,7 @@ remedy:
             the error shows, as a network alias if necessary
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/docker-host
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -28,7 +28,7 @@ remedy:
             batches
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/module-timeout
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

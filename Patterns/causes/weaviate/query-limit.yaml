@@ -27,7 +27,7 @@ remedy:
             whichever the error is about
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/query-limit
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -24,7 +24,7 @@ remedy:
         - do: Set QUERY_MAXIMUM_RESULTS on Weaviate above the largest offset plus limit
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/query-maximum
-      command: '{up}'
+      operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
 source: see the sources of its signatures and checks

@@ -1,16 +1,25 @@
 title: RAFT timed out at startup
-explanation: >-
-  The node found no leader or too few voters within RAFT_BOOTSTRAP_TIMEOUT, and exited. The missing
-  nodes are the cause; the exit is only the result.
+explanation:
+  - text: The node did not get into a RAFT cluster within RAFT_BOOTSTRAP_TIMEOUT, and exited.
+  - unless: [compose/weaviate/for-error/bootstrap-timeout]
+    text: The missing nodes are the cause; the exit is only the result.
+  - when: [compose/weaviate/for-error/bootstrap-timeout]
+    text: That time also has to cover the loading of its data.
 class: cluster-membership
 applies-to: weaviate
 evidence:
   - {finding: weaviate/raft/bootstrap-timeout, decisive: true, expected: true}
-requires: [weaviate/raft/bootstrap-timeout]
+  - weaviate/raft/rejoin-timeout
+  - compose/weaviate/for-error/bootstrap-timeout
+requires: [weaviate/raft/bootstrap-timeout, compose/weaviate/for-error/bootstrap-timeout]
 over-when: [weaviate/api/whole]
 remedy:
-  title: Start the nodes that are missing
+  title: Start all nodes, with enough time to join
+  apply-fixes-of: [compose/weaviate/for-error/bootstrap-timeout]
   steps:
+    - do: Raise RAFT_BOOTSTRAP_TIMEOUT
+      set: {}
+      otherwise: []
     - do: Start all nodes
       command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute
@@ -21,7 +30,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -129,15 +129,15 @@ remedy:
     - do: Copy the old data of the other nodes into the cluster
       unless: [weaviate/api/collection-in-several]
       why: temporary nodes open the folders while the cluster runs. The newest version of an object wins
-      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --yes {weaviate.aside.services}'
+      command: '{cluster:recover} --to {weaviate.kept.service} --yes {weaviate.aside.services}'
     - do: Copy the old data of the other nodes into the cluster
       when: [weaviate/api/collection-in-several]
       why: nodes stored objects for each other, so these shards are put back first
-      command: '{cluster:recover} --port {weaviate.free-port} --to {weaviate.kept.service} --shared --yes {weaviate.aside.services}'
+      command: '{cluster:recover} --to {weaviate.kept.service} --shared --yes {weaviate.aside.services}'
     - do: Fill the replicas
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection with a factor above 1
+        async replication on, for good, in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Give the nodes new IP addresses if they still try to join after a minute

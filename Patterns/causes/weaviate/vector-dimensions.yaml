@@ -25,6 +25,6 @@ remedy:
             new collection with the new model
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/vector-length
-      command: '{up}'
+      operation: recreate
       otherwise: []
 source: weaviate/weaviate adapters/repos/db/vector/hnsw/insert.go @v1.32.5

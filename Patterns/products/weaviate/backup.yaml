@@ -141,6 +141,27 @@ rules:
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/backup/node-unknown
+    title: The backup to restore names a node that is not here
+    severity: error
+    match:
+      - 'restore{}cannot resolve hostname for \"{node:host}\"'
+      - 'restore{}cannot resolve hostname for "{node:host}"'
+      - 'cannot resolve hostname for \"{node:host}\"{}restore'
+    in: text
+    captures: [node]
+    proves: A restore needs each node of the backup under its name.
+    proves-not: That the backup is damaged.
+    also:
+      - weaviate/backup/participant-lost
+    source: a live server, 1.32.5
+    examples:
+      match:
+        - '{"action":"try_restore","backend":"s3","backup_id":"b1","level":"error","msg":"cannot resolve hostname for \"node3\"","time":"2026-01-02T03:04:05Z"}'
+        - 'Backup restore failed: cannot resolve hostname for "node3"'
+      no-match:
+        - '{"action":"try_backup","backend":"s3","backup_id":"b1","level":"error","msg":"cannot resolve hostname for \"node3\"","time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/backup/restore-failed
     title: A restore failed
     severity: error

@@ -74,6 +74,7 @@ rules:
     also:
       - weaviate/memory/shard-refused
       - weaviate/shard/load-failed
+      - weaviate/shard/load-refused
     source: weaviate/weaviate entities/errors/transient.go @v1.32.5
     examples:
       match:

@@ -386,6 +386,30 @@ rules:
       no-match:
         - 'INFO QUERY_CROSS_REFERENCE_DEPTH_LIMIT=5'
 
+  - id: weaviate/request/replica-movement-off
+    title: A client moves or lists replicas, and replica movement is not enabled
+    severity: warning
+    match:
+      - '/v1/replication/{} 501 Not Implemented'
+      - '/v1/replication/{:word} 501 '
+      - '/v1/replication/{} 501:'
+      - '/v1/replication/{} 501,'
+      - '/v1/replication/{} 501$'
+      - ' 501 {}Not Implemented{}/v1/replication/'
+      - '/replication/{:word}][501]'
+      - 'replica{}! Unexpected status code: 501'
+      - 'sharding state{}! Unexpected status code: 501'
+    unless: ' 200 '
+    in: text
+    proves: The request was refused; the status 501 has no body.
+    source: live servers, 1.32.27 to 1.39.0, for path and status; the clients' wordings are assumed
+    examples:
+      match:
+        - 'ERROR POST http://db:8080/v1/replication/replicate answered 501: '
+        - 'HTTPError: 501 Server Error: Not Implemented for url: http://db:8080/v1/replication/replicate'
+      no-match:
+        - 'INFO GET /v1/replication/sharding-state?collection=Docs 200 in 501 ms'
+
   - id: weaviate/request/restore-collection-exists
     title: A restore failed because the collection exists
     severity: warning

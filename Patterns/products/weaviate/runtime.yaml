@@ -9,6 +9,7 @@ rules:
     proves-not: Which of the two.
     also:
       - weaviate/shard/load-failed
+      - weaviate/shard/load-refused
     source: Linux, in errors of Weaviate
     examples:
       match:

@@ -269,6 +269,48 @@ rules:
       no-match:
         - '{"level":"warning","msg":"Recovered from panic in NewJsonShardMetaData, original error: x","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/shard/read-only-on-request
+    title: A request made a shard read-only
+    severity: info
+    match: 'shard status changed'
+    where:
+      status: '^READONLY$'
+      reason: '^manually set by user'
+    proves: Somebody set this status through the API.
+    proves-not: That it is still so.
+    also:
+      - weaviate/shard/status-changed
+    source: a live server, 1.39.0
+    examples:
+      match:
+        - '{"action":"update_shard_status","class":"Docs","level":"warning","msg":"shard status changed","prev":"READY","reason":"manually set by user","shard":"kq3Zp0aB1cDe","status":"READONLY","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"action":"update_shard_status","class":"Docs","level":"warning","msg":"shard status changed","prev":"READONLY","reason":"manually set by user","shard":"kq3Zp0aB1cDe","status":"READY","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/shard/load-refused
+    title: A shard did not load for a reason that is not in its files
+    severity: info
+    match:
+      - 'load shard{}can only be created'
+      - 'load shard{}not enabled'
+      - 'load shard{}permission denied'
+      - 'load shard{}memory pressure'
+      - 'load shard{}not enough memory'
+      - 'load shard{}cannot allocate memory'
+      - 'load shard{}read-only file system'
+    services: [weaviate]
+    proves: A setting, a permission or the memory keeps the shard from loading.
+    proves-not: That other shards are sound.
+    also:
+      - weaviate/shard/load-failed
+      - weaviate/api/dynamic-index-refused
+    source: a live server, 1.32.5; the wordings of the signatures for memory and permissions
+    examples:
+      match:
+        - '{"level":"error","msg":"Unable to load shard a: dynamic index: the dynamic index can only be created under async indexing environment","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"level":"error","msg":"Unable to load shard a: unexpected EOF","time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/shard/read-only-disk
     title: A shard became read-only because the disk is full
     severity: error
@@ -347,6 +389,7 @@ rules:
     unless:
       - 'UpdateVectorIndexConfig'
       - 'update vector index config'
+      - 'manually set by user'
     versions: '>=1.30.18'
     proves: This shard rejects writes on this node from this moment on.
     proves-not: Why, beyond the reason in the line; that it is still so.

@@ -864,6 +864,28 @@ rules:
       no-match:
         - '{"action":"hnsw_load_commit_log_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","path":"/var/lib/weaviate/a","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/storage/vector-log-cut
+    title: A kill cut off the log of a vector index
+    severity: info
+    match:
+      - 'write-ahead-log ended abruptly'
+      - 'WAL file truncated - recovering from crash'
+    where:
+      action: '^hnsw_load'
+    identifies: true
+    proves: The last vectors of an import did not reach the index; a restart does not add them.
+    proves-not: That objects are lost, or that the index was not rebuilt since.
+    also:
+      - weaviate/storage/wal-corrupt
+      - weaviate/storage/commit-log-truncated
+    source: live servers, 1.32.5 and 1.39.0
+    examples:
+      match:
+        - '{"action":"hnsw_load_commit_log_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","path":"/data/docs/a/main.hnsw.commitlog.d/1","time":"2026-01-02T03:04:05Z"}'
+        - '{"action":"hnsw_loader","class":"Docs","level":"warning","msg":"WAL file truncated - recovering from crash: unexpected EOF","time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"action":"lsm_recover_from_active_wal_corruption","level":"error","msg":"write-ahead-log ended abruptly, some elements may not have been recovered","time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/storage/wal-corrupt
     title: A write-ahead log ended in the middle of an entry
     severity: warning

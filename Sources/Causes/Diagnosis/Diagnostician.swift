@@ -18,7 +18,8 @@ package struct Diagnostician {
       MismatchSource(matched: matched).candidates
         + CauseFileSource(matched: matched).candidates.map(refined)
     }
-    let shown = known.filter { $0.link != nil && $0.cause.isAccepted }.map(\.cause)
+    let shown = known.filter { $0.link != nil && $0.cause.isAccepted && !isIgnored($0.cause) }.map(
+      \.cause)
     let incidents = base.health.including(shown.provenFaults).incidents
     let symptoms = incidents.prefix(IncidentScope.maxDiagnosed).map { incident in
       // The cause files say what an error means; what a mismatch proposes is no symptom.

@@ -173,6 +173,8 @@ package struct PlaceSearch {
       complaint.mayBeOfSettings && hit.line.owner == .service
       && (blame == .rejected || isUnknownKey)
       && (!match.term.text.contains("://") || hit.text.contains("://"))
+      // A program that rejects a file has accepted the folder in which it found it.
+      && !(match.term.isPath && match.term.text.contains(hit.text + "/"))
     let note = isRejected ? "\(service) rejects this" : "the error names this"
     let place = hit.line.place(hit.text, note, isWrong: isRejected)
     if isRejected, let split = splitArgument(at: hit) { return [split] }

@@ -1,7 +1,8 @@
 extension Remedy {
   /// Whether `fix --apply` can carry it out as the repair of a cluster, which needs its own consent.
   package var isClusterRepair: Bool {
-    cause.hasPrefix("weaviate/") && steps.contains { $0.clusterCalls != nil }
+    cause.hasPrefix("weaviate/")
+      && steps.contains { $0.kind != .automatic && $0.clusterCalls != nil }
       && steps.allSatisfy {
         $0.kind == .edit ? !edits.isEmpty : $0.kind != .manual || $0.clusterCalls != nil
       }

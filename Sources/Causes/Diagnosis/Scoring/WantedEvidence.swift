@@ -24,8 +24,10 @@ struct WantedEvidence {
         "logs do not show exit codes, memory kills, health checks or mounts")
     }
     if base.products["weaviate"] != nil, !base.inputs.contains("api") {
+      let node = base.values.names["weaviate.endpoints"]?.first.flatMap(ShellWord.quoted)
+      let curl = "curl -s \(node ?? "localhost:8080")/v1"
       return check(
-        "curl -s localhost:8080/v1/cluster/statistics; curl -s localhost:8080/v1/nodes?output=verbose",
+        "\(curl)/cluster/statistics; \(curl)/nodes?output=verbose",
         "logs do not show how each node sees the cluster")
     }
     if !base.inputs.contains("compose") {

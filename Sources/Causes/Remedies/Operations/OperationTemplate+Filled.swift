@@ -44,7 +44,7 @@ extension StepScope {
   /// The `logtriage cluster` commands that recreate nodes, or work on their volumes.
   private static let volumeCommands: Set<String> = [
     "set-aside", "start", "restart", "save", "copy-raft", "repair-shards", "repair-disk",
-    "restore-names", "writable",
+    "restore-names", "writable", "rebuild-index",
   ]
 
   /// What a placeholder of a `command` does to containers; the text around it is never read.

@@ -185,7 +185,10 @@ struct AnalyzeCommand: Command {
     // For a running stack, relative times count from now.
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
     var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
-    reading.outcome.notices += collected.problems
+    // A request that a node left unanswered is evidence, which the report states itself.
+    reading.outcome.notices += collected.problems.filter {
+      !$0.hasPrefix("api/") || $0.contains("/not-asked")
+    }
     if options.format == .terminal { reading.outcome.report.noteFolder() }
     return reading
   }

@@ -15,9 +15,6 @@ package struct ClusterCommands {
   /// The parts of collections that are known to be lost, which `verify` has to name.
   var lost: [String] = []
 
-  private static let withoutAPI: Set<String> = [
-    "up", "save", "load", "readdress", "restore-names", "restore-voters", "copy-credentials",
-  ]
   private static let withoutCompose: Set<String> = [
     "wait", "verify", "rejoin", "fill", "writable", "save", "copy-raft", "repair-shards",
     "repair-disk",
@@ -34,7 +31,7 @@ package struct ClusterCommands {
     "wait", "verify", "up", "start", "restart", "rejoin", "readdress", "fill", "writable", "save",
     "load",
     "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "restore-names",
-    "restore-voters", "copy-credentials", "shrink",
+    "restore-voters", "copy-credentials", "shrink", "rebuild-index",
   ]
 
   /// A command line, or the name without a value that stands for it.
@@ -68,9 +65,6 @@ package struct ClusterCommands {
     guard isComposed || hasContainers && Self.withoutCompose.contains(verb),
       let options = isComposed ? composeOptions : option("--containers", containers)
     else { return .lacking("weaviate.no.compose-file") }
-    guard Self.withoutAPI.contains(verb) || nodes.allSatisfy({ $0.port != nil }) else {
-      return .lacking("weaviate.ports")
-    }
     // Voters that lost their services are back when these commands run.
     let grows = values.names["weaviate.lost-voters"] != nil
     if verb == "readdress" || verb == "up", !grows, values.names["weaviate.together"] == nil {

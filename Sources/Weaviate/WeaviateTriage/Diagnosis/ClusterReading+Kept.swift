@@ -6,7 +6,9 @@ extension ClusterReading {
   ///
   /// Such a node is a separate cluster, also while it has no leader or does not respond.
   static func outsiders(of cluster: ClusterView, _ logged: FindingSet) -> [String] {
-    guard cluster.groups.count == 1,
+    // Members that differ have merged histories, whose repair takes in all other nodes too.
+    let inside = cluster.views.filter { cluster.groups.joined().contains($0.displayName) }
+    guard cluster.groups.count == 1, Set(inside.compactMap(\.localCollections)).count <= 1,
       let members = cluster.groups[0].lazy.compactMap({ cluster.members[$0] }).first(where: {
         $0.state == "Leader"
       })?.members
@@ -30,7 +32,9 @@ extension ClusterReading {
       title: "The leader's RAFT cluster lacks \(outsiders.joined(separator: ", "))",
       samples: led?.samples ?? [],
       values: ["groups": cluster.groups.map { $0.joined(separator: ",") } + outsiders])
-    return all.filter { !$0.id.hasSuffix("one-leader") } + [split]
+    return all.filter { !$0.id.hasSuffix("one-leader") && !$0.id.hasSuffix("/leader-lost") } + [
+      split
+    ]
   }
 
   /// The services whose data stays where it is when separate clusters are made one.

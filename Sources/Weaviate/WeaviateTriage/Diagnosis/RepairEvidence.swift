@@ -9,6 +9,8 @@ package struct RepairEvidence: Sendable {
   private let saved: SavedResponse
 
   var causeID: String? { journal.causeID }
+  /// The sentence on data that was left on purpose, with the command that serves it.
+  var leftNote: String? { journal.leftNote }
 
   /// The progress of the repair that a project's folder has for a service, as a response.
   package static func response(project: String, service: String, read: (String) -> [UInt8]?)
@@ -56,6 +58,9 @@ package struct RepairEvidence: Sendable {
         Finding(
           id: id, kind: .api, severity: severity, title: title, subject: .service(saved.service),
           samples: [Evidence(source: saved.source, text: title)], values: values))
+    }
+    if !journal.rebuilding.isEmpty {
+      add("weaviate/rebuild-open", .error, "A rebuild is open", [:])
     }
     if let progress {
       add(

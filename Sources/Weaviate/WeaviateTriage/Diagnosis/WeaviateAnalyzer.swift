@@ -106,7 +106,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     findings = repair?.applied(to: findings) ?? findings
-    caveats = findings.all("weaviate/api/index-unproven").flatMap { $0.values["note"] ?? [] }
+    findings.merge(FindingSet(ClusterErrors.untestedIndexes(findings)))
+    caveats = findings.all("weaviate/api/index-unproven").prefix(2).map { $0.title + "." }
+    if let left = repair?.leftNote { caveats.append("The \(left).") }
     if !secure.allSatisfy(respondingServices.contains) {
       caveats.append(
         "The HTTPS API of \(secure.listed(max: 3)) was not asked; `logtriage cluster --node URL` "
@@ -157,17 +159,21 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       to: &base.values, base.stack)
     // The text of a risk can hold facts, but no commands of steps.
     base.facts["weaviate.readdress"] = commands.line("readdress")
+    base.facts["weaviate.verify"] = commands.line("verify")
     // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.values.names["serving"] = readyServices }
     base.values.names["weaviate.endpoints"] = reading.endpoints(layout)
   }
 
   package func refined(_ candidate: Candidate) -> Candidate {
-    guard candidate.ground == .openRepair else { return answer.located(candidate) }
-    // The journal needs no second kind of evidence.
-    var open = candidate
-    if open.cause.id == repair?.causeID { open.cause.confidence = .confirmed }
-    return open
+    var refined = candidate.ground == .openRepair ? candidate : answer.located(candidate)
+    // Neither a journal nor a test needs a second kind of evidence.
+    if refined.cause.id == repair?.causeID
+      || refined.cause.supporting.contains("weaviate/api/index-gap")
+    {
+      refined.cause.confidence = .confirmed
+    }
+    return refined
   }
 
   package func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks {
@@ -180,6 +186,16 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
     remarks.caveats = caveats
+    let untested = diagnosis.base.findings.all("weaviate/index-untested").compactMap(\.service)
+    if !untested.isEmpty, let verify = diagnosis.base.facts["weaviate.verify"] {
+      remarks.caveats.append(
+        "A kill cut the vector index of \(untested.listed(max: 3)), so search may miss objects; "
+          + "`\(verify)` tests that.")
+    }
+    let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
+    if diagnosis.verdict != .faulty, !silent.isEmpty {
+      remarks.caveats.append("Some requests to \(silent.listed(max: 3)) got no answer.")
+    }
     let changing = reading.placement.collections.first {
       !$0.countsDiffer && Set($0.counts.values).count > 1
     }
