@@ -43,6 +43,8 @@ extension TriageConclusion {
     for line in explained.decisive { known.places[line.service] = line.places.first }
     let paths = Set(evidence.paths).union((evidence.workspace?.difference?.texts ?? [:]).keys)
     var text = ProjectText(project, paths: Array(paths), readFile: evidence.editableFile)
+    let named = evidence.workspace?.services.values.flatMap { $0.namedFiles ?? [] }
+    known.projectFiles = Set(named ?? paths.map { String($0.trimmingPrefix(text.folder)) }).sorted()
     for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known)
   }
