@@ -50,7 +50,7 @@ class Stack:
     was_split = False           # whether the nodes follow several leaders until the first change
     image = None                # that of the containers, if the compose file has another
     has_images = True
-    has_lone_shard = False      # whether only the first node has shard b
+    has_lone_shard = False      # whether only the first node has shard b, until replicas are filled
     version = None              # that of /v1/meta
     leader_host = "cluster"     # tells two clusters apart
     taken = ()                  # services whose port another program has
@@ -81,6 +81,8 @@ class Stack:
         for path in self.home.glob("api/*/schema*.json"):
             for own in json.loads(path.read_text() or "{}").get("classes") or []:
                 self.cluster.add(own["class"], {1: ("kept", 500)}, own["replicationConfig"]["factor"], is_async or own["replicationConfig"].get("asyncEnabled", False))
+        # The volumes have files of this collection, which would otherwise be in no schema.
+        if "Article" not in self.cluster.schema: self.cluster.add("Article", {}, 1)
         self.ports = {}
         for service, settings in self.config().items():
             for port in settings["ports"][:1]:
@@ -376,5 +378,5 @@ class Stack:
         elif method == "DELETE": name = path.split("/")[1]; del store.schema[name]; shutil.rmtree(self.home / "volumes" / who[4:] / "before-repair" / name.lower())
         elif "class" in body:
             store.schema[body["class"]] = body; store.objects.setdefault(body["class"], {})
-            if method == "PUT": self.counts = {}
+            if method == "PUT": self.counts, self.has_lone_shard = {}, False
         return 200, body
