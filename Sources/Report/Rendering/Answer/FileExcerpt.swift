@@ -29,9 +29,10 @@ struct FileExcerpt: Equatable {
     let all = (remedy?.edits ?? []).filter { !$0.old.isEmpty && (isWhole || !$0.new.isEmpty) }
     // Of the same edit in several services, the line that the cause's own finding cites comes first.
     let cited = findings.first { $0.kind == .compose }?.samples.first?.location
-    let own = all.filter { all.count > maxLines && "\($0.file):\($0.line)" == cited }
+    let isRepeated = all.count > maxLines && Set(all.map(\.text)).count == 1
+    let own = all.filter { isRepeated && "\($0.file):\($0.line)" == cited }
     let wrong = own + all.filter { !own.contains($0) }
-    let edits = wrong.prefix(maxLines).map(withWholePath)
+    let edits = wrong.prefix(own.isEmpty ? maxLines : 1).map(withWholePath)
     guard edits.isEmpty else {
       var excerpts = byFile(
         edits.enumerated().map { index, edit in
@@ -45,7 +46,7 @@ struct FileExcerpt: Equatable {
             ? change : isInNote ? edit.note : "\(edit.note); \(change)"
           return (edit.file, Line(number: edit.line, text: edit.text, marked: edit.old, note: note))
         })
-      let rest = wrong.dropFirst(maxLines).map {
+      let rest = wrong.dropFirst(edits.count).map {
         $0.file == excerpts[0].file ? "line \($0.line)" : "\($0.file):\($0.line)"
       }
       if !rest.isEmpty { excerpts[0].remark = " (also \(Phrase.list(rest, max: 4)))" }

@@ -54,7 +54,8 @@ struct LoginMismatches {
     } else {
       // The container may have it from a shell, or from an env file that was not read.
       let isGiven = stack.observation(of: client.name).environment?.contains {
-        $0.value == right.text && client[environment: $0.key]?.unsetVariables.isEmpty == false
+        SecretName.isSecret($0.key) && !$0.value.isEmpty
+          && client[environment: $0.key]?.unsetVariables.isEmpty == false
       }
       guard !mayHold(right.text), isGiven != true else { return nil }
       result = mismatch(
