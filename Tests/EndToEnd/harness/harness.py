@@ -94,6 +94,8 @@ def require_images() -> None:
         reason = "its image needs root and debootstrap"
     else:
         for name, lines in IMAGES.items():
+            if _has_image(name):
+                continue
             built = shell(f"DOCKER_BUILDKIT=0 docker build -q -t {name} -", input="\n".join([f"FROM {BASE}", *lines]))
             assert not built.returncode, built.stderr
         return
