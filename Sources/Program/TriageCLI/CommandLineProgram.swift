@@ -115,8 +115,8 @@ package enum CommandLineProgram {
   /// Reads a file for commands that take one; `-` is standard input.
   static func readFile(_ path: String) throws -> [UInt8] {
     if path == "-" { return try DescriptorSource(.standardInput, path: "-").bytes(limit: .max) }
-    guard let data = try? Data(contentsOf: URL(filePath: path)) else { throw Unreadable() }
-    return Array(data)
+    guard let bytes = try? FileDescriptor(reading: path).contents() else { throw Unreadable() }
+    return bytes
   }
 
   /// A read error with a message for users; Foundation's are for programmers.

@@ -29,6 +29,7 @@ package final class FileDescriptor: Sendable, Equatable {
   /// Opens a file for reading; unless `isBlocking`, a named pipe does not wait for a writer.
   package convenience init(reading path: String, isBlocking: Bool = true) throws(SystemError) {
     try self.init(path: path, flags: O_RDONLY | (isBlocking ? 0 : O_NONBLOCK))
+    WatchedFiles.noteOpening(of: self)
   }
 
   /// Creates a private file without a name, which is gone once it is closed.

@@ -80,12 +80,12 @@ package struct PatternFolder: Sendable {
     guard attributes.size <= min(bytesLeft, PatternFile.maxBytes) else {
       return report(path, "not read: the file or its folder is too large")
     }
-    guard let data = FileManager.default.contents(atPath: path) else {
+    guard let data = try? FileDescriptor(reading: path).contents() else {
       return report(path, "cannot be read")
     }
     bytesLeft -= data.count
     let id = String(names.joined(separator: "/").dropLast(".yaml".count))
-    add(PatternFile(path: path, id: id, bytes: Array(data)))
+    add(PatternFile(path: path, id: id, bytes: data))
   }
 
   private mutating func readFolder(_ path: String, _ names: [String]) {

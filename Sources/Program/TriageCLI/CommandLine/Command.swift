@@ -3,6 +3,7 @@ import Analysis
 import EvidenceFiles
 import Live
 import Fixing
+import Platform
 import Rules
 
 /// A subcommand: its syntax and its implementation.
@@ -44,11 +45,13 @@ extension Command {
       let words = try CommandWords(arguments, of: syntax)
       if words.wantsHelp { return (HelpPage(syntax).text, "", 0) }
       // `redact` writes the same log again, so it may do that in place.
-      if let path = words["--output"], syntax.title != "redact",
-        OutputFile.isAmong(path, words.operands + words.all("--baseline"))
-      {
-        return usageError("--output \(path) would overwrite an input; name another file")
+      let output = syntax.title == "redact" ? nil : words["--output"]
+      if let output, OutputFile.isAmong(output, words.operands + words.all("--baseline")) {
+        return usageError(OutputFile.refusal(output))
       }
+      let possibleInput = output.flatMap(OutputFile.possibleInput)
+      if let possibleInput { WatchedFiles.watch(possibleInput) }
+      defer { if let possibleInput { WatchedFiles.forget(possibleInput) } }
       guard CommandRegistry.takingStacks.contains(where: { $0 == Self.self }) else {
         return outcome(words, commandContext)
       }

@@ -100,6 +100,10 @@ enum CollectCommand: Command {
     _ collection: SupportBundle, to path: String, _ terminal: Terminal
   ) throws -> CommandLineProgram.Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
+    // An earlier bundle in a mounted folder is looked at like any file there.
+    if !isPacked, !path.hasSuffix(".tar"), WatchedFiles.wasRead(path) {
+      return usageError(OutputFile.refusal(path))
+    }
     let plain = isPacked ? path + ".part" : path
     if isPacked { TemporaryFiles.add(plain) }
     defer { TemporaryFiles.forget(plain) }
