@@ -12,6 +12,9 @@ package struct SavedForm: Sendable, Equatable {
     case prefix(LinePrefix)
     case wrapping(HardWrap)
     case export
+    case streamColumn
+    case newestFirst
+    case response(ErrorResponse)
     /// Messages in another language than English.
     case language
     case carriageReturns
@@ -98,6 +101,9 @@ package struct SavedForm: Sendable, Equatable {
     case .prefix(let prefix): RewrittenSource(source, UnprefixedLines(prefix: prefix))
     case .wrapping(let wrapping): RewrittenSource(source, UnwrappedLines(wrapping))
     case .export: ExportSource(source)
+    case .streamColumn: RewrittenSource(source, StreamColumn())
+    case .newestFirst: RewrittenSource(source, ReversedLines())
+    case .response(let response): RewrittenSource(source, response)
     case .language: RewrittenSource(source, TranslatedLines())
     case .carriageReturns: CarriageReturnSource(source)
     case .wideLines: RewrittenSource(source, WideLines())
@@ -122,13 +128,16 @@ package struct SavedForm: Sendable, Equatable {
         return .fences
       }
       if ExportSource.isExport(text) { return .export }
+      if let response = ErrorResponse(text) { return .response(response) }
       if format.hasComposePrefix {
         return format.prefixBlanks > 1 ? HardWrap(of: lines).map { .wrapping($0) } : nil
       }
       if !undone.contains(.colours), lines.count(where: { $0.byte(0) == 0x1B }) * 2 > lines.count {
         return .colours
       }
+      if StreamColumn.isNeeded(for: lines) { return .streamColumn }
       if let prefix = LinePrefix.find(in: lines) { return .prefix(prefix) }
+      if ReversedLines.isNeeded(for: lines) { return .newestFirst }
       return HardWrap(of: lines).map { .wrapping($0) }
     }
   }
