@@ -8,12 +8,11 @@ final class LogRun: ByteSource {
   private let child: ChildProcess?
   private let program: String
   private let limit: Int
-  private let isOver: (_ total: Int, _ silence: Duration) -> Bool
+  private let deadline: ContinuousClock.Instant
   private let progress: (Int) -> Void
   private var part = LogTail.Part()
   private var filter = LogLineFilter()
   private var chunk = [UInt8](repeating: 0, count: 1 << 17)
-  private var lastArrival = ContinuousClock.now
   /// The end of what the program printed, for its error message.
   private var lastOutput: [UInt8] = []
   /// The bytes of `part` that are whole lines of the container, and those that `read` returned.
@@ -26,14 +25,14 @@ final class LogRun: ByteSource {
   ///   - invocation: The `docker logs` command.
   ///   - program: The engine's client.
   ///   - limit: The maximum bytes that are kept.
+  ///   - deadline: When to give up.
   ///   - progress: Is called with the bytes so far, once for each MiB.
-  ///   - isOver: Decides whether to give up, from the bytes so far and the time since the last ones.
   init(
     _ invocation: DockerInvocation, _ program: DockerProgram, limit: Int,
-    progress: @escaping (Int) -> Void, isOver: @escaping (Int, Duration) -> Bool
+    deadline: ContinuousClock.Instant, progress: @escaping (Int) -> Void
   ) {
     (child, self.program, self.limit) = (program.start(invocation), program.name, limit)
-    (self.progress, self.isOver) = (progress, isOver)
+    (self.progress, self.deadline) = (progress, deadline)
   }
 
   /// Fills the buffer as a file would; the source ends early once the log has outgrown the limit.
@@ -59,7 +58,7 @@ final class LogRun: ByteSource {
       (end, part.problem) = (.damage, "damaged, so lines are missing: \(filter.message ?? "")")
     } else if child.status == nil {
       end = .timeout
-      part.problem = "not read to its end within the time limit; --since skips older lines"
+      part.problem = "not read to its end within the time limit, so its newest lines are missing"
     } else if child.status != 0 {
       (end, part.problem) = (.failure, DockerProgram.errorMessage(lastOutput, program))
     }
@@ -70,19 +69,20 @@ final class LogRun: ByteSource {
 
   /// Waits briefly for more; false when no more will come.
   private func receive() -> Bool {
-    guard let child, child.status == nil, !isOver(part.total, .now - lastArrival) else {
+    guard let child, child.status == nil, .now < deadline else {
       return false
     }
     switch chunk.withUnsafeMutableBytes({ child.read(into: $0) }) {
     case .bytes(let count):
-      lastArrival = .now
       if (part.total + count) >> 20 > part.total >> 20 { progress(part.total + count) }
       part.total += count
+      // Growing by doubling would hold a large log twice; unused pages cost nothing.
+      if part.total > 1 << 20 { part.bytes.reserveCapacity(limit + limit / 4 + chunk.count) }
       part.bytes += chunk[..<count]
       if lastOutput.count > 8192 { lastOutput.removeFirst(lastOutput.count - 4096) }
       lastOutput += chunk[..<count].suffix(4096)
       accept(lineEnds: false, from: part.bytes.count - count)
-      guard part.bytes.count > 2 * limit else { break }
+      guard part.bytes.count > limit + limit / 4 else { break }
       let unfinished = part.bytes.count - accepted
       LogTail.keepNewest(&part.bytes, limit)
       accepted = max(0, part.bytes.count - unfinished)
@@ -103,6 +103,7 @@ final class LogRun: ByteSource {
       let line = accepted..<min(end + 1, part.bytes.count)
       if part.bytes.withUnsafeBytes({ filter.admits(.init(rebasing: $0[accepted..<end])) }) {
         accepted = line.upperBound
+        part.lines += 1
       } else {
         part.bytes.removeSubrange(line)
         part.total -= line.count

@@ -20,7 +20,7 @@ struct ContainerLogs: Sendable {
   private static let seconds = 60.0
   /// Bytes of all logs together, at most; they are held in memory.
   private static let allLogsLimit = 512 << 20
-  /// The most logs that are read at once; each needs a few times its limit meanwhile.
+  /// The most logs that are read at once.
   private static let maxReaders = 4
 
   private final class Queue: Sendable {

@@ -20,7 +20,7 @@ package struct RunningStack {
   package var acceptsUnstarted = false
 
   /// The size limit of each log in bytes; the newest lines are kept.
-  var logLimit: Int = 64 << 20
+  var logLimit: Int = 32 << 20
 
   /// The stack of the compose file in a folder.
   package init(folder: String, _ environment: [String: String]) {

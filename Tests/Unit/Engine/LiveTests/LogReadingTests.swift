@@ -24,7 +24,7 @@ struct LogReadingTests {
       "echo 'WARNING: Error parsing config file' >&2; echo '\(Self.stamp) WARNING: own' >&2")
     let log = read(engine)
     #expect(log.lines == ["WARNING: own"] && log.problem == nil)
-    #expect(engine.invocations == ["logs --timestamps a1"])
+    #expect(engine.invocations == ["logs --timestamps --tail 10000 a1"])
   }
 
   @Test(arguments: [(1 << 20, true), (1000, false)])
@@ -42,17 +42,27 @@ struct LogReadingTests {
   }
 
   @Test(arguments: [(100_000, false), (1 << 20, true)])
-  func `A log that takes too long from its start is read from its end`(limit: Int, isWhole: Bool)
+  func `A log is read from its end, up to the limit`(limit: Int, isWhole: Bool)
     throws
   {
     let engine = try ScriptedEngine(
       """
       [ "$3" = --tail ] || { echo '\(Self.stamp) 1'; exec sleep 600; }
-      seq -f '\(Self.stamp) %g' 9000 | tail -n "$4"
+      seq -f '\(Self.stamp) %g' 19000 | tail -n "$4"
       """)
     let log = read(engine, limit: limit, seconds: 30)
-    #expect(log.lines.last == "9000" && log.problem == nil)
-    #expect(isWhole ? log.lines.count == 9000 : (2700..<2800).contains(log.lines.count))
+    #expect(log.lines.last == "19000" && log.problem == nil)
+    #expect(isWhole ? log.lines.count == 19000 : (2700..<2800).contains(log.lines.count))
+  }
+
+  @Test func `A longer tail that fails costs the old lines, not the newest`() throws {
+    let engine = try ScriptedEngine(
+      """
+      [ "$4" = 10000 ] || { echo '\(Self.stamp) 1'; exit 1; }
+      seq -f '\(Self.stamp) %g' 9001 19000
+      """)
+    let log = read(engine)
+    #expect(log.lines.last == "19000" && log.problem?.hasPrefix("only its newest") == true)
   }
 
   @Test(arguments: [("json-file", ["before", "after"]), ("local", ["before"])])
@@ -71,7 +81,7 @@ struct LogReadingTests {
 
   @Test func `A slow log of the driver local is never read with --tail`() throws {
     let engine = try ScriptedEngine("echo '\(Self.stamp) 1'; exec sleep 600")
-    #expect(read(engine, driver: "local", seconds: 1).problem?.contains("--since") == true)
+    #expect(read(engine, driver: "local", seconds: 1).problem?.contains("newest") == true)
     #expect(!engine.invocations.contains { $0.contains("--tail") })
   }
 
