@@ -162,8 +162,10 @@ package struct SupportBundle {
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)
+    let written = LogFiles(containers: inspections, limit: ReadableFolders(source.environment))
+    let allLogs = logs.value + (host == nil ? [] : written.members(printed: texts))
     return Array(
-      [checks, files, engineMembers, responses, logs.value, [Self.member(host)], folder].joined())
+      [checks, files, engineMembers, responses, allLogs, [Self.member(host)], folder].joined())
   }
 
   // MARK: Parts

@@ -78,7 +78,9 @@ extension TriageReport {
     guard isLive else { return self }
     func rename(_ evidence: inout Evidence) {
       guard let source = Self.liveSource(evidence.source) else { return }
-      evidence.source = evidence.source.hasPrefix("logs/") ? "docker logs \(source)" : source
+      let isPrinted =
+        evidence.source.hasPrefix("logs/") && Evidence.logFile(at: evidence.source) == nil
+      evidence.source = isPrinted ? "docker logs \(source)" : source
     }
     var report = self
     for index in findings.indices {
@@ -96,7 +98,8 @@ extension TriageReport {
 
   /// What a member of a temporary bundle was read from; nil for a file of the project.
   private static func liveSource(_ path: String) -> String? {
-    switch path {
+    if let file = Evidence.logFile(at: path) { return "\(file.service):\(file.path)" }
+    return switch path {
     case "inspect.json": "docker inspect"
     case "events.jsonl": "docker events"
     case "ps.jsonl": "docker ps"

@@ -1,4 +1,6 @@
 import Basics
+import Findings
+import ReportModel
 
 /// Classifies the paths of a support bundle as container logs, engine responses or other files.
 ///
@@ -49,6 +51,7 @@ package struct BundleLayout {
   package func role(of path: String) -> Role? {
     let parts = path.split(separator: "/").map(String.init)
     if let container = EngineFolder.container(parts) { return .log(container: container) }
+    if let file = Evidence.logFile(at: path) { return .log(container: file.service) }
     guard let (folder, tool) = roots.first(where: { path.hasPrefix($0.folder) }) else {
       return KubernetesPaths.dumped(parts).map { .log(container: $0) }
     }

@@ -1,10 +1,12 @@
 import ComposeFile
+import Findings
+import ReportModel
 
 /// Chooses which log to read when a container's log is present in several formats.
 ///
 /// `docker logs -t` output is preferred to the engine's own file, and both to a log of all
 /// services: stamps of the engine and one container per file leave least to guess. Rotated parts
-/// lie in one folder and are all read.
+/// lie in one folder and are all read, and so are the files into which a service writes other lines.
 struct LogChoice {
   /// The logs of one service each, in the order in which they are read.
   private(set) var singles: [(log: LogName, service: String)] = []
@@ -26,7 +28,7 @@ struct LogChoice {
       let best = folders.keys.min { (Self.rank($0), $0) < (Self.rank($1), $1) } ?? ""
       for (folder, group) in folders.sorted(by: { $0.key < $1.key }) {
         let group = group.sorted()
-        if folder == best {
+        if folder == best || Evidence.logFile(at: folder + "/") != nil {
           singles += group.map { ($0, name) }
           continue
         }
