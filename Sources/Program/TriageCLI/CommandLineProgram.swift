@@ -88,7 +88,8 @@ package enum CommandLineProgram {
     guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)
     else { return false }
-    return (try? RunningStack(named: word, terminal.environment)) != nil
+    // `analyze` reports a missing permission.
+    do { return try RunningStack.find([word], terminal) != nil } catch { return true }
   }
 
   /// Handles a first word that is not a complete command.

@@ -41,6 +41,8 @@ package struct SupportBundle {
   var acceptsUnstarted = false
   /// Whether the bundle is made for one analysis only.
   var isTemporary = false
+  /// Whether named containers without files bring the peers that their settings name.
+  var bringsPeers = true
   /// Containers that run beside the folder's project, by project; empty for those of none.
   package private(set) var leftOut: [String: Int] = [:]
   let names: [String]
@@ -108,24 +110,49 @@ package struct SupportBundle {
       source.planned = workspace.planned
       list = choice.project.map { Self.lines(of: $0, in: list) } ?? []
     }
-    let chosen = ListedContainer.list(list).filter { container in
+    var chosen = ListedContainer.list(list).filter { container in
       names.isEmpty
         || names.contains { [container.name, container.service, container.id].contains($0) }
     }
     guard !chosen.isEmpty || workspace.plan != nil else {
       throw DockerProgram.Failure(reason: "no such container; see docker ps --all")
     }
-    var parts: [Member] = []
-    if !chosen.isEmpty {
-      parts.append(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)))
-      parts += readInspections(chosen.map(\.id))
+    let engine = EngineMembers(
+      source.program, eventsOf: chosen.isEmpty ? nil : choice, since: since)
+    var parts = chosen.isEmpty ? [] : readInspections(chosen.map(\.id))
+    var evidence = source.evidence(of: inspections, engine: engine.info, sharedNetworks: [])
+    if chosen.isEmpty, !evidence.site.deniedFiles.isEmpty {
+      throw DockerProgram.Failure(reason: evidence.site.reasonWithoutFiles ?? "")
     }
-    parts += readStack(chosen, workspace, listed: all, progress: progress)
+    if evidence.described != nil {
+      let (peers, shared) = source.surroundings(
+        of: inspections, bringsPeers: bringsPeers && choice.labels.isEmpty, engine: engine.info)
+      chosen += ListedContainer.list(list).filter { peers.contains($0.id) }
+      if !peers.isEmpty { parts = readInspections(chosen.map(\.id)) }
+      evidence = source.evidence(of: inspections, engine: engine.info, sharedNetworks: shared)
+    }
+    if !chosen.isEmpty {
+      parts.insert(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)), at: 0)
+    }
+    workspace.site = evidence.site
+    parts += readStack(chosen, workspace, evidence, engine, listed: all, progress: progress)
+    if !names.isEmpty { parts = parts.map { Self.restricted($0, to: chosen) } }
     for text in isRedacted ? memory?.formerTexts ?? [] : [] { redactor.learn(text) }
     redactor.keep(inspections.flatMap { [$0.service, $0.name] })
     if isRedacted { unredacted = parts }
     members = isRedacted ? redactor.redact(members: parts) : parts
     members.append(Member(name: "manifest.json", bytes: manifest()))
+  }
+
+  /// A member with the lines about some containers only; the engine lists those of all projects.
+  private static func restricted(_ member: Member, to containers: [ListedContainer]) -> Member {
+    guard ["ps.jsonl", "events.jsonl"].contains(member.name) else { return member }
+    let ids = containers.map { Array($0.id.utf8.prefix(12)) }
+    var result = member
+    result.bytes = member.bytes.split(separator: UInt8(ascii: "\n"))
+      .filter { line in ids.contains { !line.ranges(of: $0).isEmpty } }
+      .flatMap { $0 + [UInt8(ascii: "\n")] }
+    return result
   }
 
   /// The lines of a project in the list of all containers.
@@ -139,12 +166,10 @@ package struct SupportBundle {
 
   /// Reads all that follows from the inspected containers; independent requests run side by side.
   private mutating func readStack(
-    _ chosen: [ListedContainer], _ workspace: Workspace, listed: [ListedContainer]?,
+    _ chosen: [ListedContainer], _ workspace: Workspace, _ evidence: StackEvidence,
+    _ engine: EngineMembers, listed: [ListedContainer]?,
     progress: @escaping @Sendable (String) -> Void
   ) -> [Member] {
-    let engine = EngineMembers(
-      source.program, eventsOf: chosen.isEmpty ? nil : choice, since: since)
-    let evidence = source.evidence(of: .init(inspections: inspections))
     let local = localProject(evidence)
     // The checks have little time, which long logs must not take from them.
     progress("checking containers")
@@ -158,7 +183,7 @@ package struct SupportBundle {
     let (engineMembers, info) = engine.read()
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
     let files = ProjectMembers.all(
-      of: evidence, folder: source.projectFiles(inspections)?.folder, logs: logs.value.map(\.bytes))
+      of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)

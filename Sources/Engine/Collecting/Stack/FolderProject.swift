@@ -1,6 +1,5 @@
 import StackModel
 import Diagnosis
-package import Docker
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -15,15 +14,7 @@ package enum FolderProject {
 
   /// The compose file that it would take, as a name in the folder.
   package static func file(in folder: String) -> String? {
-    Deployment.standardFiles.first { FileManager.default.isReadableFile(atPath: "\(folder)/\($0)") }
-  }
-
-  /// The project whose containers were started from the folder; nil where there is none.
-  package static func name(of folder: String, _ listed: [ListedContainer]) -> String? {
-    let resolvedFolder = resolved(folder)
-    return listed.first { container in
-      container.project != nil && container.folder.map(resolved) == resolvedFolder
-    }?.project
+    Deployment.standardFiles.first { FileManager.default.fileExists(atPath: "\(folder)/\($0)") }
   }
 
   /// The absolute path without links and without a trailing slash.

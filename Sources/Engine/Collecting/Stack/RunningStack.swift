@@ -18,6 +18,8 @@ package struct RunningStack {
   package var checkSeconds: Double = StackChecker.usualSeconds
   /// Whether a project without containers is described too, instead of being an error.
   package var acceptsUnstarted = false
+  /// Whether named containers without files bring the peers that their settings name.
+  package var bringsPeers: Bool = true
 
   /// The size limit of each log in bytes; the newest lines are kept.
   var logLimit: Int = 32 << 20
@@ -43,13 +45,23 @@ package struct RunningStack {
   ///
   /// - Throws: Why the engine cannot list them.
   package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
+    try self.init(allNamed: [word], environment)
+  }
+
+  /// The same for several words; nil unless each of them matches.
+  package init?(allNamed words: [String], _ environment: [String: String]) throws(DockerProgram
+    .Failure)
+  {
     source = Self.source(environment)
-    (project, title) = (nil, word)
+    (project, title) = (nil, words.joined(separator: " "))
     let listed = ListedContainer.list(try source.program.query(.list(ContainerChoice())))
-    let matching = listed.filter { container in
-      [container.name, container.service, container.project].contains(word)
-        || word.utf8.count >= 12 && container.id.hasPrefix(word)
+    let matches = words.map { word in
+      listed.filter { container in
+        [container.name, container.service, container.project].contains(word)
+          || word.utf8.count >= 12 && container.id.hasPrefix(word)
+      }
     }
+    let matching = matches.contains(where: \.isEmpty) ? [] : Array(matches.joined())
     names = matching.map(\.name)
     composeFolders = Set(matching.compactMap(\.folder)).sorted().map { $0 + "/" }
     guard !names.isEmpty else { return nil }
@@ -60,16 +72,6 @@ package struct RunningStack {
     var stack = self
     (stack.source.bearer, stack.source.usesContainerKeys) = (key, usesContainerKeys)
     return stack
-  }
-
-  /// The lines of a member that concern the selected containers; the engine lists all.
-  private static func lines(of member: SupportBundle.Member, about ids: [[UInt8]]) -> [UInt8] {
-    guard !ids.isEmpty, ["ps.jsonl", "events.jsonl"].contains(member.name) else {
-      return member.bytes
-    }
-    let lines = member.bytes.split(separator: UInt8(ascii: "\n"))
-    let own = lines.filter { line in ids.contains { !line.ranges(of: $0).isEmpty } }
-    return own.flatMap { $0 + [UInt8(ascii: "\n")] }
   }
 
   private static func source(_ environment: [String: String]) -> LiveEvidence {
@@ -88,13 +90,12 @@ package struct RunningStack {
       source, choice: ContainerChoice(), project: project, names: names, since: nil,
       logLimit: logLimit, isRedacted: false)
     (collection.allowsExec, collection.checkSeconds) = (allowsExec, checkSeconds)
-    collection.knowledge = knowledge
+    (collection.knowledge, collection.bringsPeers) = (knowledge, bringsPeers)
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     try collection.read(progress: progress)
-    let ids = names.isEmpty ? [] : collection.inspections.map { Array($0.id.utf8.prefix(12)) }
     let members = collection.members.map {
       CollectedStack.Member(
-        path: $0.name, bytes: Self.lines(of: $0, about: ids), content: $0.content)
+        path: $0.name, bytes: $0.bytes, content: $0.content)
     }
     var stack = CollectedStack(name: title, members: members, problems: collection.problems)
     if let memory = collection.memory {

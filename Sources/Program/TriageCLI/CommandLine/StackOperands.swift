@@ -12,8 +12,8 @@ enum StackOperands {
     var words = words
     var problems: [String] = []
     for name in words.operands where AnalyzeInput.mayBeName(name) {
-      // If the engine fails, the command reports the missing file.
-      guard let stack = try? RunningStack(named: name, terminal.environment) else { continue }
+      guard var stack = try RunningStack.find([name], terminal) else { continue }
+      stack.bringsPeers = false
       let collected = try stack.collect()
       (words.stacks[name], words.ruleLocations[name]) = (collected, stack.composeFolders)
       problems += collected.problems
@@ -28,5 +28,22 @@ extension CommandWords {
   /// What the operands name: collected containers, or else paths.
   var sources: [EvidenceSource] {
     operands.map { stacks[$0].map(EvidenceSource.collected) ?? .path($0) }
+  }
+}
+
+extension RunningStack {
+  /// The containers that some words name; nil also if the engine fails, since they may be missing files.
+  ///
+  /// - Throws: That the user has no permission to ask the engine.
+  static func find(_ words: [String], _ terminal: Terminal) throws(DockerProgram.Failure)
+    -> RunningStack?
+  {
+    do {
+      return try RunningStack(allNamed: words, terminal.environment)
+    } catch {
+      // A word with an ending, such as `app.log`, more likely names a file.
+      if error.isDenied, !words.contains(where: { $0.contains(".") }) { throw error }
+      return nil
+    }
   }
 }

@@ -53,10 +53,14 @@ enum AnalyzeInput {
         "there is nothing to analyse here; specify a folder, a log file or a container, "
           + "or pipe in a log")
     }
-    guard operands.count == 1, mayBeName(operands[0]) else { return .paths(operands) }
-    // If the engine fails, the missing file is the error.
-    let named = try? RunningStack(named: operands[0], terminal.environment)
-    return named.map { .running($0, composeFile: nil) } ?? .paths(operands)
+    guard operands.allSatisfy(mayBeName) else { return .paths(operands) }
+    return try named(operands, terminal).map { .running($0, composeFile: nil) } ?? .paths(operands)
+  }
+
+  private static func named(_ words: [String], _ terminal: Terminal) throws(UsageError)
+    -> RunningStack?
+  {
+    do { return try RunningStack.find(words, terminal) } catch { throw UsageError(error.reason) }
   }
 
   /// Whether the operands are files, and the options only add the env files that those lack.
@@ -72,7 +76,7 @@ enum AnalyzeInput {
   ) throws(UsageError) -> AnalyzeInput {
     guard let project else {
       guard let name = options.name,
-        let stack = try? RunningStack(named: name, terminal.environment)
+        let stack = try named([name], terminal)
       else {
         let name = options.name.map { ", and the project \($0) has no container" } ?? ""
         throw UsageError("no compose file is in this folder or above it\(name); name one with -f")
@@ -103,7 +107,8 @@ enum AnalyzeInput {
   private static func hasContainers(_ folder: String, _ terminal: Terminal) -> Bool {
     let program = DockerProgram(environment: terminal.environment)
     guard let listing = try? program.query(.list(ContainerChoice())) else { return false }
-    return FolderProject.name(of: folder, ListedContainer.list(listing)) != nil
+    return ProjectChoice(folder: folder).name(
+      among: ListedContainer.list(listing), terminal.environment) != nil
   }
 
   /// Whether a word may be the name of a container: it is no file, and no path.

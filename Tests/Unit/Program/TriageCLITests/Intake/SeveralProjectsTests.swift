@@ -19,8 +19,14 @@ import Testing
   @Test func theProjectOfAFolderIsTheOneStartedThere() {
     let containers = [Self.listed("blog", "/srv/blog"), Self.listed("shop", "/srv/shop")]
     let list = containers.compactMap { $0 }
-    #expect(FolderProject.name(of: "/srv/shop/", list) == "shop")
-    #expect(FolderProject.name(of: "/srv", list) == nil)
+    #expect(ProjectChoice(folder: "/srv/shop/").name(among: list, [:]) == "shop")
+    #expect(ProjectChoice(folder: "/srv").name(among: list, [:]) == nil)
+  }
+
+  @Test(arguments: [("tcp://server.test:2376", "shop"), ("unix:///run/a.sock", nil)])
+  func onlyOnAServerIsAProjectFoundByItsName(address: String, name: String?) {
+    let list = [Self.listed("shop", "/srv/shop")].compactMap { $0 }
+    #expect(ProjectChoice(folder: "/copy/shop").name(among: list, ["DOCKER_HOST": address]) == name)
   }
 
   private static func nodes(_ projects: [String]) throws -> [ContainerInspection] {
