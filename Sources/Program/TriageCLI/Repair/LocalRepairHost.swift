@@ -4,6 +4,7 @@ import Collecting
 import ComposePatch
 import Docker
 import Findings
+import Fixing
 import Live
 import Platform
 import Redaction
@@ -137,7 +138,13 @@ struct LocalRepairHost: RepairHost {
   func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) throws {
     let copy: String = "\(path).before" + (size(of: "\(path).before") == nil ? "" : ".\(Int(now))")
     try write(before, to: copy)
-    try write(after, to: path)
+    do {
+      try FixJournal(commandContext.environment).edit(
+        [.init(path: FolderProject.resolved(path), before: before, after: after)],
+        in: FolderProject.resolved("."), isFinal: true)
+    } catch {
+      throw RepairError.failed(error.reason, next: Self.fileAdvice)
+    }
     log(
       "edited \(path.lastPathPart ?? path); \(copy.lastPathPart ?? copy) has it as this step found it"
     )

@@ -152,8 +152,6 @@ extension ClusterRepair {
       "\($0.name) (\($0.volume)\(nodes[0].port == nil ? "" : ", on 127.0.0.1:\($0.port)"))"
     }
     try confirm("add \(added.joined(separator: ", ")) to \(file)")
-    try keepOlder("\(file).before")
-    try host.write(text, to: "\(file).before")
-    try host.write(edited, to: file)
+    try host.replace(file, Array(text.utf8), by: Array(edited.utf8))
   }
 }

@@ -15,6 +15,8 @@ package protocol RepairHost: Sendable {
   func entries(of folder: String) -> [String]
   /// Replaces a file as a whole, and makes its folder.
   func write(_ text: String, to path: String) throws
+  /// Edits one of the user's files, and keeps a copy.
+  func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) throws
   func rename(_ path: String, to newPath: String) throws
   func remove(_ path: String)
   /// Edits the compose files; `values` maps each service to variables, where nil removes one.

@@ -55,6 +55,7 @@ private final class FakeHost: RepairHost, NodeTransport {
   func lostParts(of project: String) -> [String] { [] }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
+  func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) {}
   func rename(_ path: String, to newPath: String) {}
   func remove(_ path: String) {}
   func setEnvironment(_ values: [String: [String: String?]]) {}

@@ -127,6 +127,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   var reachesContainers: Bool { false }
   func isTaken(_ port: PublishedPort) -> Bool { false }
   func lostParts(of project: String) -> [String] { [] }
+  func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) {}
   func rename(_ path: String, to newPath: String) {}
   func remove(_ path: String) {}
   func setEnvironment(_ values: [String: [String: String?]]) {}
