@@ -120,6 +120,8 @@ extension ClusterRepair {
   }
 
   private func unverified(_ problem: String, next: String? = nil) throws -> RepairError {
+    let mayBeApart: Bool = nodes.count > 1 && !nodes.contains(where: \.hasJoin)
+    if mayBeApart { host.log("note: if these are separate servers, name one with --services") }
     // While a repair is open, a report has no other cause.
     let option = try journal().causeID.map { " --ignore \($0)" } ?? ""
     return .failed(
