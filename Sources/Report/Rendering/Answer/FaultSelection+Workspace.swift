@@ -122,7 +122,12 @@ extension RecentChange {
 
   /// The changed lines with their numbers and signs.
   var rows: [(text: String, isAdded: Bool?)] {
-    let shown = lines.prefix(Self.maxRows)
+    if lines.count == 2, lines[0].text == lines[1].text, lines[0].isAdded != lines[1].isAdded {
+      let text = SanitizedText.line(lines[1].text.trimmingBlanks)
+      return [("\(lines[1].number)   \(text)  (the value changed)", nil)]
+    }
+    let named = lines.firstIndex { $0.number == namedLine } ?? 0
+    let shown = lines.prefix(max(named + 1, Self.maxRows)).suffix(Self.maxRows)
     let digits = shown.map { String($0.number).count }.max() ?? 1
     let indent = shown.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
     let rows = shown.map { line -> (text: String, isAdded: Bool?) in
