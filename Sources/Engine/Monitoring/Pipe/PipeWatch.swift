@@ -1,6 +1,7 @@
 package import Analysis
 import Collecting
 import Diagnosis
+import Docker
 package import EvidenceFiles
 import Findings
 package import Live
@@ -16,21 +17,22 @@ package final class PipeWatch: Sendable {
   private let origin: PipeOrigin?
   private let analyzeProject: @Sendable () -> BundleReading?
   private let show: @Sendable (BundleReading) -> Void
+  private let announce: @Sendable (_ restarting: [String]) -> Void
   /// Compose prints short logs first, so the start of a long input is kept too.
   private let unread = Mutex(LineWindow(kept: (first: 512 << 10, newest: 1 << 20)))
   private let thread = Mutex<Background<Void>?>(nil)
   private let isStopped = Atomic(false)
-  private let shown = Mutex<[String]>([])
 
-  /// Creates a watch; `show` receives each answer that differs from the one before.
+  /// Creates a watch; `show` receives each new answer, and `announce` the services that delay one.
   package init(
     _ knowledge: Background<TriageKnowledge>, _ environment: [String: String], origin: PipeOrigin?,
     analyzeProject: @escaping @Sendable () -> BundleReading?,
-    show: @escaping @Sendable (BundleReading) -> Void
+    show: @escaping @Sendable (BundleReading) -> Void,
+    announce: @escaping @Sendable (_ restarting: [String]) -> Void
   ) {
     (self.knowledge, self.environment, self.origin) = (knowledge, environment, origin)
     self.analyzeProject = analyzeProject
-    self.show = show
+    (self.show, self.announce) = (show, announce)
   }
 
   /// Takes the next bytes, and never makes the reader wait for a diagnosis.
@@ -59,7 +61,9 @@ package final class PipeWatch: Sendable {
     options.readsInput = true
     var project: String?
     var (asked, pause) = (ContinuousClock.now, Duration.seconds(1))
-    watch(options, until: { project != nil }) { outcome in
+    var gate = AnswerGate()
+    watch(options, until: { project != nil }) { outcome, isNew, restarting in
+      guard isNew || gate.isWaiting else { return }
       if .now - asked >= pause {
         (project, asked, pause) = (origin?.provenName(), .now, min(pause * 2, .seconds(30)))
       }
@@ -69,7 +73,8 @@ package final class PipeWatch: Sendable {
       if unread.withLock({ $0.hasDroppedLines }) {
         outcome.report.markIncomplete(by: ["Only the final report has all lines of a long log"])
       }
-      showIfNew(BundleReading(intake: EvidenceIntake(paths: []), outcome: outcome))
+      offer(
+        BundleReading(intake: EvidenceIntake(paths: []), outcome: outcome), restarting, to: &gate)
     }
     return project
   }
@@ -79,45 +84,61 @@ package final class PipeWatch: Sendable {
     var options = WatchOptions()
     options.choice = ContainerChoice(project: project)
     var (seen, due): ([String], ContinuousClock.Instant) = ([], .now)
-    func answer() {
+    var gate = AnswerGate()
+    func answer(_ restarting: [String]) {
       let start = ContinuousClock.now
       let reading = analyzeProject()
-      if let reading { showIfNew(reading) }
+      if let reading { offer(reading, restarting, to: &gate) }
       if seen.isEmpty { seen = reading?.outcome.gist ?? [] }
       // The two may see a change at different times, and only the analysis knows the good state.
       let pause = Duration.seconds(reading?.outcome.gist == seen ? 20 : 2)
-      due = .now + max(pause, (.now - start) * 10)
+      due = .now + (gate.isWaiting ? AnswerGate.holdTime : max(pause, (.now - start) * 10))
     }
-    shown.withLock { $0 = [] }
-    answer()
-    watch(options, until: { false }) { outcome in
-      guard outcome.gist != seen || due <= .now else { return }
+    answer([])
+    watch(options, until: { false }) { outcome, isNew, restarting in
+      guard outcome.gist != seen || due <= .now && (isNew || gate.isWaiting) else { return }
       seen = outcome.gist
-      answer()
+      answer(restarting)
     }
   }
 
+  /// Runs a session, and calls `body` with its last diagnosis at each turn of its loop.
   private func watch(
-    _ options: WatchOptions, until isDone: () -> Bool, _ body: (TriageRun.Outcome) -> Void
+    _ options: WatchOptions, until isDone: () -> Bool,
+    _ body: (TriageRun.Outcome, _ isNew: Bool, _ restarting: [String]) -> Void
   ) {
     let session = WatchSession(
       options, knowledge.value, source: LiveEvidence(environment: environment),
       display: SilentDisplay(), redactor: nil)
     var last = session.concluded
     _ = session.run(takeReportRequest: { false }) {
-      if !isEnded, session.concluded != last, let present = session.present,
-        !session.stack.isBetweenRuns(at: session.now)
-      {
-        last = session.concluded
-        body(present.outcome)
+      if !isEnded, let present = session.present {
+        let isNew = exchange(&last, with: session.concluded) != session.concluded
+        body(present.outcome, isNew, session.restarting)
       }
       return isEnded || isDone()
     }
   }
 
-  private func showIfNew(_ reading: BundleReading) {
-    let gist = reading.outcome.gist
-    if !isEnded, shown.withLock({ exchange(&$0, with: gist) }) != gist { show(reading) }
+  private func offer(_ reading: BundleReading, _ restarting: [String], to gate: inout AnswerGate) {
+    guard !isEnded else { return }
+    switch gate.take(reading.outcome.gist, isRestarting: !restarting.isEmpty, at: .now) {
+    case .show: show(reading)
+    case .announceRestarts: announce(restarting)
+    case .wait: break
+    }
+  }
+}
+
+extension WatchSession {
+  /// The services that somebody has just stopped or created, by the engine or by compose's lines.
+  fileprivate var restarting: [String] {
+    let recent = events.reversed().prefix { event in
+      event.time.map { .seconds(now.seconds(since: $0)) < AnswerGate.restartTime } ?? false
+    }
+    let byEngine = recent.filter { ["kill", "stop", "create"].contains($0.action) }.map(\.service)
+    let byLines = pipedStops.filter { .now - $0.value < AnswerGate.restartTime }.keys
+    return Set(byEngine + byLines).filter { !$0.isEmpty }.sorted()
   }
 }
 

@@ -37,7 +37,7 @@ struct LiveLogs {
   /// The idle time after which a pending record is flushed.
   private static let idleTime = Duration.milliseconds(250)
   /// The container name for piped input that has none.
-  private static let unnamed = "input"
+  var unnamed = "input"
 
   init(_ index: RuleIndex) {
     self.index = index
@@ -196,7 +196,7 @@ struct LiveLogs {
       return paste.note(record.text)
     }
     namesContainers = record.container != nil
-    let service = record.container.map(ContainerName.service) ?? Self.unnamed
+    let service = record.container.map(ContainerName.service) ?? unnamed
     record.text.withBytes { text in
       recent[service, default: RecentLines()].add(line: text)
       bytes[service, default: 0] += text.count

@@ -31,6 +31,8 @@ package final class WatchSession {
   var events: [ContainerEvent] = []
   /// The record counts of services that compose reported as exited and that have not written since.
   var recordsAtExit: [String: Int] = [:]
+  /// When a copied pipe last reported an exit that a stop may have caused, by service.
+  private(set) var pipedStops: [String: ContinuousClock.Instant] = [:]
 
   let inspecting = BackgroundReading<
     (reading: LiveEvidence.Reading, requestedAt: Timestamp, gone: [String])
@@ -99,6 +101,8 @@ package final class WatchSession {
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
     logs.stampsArrivals = options.copiedInput == nil
+    // The answers of a pipe use the name that its report has.
+    if options.copiedInput != nil { logs.unnamed = "stdin" }
   }
 
   /// Lets a watch of whole projects remember their good states, and name the changes since.
@@ -183,7 +187,11 @@ package final class WatchSession {
     for offset in stride(from: 0, to: bytes.count, by: 1 << 16) {
       bytes[offset...].prefix(1 << 16).withUnsafeBytes { logs.takeCombined($0) }
     }
-    _ = logs.takeEnds()
+    pipedStops = pipedStops.filter { start - $0.value < AnswerGate.restartTime }
+    // The exits before the first diagnosis are history.
+    for end in logs.takeEnds() where present != nil && [0, 130, 137, 143].contains(end.status) {
+      pipedStops[end.service] = start
+    }
     nextCopy = start + (.now - start) * 4
     markStale()
   }

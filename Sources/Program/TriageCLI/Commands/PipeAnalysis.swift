@@ -101,6 +101,9 @@ struct PipeAnalysis: Sendable {
       let both = [reading, reading.reviewed(context.environment)]
       let dangers = both.map { $0.outcome.report.assessment.remedies.map(\.danger) }
       if dangers[0] != dangers[1] { show(both[1]) }
+    } announce: { services in
+      let names = SanitizedText.line(Phrase.list(services, max: 3))
+      writeHeading("\(names) stopped or restarting; waiting")
     }
   }
 
