@@ -121,7 +121,8 @@ extension ContainerState {
       let probes = healthJSON["Log"].elements.map { probe in
         ContainerHealth.Probe(
           exitCode: probe["ExitCode"].integer ?? 0, output: probe["Output"].text ?? "",
-          end: ContainerInspection.time(probe["End"]))
+          end: ContainerInspection.time(probe["End"]),
+          start: ContainerInspection.time(probe["Start"]))
       }
       health = ContainerHealth(
         status: status, failingStreak: healthJSON["FailingStreak"].integer ?? 0, probes: probes)

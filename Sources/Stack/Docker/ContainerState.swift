@@ -33,6 +33,7 @@ package struct ContainerHealth: Equatable, Sendable {
     package var exitCode: Int
     package var output: String
     package var end: Timestamp?
+    var start: Timestamp?
   }
 
   /// starting, healthy, unhealthy.

@@ -20,7 +20,7 @@ package enum HealthPolicy {
   /// The length from which a series that ends at a restart counts as repaired.
   ///
   /// `curl: (6) Could not resolve host: web` 45 times, and never after `web` is started.
-  static let longSeries = 10
+  package static let longSeries = 10
   /// The number of last attempts that give the rate of a series.
   ///
   /// An hourly error that now comes each second is a new fault.
@@ -39,7 +39,7 @@ package enum HealthPolicy {
   ///
   /// Backoffs grow. After three runs that crashed at 10 s, one of 5 s proves nothing; one of 30 s
   /// does.
-  static let margin = 1.5
+  package static let margin = 1.5
   /// The minimum silence, since `docker logs` and `docker inspect` are read seconds apart.
   static let minQuiet = 5.0
 
@@ -91,7 +91,11 @@ package enum HealthPolicy {
   /// The length of a log's tail: a reason, a stack trace and a few shutdown lines.
   ///
   /// MariaDB's `Bad magic header in tc log` comes a few records before `Aborting`.
-  static let lastRecords = 6
+  package static let lastRecords = 6
+  /// The maximum number of lines between the exits that one `docker compose stop` causes.
+  ///
+  /// PostgreSQL and nginx each log about ten lines while they shut down.
+  package static let shutdownLines = 30
   /// The number of later records that shows that a program kept working.
   ///
   /// `No such file or directory` before 200 lines of `handled order` stopped nothing.

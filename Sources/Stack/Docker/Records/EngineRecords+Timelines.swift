@@ -13,8 +13,7 @@ extension EngineRecords {
     let now = lastMoment(history)
     var all = inspections.values.filter { !$0.isOneOff }.map { container in
       let runs = history.runs[container.service, default: []]
-      var timeline = ContainerTimeline(
-        container, runs: runs.filter { $0.container == container.id || container.id.isEmpty })
+      var timeline = ContainerTimeline(container, runs: self.runs(of: container, in: history))
       timeline.earlierRuns = runs.filter { history.destroyed.contains($0.container) }.map(
         \.inTimeline)
       return (container.service, timeline)
@@ -33,6 +32,34 @@ extension EngineRecords {
       return timeline.wasStopped || timeline.phase == .exited && timeline.exitCode == 0 ? 0 : 3
     }
     return Dictionary(all) { rank($1) > rank($0) ? $1 : $0 }
+  }
+
+  /// The runs of a container by the events, and a stop that the engine's short history has lost.
+  func runs(of container: ContainerInspection, in history: ContainerHistory) -> [ContainerRun] {
+    let runs = history.runs[container.service, default: []]
+      .filter { $0.container == container.id || container.id.isEmpty }
+    guard runs.isEmpty, wasKilledByStop(container) else { return runs }
+    return [
+      ContainerRun(
+        container: container.id, service: container.service, image: container.image,
+        start: container.state.started, end: container.state.finished,
+        exitCode: container.state.exitCode, hasStopEvent: true)
+    ]
+  }
+
+  /// Whether it ended with 137 while a server of its project was stopped; a job ends at any time.
+  private func wasKilledByStop(_ container: ContainerInspection) -> Bool {
+    let state = container.state
+    guard state.status == "exited", state.exitCode == 137, !state.wasOutOfMemory,
+      let end = state.finished, let project = container.project
+    else { return false }
+    return inspections.values.contains { other in
+      other.project == project && other.state.status == "exited"
+        && (ContainerTimeline.signalStatuses.contains(other.state.exitCode)
+          || other.state.exitCode == 0 && !other.exposedPorts.isEmpty)
+        && abs(other.state.finished?.seconds(since: end) ?? .infinity)
+          <= HealthPolicy.shutdownPeriod
+    }
   }
 
   /// Corrects the findings about restarted containers, where their logs show more than the engine.
@@ -127,6 +154,12 @@ extension ContainerTimeline {
     guard phase == .running, let health = state.health else { return }
     probe = Probe(health.status)
     probeFailsSince = health.probes.suffix(max(1, health.failingStreak)).first?.end
+    passedProbes = health.probes.compactMap { probe in
+      guard probe.exitCode == 0, let start = probe.start, let end = probe.end, start <= end else {
+        return nil
+      }
+      return start...end
+    }
   }
 
   /// Nil for a status that is not known.

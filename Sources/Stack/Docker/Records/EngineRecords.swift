@@ -47,8 +47,7 @@ package struct EngineRecords: Sendable {
     let now = lastMoment(history)
     var list: [Finding] = []
     for container in inspections.values where !container.isOneOff {
-      let runs = history.runs[container.service, default: []]
-        .filter { $0.container == container.id || container.id.isEmpty }
+      let runs = runs(of: container, in: history)
       let state = ContainerFindings(
         container: container, runs: runs, now: now, inspectSource: inspections.source,
         eventSource: events.source)

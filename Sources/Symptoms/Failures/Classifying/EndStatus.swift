@@ -1,25 +1,7 @@
 import Findings
-import Health
 
 /// Interprets the exit status of a container.
 enum EndStatus {
-  /// The error status that compose reported last, unless the program has run for long since.
-  static func errorStatus(of tally: FailureTally) -> Int? {
-    tally.ends.last { end in
-      end.status != 0 && !ContainerTimeline.signalStatuses.contains(end.status)
-        && tally.records - end.record < HealthPolicy.manyRecords
-    }?.status
-  }
-
-  /// The last record before the run that compose last reported as failed.
-  ///
-  /// Compose may print the last lines of a run after its exit, so a run without lines is skipped.
-  static func endBeforeCrashedRun(of tally: FailureTally) -> Int? {
-    guard errorStatus(of: tally) != nil, let crash = tally.ends.last(where: { $0.status != 0 })
-    else { return nil }
-    return tally.ends.last { $0.record < crash.record }?.record
-  }
-
   /// The failure class of an exit status, and whether it is certain.
   ///
   /// Above 128 a signal ended the program, so its log cannot give the reason.
@@ -46,7 +28,7 @@ enum EndStatus {
   /// none.
   static func line(of tally: FailureTally) -> ClassifiedLine? {
     guard let end = tally.ends.last(where: { $0.status != 0 }) ?? tally.ends.last,
-      !end.text.isEmpty
+      !end.text.isEmpty, end.isStopTimeout != true
     else { return nil }
     let meaning = meaning(of: end.status)
     let candidate = CandidateLine(

@@ -7,6 +7,8 @@ enum NamedObjects {
 
   /// The objects without duplicates, quoted ones first.
   static func all(in text: String) -> [String] {
+    // nginx ends an error with the address that the visitor typed, which is not what failed.
+    let text = text.firstRange(of: ", host: \"").map { String(text[..<$0.lowerBound]) } ?? text
     var objects: [String] = []
     func add(_ object: some StringProtocol) {
       let name = String(object.trimming(while: isPunctuation))

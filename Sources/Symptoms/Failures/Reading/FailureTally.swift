@@ -52,6 +52,8 @@ package struct FailureTally: Codable, Sendable {
     package var text = ""
     package var source = ""
     package var line = 0
+    /// Whether the other logs show that a stop killed it; nil until they are compared.
+    var isStopTimeout: Bool?
 
     package init(status: Int, time: Timestamp? = nil) {
       (self.status, self.time, record) = (status, time, 0)
@@ -73,7 +75,7 @@ package struct FailureTally: Codable, Sendable {
   /// Apart from `ready`, from which they would soon push the line of the start.
   private var activity = LastLines()
   private var tail = LastLines()
-  package private(set) var ends: [End] = []
+  package internal(set) var ends: [End] = []
   private(set) var requests = RequestTally()
   /// The last suspicious records of any kind: they tell how each kind has repeated lately.
   private var occurrences = RecentItems<Occurrence>()
@@ -138,6 +140,10 @@ package struct FailureTally: Codable, Sendable {
     _ record: Input, mark: Keywords.Mark?, signatures: @autoclosure () -> [String] = []
   ) {
     records += 1
+    // A record waits for further lines, so the last one of a run arrives after the exit.
+    if let end = ends.last, record.line < end.line, [record.source, "-"].contains(end.source) {
+      ends[ends.count - 1].record = records
+    }
     if !isOneOfMany { requests.take(record, number: records) }
     if Self.isAddition(ByteText(record.message)),
       failures.add(to: records - 1, { record.message.bounded(500) })

@@ -56,18 +56,28 @@ package struct LogAnalysis: Sendable {
     (self.service, self.classifier) = (service, classifier)
     let (suspects, ready) = (tally.suspects, classifier.lastReady(of: tally))
     let requests = RequestSymptoms(tally.requests)
-    loop =
-      service.hasFailed ? nil : RestartLoop.line(of: tally, isEngineKnown: service.isRunning != nil)
     log = ServiceTimeline.Log(end: Moment(record: tally.records))
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
     log.starts = ready?.count ?? 0
     log.successes = requests.successes
     log.lastServerError = requests.lastServerError
-    log.exitCode = EndStatus.errorStatus(of: tally)
+    let lines = suspects.flatMap(classifier.lines)
+    let known = Set(lines.filter { $0.quality >= .knownMessage }.map(\.last))
+    // A line that each run writes once repeats too, but is no work.
+    let lastExit = tally.ends.last { $0.record < tally.records }?.record ?? 0
+    log.work = OrdinaryWork.last(
+      among: suspects.filter { $0.last > lastExit && !known.contains($0.last) },
+      records: tally.records)
+    let errors = lines.filter { !$0.isHarmless && ($0.isError || $0.quality >= .knownMessage) }
+    let exits = LoggedExits(tally, log, lastError: errors.map(\.last).max() ?? 0)
+    let areRunsKnown = service.isRunning != nil || exits.hasRecovered
+    loop = service.hasFailed ? nil : RestartLoop.line(of: tally, isEngineKnown: areRunsKnown)
+    (log.exitCode, log.endsWithStop) = (exits.crash?.status, exits.endsWithStop)
+    log.earlierRunEnd = service.isRunning == nil ? exits.earlierRunEnd : nil
     log.loopStarts = loop?.count
     log.lastBanner = service.isRunning == nil ? RestartLoop.lastStart(of: tally) : nil
     log.endBeforeCrashedRun =
-      EndStatus.endBeforeCrashedRun(of: tally) ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
+      exits.endBeforeCrashedRun ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
     log.lastLine = (suspects + tally.readyLines).first { $0.last == tally.records }
       .map { SecretCut.text($0.written.prefix(Evidence.maxTextLength)) }
     end = RunEnd(records: tally.records, suspects: suspects, crash: service.crash)
@@ -78,8 +88,8 @@ package struct LogAnalysis: Sendable {
     let choice = LineRanking(
       records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded, end: end)
     let ranked = choice.ranked(
-      suspects.flatMap(classifier.lines) + classifier.loopbackListeners(tally)
-        + [EndStatus.line(of: tally)].compactMap { $0 })
+      lines + classifier.loopbackListeners(tally)
+        + [exits.hasRecovered ? nil : EndStatus.line(of: tally)].compactMap { $0 })
     var indexOfRecord: [String: Int] = [:]
     for line in ranked {
       let record = "\(line.candidate.source):\(line.candidate.line)"
@@ -142,6 +152,7 @@ package struct LogAnalysis: Sendable {
     symptom.isException =
       LineForm(line.messageText[...]).isException || ErrorChain.hasTrace(line.candidate)
     symptom.isPeriodic = line.candidate.isSteady
+    symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom
   }
 

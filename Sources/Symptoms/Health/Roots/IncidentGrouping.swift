@@ -32,11 +32,14 @@ struct IncidentGrouping {
     ordered = troubled.sorted { $0.name < $1.name }.sorted { $0.precedes($1) }
     services = Dictionary(troubled.map { ($0.name, $0) }) { first, _ in first }
     linkMembers()
+    linkSameReasons(\.refusal)
     linkSameMessages()
     linkDependencies()
     linkServersOfFailingClients()
+    linkRefusedLogins()
     linkUnmappedAddresses()
     linkRefusalsOfUnknownClients()
+    linkSameReasons(\.sharedReason)
     for service in ordered { roots[service.name] = root(of: service.name) }
     incidents = ranked()
   }
@@ -71,6 +74,18 @@ struct IncidentGrouping {
       } else {
         first[group] = service
       }
+    }
+  }
+
+  /// Links the roots that began to fail for the same reason at the same time.
+  private mutating func linkSameReasons(_ reason: (TroubledService) -> String?) {
+    var first: [String: TroubledService] = [:]
+    for service in ordered where links[service.name] == nil {
+      guard let reason = reason(service) else { continue }
+      let leader = first[reason, default: service]
+      first[reason] = leader
+      let apart = service.since.flatMap { leader.since?.seconds(since: $0) } ?? 0
+      if abs(apart) <= HealthPolicy.minQuiet { link(service, to: leader, .member) }
     }
   }
 
@@ -159,6 +174,27 @@ struct IncidentGrouping {
     }
   }
 
+  /// Links a server that refuses logins to its client, where no dependency is known.
+  ///
+  /// The client logs a refused login too, or fails requests and started just before the refusals.
+  private mutating func linkRefusedLogins() {
+    let open = ordered.filter { links[$0.name] == nil && !$0.isInspected }
+    let logins = open.filter { $0.symptom?.failureClass == .wrongCredentials }
+    let servers = logins.filter {
+      $0.isUp && $0.ready != nil && $0.dependencies.isEmpty && $0.symptom?.isException == false
+    }
+    guard servers.count == 1, let server = servers.first else { return }
+    let justStarted = open.filter { client in
+      guard client.symptom?.kind == .failedRequests,
+        let delay = client.ready.flatMap({ server.symptom?.first.seconds(since: $0) })
+      else { return false }
+      return (0...HealthPolicy.minQuiet).contains(delay)
+    }
+    let client =
+      logins.first { $0.name != server.name } ?? (justStarted.count == 1 ? justStarted.first : nil)
+    if let client { link(server, to: client, .witness) }
+  }
+
   /// Links connection errors to the most likely root if their address maps to no service.
   ///
   /// In logs alone, `dial tcp 172.25.0.3:8000: connect: connection refused` is such an error.
@@ -166,6 +202,8 @@ struct IncidentGrouping {
     guard
       let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })
         ?? ordered.first(where: { links[$0.name] == nil && $0.symptom?.isAboutPeer != true })
+        ?? links.values.filter({ $0.role == .witness }).map(\.target).min().flatMap({ services[$0] }
+        )
     else { return }
     let needed = Set(ordered.flatMap(\.dependencies))
     for service in ordered where service.symptom?.isAboutPeer == true {

@@ -32,6 +32,10 @@ struct TroubledService {
   /// Whether its container was inspected, so that its peers' addresses are known too.
   let isInspected: Bool
   let errors: Int
+  /// The end of the message with which the engine refused its start, which names no service.
+  let refusal: String?
+  /// When it last logged that it is ready; a moment without a time in a log that has none.
+  let ready: Moment?
 
   init(_ facts: ServiceFacts, _ status: ServiceStatus) {
     let active = facts.symptoms(.current, .unconfirmed, .awaitingRetry)
@@ -57,6 +61,11 @@ struct TroubledService {
     cluster = facts.timeline.cluster
     isWaiting = facts.container?.phase == .created
     isInspected = facts.container != nil
+    ready = facts.timeline.log.ready
+    var message = facts.container == nil ? facts.timeline.faults.first?.message : nil
+    if case .startFailed(let reason) = facts.container?.phase { message = reason }
+    let parts = message?.split(separator: ": ") ?? []
+    refusal = parts.count > 2 ? parts.suffix(3).joined(separator: ": ") : nil
     errors = active.reduce(0) { $0 + $1.count }
   }
 
@@ -81,6 +90,19 @@ struct TroubledService {
       return since < otherSince
     }
     return (other.errors, name) < (errors, other.name)
+  }
+
+  /// What it fails of, where other services can fail of the very same: the engine, the host, or a
+  /// peer outside of the stack.
+  var sharedReason: String? {
+    guard refusal == nil, let symptom, let failureClass = symptom.failureClass else {
+      return refusal
+    }
+    if [.diskFull, .clock].contains(failureClass) {
+      return since.map { _ in failureClass.rawValue }
+    }
+    let isLocal = ["localhost", "127.0.0.1", "::1"].contains { symptom.text.contains($0) }
+    return failureClass.isAboutPeer && !isLocal ? symptom.text : nil
   }
 
   /// The shortest phrases of its message that are too long to match by chance.

@@ -71,7 +71,7 @@ struct Reason {
       case .created: "was created and never started"
       case .paused: "is paused"
       case .removed: "was removed"
-      default: facts.container?.wasStopped == true ? "was stopped" : "has exited with status 0"
+      default: facts.container?.wasStopped != false ? "was stopped" : "has exited with status 0"
       }
     return Reason(text, since: facts.container?.finished)
   }

@@ -12,7 +12,9 @@ struct ServiceNotes {
     let errors = zip(facts.symptomFacts, facts.decisions).filter { symptom, decision in
       symptom.symptom.level >= .error && [.minor, .background].contains(decision.status)
     }
-    let lines = errors.filter { $0.0.symptom.kind == .line }
+    let lines = errors.filter {
+      $0.symptom.kind == .line && $1.rule != SymptomTable.healthCheckRule
+    }
     let tail = lines.filter { $1.status == .minor && !$0.symptom.isRoutine && $0.recordsSince < 2 }
     let series = lines.filter { $1.status == .background && $0.cadence != nil }
     let fresh = errors.map(\.0).filter(Self.isFreshFailure)
@@ -20,7 +22,21 @@ struct ServiceNotes {
     let exceptions = fresh.filter { $0.symptom.kind == .line }
     let failures = [exceptions, fresh, loneRequest].first { !$0.isEmpty } ?? []
     return (failures + (series + tail).map(\.0))
-      .distinct(by: \.symptom.last.record).prefix(Self.maxNotes).map(Self.note)
+      .distinct(by: \.symptom.last.record).prefix(Self.maxNotes).map(Self.note) + healthCheck + stop
+  }
+
+  /// The error that the service's own health check causes, with a check that does not.
+  private var healthCheck: [String] {
+    zip(facts.timeline.symptoms, facts.decisions)
+      .filter { $0.level > .note && $1.rule == SymptomTable.healthCheckRule }.prefix(1).map {
+        symptom, _ in
+        let better = symptom.betterCheck ?? "a check that it accepts"
+        return "logs an error at each health check (use \(better)): \(symptom.text)"
+      }
+  }
+
+  private var stop: [String] {
+    facts.endsWithStop && !facts.isDown ? ["was stopped at the end of its log"] : []
   }
 
   /// A fresh server error among successes, unless a start came with it or after it.

@@ -73,7 +73,15 @@ struct ServiceFacts {
 
   var restarts: Int { max(container?.restarts ?? 0, (timeline.log.loopStarts ?? 1) - 1) }
 
-  var isDown: Bool { container.map { $0.phase != .running } ?? false }
+  /// Whether it does not run; Ctrl-C ends many logs, so there a stop counts only if a client fails.
+  var isDown: Bool {
+    container.map { $0.phase != .running }
+      ?? (endsWithStop && stack.unreached.contains(timeline.name))
+  }
+
+  var endsWithStop: Bool {
+    timeline.isLogOnly && timeline.log.endsWithStop && timeline.log.ready != nil
+  }
 
   func symptoms(_ statuses: SymptomStatus...) -> [Symptom] {
     zip(timeline.symptoms, decisions).filter { statuses.contains($1.status) }.map(\.0)

@@ -18,6 +18,16 @@ struct StackActivity {
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
   let crashedClientStarts: [String: Timestamp]
+  /// The services whose log ends with ordinary work or successful requests.
+  let atWork: Set<String>
+  /// The services that have lately logged a refused login or the like, as server or as client.
+  let loggingRefusals: Set<String>
+  /// The services that others, which were not stopped, have lately failed to reach.
+  let unreached: Set<String>
+  /// The last server error of a service whose failed requests have all succeeded since.
+  let endOfFailedRequests: Timestamp?
+  /// Whether a server was replaced or failed requests, and all requests that servers log succeed now.
+  let servesAgain: Bool
 
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {
     self.now = now
@@ -35,5 +45,33 @@ struct StackActivity {
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
+    atWork = Set(working.filter(\.endsWithWork).map(\.name))
+    loggingRefusals = Set(
+      timelines.filter { $0.lastErrors.contains { $0.failureClass?.isAboutClient == true } }
+        .map(\.name))
+    unreached = Set(
+      timelines.filter { !$0.log.endsWithStop }.flatMap(\.lastErrors).filter(\.isAboutPeer).flatMap(
+        \.peers))
+    let servers = timelines.filter(\.hasServed)
+    let serving = servers.filter { $0.log.successes.count >= HealthPolicy.minRepeats }
+    let isAnyFailing = servers.contains { $0.symptoms.contains { $0.kind == .failedRequests } }
+    endOfFailedRequests =
+      isAnyFailing ? nil : serving.compactMap { $0.log.lastServerError?.last.time }.max()
+    let firstStart = timelines.compactMap(\.log.start).min()
+    servesAgain =
+      !isAnyFailing
+      && serving.contains { server in
+        server.log.lastServerError != nil
+          || firstStart.flatMap { server.log.start?.seconds(since: $0) } ?? 0
+            > HealthPolicy.startPeriod
+      }
+  }
+}
+
+extension ServiceTimeline {
+  fileprivate var lastErrors: [Symptom] {
+    symptoms.filter {
+      $0.level >= .warning && log.end.record - $0.last.record < HealthPolicy.longSeries
+    }
   }
 }

@@ -45,7 +45,7 @@ extension SymptomFacts {
     guard symptom.level < .fatal, symptom.persistence == .attempt else { return false }
     if successes >= HealthPolicy.workPerError * (occurrences - 1) { return true }
     let errors = log.end.record - (cadence?.from ?? symptom.first).record - ordinaryRecords
-    return isAllAlong && isEstablished && symptom.peers.isEmpty
+    return isAllAlong && (isEstablished || isSeenAtWork) && symptom.peers.isEmpty
       && ordinaryRecords >= HealthPolicy.workPerError * max(errors, occurrences - 1)
   }
 

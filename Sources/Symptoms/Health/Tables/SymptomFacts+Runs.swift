@@ -26,7 +26,8 @@ extension SymptomFacts {
   /// A peer that was only late then may be gone now.
   var isAlsoOfWorkingRun: Bool {
     guard let ready = log.ready, symptom.first.record < ready.record,
-      ready.record < symptom.last.record, !symptom.isAboutPeer, symptom.level < .fatal,
+      ready.record < symptom.last.record || service.isLogOnly && !isStored, !symptom.isAboutPeer,
+      symptom.level < .fatal,
       runs.startOfCrashedRun == nil || runs.isBeforeCrashedRun(ready)
     else { return false }
     return service.symptoms.contains { other in
@@ -58,7 +59,7 @@ extension SymptomFacts {
 
   /// Whether it predates the current run, allowing for the engine's late start time.
   var isOfEarlierRun: Bool {
-    if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
+    if symptom.last.record <= log.earlierRunEnd ?? -1 || isStateBeforeNewStart { return true }
     let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
     return beforeStart > HealthPolicy.sameAttempt
       && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)

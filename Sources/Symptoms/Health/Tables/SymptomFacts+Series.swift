@@ -142,7 +142,8 @@ extension SymptomFacts {
 
   /// Whether failed requests are obsolete: of the start, long past, or steady until a restart.
   var areRequestsOver: Bool {
-    if isOfStart, isFollowedByWork { return true }
+    // Without times, a success of another request may come between any two failures.
+    if isOfStart, isFollowedByWork, symptom.last.time != nil || hasStopped { return true }
     guard hasStopped else { return false }
     if isFarBack { return service.successes(after: symptom.last.record) > 0 }
     // A client such as `curl --fail` logs no success.

@@ -33,6 +33,8 @@ enum SymptomTable {
 
   typealias SymptomRow = Row<SymptomFacts, Outcome>
 
+  static let healthCheckRule: String = "own-health-check"
+
   static let rows: [SymptomRow] = [
     // `--ignore postgres/auth-failed` names it.
     Row("ignored", .ignored) { $0.symptom.isIgnored },
@@ -42,9 +44,11 @@ enum SymptomTable {
     Row("ended-by-rule", .past) { $0.symptom.isEnded && !$0.isStillComing },
     // `Parse error in /conf/web.xml at line 7`; the server starts without that part.
     Row("rejects-setting", .current) { $0.symptom.rejectsSetting && $0.isWithoutSuccessSince },
+    // `FATAL: role "root" does not exist` at each health check of a running PostgreSQL.
+    Row(healthCheckRule, .background) { $0.isCausedByHealthCheck },
     // An hourly error, with an ordinary line every five minutes.
     Row("rare", .background) { $0.isOccasional },
-    // `FATAL: role "root" does not exist` at each health check of a running PostgreSQL.
+    // A stranger's login is refused every two minutes.
     Row("outside-client", .background) { !$0.hasCrashed && $0.isAboutOutsideClient },
 
     // MARK: After a crash, the last run holds the reason
@@ -62,6 +66,8 @@ enum SymptomTable {
     Row("few-requests", .background) { $0.isRequests && !$0.failsEnoughRequests },
     // A proxy returns 502 in its first seconds, then serves other requests.
     Row("requests-stopped", .over) { $0.isRequests && $0.areRequestsOver },
+    // `curl: (22) … error: 500` without times, while the replaced server logs only 200.
+    Row("servers-succeed", .past) { $0.isContradictedByServers },
     // Three requests failed, the database was restarted, and no request has come since.
     Row("requests-not-retried", .awaitingRetry) { $0.isRequests && $0.isBeforeRestart },
     // `"POST /upload HTTP/1.1" 500` 15 times, and no later success.
@@ -102,6 +108,12 @@ enum SymptomTable {
     Row("start-then-work", .startup) { $0.isPassingPeerError && $0.isOfStart && $0.hasWorkedOn },
     // Two refusals while the upstream restarts; the requests after them fail for another reason.
     Row("outlasted", .past) { $0.isPassingPeerError && $0.isOutlasted },
+    // Logs alone: `The specified bucket does not exist`, then `uploaded …` until the log ends.
+    Row("then-work", .over) {
+      $0.isBeforeOwnWork && ($0.cadence != nil || $0.isKnown && !$0.symptom.isException)
+    },
+    // Logs alone: refused logins end the database's log; its client was restarted and serves.
+    Row("then-stack-works", .over) { $0.isBeforeWorkOfStack },
     // `could not translate host name "postgres"`, then a restart, and nothing since.
     Row("not-retried", .awaitingRetry) { $0.awaitsRetry },
 
@@ -116,6 +128,8 @@ enum SymptomTable {
 
     // MARK: Single lines
 
+    // Logs alone: one unknown error or exception, then ordinary work until the log ends.
+    Row("once-then-work", .background) { $0.isBeforeOwnWork },
     // `curl: (7) Failed to connect to web port 80`, before `web` got ready.
     Row("before-peer-ready", .startup) { $0.isBeforePeerReady && $0.hasGoneOn },
     // `fatal error: runtime: out of memory` at the end of the log.
@@ -125,7 +139,7 @@ enum SymptomTable {
     // `login failed for user anna: invalid password`, then normal work.
     Row("followed-by-work", .background) { $0.isLeftBehind },
     // One recent error of a running server: `cluster name from remote server conflicts`.
-    Row("single", .minor) { $0.isEstablished || $0.isWeak },
+    Row("single", .minor) { $0.isEstablished || $0.isWeak || $0.isLoneStartWarning },
     // `WeaviateGRPCUnavailableError` at the end of an excerpt, which somebody chose for a reason.
     Row("ends-excerpt", .current) { $0.isNearEnd && !$0.isToleratedByServer },
   ]

@@ -58,6 +58,8 @@ package struct ContainerTimeline: Equatable, Sendable {
   package var probe: Probe?
   /// When the oldest of the failed probes that the engine keeps ended.
   package var probeFailsSince: Timestamp?
+  /// When each of the last passed probes ran, oldest first.
+  package var passedProbes: [ClosedRange<Timestamp>] = []
 
   package init(_ phase: Phase) { self.phase = phase }
 

@@ -12,13 +12,17 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var starts = 0
     /// The last requests that succeeded, oldest first.
     package var successes: [Moment] = []
+    /// The last record, if the log ends with ordinary lines that repeat.
+    package var work: Moment?
     /// The last request that got a server error, even if others have succeeded since.
     package var lastServerError: Symptom?
     /// The failing exit status that the log reports.
     package var exitCode: Int?
+    /// Whether the log ends with an exit that is no crash.
+    package var endsWithStop = false
     /// The number of starts, if the log shows a restart loop.
     package var loopStarts: Int?
-    /// The last record of an earlier run whose log was saved apart, as `NAME.previous.log`.
+    /// The last record of an earlier run, by compose's exit line or `NAME.previous.log`.
     package var earlierRunEnd: Int?
     /// The last record before the crashed run, by compose's exit lines or a repeated banner.
     package var endBeforeCrashedRun: Int?
@@ -37,8 +41,11 @@ package struct ServiceTimeline: Equatable, Sendable {
   package struct ReportedError: Equatable, Sendable {
     package var text: String
     package var since: Timestamp?
+    /// The engine's own words.
+    package var message: String?
 
-    package init(_ text: String, since: Timestamp? = nil) {
+    package init(_ text: String, since: Timestamp? = nil, message: String? = nil) {
+      self.message = message
       self.text = text
       self.since = since
     }
@@ -76,12 +83,22 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// Whether the engine or its API shows that the program runs.
   var isRunning: Bool { isAPIReady || container?.phase == .running }
 
+  /// Whether nothing but its log is known, so that the order of the lines stands in for its state.
+  var isLogOnly: Bool { container == nil && !isAPIReady }
+
+  /// Whether its log ends with ordinary work or successful requests.
+  var endsWithWork: Bool {
+    log.work != nil
+      || successes(after: log.end.record - HealthPolicy.longSeries) >= HealthPolicy.minRepeats
+  }
+
   /// Whether it exited with status 0 and is not a server.
   var isFinishedJob: Bool { container?.hasFinished == true && !isServer }
 
-  /// Whether a ready line or a successful request shows that the present run works.
+  /// Whether a ready line, a success, or work since a restart shows that the present run works.
   var hasServed: Bool {
     [log.ready, log.successes.last].contains { $0?.record ?? 0 > log.earlierRunEnd ?? 0 }
+      || log.earlierRunEnd.map { log.work?.record ?? 0 > $0 } == true
   }
 
   /// The number of non-error records after a record.

@@ -68,6 +68,8 @@ package struct Symptom: Equatable, Sendable {
   package var isIgnored = false
   /// The occurrences are evenly spaced, like those of a health check.
   package var isPeriodic = false
+  /// A health check that does not cause this line, if a common one is known to.
+  package var betterCheck: String?
   /// A later line or the state of an API ends it, by a rule.
   package var isEnded = false
 

@@ -329,7 +329,8 @@ import Testing
       "outlasted"),
   ]
 
-  static let all: [Case] = runs + time + proportion + requests + withoutTimes + others
+  static let all: [Case] =
+    runs + time + proportion + requests + withoutTimes + others + order + healthChecks
 
   @Test func eachRowDecidesACase() {
     let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)

@@ -136,7 +136,11 @@ package struct LogPass {
     for errors in part.restricted {
       if let name = service(errors.container) { restricted.append((name, errors)) }
     }
-    for (container, tally) in part.failures.sorted(by: { $0.key < $1.key }) {
+    // A crashed replica goes last, or the lines of the others would look like its next run.
+    let tallies = FailureTally.markingStops(in: part.failures).sorted { $0.key < $1.key }
+    for (container, tally) in tallies.filter({ !$1.endsWithCrash })
+      + tallies.filter(\.value.endsWithCrash)
+    {
       if let name = service(container) { failures[name, default: FailureTally()].append(tally) }
     }
     for (container, records) in part.leftOut where service(container) != nil { leftOut += records }

@@ -1,0 +1,73 @@
+import Health
+
+/// What compose's `exited with code` lines say about the runs of one service.
+struct LoggedExits {
+  /// The last crash, unless a later run has got further.
+  private(set) var crash: FailureTally.End?
+  /// The last record before the crashed run.
+  private(set) var endBeforeCrashedRun: Int?
+  /// The last record before the present run, if that run works.
+  private(set) var earlierRunEnd: Int?
+  private(set) var hasRecovered = false
+  private(set) var endsWithStop = false
+
+  init(_ tally: FailureTally, _ log: ServiceTimeline.Log, lastError: Int) {
+    guard let last = tally.ends.last else { return }
+    let sign = [log.ready, log.successes.last, log.work].compactMap { $0?.record }.max() ?? 0
+    let crashes = tally.ends.filter(\.isCrash)
+    if let end = crashes.last {
+      // Compose may print the last lines of a run after its exit, so a run without lines is skipped.
+      let before = tally.ends.last { $0.record < end.record }
+      let since = tally.records - end.record
+      // A restart earns nothing in a loop: the run must do what the crashed ones did not.
+      let isLoop = before?.isCrash == true && !end.mayBeStopTimeout
+      let isFurther =
+        Double(since) > Double(end.record - (before?.record ?? 0)) * HealthPolicy.margin
+        || log.ready?.record ?? 0 > end.record && log.starts < tally.ends.count
+      let works = sign > max(end.record, lastError) || sign - end.record >= HealthPolicy.longSeries
+      hasRecovered = since >= HealthPolicy.manyRecords || works && (!isLoop || isFurther)
+      if !hasRecovered { (crash, endBeforeCrashedRun) = (end, before?.record) }
+    }
+    guard crash == nil else { return }
+    if sign > last.record { earlierRunEnd = last.record }
+    endsWithStop = last.record == tally.records && !last.isRestarting
+  }
+}
+
+extension FailureTally.End {
+  var isCrash: Bool {
+    status != 0 && !ContainerTimeline.signalStatuses.contains(status) && isStopTimeout != true
+  }
+
+  var isRestarting: Bool { text.holds("(restarting)") }
+
+  /// `docker stop` kills a program that ignores SIGTERM, and no restart policy acts on that.
+  var mayBeStopTimeout: Bool { status == 137 && !isRestarting }
+}
+
+extension FailureTally {
+  /// Whether the container has written nothing since it crashed.
+  package var endsWithCrash: Bool { finalEnd?.isCrash == true }
+
+  private var finalEnd: End? { ends.last.flatMap { $0.record == records ? $0 : nil } }
+
+  /// Marks each exit with 137 that came while a server of the same stack was stopped.
+  package static func markingStops(in tallies: [String: FailureTally]) -> [String: FailureTally] {
+    let stops = tallies.values.compactMap { tally in
+      // A job exits with 0 at any time.
+      tally.finalEnd.flatMap {
+        $0.isCrash || $0.isRestarting || $0.status == 0 && tally.readyLines.isEmpty ? nil : $0
+      }
+    }
+    return tallies.mapValues { tally in
+      guard let end = tally.finalEnd, end.mayBeStopTimeout,
+        stops.contains(where: {
+          $0.source == end.source && abs($0.line - end.line) <= HealthPolicy.shutdownLines
+        })
+      else { return tally }
+      var stopped = tally
+      stopped.ends[stopped.ends.count - 1].isStopTimeout = true
+      return stopped
+    }
+  }
+}

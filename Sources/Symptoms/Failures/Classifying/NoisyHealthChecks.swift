@@ -1,0 +1,15 @@
+import BuiltInPatterns
+import YAML
+
+/// The common health checks that make their server log an error: `tables/health-checks.yaml`.
+enum NoisyHealthChecks {
+  private static let rows: [(lines: [String], better: String)] =
+    BuiltInPatterns.table("health-checks").map { row in
+      (row["lines"]?.texts ?? [], row["better"]?.text ?? "")
+    }
+
+  /// The check to use in place of the one that causes a message; nil for any other message.
+  static func replacement(forCauseOf message: String) -> String? {
+    rows.first { $0.lines.contains { message.contains($0) } }?.better
+  }
+}

@@ -1,0 +1,79 @@
+import Findings
+
+@testable import Health
+
+/// The cases of logs without the engine's state, and of a server's own health check.
+extension SymptomTableTests {
+  private static let piped = MadeTimeline.logAlone().logs(.ready, at: [0])
+  private static let denied = MadeTimeline.Entry.bad("denied", .error, .wrongCredentials)
+  private static let refusing = piped.logs(denied, every: 1, 100...130)
+
+  private static func thenWork(_ entry: MadeTimeline.Entry) -> MadeTimeline {
+    piped.logs(entry, at: [30]).logs(.success, every: 1, 31...50)
+  }
+
+  private static func web(readyAt second: Double) -> MadeTimeline {
+    .logAlone("web").logs(.ready, at: [second]).logs(.success, every: 1, second + 1...second + 200)
+  }
+
+  private static let curl = MadeTimeline.logAlone().withoutTimes
+    .logs(.requests(.failedRequests), every: 1, 1...9)
+  private static let database = MadeTimeline.logAlone("db").logs(.ready, at: [0])
+
+  static let order: [Case] = [
+    Case("a known error, then work", thenWork(.refused()), at: 50, .past, "then-work"),
+    Case("an unknown one", thenWork(.error), at: 50, .background, "once-then-work"),
+    Case(
+      "a full disk stays", thenWork(.bad("full", .error, .diskFull)), at: 50, .unconfirmed,
+      "in-excerpt"),
+    Case(
+      "refusals until a client's restart", refusing, web(readyAt: 131), at: 331, .past,
+      "then-stack-works"),
+    Case("a client that served all along", refusing, web(readyAt: 0), at: 200, .current, "repeats"),
+    Case("a clock in another zone", refusing, web(readyAt: 3600), at: 3800, .current, "repeats"),
+    Case(
+      "a worker that may have died", piped.logs(.refused(), every: 1, 100...130), web(readyAt: 131),
+      at: 331, .current, "repeats"),
+    Case(
+      "failures without times, and a replaced server", curl, database, web(readyAt: 60), at: 260,
+      .past, "servers-succeed"),
+    Case(
+      "a server that never failed is not theirs", curl, database, web(readyAt: 0), at: 200,
+      .current, "requests-fail"),
+    Case(
+      "another request succeeds in between", curl.logs(.success, every: 1, 1.5...9.5), at: 0,
+      .current, "requests-fail"),
+    Case(
+      "a lone warning of the start", piped.logs(.bad("old", .warning, .settingInvalid), at: [1]),
+      web(readyAt: 0), at: 200, .minor, "single"),
+  ]
+
+  /// It passes a probe every three seconds.
+  private static let probed = MadeTimeline.container("api", .running) { container in
+    container.probe = .passing
+    container.passedProbes = stride(from: 48.0, through: 60, by: 3).map {
+      MadeTimeline.time($0 - 0.1)...MadeTimeline.time($0 + 0.1)
+    }
+  }.logs(.ready, at: [0])
+  private static let noRole = MadeTimeline.Entry.bad("no role", .error, .databaseNotPrepared)
+
+  static let healthChecks: [Case] = [
+    Case(
+      "an error at each probe", probed.logs(denied, every: 3, 3...60), at: 60, .background,
+      "own-health-check"),
+    Case(
+      "between the probes too", probed.logs(denied, every: 1, 3...60), at: 60, .current, "repeats"),
+    Case(
+      "a probe that reaches a dependency", probed.needs("db").logs(denied, every: 3, 3...60),
+      at: 60, .current, "repeats"),
+    Case(
+      "at a fixed interval, while the stack works", piped.logs(noRole, every: 3, 3...200),
+      web(readyAt: 0), at: 200, .background, "own-health-check"),
+    Case(
+      "a client logs it too", piped.logs(noRole, every: 3, 3...200), web(readyAt: 0),
+      .logAlone("worker").logs(noRole, at: [198]), at: 200, .current, "repeats"),
+    Case(
+      "a wrong password may be a silent client's", piped.logs(denied, every: 3, 3...200),
+      web(readyAt: 0), at: 200, .current, "repeats"),
+  ]
+}
