@@ -1,7 +1,13 @@
 title: 'POSTGRES_PASSWORD changed after the first start'
-explanation: >-
-  Client and server are configured with the new password, but the database still has the old one.
-  The image uses POSTGRES_PASSWORD only when the data directory is empty.
+explanation:
+  - when: [container/running]
+    text: >-
+      Client and server are configured with the new password, but the database still has the old one.
+  - unless: [container/running]
+    text: >-
+      Either the client or the database still has the old password; the logs do not show which.
+  - text: >-
+      The image uses POSTGRES_PASSWORD only when the data directory is empty.
 class: wrong-credentials
 applies-to: postgres
 evidence:
@@ -27,6 +33,8 @@ remedy:
   danger: >-
     Do not delete the volume to reset the password: it also contains your data.
   steps:
+    - do: 'Compare the client''s password with POSTGRES_PASSWORD. If they differ, correct the client and stop here'
+      unless: [container/running]
     - do: 'Set the role''s password to the server''s POSTGRES_PASSWORD'
       operation: run
       of: postgres

@@ -104,7 +104,7 @@ struct VerdictTable {
 
   private var noEvidenceSummary: String {
     let lines = base.logs.reduce(0) { $0 + $1.records }
-    let what = lines == 0 ? "what was given" : lines == 1 ? "this record" : "these \(lines) records"
+    let what = lines == 0 ? "the input" : lines == 1 ? "this record" : "these \(lines) records"
     return "No fault in \(what), and nothing there shows that the stack works."
   }
 }
@@ -129,7 +129,7 @@ extension Assessment {
       let past = recovered.prefix(2).map(\.explanation).joined(separator: "; ")
       summary =
         (past.isEmpty
-          ? "No fault in the lines that were chosen" : "Over in the chosen lines: \(past)")
+          ? "No fault in the lines that were chosen" : "Resolved in the chosen lines: \(past)")
         + ". Whether the stack works does not show in a part of its logs."
     }
     verdict = .unknown

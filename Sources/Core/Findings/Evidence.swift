@@ -30,9 +30,10 @@ package struct Evidence: Hashable, Sendable, Codable {
     self.text = isLong ? SecretCut.text(text.prefix(Self.maxTextLength - 1)) + "…" : text
   }
 
-  /// `source:line` with the column where it is known, or the source alone.
+  /// `source:line` with the column where it is known, or the source alone; `line 92` of a pipe.
   package var location: String {
     guard let line else { return source }
+    if source == "-", column == nil { return "line \(line)" }
     return "\(source):\(line)" + (column.map { ":\($0)" } ?? "")
   }
 }

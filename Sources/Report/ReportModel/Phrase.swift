@@ -83,10 +83,10 @@ extension Assessment.Verdict {
   /// One sentence for a verdict that comes without a summary.
   package var meaning: String {
     switch self {
-    case .faulty: "Something is broken at the end of what was given."
+    case .faulty: "Something is broken at the end of the input."
     case .recovered: "Something was broken and is not any more."
-    case .healthy: "Nothing is broken in what was given."
-    case .unknown: "What was given does not decide whether something is broken."
+    case .healthy: "Nothing is broken in the input."
+    case .unknown: "The input does not show whether something is broken."
     }
   }
 }

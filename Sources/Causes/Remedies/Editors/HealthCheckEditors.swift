@@ -90,7 +90,7 @@ enum HealthCheckEditor: Editor {
       changed.count == 1
     else { return nil }
     return Proposal(
-      action: "Let the health check of \(service.name) ask port \(right)",
+      action: "Let the health check of \(service.name) use port \(right)",
       note: "\(service.name) listens on \(right)", files: fault.text.files(with: changed))
   }
 
@@ -107,7 +107,7 @@ enum HealthCheckEditor: Editor {
     }
     guard !changed.isEmpty else { return nil }
     return Proposal(
-      action: "Let the health check of \(service.name) ask \(right)", note: "answered with 404",
+      action: "Let the health check of \(service.name) request \(right)", note: "answered with 404",
       files: fault.text.files(with: changed))
   }
 }

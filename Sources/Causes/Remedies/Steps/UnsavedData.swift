@@ -57,7 +57,7 @@ struct UnsavedData {
     let stopped = steps[..<first].flatMap(\.operations).filter { $0.action == .stop }
     var step = Remedy.Step(
       "",
-      why: "It is on no volume and would be deleted with the container. What is written after "
+      why: "It is not on a volume and would be deleted with the container. What is written after "
         + "this is not in the copy, so let nothing write until the next steps are done.")
     var commands: [String] = []
     var folders: [String] = []

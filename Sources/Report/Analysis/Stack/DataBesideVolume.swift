@@ -37,8 +37,8 @@ enum DataBesideVolume {
       else { return nil }
       return Finding(
         id: id, kind: .compose, severity: .warning,
-        title: "The volume lies at \(mount.target), and the data at \(data)",
-        proves: "What the service keeps in \(data) is lost when its container is created again.",
+        title: "The volume is mounted at \(mount.target), but the data is in \(data)",
+        proves: "What the service keeps in \(data) is lost when its container is recreated.",
         subject: .service(service.name), samples: [mount.origin.evidence(text: mount.target)],
         values: ["in-container": [data], "mount": [mount.target]])
     }

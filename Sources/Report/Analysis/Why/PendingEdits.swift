@@ -82,7 +82,7 @@ struct PendingEdits: CauseSource {
     let older = remedy("", "", .recreate(.named))?.obstacles.first { $0.kind == .olderImage }
     return Candidate(
       risk: .notRecreated, of: name,
-      "\(name) has not got your edit of \(list)"
+      "\(name) was not recreated after your edit of \(list)"
         + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it."),
       command: safeCommand(.recreate(.named)))
   }
@@ -151,7 +151,7 @@ struct PendingEdits: CauseSource {
   private func notRecreated(_ change: PendingChanges.Change) -> Candidate {
     let title =
       change.old == nil
-      ? "\(name) has not got the new \(change.setting)"
+      ? "\(name) was created without the new \(change.setting)"
       : "\(name) still has the old \(change.setting)"
     var cause = Candidate(.notRecreated, title, link: .named, service: name)
     let path = Self.path(change)

@@ -32,11 +32,16 @@ struct Answer {
   init(_ report: TriageReport) {
     let assessment = report.assessment
     verdict = assessment.verdict
-    faults = FaultSelection(report).faults
-    headline = faults.first?.headline ?? assessment.sentence
-    let rest = headline == assessment.sentence ? nil : Self.restOfSummary(report)
+    let selected = FaultSelection(report).faults
+    let sentence = selected.first?.headline ?? assessment.sentence
+    let rest = sentence == assessment.sentence ? nil : Self.restOfSummary(report)
+    let subject = UnnamedLog(among: assessment.services)
+    faults = selected.map { subject.named(in: $0) }
+    headline = subject.named(in: sentence)
     caveats = [report.selection?.sentence, rest].compactMap { $0 } + report.notes
-    remarks = faults.isEmpty ? Self.withoutFault(report) : Self.beside(faults, report)
+    remarks = (selected.isEmpty ? Self.withoutFault(report) : Self.beside(selected, report)).map {
+      Remark(label: $0.label, text: subject.named(in: $0.text), command: $0.command)
+    }
   }
 
   /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
@@ -75,9 +80,10 @@ struct Answer {
       Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
     }
     let unjudged = assessment.services.filter { $0.basis == .noSign }.map(\.name)
+    let verb = unjudged.count == 1 ? "works" : "work"
     let gaps =
       unjudged.isEmpty || assessment.services.count == 1
-      ? [] : ["nothing shows a fault or work in \(Phrase.list(unjudged, max: 5))"]
+      ? [] : ["cannot tell whether \(Phrase.list(unjudged, max: 5)) \(verb)"]
     let past = assessment.verdict == .recovered ? episodes : []
     let notes = (unsettled + past + background.working + gaps + background.unjudged)
       .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }

@@ -46,8 +46,8 @@ extension EngineRecords {
       id: "container/\(kind == .deniedPath ? "denied" : "missing")-\(side)", kind: .container,
       severity: .warning,
       title: kind == .deniedPath
-        ? "A path that may not be used lies \(mount == nil ? "in the image" : "on a mount")"
-        : "A missing file belongs \(mount == nil ? "into the image" : "into a mount")",
+        ? "The denied path is \(mount == nil ? "in the image" : "on a mount")"
+        : "A missing file belongs \(mount == nil ? "in the image" : "on a mount")",
       subject: finding.subject, first: finding.first, last: finding.last,
       samples: [Evidence(source: inspections.source, text: "\(whole): \(location)")],
       values: ["path": [whole], "mount": mount.map { [$0.destination] } ?? []]

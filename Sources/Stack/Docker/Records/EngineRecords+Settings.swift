@@ -18,10 +18,10 @@ extension EngineRecords {
       add("memory-limit", "It has a memory limit", "\(memory >> 20)m")
     }
     if let processors = limits.processors {
-      add("cpu-limit", "It has a processor limit", "\(processors) cores")
+      add("cpu-limit", "It has a CPU limit", "\(processors) cores")
       // A busy service then runs for less than 30 ms of every 100 ms.
       if processors < 0.3 {
-        add("cpu-limit-low", "It may use very little processor time", "\(processors) cores")
+        add("cpu-limit-low", "It may use very little CPU time", "\(processors) cores")
       }
     }
     if let processes = limits.processes {
@@ -54,7 +54,7 @@ extension EngineRecords {
         Finding(
           id: "container/log-unreadable", kind: .container, severity: .warning,
           title: "The engine keeps no log of it that can be read",
-          proves: "What it said is not looked at here; look where the driver sends it.",
+          proves: "Its log was not analysed; look where the logging driver sends it.",
           subject: .service(container.service),
           samples: [Evidence(source: inspections.source, text: "log driver \(driver)")],
           values: ["value": [driver]]))
@@ -63,7 +63,8 @@ extension EngineRecords {
     where mount.type == "bind" && container.workingDirectory.utf8.count > 1
       && mount.destination == container.workingDirectory
     {
-      add("mount-over-workdir", "A folder of the host hides its working folder", mount.destination)
+      add(
+        "mount-over-workdir", "A folder of the host hides its working directory", mount.destination)
     }
     if container.networkMode.hasPrefix("container:") {
       let other = service(named: String(container.networkMode.dropFirst("container:".count)))

@@ -55,7 +55,7 @@ import Testing
     stack.add("web")
     stack.log("job", at: 1, line)
     let report = try stack.report()
-    #expect(report.contains("nothing shows a fault or work in job") == isNamed)
+    #expect(report.contains("cannot tell whether job works") == isNamed)
     #expect(report.contains("job ends its log with: ") == isNamed)
   }
 }
