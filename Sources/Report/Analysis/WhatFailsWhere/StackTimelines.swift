@@ -82,8 +82,8 @@ struct StackTimelines {
           addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
         }
         // If the current run has no output, use the earlier run.
-        timeline.log.earlierRunEnd = pass.earlierRunEnds[name].flatMap {
-          $0 < tally.records ? $0 : nil
+        if let end = pass.earlierRunEnds[name], end < tally.records {
+          timeline.log.earlierRunEnd = end
         }
       }
       for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
