@@ -197,7 +197,7 @@ let package = Package(
       [
         "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel",
         "WeaviateTriage", "YAML",
-      ]),
+      ], exclude: ["Goldens"]),
     tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
     tests(

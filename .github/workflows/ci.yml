@@ -26,12 +26,10 @@ jobs:
           sudo xcode-select --switch "$(printf '%s\n' /Applications/Xcode_*.app | sort -V | tail -1)"
           swift --version
       - name: Programs that the tests run
-        run: |
-          brew install gnu-tar xz zstd
-          echo "$(brew --prefix gnu-tar)/libexec/gnubin" >> "$GITHUB_PATH"
+        run: brew install xz zstd
       - run: swift build
       - name: The main command finds the fault of a sample
         run: |
           status=0; .build/debug/logtriage samples/postgres-wrong-password || status=$?
           test "$status" = 1
-      - run: ulimit -n 4096 && swift test
+      - run: swift test

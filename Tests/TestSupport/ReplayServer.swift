@@ -61,6 +61,7 @@ package final class ReplayServer: Sendable {
 
   /// Listens on a free port until `stop()`.
   package init(_ answer: @escaping @Sendable (Request) -> Answer) throws {
+    OpenFiles.allowEnough()
     #if canImport(Glibc)
     let kind = Int32(SOCK_STREAM.rawValue)
     #else

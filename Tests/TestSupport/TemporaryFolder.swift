@@ -7,6 +7,7 @@ package final class TemporaryFolder {
 
   /// Makes it.
   package init() throws {
+    OpenFiles.allowEnough()
     url = FileManager.default.temporaryDirectory.appending(path: "logstream-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: url, withIntermediateDirectories: true)
   }
@@ -32,7 +33,8 @@ package final class TemporaryFolder {
   package func shell(_ command: String) throws -> Int32 {
     let process = Process()
     process.executableURL = URL(filePath: "/bin/sh")
-    process.arguments = ["-c", command]
+    // The tar of macOS would add a file `._NAME` for the attributes of each file.
+    process.arguments = ["-c", "export COPYFILE_DISABLE=1; " + command]
     process.currentDirectoryURL = url
     process.standardOutput = FileHandle.nullDevice
     process.standardError = FileHandle.nullDevice

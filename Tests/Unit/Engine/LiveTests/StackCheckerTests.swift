@@ -25,7 +25,9 @@ import Testing
       case "$1 $3" in
         "cp -") path=root${2#*:}
           [ -e "$path" ] || { echo "Error: No such container:path: $2" >&2; exit 1; }
-          tar --owner=7 --group=8 --mode=750 -cf - "$path" ;;
+          chmod 750 "$path"
+          case $(tar --version) in *GNU*) ids='--owner=7 --group=8' ;; *) ids='--uid 7 --gid 8' ;; esac
+          COPYFILE_DISABLE=1 tar $ids -cf - "$path" ;;
         "exec cat") printf 'sl local_address rem_address st\\n0: 00000000:0050 00000000:0000 0A 0\\n' ;;
       esac
       """)

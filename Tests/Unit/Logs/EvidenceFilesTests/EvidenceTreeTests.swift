@@ -49,7 +49,7 @@ struct EvidenceTreeTests {
   }
 
   private static let packings: [(command: String, file: String, program: String)] = [
-    ("tar cf", "x.tar", "tar"), ("tar --format=gnu -czf", "x.tar.gz", "gzip"),
+    ("tar cf", "x.tar", "tar"), ("tar -czf", "x.tar.gz", "gzip"),
     ("tar --format=pax -czf", "x.tgz", "gzip"), ("tar --zstd -cf", "x.tar.zst", "zstd"),
     ("tar -cJf", "x.tar.xz", "xz"), ("tar -cjf", "x.tar.bz2", "bzip2"), ("zip -r", "x.zip", "zip"),
     ("zip -0 -r", "stored.zip", "zip"),

@@ -43,32 +43,11 @@ import Testing
   }
 
   @Test func theListOfRulesIsUpToDate() throws {
-    func lines(_ rules: [CheckRule]) -> String {
-      rules.map { "- `\($0.id)`: \($0.summary)" }.joined(separator: "\n")
-    }
     let rules = CheckList.all.rules
     let weaviate = rules.filter { $0.id.hasPrefix("compose/weaviate/") }
     let general = rules.filter { !$0.id.hasPrefix("compose/weaviate/") }
-    let text = """
-      # Checks
-
-      What ``ComposeChecks`` can report about a compose file, by stable id.
-
-      A check reads what a container would get: anchors, includes, `.env`, env_files, command line
-      flags and the defaults of the image's release. What fails by itself is an error, what is
-      fragile a warning; hygiene is info or neutral. A fix is given where one setting removes the
-      fault, and never for what is already set.
-
-      ## Weaviate
-
-      \(lines(weaviate))
-
-      ## Any stack
-
-      \(lines(general))
-
-      """
-    try expectGolden(text, at: "Sources/Stack/ComposeChecks/ComposeChecks.docc/Checks.md")
+    let text = (weaviate + general).map { "\($0.id): \($0.summary)\n" }.joined()
+    try expectGolden(text, at: "Tests/Unit/Stack/ComposeTests/Goldens/rules.txt")
   }
 
   @Test(arguments: cases)
