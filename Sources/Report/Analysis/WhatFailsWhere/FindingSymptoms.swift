@@ -67,6 +67,10 @@ struct FindingSymptoms {
     symptom.isIgnored = ignored.covers(finding)
     symptom.isSummary = !lines.isEmpty
     symptom.isPeriodic = lines.first?.isPeriodic ?? false
+    symptom.isException = lines.first?.isException ?? false
+    if lines.allSatisfy({ $0.betterCheck != nil }) {
+      symptom.betterCheck = lines.first?.betterCheck
+    }
     // A watch keeps the findings of a container that was replaced.
     let isOfReplaced =
       timeline.container?.created.flatMap { created in finding.last.map { $0 < created } } ?? false

@@ -2,6 +2,7 @@
 @testable import Docker
 @testable import EvidenceFiles
 @testable import Monitoring
+@testable import Rendering
 @testable import TriageCLI
 import Diagnosis
 import Findings
@@ -67,6 +68,12 @@ import Testing
     options.input = PipeSource(file, isInterrupted: { isInterrupted })
     return try TriageKnowledge([:], adding: []).analyze(
       [.path("-")], options, terminal: Terminal(environment: [:], outputIsTerminal: false))
+  }
+
+  @Test func aPipeWithoutPrefixesIsCalledTheContainer() throws {
+    let answer = Answer(try reading("hello\nFATAL: the drawer is jammed\n").outcome.report)
+    #expect(answer.headline.hasPrefix("the container"))
+    #expect(answer.faults.first?.quotes.first?.citation == "line 2")
   }
 
   @Test(arguments: [true, false]) func anInterruptedFileIsIncomplete(isInterrupted: Bool) throws {

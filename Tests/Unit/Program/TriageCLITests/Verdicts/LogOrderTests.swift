@@ -41,6 +41,23 @@ import Testing
     #expect(try Self.report(run, run, Self.work).hasPrefix("FAULTY"))
   }
 
+  @Test func aLineThatEachRunWritesIsNoWork() throws {
+    let run = [
+      "till-1  | ERROR: the drawer is jammed", "till-1  | see the manual",
+      "till-1 exited with code 1",
+    ]
+    #expect(try Self.report(run, run).contains("has crashed"))
+  }
+
+  @Test(arguments: [("root", true), ("shop", false)])
+  func aCommonHealthCheckGetsABetterOne(role: String, isCheck: Bool) throws {
+    let report = try Self.report(
+      (1...4).map {
+        "db-1  | 2026-01-01 10:00:\($0)0.000 UTC [7] FATAL:  role \"\(role)\" does not exist"
+      })
+    #expect(report.contains("each health check (use pg_isready -U") == isCheck, "\(report)")
+  }
+
   @Test func anotherReplicaIsNoNewRun() throws {
     let other = Self.lines("counted coins:", of: "till-2")
     #expect(try Self.report(Self.work, ["till-1 exited with code 1"], other).hasPrefix("FAULTY"))

@@ -70,4 +70,18 @@ import Testing
     #expect(try stack.verdict() == "FAULTY")
     #expect(try !stack.report().contains("[failure/"))
   }
+
+  @Test(arguments: [(50, false), (600, true)])
+  func withoutEventsAKillIsAStopOnlyBesideAnother(killed: Int, isCrash: Bool) throws {
+    var stack = MadeStack()
+    let containers: [String] = [("web", 143, 40), ("api", 137, killed)].map { name, code, end in
+      """
+      {"Id":"\(name)","Name":"/shop-\(name)-1","HostConfig":{},"Config":{"Image":"shop","Labels":
+      {"com.docker.compose.service":"\(name)","com.docker.compose.project":"shop"}},
+      "State":{"Status":"exited","ExitCode":\(code),"FinishedAt":"\(MadeStack.time(end))"}}
+      """
+    }
+    stack.files["inspect.json"] = "[\(containers.joined(separator: ","))]"
+    #expect(try stack.report("--explain", "api").contains("has crashed") == isCrash)
+  }
 }
