@@ -13,6 +13,7 @@ struct CauseChoice {
     let ordered = CauseGround.allCases.flatMap { ground in
       candidates.filter { $0.ground == ground }
     }
+    let isRefused = candidates.contains { $0.ground == .refusedFiles && !isIgnored($0.cause) }
     for var candidate in ordered.reversed() {
       let row = CauseTable.row(candidate.ground)
       let better = chosen.first {
@@ -21,6 +22,9 @@ struct CauseChoice {
       if isIgnored(candidate.cause) {
         candidate.risk = nil
         pass(candidate, "it is ignored on request")
+      } else if isRefused, candidate.ground.needsAcceptedFiles {
+        candidate.risk = nil
+        pass(candidate, "compose refuses the files")
       } else if let better {
         if !row.staysRisk { candidate.risk = nil }
         pass(candidate, "it gives way to \(better.cause.id)")

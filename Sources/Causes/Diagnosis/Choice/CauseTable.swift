@@ -41,6 +41,13 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case possible
 }
 
+extension CauseGround {
+  /// Whether its row takes the files for what compose would run, which refused files are not.
+  var needsAcceptedFiles: Bool {
+    [.noContainer, .pendingEdit, .oldImage, .absentPeer, .change].contains(self)
+  }
+}
+
 /// How a candidate of one ground relates to the candidates below it in the same incident.
 struct CauseRow {
   typealias Relation = (_ own: Candidate, _ lower: Candidate) -> Bool

@@ -52,8 +52,6 @@ extension TriageConclusion {
   {
     let refused = RefusedFiles(stack: stack, inputs: inputs)
     var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
-    // Files that compose refuses say nothing about the containers.
-    guard refused.cause == nil else { return sources }
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
     sources.append(OperatingCauses(stack: stack))

@@ -47,6 +47,33 @@ import Testing
     #expect(choice.chosen.isEmpty && choice.risks.isEmpty)
   }
 
+  @Test(arguments: [true, false]) func refusedFilesRuleOutOnlyRowsThatReadThem(isIgnored: Bool) {
+    let all: [Candidate] = [
+      Self.candidate(.refusedFiles, link: nil), Self.candidate(.pendingEdit),
+      Self.candidate(.portHolder, in: "db"),
+    ]
+    let choice = CauseChoice(among: all) { isIgnored && $0.id == "refused-files" }
+    let expected: [CauseGround] = isIgnored ? [.pendingEdit, .portHolder] : [.portHolder]
+    #expect(choice.chosen.map(\.ground) == expected)
+  }
+
+  /// Proposes a cause for each incident that it is told of.
+  private struct EchoSource: CauseSource {
+    func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+      incidents.map { candidate(.portHolder, in: $0.root) }
+    }
+  }
+
+  @Test(arguments: [true, false]) func anIgnoredCauseGivesSourcesNoSymptom(isIgnored: Bool) throws {
+    let cause = try CauseFile.read(
+      Array("title: x\nevidence: [{finding: f, decisive: true}]".utf8), id: "x", path: "x.yaml")
+    let proof = Finding(id: "f", kind: .api, severity: .error, title: "", subject: .service("api"))
+    let diagnosis = Diagnostician(CauseLibrary([cause])).diagnose(
+      EvidenceBase(findings: FindingSet([proof])), sources: [EchoSource()],
+      isIgnored: { isIgnored && $0.id == "x" })
+    #expect(diagnosis.causes.contains { $0.id == "port-holder" } == !isIgnored)
+  }
+
   @Test func onlyAnOpenRepairReplacesTheCauseOfAnotherIncident() {
     let other = Self.candidate(.causeFile, in: "db")
     #expect(Self.chosen(Self.candidate(.openRepair), other) == [.openRepair])
