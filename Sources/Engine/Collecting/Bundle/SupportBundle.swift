@@ -179,12 +179,17 @@ package struct SupportBundle {
       program: source.program, inspections: inspections, since: since, limit: logLimit,
       knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
-    let responses = readResponses(progress) + unreachedNodes()
     let (engineMembers, info) = engine.read()
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
     let files = ProjectMembers.all(
       of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }
+    let events = engineMembers.first { $0.name == "events.jsonl" }?.bytes ?? []
+    let responses =
+      readResponses(progress) {
+        UncleanEnds(
+          events: ContainerEvent.list(lines: events).events, logs: texts, now: .systemTime)
+      } + unreachedNodes()
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)
     let written = LogFiles(containers: inspections, limit: ReadableFolders(source.environment))
@@ -217,8 +222,10 @@ package struct SupportBundle {
     return [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json, content: .checks(checks))]
   }
 
-  private func readResponses(_ progress: @escaping @Sendable (String) -> Void) -> [Member] {
-    source.responses(of: inspections, timeout: 10, progress: progress).flatMap {
+  private func readResponses(
+    _ progress: @escaping @Sendable (String) -> Void, ends: () -> UncleanEnds?
+  ) -> [Member] {
+    source.responses(of: inspections, timeout: 10, uncleanEnds: ends, progress: progress).flatMap {
       response -> [Member] in
       let stem = "api/\(Self.fileName(response.service))/\(Self.fileName(response.request.name))"
       let kind = (200..<300).contains(response.status) ? "json" : "txt"

@@ -110,16 +110,16 @@ package struct LiveEvidence {
 
   // MARK: Nodes
 
-  /// The running nodes, each with its address from this machine or nil.
+  /// The running nodes that serve HTTP, each with its address from this machine or nil.
   ///
   /// They are the containers of a known image, and the services that the compose file has as
   /// Weaviate, whatever their image is called.
   func nodes(_ inspections: [ContainerInspection]) -> [(service: String, endpoint: NodeEndpoint?)] {
     var evidence = StackEvidence(product: WeaviateAnalyzer())
     readCompose(inspections, into: &evidence)
-    let members = evidence.project?.weaviateClusters.max { $0.count < $1.count } ?? []
+    let members = evidence.project?.weaviateClusters.flatMap { $0 } ?? []
     let containers = inspections.filter { container in
-      container.state.isRunning
+      container.state.isRunning && !container.servesOnlyTLS
         && (container.isWeaviate || members.contains { $0.service == container.service })
     }
     guard !containers.isEmpty else { return [] }
@@ -137,6 +137,7 @@ package struct LiveEvidence {
   /// The responses of the running nodes, each with a timeout, and the progress of their repair.
   func responses(
     of inspections: [ContainerInspection], timeout: Double,
+    uncleanEnds: () -> UncleanEnds? = { nil },
     progress: @escaping @Sendable (String) -> Void = { _ in }
   ) -> [SavedResponse] {
     let endpoints = nodes(inspections).compactMap(\.endpoint)
@@ -147,14 +148,21 @@ package struct LiveEvidence {
       ) { files?.read($0, maxBytes: 64 << 20) }
     }
     guard !endpoints.isEmpty else { return repairs }
-    var query = NodeQuery(
-      endpoints, transport: WebTransport(environment: environment), bearer: bearer)
-    (query.timeout, query.progress) = (timeout, progress)
-    if usesContainerKeys {
-      query.ownKeys = { [environment] in
-        ClusterContainerKeys.keys(for: $0, inspections, environment)
-      }
+    let ends = uncleanEnds()
+    let tested: [String] = endpoints.map(\.service).filter { service in
+      inspections.contains { $0.service == service && ends?.concern($0) == true }
     }
-    return query.run().responses + repairs
+    let project = evidence(of: Reading(inspections: inspections)).project
+    let queries = ClusterQueries(project: project, inspections: inspections) {
+      [environment, bearer, usesContainerKeys] nodes in
+      var query = NodeQuery(
+        nodes, transport: WebTransport(environment: environment), bearer: bearer)
+      (query.timeout, query.progress, query.indexTestServices) = (timeout, progress, Set(tested))
+      if usesContainerKeys {
+        query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }
+      }
+      return query
+    }
+    return queries.responses(of: endpoints) + repairs
   }
 }

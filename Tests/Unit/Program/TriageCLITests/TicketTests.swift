@@ -51,7 +51,7 @@ import Testing
 
   @Test func theTerminalHasTheSettingsBelowTheDanger() throws {
     let text = TerminalRenderer().render(try report())
-    try expectOrder(["danger:", "not before", "RAFT_JOIN: node1,node2,node3"], in: text)
+    try expectOrder(["danger:", "Do not edit first", "RAFT_JOIN: node1,node2,node3"], in: text)
   }
 
   @Test(arguments: ["api", "db"]) func thePictureNamesTheServiceOfTheHeadline(name: String) throws {

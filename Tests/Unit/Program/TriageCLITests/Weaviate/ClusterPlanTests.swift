@@ -1,0 +1,85 @@
+import Testing
+
+/// The causes and plans of reports about Weaviate nodes.
+@Suite struct ClusterPlanTests {
+  /// Running nodes that join the first one.
+  private static func stack(_ names: [String], settings: String = "") -> WeaviateStack {
+    var stack = WeaviateStack()
+    var text = "services:\n"
+    for name in names {
+      let join: String = name == names[0] ? "" : ", CLUSTER_JOIN: \(names[0])"
+      text += """
+          \(name):
+            image: \(WeaviateStack.image)
+            volumes: ['./\(name):/var/lib/weaviate']
+            environment: {CLUSTER_HOSTNAME: \(name), PERSISTENCE_DATA_PATH: /var/lib/weaviate\(join)\(settings)}
+
+        """
+      stack.run(name, volume: name)
+    }
+    stack.files["compose.yaml"] = text
+    return stack
+  }
+
+  /// The nodes a and b under one leader, and a node c that does not answer.
+  private static func led(collectionOfB: String) -> WeaviateStack {
+    var stack = stack(["a", "b", "c"])
+    let voters = #""latestConfiguration":[{"id":"a","suffrage":0},{"id":"b","suffrage":0}]"#
+    for (name, state, collection) in [("a", "Leader", "Docs"), ("b", "Follower", collectionOfB)] {
+      let own = #"{"name":"\#(name)","leaderId":"a","raft":{"state":"\#(state)",\#(voters)}}"#
+      stack.respond(name, "ready", 200)
+      stack.respond(name, "cluster-statistics", 200, #"{"statistics":[\#(own)]}"#)
+      stack.respond(name, "schema-local", 200, #"{"classes":[{"class":"\#(collection)"}]}"#)
+    }
+    stack.respond("c", "ready", 0)
+    return stack
+  }
+
+  @Test func aMergedClusterGetsItsSettingsBeforeItStarts() throws {
+    let report = try Self.led(collectionOfB: "Notes").report()
+    let edit = try #require(report.firstRange(of: "the settings that keep them together"))
+    #expect(report[..<edit.lowerBound].contains("cluster set-aside"))
+    #expect(report[edit.upperBound...].contains("cluster start"))
+  }
+
+  @Test(arguments: [true, false])
+  func aSilentNodeIsSetAsideOnlyWithItsOwnHistory(hasHistory: Bool) throws {
+    var stack = Self.led(collectionOfB: "Docs")
+    let candidates = #""candidates":[{"Suffrage":0,"ID":"c","Address":"10.0.0.4:8300"}]"#
+    let message: String = hasHistory ? "starting cluster bootstrapping" : "raft init"
+    stack.keepLogging(
+      "c", #"{"action":"bootstrap",\#(candidates),"level":"info","msg":"\#(message)"}"#)
+    #expect(try stack.report().contains("move the data of c aside") == hasHistory)
+  }
+
+  @Test(arguments: [["a"], ["a", "b", "c"]])
+  func onlySeveralNodesNeedTheStartThatKeepsAddresses(names: [String]) throws {
+    var stack = Self.stack(names)
+    stack.keepLogging("app", "ERROR POST http://a:8080/v1/replication/replicate answered 501: ")
+    let report = try stack.report()
+    #expect(report.contains("REPLICA_MOVEMENT_ENABLED is not set"))
+    #expect(report.contains("logtriage cluster up") == (names.count > 1))
+  }
+
+  @Test(arguments: [(5, true), (900, false)])
+  func onlyAShortBootstrapTimeoutIsRaised(seconds: Int, isRaised: Bool) throws {
+    var stack = Self.stack(["a"], settings: ", RAFT_BOOTSTRAP_TIMEOUT: \(seconds)")
+    stack.keepLogging("a", #"{"level":"fatal","msg":"bootstrap: context deadline exceeded"}"#)
+    #expect(try stack.report().contains("Raise RAFT_BOOTSTRAP_TIMEOUT") == isRaised)
+  }
+
+  @Test(arguments: [("unexpected EOF", true), ("permission denied", false)])
+  func aShardIsDamagedUnlessItsLineSaysOtherwise(reason: String, isDamaged: Bool) throws {
+    var stack = Self.stack(["weaviate"])
+    stack.keepLogging("weaviate", #"{"level":"error","msg":"Unable to load shard s: \#(reason)"}"#)
+    #expect(try stack.report().contains("Move the damaged files aside") == isDamaged)
+  }
+
+  @Test(arguments: [true, false]) func aCutVectorLogWarnsUntilItIsTested(isTested: Bool) throws {
+    var stack = Self.stack(["a"])
+    stack.keepLogging(
+      "a", #"{"action":"hnsw_load_commit_log_corruption","msg":"write-ahead-log ended abruptly"}"#)
+    if isTested { stack.respond("a", "index-test", 200, #"{"indexes":[]}"#) }
+    #expect(try stack.report().contains("search may miss objects") == !isTested)
+  }
+}
