@@ -1,0 +1,61 @@
+#!/usr/bin/env python3
+"""Lets running containers stand still without any error line, and follows the printed command.
+
+usage: Tests/EndToEnd/engine/readings.py LOGTRIAGE [CASE...]
+"""
+
+import json
+import sys
+
+from harness import Project, require_images, run_cases
+
+CACHE = """services:
+  cache:
+    image: logtriage-lab/redis:7
+    init: true
+    command: redis-server
+"""
+DATABASE = """services:
+  db:
+    image: logtriage-lab/postgres:15
+    environment: {POSTGRES_PASSWORD: maple-3-lantern}
+    volumes: [./start.sh:/start.sh:ro]
+"""
+START = "PATH=/usr/lib/postgresql/15/bin:$PATH; initdb --no-sync -A trust > /dev/null; exec postgres\n"
+LITERAL = "a-customers-name"
+
+
+def follow(project: Project, options: str, cause: str) -> None:
+    """The stack and its bundle have the cause, `fix` leaves it alone, and its command ends it."""
+    project.run(f"$LT {options} | grep {cause}", timeout=90)
+    project.run(f"$LT collect {options} -o ../bundle.tar.gz")
+    project.run(f"tar xzOf ../bundle.tar.gz | grep {LITERAL}", status=1)
+    assert "Readings" in project.run("$LT ../bundle.tar.gz --format markdown", status=1)
+    project.run(f"$LT fix {options} --apply --yes || true")
+    for source in ("../bundle.tar.gz", options):
+        report = json.loads(project.run(f"$LT {source} --format json 2> /dev/null", status=1))
+        assert report["causes"][0]["id"] == cause, report["causes"]
+    project.run(report["remedies"][0]["steps"][0]["command"])
+    project.run(f"$LT {options}", timeout=60)
+
+
+def stopped() -> None:
+    with Project("stopped", {"compose.yaml": CACHE}) as project:
+        project.run("docker compose up -d && docker compose exec cache redis-cli ping", timeout=60)
+        project.run("docker compose exec cache sh -c 'kill -STOP $(cat /proc/1/task/1/children)'")
+        follow(project, "", "reading/process-stopped")
+
+
+def lock() -> None:
+    with Project("lock", {"compose.yaml": DATABASE, "start.sh": START}) as project:
+        project.run("docker compose up -d && docker compose logs | grep 'ready to accept'", timeout=90)
+        project.run("""docker compose exec db psql -c "create table t as select 'x' as name" """)
+        session = f"""(echo \\"begin; update t set name = '{LITERAL}';\\"; sleep 300) | psql"""
+        for _ in range(2):
+            project.run(f'docker compose exec -d db sh -c "{session}"')
+        follow(project, "--exec", "reading/lock-held")
+
+
+if __name__ == "__main__":
+    require_images()
+    sys.exit(run_cases({"stopped": stopped, "lock": lock}, sys.argv[2:], at_once=2))
