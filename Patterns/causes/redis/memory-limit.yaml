@@ -4,6 +4,7 @@ explanation: >-
   error appears only in the clients' logs, not in the Redis log.
 class: out-of-memory
 applies-to: redis
+at-server: true
 evidence:
   - {finding: redis/memory-limit, decisive: true, expected: true}
   - compose/redis-noeviction

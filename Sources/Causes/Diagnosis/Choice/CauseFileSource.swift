@@ -1,5 +1,6 @@
 import Findings
 import Health
+import StackModel
 
 /// Proposes the causes of rules and cause files, each at the service that is at fault.
 struct CauseFileSource {
@@ -61,13 +62,23 @@ struct CauseFileSource {
   }
 
   /// The one peer of the service that reports a cause, or the one that its lines name.
+  ///
+  /// The product of the cause, or the only address with TLS, also tells peers apart.
   private func server(of cause: CauseScore) -> String? {
     let peers = cause.incident.flatMap { scope.base.health.services[$0]?.status.dependsOn } ?? []
     let words = evidence(of: cause).flatMap(\.samples).flatMap { sample in
       sample.text.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }
     }
     let named = peers.filter { words.contains($0[...]) }
-    let candidates = named.isEmpty ? peers : named
+    if let product = library.cause(cause.id)?.appliesTo {
+      let servers = peers.filter { scope.base.stack[$0]?.product == product }
+      return servers.count == 1 ? servers[0] : nil
+    }
+    let settings = cause.incident.flatMap { scope.base.stack[$0]?.environment } ?? [:]
+    let hosts = settings.values.filter { cause.failureClass == .tls && $0.hasPrefix("https://") }
+      .map { String($0.trimmingPrefix("https://").prefix { !":/".contains($0) }) }
+    let secured = peers.filter { Set(hosts) == [$0] }
+    let candidates = [named, secured].first { !$0.isEmpty } ?? peers
     return candidates.count == 1 ? candidates[0] : nil
   }
 

@@ -120,7 +120,9 @@ struct FaultSelection {
     let apiTitle = supporting.first { $0.kind == .api }?.title
     let reason = apiTitle ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
     // The marked port says what the engine's long message says.
-    let isQuoted = !fault.quotes.isEmpty || cause.failureClass == .portTaken && isPlain
+    let isQuoted =
+      !fault.quotes.isEmpty || cause.failureClass == .portTaken && isPlain
+      || incident.flatMap { statuses[$0.root]?.faultTitle } == cause.title
     let states =
       incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)

@@ -22,6 +22,7 @@ struct IDCatalog {
     (
       "compose/database-set-after-first-start", "A server lacks the database that its settings name"
     ),
+    ("compose/other-account-refused", "A server refuses a user that its variables do not set up"),
     ("failure/perhaps/", "A log line that only resembles a known kind of error"),
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
   ]

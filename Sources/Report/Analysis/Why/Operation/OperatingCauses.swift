@@ -121,11 +121,11 @@ struct ReadIncident {
       || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
   }
 
-  /// Whether a container worked within its present limits before the incident began.
+  /// Whether the present run of a container worked before the incident began.
   func hadWorked(_ service: ReadService) -> Bool {
-    guard let since, let created = service.container.created else { return false }
+    guard let since, let started = service.container.state.started else { return false }
     return [service.name, root].distinct().contains { name in
-      stack.lastLines(of: name, until: since).filter { $0.time > created }.work.count >= 5
+      stack.lastLines(of: name, until: since).filter { $0.time > started }.work.count >= 5
     }
   }
 }

@@ -143,7 +143,7 @@ struct Standstill {
       cause.advise(
         [
           Remedy.Step(
-            "Find the item that follows the last line of \(name); it may hang there again"),
+            "Check the item that follows the last line of \(name), at which it may hang again"),
           stack.restarting(name, "Restart \(name)"),
         ], danger: "A restart loses the item in progress, unless its queue delivers it again.")
     }

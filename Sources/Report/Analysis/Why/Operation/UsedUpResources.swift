@@ -105,7 +105,7 @@ struct UsedUpResources {
     let name = cause.cause.service ?? incident.root
     cause.advise([
       Remedy.Step(repair, why: "With a leak, a higher limit only delays the failure."),
-      stack.known.restarting(name, "Until then, restart \(name) to free them"),
+      stack.known.restarting(name, "Restart \(name), which frees them for now"),
     ])
     return cause
   }
