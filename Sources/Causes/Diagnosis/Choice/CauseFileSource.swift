@@ -98,8 +98,12 @@ struct CauseFileSource {
     }
     guard let root = cause.incident else { return services.first }
     let isRootDown = scope.base.health.services[root]?.isDown == true
-    if isRootDown, let server = server(stating: cause, evidence) { return server }
-    return isRootDown || services.contains(root) ? root : services.first ?? root
+    // A server that works only reports the refused login of the failing client.
+    let isClient =
+      cause.failureClass == .wrongCredentials
+      && services.contains { scope.base.health.services[$0]?.status.state == .healthy }
+    if isRootDown || isClient, let server = server(stating: cause, evidence) { return server }
+    return isRootDown || isClient || services.contains(root) ? root : services.first ?? root
   }
 
   /// The service whose log states a fact about itself that the cause requires.
