@@ -27,6 +27,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case reading
   /// Two settings that must agree do not.
   case mismatch
+  /// The failure began with another version of the image.
+  case upgrade
   /// A rule or a cause file has enough evidence.
   case causeFile = "cause-file"
   /// An init script of a database failed.
@@ -124,6 +126,19 @@ enum CauseTable {
         yields: { own, lower in
           own.link == .brokenConnection && lower.isOfFile && !own.explains.contains(lower.cause.id)
         }, replaces: { $1.ground != .causeFile || $0.explains.contains($1.cause.id) })
+    // A cause file knows more, unless it only says that the settings are refused.
+    case .upgrade:
+      CauseRow(
+        yields: { _, lower in
+          lower.cause.group == .weaviate || lower.restsOnFiles
+            || lower.ground == .causeFile && lower.cause.failureClass != .settingInvalid
+        },
+        inherit: { own, replaced in
+          let findings = replaced.text?.findings(replaced.cause.supporting) ?? []
+          own.cause.facts += findings.flatMap { $0.values["fix"] ?? [] }.filter {
+            !$0.contains("{")
+          }
+        })
     case .causeFile:
       CauseRow(
         yields: { $1.leads(to: $0) },

@@ -10,8 +10,12 @@ extension WorkspaceSurvey {
 
   func imageHistory(of container: ContainerInspection) -> ImageHistory? {
     let image = ImageReference(container.image)
-    let ids = ["reference=\(image.repository)", "dangling=true"].flatMap { filter in
-      (lines(["images", "--quiet", "--filter", filter]) ?? []).prefix(Self.maxImages)
+    // Inspecting an image is slow, so the title narrows down those without a tag.
+    let key = "org.opencontainers.image.title"
+    let title: [String] = container.labels[key].map { ["--filter", "label=\(key)=\($0)"] } ?? []
+    let filters: [[String]] = [["reference=\(image.repository)"], ["dangling=true"] + title]
+    let ids = filters.flatMap { filter in
+      (lines(["images", "--quiet", "--filter"] + filter) ?? []).prefix(Self.maxImages)
     }
     let all = [container.imageID] + ids.map(String.init).distinct()
     let json = (lines(["image", "inspect", "--"] + all) ?? []).joined(separator: "\n")

@@ -56,7 +56,7 @@ struct ComposeOutput: CauseSource {
       let wanted = ImageReference(name).repository
       if let image = images.first(where: { ImageReference($0.value).repository == wanted }) {
         let written = stack.line(image.origin.line, of: image.origin.file)
-        cause.mark(image.value, in: written, "the registry does not give out this image")
+        cause.mark(image.value, in: written, "the registry lacks this image, or needs a login")
         return cause
       }
     default: return nil

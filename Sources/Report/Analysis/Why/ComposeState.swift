@@ -47,7 +47,7 @@ package enum ComposeState: String, CaseIterable, Sendable {
     case .imageOutdated: .oldImage
     case .orphan: .portHolder
     case .changed: .change
-    case .upgraded: .causeFile
+    case .upgraded: .upgrade
     case .jobFailed: .failedJob
     default: .noContainer
     }

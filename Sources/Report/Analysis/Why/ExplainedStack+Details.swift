@@ -52,6 +52,7 @@ extension ExplainedStack {
     let common = members[0].filter { part in
       !others.contains(part) && members.allSatisfy { $0.contains(part) }
     }
-    return common.isEmpty ? [] : ["The failing services share \(common.listed(max: 3))"]
+    return common.isEmpty
+      ? [] : ["The failing services share \(common.prefix(2).joined(separator: " and "))"]
   }
 }

@@ -65,12 +65,14 @@ struct UpgradedImages: CauseSource {
   func suspicion(about line: DecisiveLine) -> String? {
     let text = line.evidence.text.lowercased()
     let phrases = ["unknown", "unrecogni", "not found", "no longer", "removed", "not defined"]
+    let known = stack.workspace?.services[line.service]
+    let isEdited = (known?.files ?? []).contains { $0.saved > known?.imageTime ?? $0.saved }
     guard line.failureClass == .settingInvalid, line.places.first?.replacement == nil,
       phrases.contains(where: { text.contains($0) }),
       let service = stack.project?[service: line.service], service.build == nil,
       let image = service.image.map({ ImageReference($0.value) }), !image.hasDigest,
       image.tag?.contains(where: \.isNumber) != true,
-      stack.workspace?.services[line.service]?.imageHistory == nil
+      !isEdited
     else { return nil }
     return "If this setting worked before, the tag \(image.tag ?? "latest") has moved to a version "
       + "without it. Adapt the setting, or back up the data and pin the former version."
