@@ -120,7 +120,7 @@ extension FailureClass {
   package var mayFollowFromTypingError: Bool {
     [
       .settingInvalid, .settingMissing, .startCommandBroken, .fileMissing, .pathNotPermitted,
-      .wrongCredentials, .nameNotResolved, .programBug,
+      .wrongCredentials, .nameNotResolved, .programBug, .moduleMissing, .databaseNotPrepared,
     ].contains(self)
   }
 }

@@ -30,7 +30,8 @@ struct AdviceConditions {
     scope = StepScope(cause.supporting, subjects: cause.subjects, faulty: cause.service, text)
     let first = remedy.steps.first
     guard cause.group != .weaviate, cause.mismatch == nil, first?.kind ?? .manual == .manual,
-      first?.command == nil, let service = scope.service(as: nil),
+      first?.command == nil,
+      let service = scope.service(as: nil) ?? cause.incident.map(DeployedService.init),
       text.base.decisive[service.service]?.places.first?.isWrong != true
     else { return nil }
     (self.cause, self.service, advice) = (cause, service, first?.task ?? "")
@@ -55,7 +56,7 @@ struct AdviceConditions {
       case .deviceMissing where isGeneral: ofDevice
       case .fileMissing: ofMissingFile
       // Without a path, the refusal may as well be that of a login or a system call.
-      case .pathNotPermitted where isGeneral && !error.contains("/") && cause.objects.isEmpty:
+      case .pathNotPermitted where isGeneral && !namesFile:
         .undecided(nil)
       default: nil
       }
@@ -73,16 +74,22 @@ struct AdviceConditions {
       scope.command(command).map { NextCheck($0, separates: [cause.id], why: why) })
   }
 
+  private var namesFile: Bool {
+    error.contains("/") || cause.objects.contains { $0.last?.isLetter == true && !$0.contains(" ") }
+  }
+
   /// The other service that the error names.
   private var namedPeer: String? {
     let isAboutPeer = cause.failureClass?.isAboutPeer == true
-    return model.directory.services(in: error, acceptsBareNames: isAboutPeer).first { $0 != name }
+    // The objects lack the path of a URL, whose words may be names of services too.
+    let text = isAboutPeer && !cause.objects.isEmpty ? cause.objects.joined(separator: " ") : error
+    return model.directory.services(in: text, acceptsBareNames: isAboutPeer).first { $0 != name }
   }
 
   private var ofRefusal: Outcome? {
     let address = cause.objects.joined(separator: " ")
     if ["localhost", "127.0.0.1", "::1"].contains(where: { address.contains($0) }) { return nil }
-    let servers = model.servers(of: name).subtracting([name])
+    let servers = model.dependencies(of: name)
     if !isDown, namedPeer == nil, servers.count == 1, let server = servers.first,
       scope.found["host"]?.first?.first?.isNumber == true
     {

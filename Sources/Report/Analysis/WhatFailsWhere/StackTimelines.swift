@@ -68,7 +68,9 @@ struct StackTimelines {
       timeline.faults = own.filter {
         Self.isFault($0, containers) && !signatures.ignored.covers($0)
       }
-      .map { ServiceTimeline.ReportedError($0.title, since: $0.first) }
+      .map {
+        ServiceTimeline.ReportedError($0.title, since: $0.first, message: $0.samples.first?.text)
+      }
       timeline.isServer =
         inspections[name]?.publishedPorts.isEmpty == false
         || own.contains { $0.values["listening"] != nil }

@@ -13,7 +13,9 @@ extension NamedObjects {
       // A position says where the error arose, and a message code only names its wording.
       let isPosition =
         text.contains(object + ": line ") || object.hasPrefix("/") && object.contains(":")
-      return !object.hasSuffix(":") && !visitorFields.contains { text.contains($0 + object) }
+      let isRelative = objects.contains("." + object)
+      return !isRelative && !object.hasSuffix(":")
+        && !visitorFields.contains { text.contains($0 + object) }
         && !(isPosition && [.fileMissing, .pathNotPermitted].contains(failureClass))
     }
     switch failureClass {
