@@ -39,7 +39,7 @@ rules:
   - match: should not be in the production directory of PeerTube.
     class: setting-invalid
     object: storage
-    meaning: A storage folder is in /app/storage, which is on no volume and is lost with the container.
+    meaning: A storage folder is in /app/storage, which is not on a volume and is lost with the container.
     fix: Copy /app/storage out of the container before you recreate it, then point the storage settings to folders below /data.
     source: Chocobozzz/PeerTube server/core/initializers/checker-after-init.ts
   - match: 'SMTP is not configured so the contact form will not work.'

@@ -231,11 +231,11 @@
       title: backup-filesystem is enabled on {nodes} nodes
       proves: 'Backups of a cluster need one place that all nodes reach: S3, GCS or Azure.'
 - id: backup-path-not-on-volume
-  summary: BACKUP_FILESYSTEM_PATH is relative or lies on no volume.
+  summary: BACKUP_FILESYSTEM_PATH is relative or is not on a volume.
   cases:
     - variable: BACKUP_FILESYSTEM_PATH
       when: [value: set, module: backup-filesystem]
       unless: [value: on-volume]
-      title: Backups go to {value}, which is on no volume
+      title: Backups go to {value}, which is not on a volume
       proves: They are lost with the container, when they are needed most.
       values: {path: '{value}'}

@@ -7,7 +7,8 @@ enum ClusterSaveCommand: RepairCommand {
     "save", "save the data of nodes as SERVICE-data.tar",
     operands: .words("SERVICE", 0...100),
     options: [
-      OptionSyntax("--from-container", summary: "the data is on no volume; leave the nodes stopped")
+      OptionSyntax(
+        "--from-container", summary: "the data is not on a volume; leave the nodes stopped")
     ],
     discussion:
       "A running node is stopped while it is saved, unless its data is on a tmpfs. The archive "

@@ -31,7 +31,7 @@ struct NodeDataPath: WeaviateCheck {
     if mount == nil { values["in-container"] = [node.dataPath] }
     return Self.notOnVolume.finding(
       .warning, node.service,
-      "Data is kept in \(node.dataPath)\(isSet ? "" : " (the default)"), which is on no volume",
+      "Data is kept in \(node.dataPath)\(isSet ? "" : " (the default)"), which is not on a volume",
       proves: (mount?.kind == .tmpfs
         ? "A tmpfs is emptied when the container stops. "
         : "The container's own layer goes when the container is re-created: schema and objects "
