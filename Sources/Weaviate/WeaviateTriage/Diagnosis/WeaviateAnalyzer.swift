@@ -186,11 +186,10 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
     remarks.caveats = caveats
-    let untested = diagnosis.base.findings.all("weaviate/index-untested").compactMap(\.service)
-    if !untested.isEmpty, let verify = diagnosis.base.facts["weaviate.verify"] {
-      remarks.caveats.append(
-        "A kill cut the vector index of \(untested.listed(max: 3)), so search may miss objects; "
-          + "`\(verify)` tests that.")
+    if diagnosis.base.findings.contains("weaviate/index-untested"),
+      let verify = diagnosis.base.facts["weaviate.verify"]
+    {
+      remarks.caveats.append("The log shows a kill, so search may miss objects; run `\(verify)`.")
     }
     let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
     if diagnosis.verdict != .faulty, !silent.isEmpty {
