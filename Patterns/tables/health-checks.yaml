@@ -1,5 +1,5 @@
 # Common health checks that pass, and make their server log an error each time.
-# `lines` are literal parts of that error; `better` is a check that does not cause it.
+# `lines` are the literal starts of the server's message; `better` is a check that does not cause it.
 
 # `pg_isready` takes the name of the system's user for the role, and the role's for the database.
 - lines:

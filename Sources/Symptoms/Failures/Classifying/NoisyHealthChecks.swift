@@ -9,7 +9,9 @@ enum NoisyHealthChecks {
     }
 
   /// The check to use in place of the one that causes a message; nil for any other message.
+  ///
+  /// A client that is refused has the same words, behind its own.
   static func replacement(forCauseOf message: String) -> String? {
-    rows.first { $0.lines.contains { message.contains($0) } }?.better
+    rows.first { $0.lines.contains { message.hasPrefix($0) } }?.better
   }
 }

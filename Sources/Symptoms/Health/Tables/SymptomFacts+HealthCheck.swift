@@ -6,13 +6,15 @@ extension SymptomFacts {
     guard !hasCrashed, symptom.kind == .line, symptom.persistence == .attempt,
       requestsBeside != .current, !symptom.isException, !symptom.isAboutPeer, symptom.peers.isEmpty,
       // A check that reaches a dependency through the service reveals a real fault.
-      service.dependencies.isEmpty || symptom.betterCheck != nil
+      service.dependencies.isEmpty
     else { return false }
     guard let container = service.container else { return looksLikeHealthCheck }
     guard container.probe == .passing else { return false }
     return isRejection && comes(during: container.passedProbes)
-      || isFromOwnContainer && isEvenlySpaced
+      || isFromOwnContainer && isEvenlySpaced && isLoggedByNoClient
   }
+
+  private var isLoggedByNoClient: Bool { stack.loggingRefusals.isSubset(of: [service.name]) }
 
   private var isRejection: Bool { symptom.isAboutClient || isFromOwnContainer }
 
@@ -40,7 +42,7 @@ extension SymptomFacts {
 
   /// Without the engine: a rejection at a fixed interval from the start on, that no client logs.
   private var looksLikeHealthCheck: Bool {
-    guard isRejection, stack.loggingRefusals.isSubset(of: [service.name]) else { return false }
+    guard isRejection, isLoggedByNoClient else { return false }
     let isKnownCheck = symptom.betterCheck != nil
     guard let gap = cadence?.meanGap else {
       return isKnownCheck && log.ready != nil && !stack.atWork.isEmpty

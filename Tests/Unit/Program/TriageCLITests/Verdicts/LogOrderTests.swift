@@ -58,6 +58,13 @@ import Testing
     #expect(report.contains("each health check (use pg_isready -U") == isCheck, "\(report)")
   }
 
+  @Test func aClientWithTheWordsOfAHealthCheckIsBroken() throws {
+    let lines = (1...4).map {
+      "till-1  | 2026-01-01 10:00:\($0)0 ERROR pq: role \"root\" does not exist"
+    }
+    #expect(try !Self.report(lines).contains("at each health check"))
+  }
+
   @Test func anotherReplicaIsNoNewRun() throws {
     let other = Self.lines("counted coins:", of: "till-2")
     #expect(try Self.report(Self.work, ["till-1 exited with code 1"], other).hasPrefix("FAULTY"))
