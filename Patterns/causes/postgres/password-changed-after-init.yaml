@@ -18,6 +18,8 @@ requires:
   - [postgres/auth-failed]
   - [postgres/initialisation-skipped]
 refuted-by:
+  - finding: compose/other-account-refused
+    because: 'POSTGRES_PASSWORD is the password of another role than the refused one'
   - finding: compose/credentials-differ
     because: 'client and server have different passwords'
 leads-to:
