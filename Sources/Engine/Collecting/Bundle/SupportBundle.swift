@@ -173,7 +173,9 @@ package struct SupportBundle {
     let local = localProject(evidence)
     // The checks have little time, which long logs must not take from them.
     progress("checking containers")
-    let checks = readChecks()
+    let now = Timestamp.systemTime
+    let checked = StackChecker(source.program, allowsExec: allowsExec, seconds: checkSeconds)
+      .check(inspections, now: now)
     progress("asking nodes")
     let reader = ContainerLogs(
       program: source.program, inspections: inspections, since: since, limit: logLimit,
@@ -190,6 +192,12 @@ package struct SupportBundle {
         UncleanEnds(
           events: ContainerEvent.list(lines: events).events, logs: texts, now: .systemTime)
       } + unreachedNodes()
+    let checks = Self.members(
+      of: StackReadings(inspections, logs: texts, now: now)
+        .added(
+          to: checked,
+          by: StackReader(
+            source.program, inspections, allowsExec: allowsExec, checkSeconds: checkSeconds)))
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)
     let written = LogFiles(containers: inspections, limit: ReadableFolders(source.environment))
@@ -215,9 +223,7 @@ package struct SupportBundle {
     }
   }
 
-  private func readChecks() -> [Member] {
-    let checks = StackChecker(source.program, allowsExec: allowsExec, seconds: checkSeconds)
-      .check(inspections, now: .systemTime)
+  private static func members(of checks: [ContainerCheck]) -> [Member] {
     guard !checks.isEmpty else { return [] }
     return [Member(name: ChecksFile.name, bytes: ChecksFile(checks).json, content: .checks(checks))]
   }

@@ -2,7 +2,7 @@ import Docker
 
 /// One look at a container through the host's proc and cgroup files.
 struct HostSample: Sendable {
-  private var reading = ContainerReading()
+  private(set) var reading = ContainerReading()
   private let periods: (all: Int, throttled: Int)?
 
   /// The seconds between two samples, and the scheduler's periods of 100 ms in that time.
@@ -10,7 +10,7 @@ struct HostSample: Sendable {
   private static let periodsInInterval = 5
 
   /// Returns nil unless the container runs on this machine.
-  init?(_ container: ContainerInspection, services: [String: String]) {
+  init?(_ container: ContainerInspection) {
     guard let folder = HostCheck.folder(of: container, in: "/proc") else { return nil }
     let (group, processes) = (ControlGroup(of: folder), HostProcesses(main: folder, proc: "/proc"))
     periods = container.limits.processors == nil ? nil : group.periods
@@ -19,9 +19,17 @@ struct HostSample: Sendable {
     reading.files = processes?.files
     reading.tasks = group.tasks
     reading.memory = group.memory(limit: container.limits.memory ?? 0)
-    guard container.hasOwnNetwork else { return }
+  }
+
+  /// Its connections; the kernel walks all sockets of the machine for them, so they are read once.
+  static func connections(of container: ContainerInspection, services: [String: String])
+    -> ConnectionCounts?
+  {
+    guard container.hasOwnNetwork, let folder = HostCheck.folder(of: container, in: "/proc") else {
+      return nil
+    }
     let tables = ["tcp", "tcp6"].compactMap { HostFiles.text("\(folder)/net/\($0)") }
-    reading.connections = ConnectionCounts(procNetTCP: tables.joined(), services: services)
+    return ConnectionCounts(procNetTCP: tables.joined(), services: services)
   }
 
   func reading(since first: HostSample) -> ContainerReading {

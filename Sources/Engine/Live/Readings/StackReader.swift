@@ -10,11 +10,18 @@ package struct StackReader: Sendable {
   /// The service of each address and container name.
   private let services: [String: String]
 
-  private static let seconds = 1.5
+  private let seconds: Double
+
+  private static let usualSeconds = 1.5
   /// The time limit with `--exec`, for which a database's client has to start and log in.
   private static let execSeconds = 6.0
 
-  package init(_ program: DockerProgram, _ all: [ContainerInspection], allowsExec: Bool) {
+  /// Creates a reader; a caller that gives the checks more time than usual gives it to the readings too.
+  package init(
+    _ program: DockerProgram, _ all: [ContainerInspection], allowsExec: Bool, checkSeconds: Double
+  ) {
+    let usual = allowsExec ? Self.execSeconds : Self.usualSeconds
+    seconds = checkSeconds > StackChecker.usualSeconds ? max(usual, checkSeconds) : usual
     (self.program, self.allowsExec) = (program, allowsExec)
     containers = all.filter { $0.hasProcess && !$0.state.isPaused && !$0.isOneOff }
     let pairs = all.flatMap { container in
@@ -38,7 +45,7 @@ package struct StackReader: Sendable {
 
   /// The readings by container name; without a sign of trouble, only the queries run.
   package func read(isTroubled: Bool) -> [String: ContainerReading] {
-    let deadline = ContinuousClock.now + .seconds(allowsExec ? Self.execSeconds : Self.seconds)
+    let deadline = ContinuousClock.now + .seconds(seconds)
     var readings = isTroubled ? readHost() : [:]
     var wanted = containers.compactMap(query)
     if isTroubled { wanted += containers.flatMap { requests(for: $0, beside: readings[$0.name]) } }
@@ -56,22 +63,43 @@ package struct StackReader: Sendable {
 
   private final class Results: Sendable {
     let byName = Mutex<[String: ContainerReading]>([:])
+    let connections = Mutex<[String: ConnectionCounts]>([:])
   }
 
   private func readHost() -> [String: ContainerReading] {
     let results = Results()
     let threads = min(8, containers.count)
-    Threads.run(count: threads, timeout: Self.seconds) { start in
-      let own = stride(from: start, to: containers.count, by: threads).map { containers[$0] }
-      let firsts = own.map { HostSample($0, services: services) }
-      guard firsts.contains(where: { $0 != nil }) else { return }
-      Poller.sleep(seconds: HostSample.interval)
-      for case (let container, let first?) in zip(own, firsts) {
-        let reading = HostSample(container, services: services)?.reading(since: first)
-        results.byName.withLock { $0[container.name] = reading }
+    // A busy machine is slow to list sockets, which must not hold up the other readings.
+    Threads.run(count: 2 * threads, timeout: max(Self.usualSeconds, seconds / 2)) { index in
+      let own = stride(from: index % threads, to: containers.count, by: threads).map {
+        containers[$0]
+      }
+      guard index >= threads else { return sample(own, into: results) }
+      for container in own {
+        let counts = HostSample.connections(of: container, services: services)
+        results.connections.withLock { $0[container.name] = counts }
       }
     }
-    return results.byName.withLock { $0 }
+    var readings = results.byName.withLock { $0 }
+    for (name, counts) in results.connections.withLock({ $0 }) {
+      readings[name]?.connections = counts
+    }
+    return readings
+  }
+
+  /// Samples twice; the first sample stands if the time ends before the second.
+  private func sample(_ containers: [ContainerInspection], into results: Results) {
+    let firsts = containers.compactMap { container in HostSample(container).map { (container, $0) }
+    }
+    guard !firsts.isEmpty else { return }
+    for (container, first) in firsts {
+      results.byName.withLock { $0[container.name] = first.reading }
+    }
+    Poller.sleep(seconds: HostSample.interval)
+    for (container, first) in firsts {
+      let reading = HostSample(container)?.reading(since: first)
+      results.byName.withLock { $0[container.name] = reading }
+    }
   }
 
   // MARK: The engine

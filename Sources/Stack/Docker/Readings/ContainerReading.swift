@@ -31,7 +31,6 @@ package struct ContainerReading: Codable, Equatable, Sendable {
       (.tasks, first.tasks?.used, tasks?.used), (.files, first.files?.use.used, files?.use.used),
     ]
     reading.climbing = uses.filter { $0.new ?? 0 > $0.old ?? .max }.map(\.resource)
-    reading.connections?.waiting = min(connections?.waiting ?? 0, first.connections?.waiting ?? 0)
     reading.processes?.keepLasting(since: first.processes)
     return reading
   }

@@ -62,7 +62,10 @@ struct UsedUpResources {
     let ranOut = stack.findings.finding("app/too-many-open-files", about: .service(service.name))?
       .last
       .flatMap { incident.since?.seconds(since: $0) }.map { $0 < 10 }
-    guard let files = service.reading.files, ranOut == true || files.use.share >= Self.full else {
+    let isNamed = incident.members.contains(service.name) && incident.says("too many open files")
+    guard let files = service.reading.files,
+      ranOut == true || isNamed || files.use.share >= Self.full
+    else {
       return nil
     }
     let many = max(Self.ordinary, min(1000, files.use.used / 3))
