@@ -55,7 +55,6 @@ struct RepeatedCrashes {
       observed:
         "\(name) works for about \(Int(shortest).duration) after each start, and then reaches its memory limit",
       confidence: .likely)
-    cause.cause.supporting.insert("container/oom-killed", at: 0)
     cause.advise([
       Remedy.Step(
         "Find what \(name) keeps of each item, such as a cache without a bound. A higher limit helps only if the growth ends"
