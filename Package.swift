@@ -8,9 +8,20 @@ let checked: [SwiftSetting] = [
   .enableUpcomingFeature("InternalImportsByDefault"),
 ]
 
-// Not for tests: the toolchain has no static Testing module.
+// Not for tests: the toolchain has no static Testing module. Debug information would take a fifth of
+// a release build's time.
 let strict =
-  checked + [.unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))]
+  checked + [
+    .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release)),
+    .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
+  ]
+
+// Installing means building, and the optimiser takes nine tenths of that time. These modules take
+// a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
+let unoptimized: Set = [
+  "Health", "ComposePatch", "Docker", "ComposeChecks", "Remedies", "ReportModel", "Rendering",
+  "Weaviate", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
+]
 
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
 // Foundation and ICU takes, 3 are left.
@@ -26,7 +37,10 @@ func module(
 ) -> Target {
   .target(
     name: name(of: folder), dependencies: dependencies, path: "Sources/\(folder)",
-    resources: resources, swiftSettings: strict)
+    resources: resources,
+    swiftSettings: strict
+      + (unoptimized.contains(name(of: folder))
+        ? [.unsafeFlags(["-Onone"], .when(configuration: .release))] : []))
 }
 
 func tests(
