@@ -22,8 +22,8 @@ package struct UserChanges {
     let isOfLogin = [.user, .password, .sharedSecret, .database].contains(kind)
     // To listen on loopback alone may be meant as protection.
     let undoesEdit = (!isCorrection || kind == .loopbackOnly) && !lines.isDisjoint(with: places)
-    let removesSetting = !isCorrection && remedy.changes.contains { $0.value == nil }
-    if undoesEdit || removesSetting || !isCorrection && fault.cause.group == .weaviate {
+    let mayLoosen = remedy.changes.contains { $0.value == nil || $0.path.contains("AUTH") }
+    if undoesEdit || mayLoosen && !isCorrection {
       remedy.effect.raise(to: .reverts)
     }
     if kind == nil && !ofJobs.isDisjoint(with: places)
