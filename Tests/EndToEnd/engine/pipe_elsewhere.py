@@ -21,6 +21,7 @@ SHOP = f"""services:
     image: {BASE}
     command: python3 -u /app/worker.py
     stop_grace_period: 1s
+    depends_on: [api]
     volumes: [./app:/app:ro]
 """
 # It logs neither times nor a ready line, and ignores SIGTERM, so a restart ends it with 137.
@@ -44,7 +45,7 @@ DATABASE = """services:
     volumes: [./start.sh:/start.sh:ro]
     healthcheck: {test: /usr/lib/postgresql/15/bin/pg_isready, interval: 3s, retries: 100}
 """
-START = "PATH=/usr/lib/postgresql/15/bin:$PATH; initdb --no-sync > /dev/null 2>&1; exec postgres\n"
+START = "PATH=/usr/lib/postgresql/15/bin:$PATH; initdb --no-sync > /dev/null 2>&1; exec postgres -h 0.0.0.0\n"
 
 
 def two_faults() -> None:
