@@ -12,10 +12,16 @@ extension TriageConclusion {
     report.isLive = stack.workspace?.isLive ?? false
     let site = stack.evidence.site
     report.folder = site.hasFiles ? stack.workspace?.folder : nil
-    guard !site.hasFiles, report.assessment.isBroken || !site.deniedFiles.isEmpty else { return }
-    report.notes.append(
-      site.reasonWithoutFiles.map { "The settings are those of the containers, since \($0)." }
-        ?? "To change a setting, create the container again from \(site.settingsPlace).")
+    guard report.assessment.isBroken || !site.deniedFiles.isEmpty else { return }
+    var sentences: [String] = []
+    if site.isRemote { sentences.append("Mounted files, ports and disks are those of the server.") }
+    if !site.hasFiles {
+      sentences.append(
+        site.reasonWithoutFiles.map { "The settings are those of the containers, since \($0)." }
+          ?? "Settings are changed in \(site.settingsPlace).")
+    }
+    if let folder = site.settingsFolder { sentences.append("Mounted files are in \(folder).") }
+    if !sentences.isEmpty { report.notes.append(sentences.joined(separator: " ")) }
   }
 
   /// The parser's warnings that a diagnosis already reports, as compose's refusal of the files.
