@@ -6,7 +6,7 @@ struct LoggedExits {
   private(set) var crash: FailureTally.End?
   /// The last record before the crashed run.
   private(set) var endBeforeCrashedRun: Int?
-  /// The last record before the present run, if that run works.
+  /// The last record before the present run, if that run works or has errors of its own.
   private(set) var earlierRunEnd: Int?
   private(set) var hasRecovered = false
   private(set) var endsWithStop = false
@@ -19,17 +19,22 @@ struct LoggedExits {
       // Compose may print the last lines of a run after its exit, so a run without lines is skipped.
       let before = tally.ends.last { $0.record < end.record }
       let since = tally.records - end.record
+      // Older releases of compose do not mark the restarts of a policy, so a series is a loop.
+      let isByHand =
+        end.mayBeStopTimeout && crashes.count(where: \.mayBeStopTimeout) < HealthPolicy.minRepeats
       // A restart earns nothing in a loop: the run must do what the crashed ones did not.
-      let isLoop = before?.isCrash == true && !end.mayBeStopTimeout
+      let isLoop = before?.isCrash == true && !isByHand
       let isFurther =
         Double(since) > Double(end.record - (before?.record ?? 0)) * HealthPolicy.margin
         || log.ready?.record ?? 0 > end.record && log.starts < tally.ends.count
       let works = sign > max(end.record, lastError) || sign - end.record >= HealthPolicy.longSeries
-      hasRecovered = since >= HealthPolicy.manyRecords || works && (!isLoop || isFurther)
+      hasRecovered =
+        since >= HealthPolicy.manyRecords || works && (!isLoop || isFurther)
+        || isByHand && lastError - end.record >= HealthPolicy.minRepeats
       if !hasRecovered { (crash, endBeforeCrashedRun) = (end, before?.record) }
     }
     guard crash == nil else { return }
-    if sign > last.record { earlierRunEnd = last.record }
+    if sign > last.record || hasRecovered && lastError > last.record { earlierRunEnd = last.record }
     endsWithStop = last.record == tally.records && !last.isRestarting
   }
 }

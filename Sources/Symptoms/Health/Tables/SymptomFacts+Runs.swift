@@ -13,9 +13,10 @@ extension SymptomFacts {
   ///
   /// A repeated banner alone proves no repair: the log may end before the error comes again.
   var isReplacedByNewError: Bool {
-    guard let banner = log.lastBanner, symptom.last.record < banner, !isStored else { return false }
+    let starts = [log.lastBanner, service.isLogOnly ? log.earlierRunEnd : nil].compactMap { $0 }
+    guard let start = starts.max(), symptom.last.record <= start, !isStored else { return false }
     return service.symptoms.contains { other in
-      other.level >= .error && !other.isRoutine && !other.isSummary && other.first.record > banner
+      other.level >= .error && !other.isRoutine && !other.isSummary && other.first.record > start
         && log.end.record - other.last.record < HealthPolicy.lastRecords
         && (!isKnown || other.failureClass != symptom.failureClass)
     }

@@ -65,6 +65,14 @@ import Testing
     #expect(try !Self.report(lines).contains("at each health check"))
   }
 
+  @Test func aNewFaultAfterARestartOutranksTheOldOne() throws {
+    let old = ["till-1  | error: open /day.db: permission denied", "till-1 exited with code 137"]
+    let report = try Self.report(old, Array(repeating: Self.refused, count: 5))
+    #expect(
+      report.contains("refused") && !report.contains("crashed") && !report.contains("day.db"),
+      "\(report)")
+  }
+
   @Test func anotherReplicaIsNoNewRun() throws {
     let other = Self.lines("counted coins:", of: "till-2")
     #expect(try Self.report(Self.work, ["till-1 exited with code 1"], other).hasPrefix("FAULTY"))
