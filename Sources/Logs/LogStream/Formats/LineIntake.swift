@@ -128,6 +128,10 @@ final class LineIntake {
     while let begin = next {
       next = acceptStampedPart(line.text, from: begin, &origin, container, body)
     }
+    // An exit must not wait for compose's next line, or it would follow the records of the next run.
+    if container === directory.unnamed, line.text.contains(" exited with code ") {
+      assembler.flush(container, body)
+    }
   }
 
   /// Accepts the text after one timestamp, and returns the offset of the next one in the line.
