@@ -22,6 +22,8 @@ struct AdviceConditions {
   private let service: DeployedService
   private let error: String
   private let isDown: Bool
+  /// Whether the error is the engine's, for which localhost is the host.
+  private let isOfEngine: Bool
   private let model: Stack
   private let projectFiles: [String]
 
@@ -37,6 +39,7 @@ struct AdviceConditions {
     (self.cause, self.service, advice) = (cause, service, first?.task ?? "")
     error = text.base.decisive[service.service]?.evidence.text ?? ""
     isDown = text.base.health.services[service.service]?.isDown == true
+    isOfEngine = text.findings([StartFailure.other.id]).contains { $0.service == service.service }
     (model, projectFiles) = (evidence?.model ?? Stack(nil), evidence?.projectFiles ?? [])
   }
 
@@ -87,6 +90,9 @@ struct AdviceConditions {
   }
 
   private var ofRefusal: Outcome? {
+    if isOfEngine {
+      return check("ss -ltn", "shows whether the port that the engine needs is open on its host")
+    }
     let address = cause.objects.joined(separator: " ")
     if ["localhost", "127.0.0.1", "::1"].contains(where: { address.contains($0) }) { return nil }
     let servers = model.dependencies(of: name)

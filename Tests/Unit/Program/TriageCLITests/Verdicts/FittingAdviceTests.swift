@@ -55,6 +55,16 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
     #expect(try stack.report().contains("compose.yaml:4") == isMarked)
   }
 
+  @Test func oneRefusalOfTheEngineIsOneIncidentWithoutAFix() throws {
+    var stack = MadeStack()
+    stack.files["compose-up.txt"] = ["app", "db"].map {
+      "ERROR: for \($0)  Cannot start service \($0): no log sink: dial tcp 127.0.0.1:24224: "
+        + "connect: connection refused\n"
+    }.joined()
+    let report = try stack.report()
+    #expect(report.contains("Also affected") && !report.contains("fix:"))
+  }
+
   @Test func aPathIsNoHost() throws {
     let report = try crashed("FATAL GET /orders failed: Name or service not known").report()
     #expect(report.contains("does not resolve") && !report.contains("resolve: /orders"))
