@@ -22,8 +22,8 @@ import Testing
   private static let refused = "till-1  | ERROR dial tcp web:80: connect: connection refused"
 
   @Test(arguments: [("counted coins:", false), ("waiting for web, round", true)])
-  func onlyWorkEndsAnError(later: String, isFaulty: Bool) throws {
-    #expect(try Self.report([Self.refused], Self.lines(later)).hasPrefix("FAULTY") == isFaulty)
+  func onlyWorkEndsAnError(later: String, isOpen: Bool) throws {
+    #expect(try Self.report([Self.refused], Self.lines(later)).contains("is refused") == isOpen)
   }
 
   @Test(arguments: [1, 137]) func aContainerThatWorksAfterItsExitRunsAgain(code: Int) throws {
