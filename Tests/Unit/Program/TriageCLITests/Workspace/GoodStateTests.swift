@@ -75,7 +75,7 @@ import Testing
 
   @Test(arguments: [
     ("FATAL: unknown key in /etc/shop.conf:3", "shop.conf:3; this removes 1 line (zipp)"),
-    ("giving up", "shop.conf:2; this removes 3 lines (deny, zipp and tls)"),
+    ("giving up", "shop.conf:2; this removes 3 lines (deny, zipp, tls)"),
   ])
   func aRevertSaysWhatGoes(log: String, text: String) throws {
     try deploy("colour", "deny = all\nzipp = on\ntls = on\ncolour", log: log)
