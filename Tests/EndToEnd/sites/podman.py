@@ -20,6 +20,7 @@ PACKAGES = "podman podman-compose netavark aardvark-dns slirp4netns uidmap catat
 USER = "logtriage-podman"
 HOME = pathlib.Path("/var/tmp") / USER
 FOLDER = HOME / "shop"
+CLEAN = "podman rm --all --force --time 0; rm -rf ~/.local/state"
 SETTINGS = {
     "containers.conf": '[engine]\nruntime = "runc"\ncgroup_manager = "cgroupfs"\nevents_logger = "file"\n'
     '[containers]\nlog_driver = "k8s-file"\n[network]\nnetwork_backend = "netavark"\n',
@@ -62,6 +63,7 @@ def prepare() -> str | None:
     for name in ("logtriage-lab/redis:7", "logtriage-lab/nginx:1"):
         (HOME / "Containerfile").write_text("\n".join([f"FROM {BASE}", *IMAGES[name]]))
         run(f"podman image exists {name} || podman build --pull-never -t {name} -f ../Containerfile .")
+    run(CLEAN)
     return None
 
 
@@ -80,7 +82,7 @@ def heals(service: str, file: str, spoiled: str, command: str) -> None:
         assert (FOLDER / file).read_text() == FILES[file]
         assert run(server) == before, "the server was interrupted"
     finally:
-        run("podman rm --all --force --time 0; rm -rf ~/.local/state")
+        run(CLEAN)
 
 
 RECREATE = "podman-compose -p shop -f compose.yaml up -d"

@@ -126,7 +126,8 @@ package struct SupportBundle {
     }
     if evidence.described != nil {
       let (peers, shared) = source.surroundings(
-        of: inspections, bringsPeers: bringsPeers && choice.labels.isEmpty, engine: engine.info)
+        of: inspections, among: all, bringsPeers: bringsPeers && choice.labels.isEmpty,
+        engine: engine.info)
       chosen += ListedContainer.list(list).filter { peers.contains($0.id) }
       if !peers.isEmpty { parts = readInspections(chosen.map(\.id)) }
       evidence = source.evidence(of: inspections, engine: engine.info, sharedNetworks: shared)

@@ -48,10 +48,13 @@ extension LiveEvidence {
   ///
   /// - Returns: The ids of the containers of the same project, or of none, that their settings name or
   ///   mean; and the networks on which further containers may answer to a name.
-  func surroundings(of chosen: [ContainerInspection], bringsPeers: Bool, engine: EngineInfo)
+  func surroundings(
+    of chosen: [ContainerInspection], among known: [ListedContainer]?, bringsPeers: Bool,
+    engine: EngineInfo
+  )
     -> (peers: [String], sharedNetworks: [String])
   {
-    let listed = ListedContainer.list((try? program.query(.list(ContainerChoice()))) ?? [])
+    let listed = known ?? ListedContainer.list((try? program.query(.list(ContainerChoice()))) ?? [])
     let ids = listed.map(\.id).filter { id in !chosen.contains { $0.id == id } }
     let own = Set(chosen.flatMap(\.networks).map(\.name))
     // `inspect` fails if one container is gone, and still describes the others.
