@@ -29,9 +29,8 @@ package struct ClusterCommands {
   package static let names: [String] = verbs.map { "cluster:\($0)" }
   static let verbs: [String] = [
     "wait", "verify", "up", "start", "restart", "rejoin", "readdress", "fill", "writable", "save",
-    "load",
-    "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "restore-names",
-    "restore-voters", "copy-credentials", "shrink", "rebuild-index",
+    "load", "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "rebuild-index",
+    "serve-old", "restore-names", "restore-voters", "copy-credentials", "shrink",
   ]
 
   /// A command line, or the name without a value that stands for it.
