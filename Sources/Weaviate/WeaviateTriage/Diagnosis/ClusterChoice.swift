@@ -86,8 +86,10 @@ package struct ClusterChoice {
     for line in logged.all("weaviate/raft/node-name") {
       links[line.service ?? "", default: NodeLinks()].names += line.values["node"] ?? []
     }
-    for line in logged.all("weaviate/gossip/member-event") {
-      links[line.service ?? "", default: NodeLinks()].peers += line.values["node"] ?? []
+    for line in logged.all("weaviate/gossip/member-event") + logged.all("weaviate/raft/peer-added")
+    {
+      let peers: [String] = line.values["node"] ?? line.values["peer"] ?? []
+      links[line.service ?? "", default: NodeLinks()].peers += peers
     }
   }
 

@@ -1,4 +1,5 @@
 import Findings
+import Health
 import Testing
 
 @testable import Diagnosis
@@ -68,8 +69,11 @@ import Testing
     let cause = try CauseFile.read(
       Array("title: x\nevidence: [{finding: f, decisive: true}]".utf8), id: "x", path: "x.yaml")
     let proof = Finding(id: "f", kind: .api, severity: .error, title: "", subject: .service("api"))
+    var (base, service) = (EvidenceBase(findings: FindingSet([proof])), ServiceTimeline("api"))
+    service.container = ContainerTimeline(.running)
+    base.health = StackHealth(ServiceStates([service], now: nil))
     let diagnosis = Diagnostician(CauseLibrary([cause])).diagnose(
-      EvidenceBase(findings: FindingSet([proof])), sources: [EchoSource()],
+      base, sources: [EchoSource()],
       isIgnored: { isIgnored && $0.id == "x" })
     #expect(diagnosis.causes.contains { $0.id == "port-holder" } == !isIgnored)
   }

@@ -25,19 +25,18 @@ struct NodeLinks {
   static func groups(_ nodes: [NodeLinks]) -> [[Int]] {
     var groups = DisjointSets(count: nodes.count)
     let (byHost, byName) = (index(nodes, by: \.hosts), index(nodes, by: \.names))
-    // Servers that name the same stranger belong together too.
-    var firstToName: [String: Int] = [:]
-    func link(_ index: Int, to word: String, owners: [Int]?) {
-      guard let owners else {
-        if let meant = misspelt(word, by: index, among: nodes) { groups.unite(index, meant) }
-        groups.unite(index, firstToName[word] ?? index)
-        firstToName[word] = index
-        return
-      }
-      // Two clusters may use the same names, so an owner in the own group is the one meant.
+    // Two clusters may use the same names, so an owner in the own group is the one meant.
+    func unite(_ index: Int, withOneOf owners: [Int]) {
       let own = groups.representative(of: index)
       guard !owners.contains(where: { groups.representative(of: $0) == own }) else { return }
-      groups.unite(index, owners[0])
+      groups.unite(index, owners.first ?? index)
+    }
+    // Servers that name the same stranger belong together too.
+    var lastToName: [String: Int] = [:]
+    func link(_ index: Int, to word: String, owners: [Int]?, isTyped: Bool = true) {
+      if let owners { return unite(index, withOneOf: owners) }
+      if isTyped { unite(index, withOneOf: misspelt(word, by: index, among: nodes)) }
+      groups.unite(index, lastToName.updateValue(index, forKey: word) ?? index)
     }
     for (index, node) in nodes.enumerated() {
       for host in node.joins where !["", "localhost", "127.0.0.1", "0.0.0.0"].contains(host) {
@@ -51,7 +50,7 @@ struct NodeLinks {
         // A list of one unknown name is a single server's attempt to name itself.
         if owners != nil || node.voters.count > 1 { link(index, to: name, owners: owners) }
       }
-      for name in node.peers { link(index, to: name, owners: byName[name] ?? [index]) }
+      for name in node.peers { link(index, to: name, owners: byName[name], isTyped: false) }
     }
     return Dictionary(grouping: nodes.indices) { groups.representative(of: $0) }.values
       .sorted { $0[0] < $1[0] }
@@ -67,9 +66,9 @@ struct NodeLinks {
     return owners
   }
 
-  /// The server with the nearest name, if at least half of it agrees; of equal ones a founder.
-  private static func misspelt(_ word: String, by writer: Int, among nodes: [NodeLinks]) -> Int? {
-    guard word.contains(where: \.isLetter), nodes.count <= maxCompared else { return nil }
+  /// The servers with the nearest name, if at least half of it agrees; founders come first.
+  private static func misspelt(_ word: String, by writer: Int, among nodes: [NodeLinks]) -> [Int] {
+    guard word.contains(where: \.isLetter), nodes.count <= maxCompared else { return [] }
     let ranks: [[Int]] = nodes.enumerated().flatMap { index, node in
       (node.names + node.hosts).prefix(maxCompared).compactMap { name -> [Int]? in
         let distance = Spelling.distance(word, name)
@@ -77,7 +76,8 @@ struct NodeLinks {
         return [distance, index == writer ? 1 : 0, node.joins.count, index]
       }
     }
-    return ranks.min { $0.lexicographicallyPrecedes($1) }?.last
+    let sorted: [[Int]] = ranks.sorted { $0.lexicographicallyPrecedes($1) }
+    return sorted.filter { $0.starts(with: sorted[0].prefix(2)) }.compactMap(\.last)
   }
 
   /// Adds the links that a server's variables state, also in a malformed list.

@@ -36,6 +36,14 @@ import Testing
     #expect(choice.clusters.count == 2)
   }
 
+  @Test func aRemovedVoterIsNotTakenForAnotherServer() {
+    let member = "RAFT_JOIN: 'n1,n2,n3', CLUSTER_HOSTNAME: "
+    let nodes: [String] = [
+      member + "n1", member + "n2, CLUSTER_JOIN: alpha", "CLUSTER_HOSTNAME: n9",
+    ]
+    #expect(ClusterChoice(Self.project(nodes)).clusters == [["alpha", "beta"], ["gamma"]])
+  }
+
   @Test func twoClustersMayUseTheSameNames() {
     let nodes: [String] = ["n1", "n2, CLUSTER_JOIN: alpha", "n1", "n2, CLUSTER_JOIN: gamma"]
     let project = Self.project(nodes.map { "RAFT_JOIN: 'n1,n2', CLUSTER_HOSTNAME: \($0)" })
