@@ -9,6 +9,13 @@ import StackModel
 extension ExplainedStack {
   /// Adds what the compose files say about each cause: its key, and what its services share.
   mutating func addDetails(of stack: ObservedStack, _ places: ServicePlaces) {
+    let explained = Set(diagnosis.causes.filter { $0.confidence > .possible }.map(\.incident))
+    for (position, line) in decisive.enumerated().prefix(ServicePlaces.maxServices)
+    where !explained.contains(line.service) && line.follows == nil {
+      guard UpgradedImages(stack: stack).suspicion(about: line) != nil else { continue }
+      decisive[position].places += places.keys(of: line.service)
+        .image("a pull may have brought a version without that option")
+    }
     for (index, cause) in diagnosis.causes.enumerated() where cause.confidence > .possible {
       diagnosis.entries[index].score.facts += shared(by: cause, stack)
       guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {

@@ -30,7 +30,8 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
 
   @Test(arguments: [("choose a smaller batch size", true), ("delete the data folder", false)])
   func harmlessAdviceOfTheProgramIsPassedOn(advice: String, isShown: Bool) throws {
-    let report = try crashed("FATAL invalid configuration. Please \(advice).").report()
+    let report = try crashed("FATAL flag provided but not defined: -shelves. Please \(advice).")
+      .report()
     #expect(report.contains("fix: The message says: Please \(advice)") == isShown)
   }
 
@@ -51,7 +52,8 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
 
   @Test(arguments: [(81, true), (82, false)])
   func onlyThePortOfTheErrorIsMarked(port: Int, isMarked: Bool) throws {
-    let stack = crashed("FATAL cannot expose privileged port 81", keys: "ports: ['\(port):90']")
+    let stack = crashed(
+      "FATAL listen tcp 0.0.0.0:81: bind: permission denied", keys: "ports: ['\(port):90']")
     #expect(try stack.report().contains("compose.yaml:4") == isMarked)
   }
 
@@ -66,7 +68,8 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
   }
 
   @Test func aPathIsNoHost() throws {
-    let report = try crashed("FATAL GET /orders failed: Name or service not known").report()
+    let line = "FATAL GET /orders failed: getaddrinfo: nodename nor servname provided, or not known"
+    let report = try crashed(line).report()
     #expect(report.contains("does not resolve") && !report.contains("resolve: /orders"))
   }
 
