@@ -112,8 +112,10 @@ struct LoginMismatches {
   private func addition(of password: SettingValue) -> SettingMismatch.Correction? {
     let host = connection.host
     guard let user = connection.user, user.setting.index == host.setting.index else {
+      // redis-cli sends an empty user as it is; libraries leave it out, as Redis before 6 needs.
+      let name = client.commandWords.contains { $0.contains("redis-cli") } ? "default" : ""
       return SettingMismatch.Correction(
-        host, like: password, isInURL: true, prefix: ":", suffix: "@" + host.raw)
+        host, like: password, isInURL: true, prefix: name + ":", suffix: "@" + host.raw)
     }
     return user.text.isEmpty
       ? nil
