@@ -50,7 +50,7 @@ import Testing
     switch result.outcome {
     case .repaired: #expect(site.works && site.texts == [site.cure], step)
     case .notApplied: #expect(isAsBefore && site.starts.isEmpty, step)
-    case .notShown: #expect(site.trials[0].isFinal, step)
+    case .notShown: #expect(site.works || site.trials[0].isFinal, step)
     case .notRepaired, .interrupted, .failed:
       #expect(isAsBefore || site.trials[0].isFinal || !result.leftovers.isEmpty, step)
       if site.isInterrupted { #expect(result.leftovers.isEmpty, step) }

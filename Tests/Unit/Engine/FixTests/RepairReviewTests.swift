@@ -17,6 +17,7 @@ import Testing
     let inspect = """
       [{"Id": "c1", "Name": "/shop-api-1", "Image": "sha256:aa", "State": {"Status": "running"},
         "ImageManifestDescriptor": {"digest": "sha256:dd"}, "HostConfig": {"Memory": 64},
+        "NetworkSettings": {"Networks": {"shop_default": {}}},
         "Config": {"Image": "api", "Labels": {
           "com.docker.compose.project": "shop", "com.docker.compose.service": "api",
           "com.docker.compose.version": "2.40.1", "com.docker.compose.config-hash": "h1",
