@@ -21,7 +21,7 @@ package struct FixDiagnosis {
   /// The changes that the report shows.
   package var changes: [RecentChange] = []
   var checks: [ContainerCheck] = []
-  /// When each service last wrote to its log.
+  /// When each service last wrote to its log, unless that line reports trouble.
   var lastRecords: [String: Timestamp] = [:]
   var requests: [RecentRequest] = []
   /// A note on an earlier repair that has not ended.
@@ -147,7 +147,9 @@ extension FixDiagnosis {
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     for log in isRunning ? reading.intake.files(.log) : [] {
       let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []
-      requests += RecentRequest.all(in: bytes, at: log.path, of: containers)
+      guard let work = RecentWork(in: bytes, at: log.path, of: containers) else { continue }
+      requests += work.requests
+      if work.endsWithComplaint { lastRecords[work.service] = nil }
     }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)
