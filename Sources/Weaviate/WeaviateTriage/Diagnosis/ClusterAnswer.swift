@@ -30,6 +30,8 @@ struct ClusterAnswer {
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
     hints["weaviate/data-not-persistent"] =
       hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
+    let gaps: [String] = found.all("weaviate/api/index-gap").flatMap { $0.values["gap"] ?? [] }
+    hints["weaviate/index-gap"] = gaps.map { "Vector \($0)." }
     let differing = found.all("weaviate/api/counts-differ").first
     let odd = differing?.values["odd"]?.first.flatMap { cluster.service(of: $0) }
     let behind = differing?.values["behind"]?.first.flatMap { cluster.service(of: $0) }
