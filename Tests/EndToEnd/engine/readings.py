@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Lets running containers stand still without any error line, and follows the printed command.
+"""Lets running containers stand still or use a limit up, and checks the cause that the readings give.
 
 usage: Tests/EndToEnd/engine/readings.py LOGTRIAGE [CASE...]
 """
@@ -22,6 +22,33 @@ DATABASE = """services:
     volumes: [./start.sh:/start.sh:ro]
 """
 START = "PATH=/usr/lib/postgresql/15/bin:$PATH; initdb --no-sync -A trust > /dev/null; exec postgres\n"
+APP = """services:
+  app:
+    image: logtriage-lab/base:1
+    command: python3 -u /app.py
+    cpus: 0.1
+    ulimits: {nofile: 100}
+    volumes: [./app.py:/app.py:ro]
+"""
+WORK = """import time
+held = []
+for number in range(12):
+    print("INFO made thumbnail", number)
+    time.sleep(1)
+"""
+LEAK = """while True:
+    try:
+        held.append(open("/etc/hostname"))
+    except OSError as error:
+        print("ERROR", error)
+        time.sleep(1)
+"""
+SPIN = """while True:
+    end = time.time() + 1
+    while time.time() < end:
+        pass
+    print("ERROR thumbnail timed out")
+"""
 LITERAL = "a-customers-name"
 
 
@@ -50,12 +77,28 @@ def lock() -> None:
     with Project("lock", {"compose.yaml": DATABASE, "start.sh": START}) as project:
         project.run("docker compose up -d && docker compose logs | grep 'ready to accept'", timeout=90)
         project.run("""docker compose exec db psql -c "create table t as select 'x' as name" """)
-        session = f"""(echo \\"begin; update t set name = '{LITERAL}';\\"; sleep 300) | psql"""
+        # The engine's events record the arguments of `exec`, so the statement comes through a pipe.
+        statement = f"begin; update t set name = '{LITERAL}';"
+        project.run(f'echo "{statement}" | docker compose exec -T db tee /tmp/session.sql')
+        session = "(cat /tmp/session.sql; sleep 300) | psql"
         for _ in range(2):
             project.run(f'docker compose exec -d db sh -c "{session}"')
         follow(project, "--exec", "reading/lock-held")
 
 
+def used_up(name: str, program: str, words: str) -> None:
+    with Project(name, {"compose.yaml": APP, "app.py": WORK + program}) as project:
+        project.run("docker compose up -d")
+        project.run(f"$LT | tee /dev/stderr | grep '{words}'", timeout=90)
+
+
+CASES = {
+    "stopped": stopped,
+    "lock": lock,
+    "leak": lambda: used_up("leak", LEAK, "/etc/hostname is open"),
+    "throttled": lambda: used_up("throttled", SPIN, "is throttled"),
+}
+
 if __name__ == "__main__":
     require_images()
-    sys.exit(run_cases({"stopped": stopped, "lock": lock}, sys.argv[2:], at_once=2))
+    sys.exit(run_cases(CASES, sys.argv[2:], at_once=2))
