@@ -73,11 +73,13 @@ def heals(service: str, file: str, spoiled: str, command: str) -> None:
         shutil.chown(FOLDER / name, USER)
     server = "podman inspect --format '{{.Id}} {{.State.StartedAt}}' shop_db_1"
     try:
-        run("podman-compose up -d && logtriage --wait 3m")
+        # Only a good state knows the right spelling. Beside one, a new password would count as meant.
+        if spoiled == TYPO:
+            run("podman-compose up -d && logtriage --wait 3m && podman stop shop_web_1")
         (FOLDER / file).write_text(spoiled)
-        run(f"podman rm -f shop_{service}_1 && podman-compose up -d {service} && podman wait shop_{service}_1")
+        run(f"podman-compose up -d && podman wait shop_{service}_1")
         before = run(server)
-        expect(run("logtriage", status=1), command, without=("docker compose", "DANGER"))
+        expect(run("logtriage fix; logtriage", status=1), command, without=("docker compose", "DANGER"))
         expect(run("logtriage fix --apply --yes"), "REPAIRED", command, without=("docker compose", "docker podman"))
         assert (FOLDER / file).read_text() == FILES[file]
         assert run(server) == before, "the server was interrupted"
