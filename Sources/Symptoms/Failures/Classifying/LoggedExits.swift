@@ -19,18 +19,18 @@ struct LoggedExits {
       // Compose may print the last lines of a run after its exit, so a run without lines is skipped.
       let before = tally.ends.last { $0.record < end.record }
       let since = tally.records - end.record
-      // Older releases of compose do not mark the restarts of a policy, so a series is a loop.
-      let isByHand =
-        end.mayBeStopTimeout && crashes.count(where: \.mayBeStopTimeout) < HealthPolicy.minRepeats
+      // `compose restart` and a restart policy may print the same line, so only a series is a loop.
+      let kills: Int = crashes.count { $0.status == 137 }
+      let mayBeByHand: Bool = end.status == 137 && kills < HealthPolicy.minRepeats
       // A restart earns nothing in a loop: the run must do what the crashed ones did not.
-      let isLoop = before?.isCrash == true && !isByHand
+      let isLoop = before?.status == end.status && (end.isRestarting || !mayBeByHand)
       let isFurther =
         Double(since) > Double(end.record - (before?.record ?? 0)) * HealthPolicy.margin
         || log.ready?.record ?? 0 > end.record && log.starts < tally.ends.count
       let works = sign > max(end.record, lastError) || sign - end.record >= HealthPolicy.longSeries
       hasRecovered =
         since >= HealthPolicy.manyRecords || works && (!isLoop || isFurther)
-        || isByHand && lastError - end.record >= HealthPolicy.minRepeats
+        || mayBeByHand && lastError - end.record >= HealthPolicy.minRepeats
       if !hasRecovered { (crash, endBeforeCrashedRun) = (end, before?.record) }
     }
     guard crash == nil else { return }

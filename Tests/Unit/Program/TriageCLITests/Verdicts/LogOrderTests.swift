@@ -65,8 +65,11 @@ import Testing
     #expect(try !Self.report(lines).contains("at each health check"))
   }
 
-  @Test func aNewFaultAfterARestartOutranksTheOldOne() throws {
-    let old = ["till-1  | error: open /day.db: permission denied", "till-1 exited with code 137"]
+  @Test(arguments: ["137", "137 (restarting)"])
+  func aNewFaultAfterARestartOutranksTheOldOne(code: String) throws {
+    let old = [
+      "till-1  | error: open /day.db: permission denied", "till-1 exited with code \(code)",
+    ]
     let report = try Self.report(old, Array(repeating: Self.refused, count: 5))
     #expect(
       report.contains("refused") && !report.contains("crashed") && !report.contains("day.db"),
