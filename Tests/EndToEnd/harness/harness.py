@@ -39,7 +39,7 @@ class Skip(Exception):
 
 def shell(command: str, **options: Any) -> subprocess.CompletedProcess[str]:
     """Runs a command line without a terminal, and captures its output."""
-    streams = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    streams: dict[str, Any] = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     if "input" not in options:
         streams["stdin"] = subprocess.DEVNULL
     return subprocess.run(command, shell=True, text=True, check=False, **(streams | options))
