@@ -110,6 +110,10 @@ def walk(case: Case, home: Machine, support: Machine) -> None:
 
     file.write_bytes(well.replace(case.right.encode(), case.wrong.encode()))
     home.run("docker compose " + ("up -d" if case.file == "compose.yaml" else "restart cache"))
+    if case.change == "secrets":
+        # Beside a good state, the new password counts as meant, and the former one is not restored.
+        home.run("logtriage fix | grep 'undoes your new secret'", patience=90)
+        home.run("logtriage memory --forget .")
     home.run("logtriage fix | grep '^logtriage edit'", patience=90)
     home.collect(support.folder / "broken.tar.gz")
 

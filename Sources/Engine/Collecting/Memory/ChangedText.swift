@@ -40,8 +40,12 @@ struct ChangedText {
   var keys: [String] {
     func words(_ text: String) -> Set<Substring> {
       let lines = text.split(whereSeparator: \.isNewline).filter { !$0.contains("image:") }
-      // The first word of a line names the setting.
-      return Set(lines.flatMap { $0.split { " \t\"'=:,;()[]{}<>".contains($0) }.dropFirst() })
+      // The first word of a line names the setting. In a URL, the host is no part of the password.
+      return Set(
+        lines.flatMap { line in
+          let separators = " \t\"'=:,;()[]{}<>" + (line.contains("://") ? "@" : "")
+          return line.split { separators.contains($0) }.dropFirst()
+        })
     }
     let (old, new) = (words(former), words(present))
     let changed = old.symmetricDifference(new).map(String.init).sorted()

@@ -55,7 +55,7 @@ struct Reverts {
       let file = stack.evidence.editableFile(suspect.change.shown.name)
     else { return nil }
     let lines = Difference.lines(of: String(decoding: file, as: UTF8.self))
-    let added = suspect.change.shown.lines.map(\.number).filter { (1...lines.count).contains($0) }
+    let added = suspect.change.shown.lines.map(\.number).filter { $0 > 0 && $0 <= lines.count }
     func replacing(_ number: Int, by text: String) -> Suspect {
       var part = suspect
       part.change.undo = .init(start: number - 1, present: lines[number - 1], former: text)
