@@ -36,7 +36,9 @@ extension ContainerTimeline {
     guard restarts == 0, created != nil else {
       return crashCount > 1 || crashes.last?.exitCode != 0
     }
-    return crashCount > 1 && runs.last { $0.end != nil }?.isStopRequested == false
+    // Podman reports a clean stop as an end without a request and without a status.
+    return crashes.count { $0.exitCode != nil } > 1
+      && runs.last { $0.end != nil }?.isStopRequested == false
   }
 
   /// The crash after which somebody started or replaced the container.
