@@ -7,7 +7,7 @@ permissions:
 jobs:
   linux:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 120
     container:
       image: swift:6.3
       options: --privileged

@@ -21,6 +21,11 @@ USER = "logtriage-podman"
 HOME = pathlib.Path("/var/tmp") / USER
 FOLDER = HOME / "shop"
 CLEAN = "podman rm --all --force --time 0; rm -rf ~/.local/state"
+# The proxy logs nothing at its start, so only a request shows that it works.
+APPLY_WITH_REQUESTS = (
+    "for _ in $(seq 100); do podman exec shop_db_1 curl -sm 2 web; sleep 3; done >/dev/null 2>&1 & "
+    "logtriage fix --apply --yes; status=$?; kill $!; exit $status"
+)
 SETTINGS = {
     "containers.conf": '[engine]\nruntime = "runc"\ncgroup_manager = "cgroupfs"\nevents_logger = "file"\n'
     '[containers]\nlog_driver = "k8s-file"\n[network]\nnetwork_backend = "netavark"\n',
@@ -80,7 +85,7 @@ def heals(service: str, file: str, spoiled: str, command: str) -> None:
         run(f"podman-compose up -d && podman wait shop_{service}_1")
         before = run(server)
         expect(run("logtriage fix; logtriage", status=1), command, without=("docker compose", "DANGER"))
-        expect(run("logtriage fix --apply --yes"), "REPAIRED", command, without=("docker compose", "docker podman"))
+        expect(run(APPLY_WITH_REQUESTS), "REPAIRED", command, without=("docker compose", "docker podman"))
         assert (FOLDER / file).read_text() == FILES[file]
         assert run(server) == before, "the server was interrupted"
     finally:
