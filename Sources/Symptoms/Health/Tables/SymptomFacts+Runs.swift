@@ -16,7 +16,8 @@ extension SymptomFacts {
     let starts = [log.lastBanner, service.isLogOnly ? log.earlierRunEnd : nil].compactMap { $0 }
     guard let start = starts.max(), symptom.last.record <= start, !isStored else { return false }
     return service.symptoms.contains { other in
-      other.level >= .error && !other.isRoutine && !other.isSummary && other.first.record > start
+      other.level >= .error && !other.isSummary && other.first.record > start
+        && (!other.isRoutine || other.count >= HealthPolicy.minRepeats)
         && log.end.record - other.last.record < HealthPolicy.lastRecords
         && (!isKnown || other.failureClass != symptom.failureClass)
     }
