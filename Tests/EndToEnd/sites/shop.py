@@ -14,6 +14,8 @@ while True:
     except OSError:
         time.sleep(1)
         continue
+    # Podman's name server drops queries while any container restarts.
+    host = server.getpeername()[0]
     server.sendall(f"AUTH {os.environ['REDIS_PASSWORD']}\\r\\n".encode())
     answer = server.recv(200).decode().strip()
     if answer != "+OK":
