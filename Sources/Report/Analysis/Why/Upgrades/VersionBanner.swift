@@ -13,8 +13,15 @@ struct VersionBanner {
   ]
 
   private init?(_ line: ArraySlice<UInt8>, program: String) {
-    let words = line.prefix(240).split { !$0.isAlphanumeric && $0 != UInt8(ascii: ".") }
-      .map { String(decoding: $0.map(\.folded), as: UTF8.self) }
+    let parts = line.prefix(240).split { !$0.isAlphanumeric && $0 != UInt8(ascii: ".") }
+    func has(_ word: String) -> Bool {
+      parts.contains {
+        $0.count == word.utf8.count && $0.elementsEqual(word.utf8) { $0.folded == $1 }
+      }
+    }
+    // Most lines end here, before any string is made of them.
+    guard has(program) || has("starting") else { return nil }
+    let words = parts.map { String(decoding: $0.map(\.folded), as: UTF8.self) }
     let index = words.indices.dropFirst().first { index in
       let numbers = words[index].trimmingPrefix("v").split(separator: ".")
       return ["version", program].contains(words[index - 1]) && (2...3).contains(numbers.count)
