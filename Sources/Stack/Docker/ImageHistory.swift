@@ -60,8 +60,9 @@ private struct InspectedImage {
     title = labelled.flatMap { $0.lowercased().contains(name) ? $0 : nil }
     let version = title == nil ? nil : labels["org.opencontainers.image.version"].text
     let fixed = names.first { ImageReference($0).version != nil || ImageReference($0).hasDigest }
+    // Without its prefix, YAML would read an id such as 123456e78901 as a number.
     summary = ImageHistory.Image(
-      reference: fixed ?? String(id.prefix(12)),
+      reference: fixed ?? "sha256:\(id.prefix(12))",
       version: version ?? fixed.flatMap { ImageReference($0).version }
         ?? "the build of \(day.prefix(16).replacing("T", with: " "))")
   }
