@@ -41,7 +41,7 @@ def service(number: int) -> dict[str, Any]:
         "image": "semitechnologies/weaviate:1.32.5",
         "ports": [f"900{number}:8080"],
         "volumes": [f"weaviate-data-{number}:{DATA}"],
-        "environment": {"PERSISTENCE_DATA_PATH": DATA, "CLUSTER_HOSTNAME": f"node{number}"},
+        "environment": {"PERSISTENCE_DATA_PATH": DATA, "CLUSTER_HOSTNAME": f"node{number}", "RAFT_JOIN": "node1"},
     }
 
 
@@ -148,6 +148,16 @@ def image_of_another_name() -> None:
     cluster.edit("node1", image="search:1")
     cluster.refuses("no-nodes", "save --yes")
     assert "2 shards" in cluster.again("--services node1")
+
+
+@case
+def independent_servers() -> None:
+    cluster = Cluster(**SPLIT)
+    cluster.set_variables("node3", RAFT_JOIN="node3")
+    assert cluster.refuses("servers-apart", SET_ASIDE) == ["--services node1,node2", "--services node3"]
+    cluster.refuses("servers-apart", "verify")
+    assert "ready" in cluster.run("wait")
+    cluster.run("verify --no-split --services node3")
 
 
 @case

@@ -76,7 +76,7 @@ extension RepairEngine {
     case .save(let copy): failure = save(copy)
     case .containers(let operations): failure = run(operations)
     case .cluster(let call):
-      let line = redacted(ShellWord.line(["logtriage"] + call) ?? "logtriage cluster")
+      let line = redacted(ShellWord.line(["logtriage"] + call.words) ?? "logtriage cluster")
       if !remedy.isFinal { user.show("running \(line)") }
       result.done.append("began \(line)")
       return site.run(cluster: call)

@@ -10,8 +10,7 @@ enum RepairOperation {
   /// Copies files out of a container that will be replaced.
   case save(ContainerOperation)
   case containers([ContainerOperation])
-  /// The arguments of a `logtriage cluster` command.
-  case cluster([String])
+  case cluster(ClusterCall)
 }
 
 extension Remedy {

@@ -20,7 +20,7 @@ package protocol RepairSite {
 
   /// Makes one call of the engine, and returns the message of its failure.
   func run(_ call: [String]) -> String?
-  func run(cluster call: [String]) -> OperationResult
+  func run(cluster call: ClusterCall) -> OperationResult
   /// A call of the engine as shell text.
   func line(_ call: [String]) -> String
 

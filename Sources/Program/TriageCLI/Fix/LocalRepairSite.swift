@@ -70,7 +70,7 @@ struct LocalRepairSite: RepairSite {
     return result.status == 0 ? nil : result.lastLine
   }
 
-  func run(cluster call: [String]) -> OperationResult {
+  func run(cluster call: ClusterCall) -> OperationResult {
     guard let result = inFolder({ ClusterStep.run(call, timeout: timeout, commandContext) }) else {
       return .failed("\(folder) cannot be entered.", hasAdvice: false)
     }

@@ -1,3 +1,4 @@
+import Diagnosis
 import Live
 import Platform
 import Weaviate
@@ -37,12 +38,11 @@ enum ClusterStep {
     }
   }
 
-  /// Runs the words behind `logtriage`.
-  static func run(_ call: [String], timeout: Double?, _ context: CommandContext) -> Result {
+  static func run(_ call: ClusterCall, timeout: Double?, _ context: CommandContext) -> Result {
     var result = Result()
     do {
       let (command, words) = try parse(call, timeout: timeout)
-      try perform(words, context) { repair in
+      try perform(command, words, context) { repair in
         if command == ClusterVerifyCommand.self {
           result.verdict = try ClusterVerifyCommand.verdict(repair, words)
         } else {
@@ -56,7 +56,7 @@ enum ClusterStep {
   }
 
   /// What the user has to know before agreeing to these steps; it changes nothing.
-  static func warnings(_ calls: [[String]], _ context: CommandContext) -> [String] {
+  static func warnings(_ calls: [ClusterCall], _ context: CommandContext) -> [String] {
     calls.compactMap { call in
       guard let (command, words) = try? parse(call, timeout: nil),
         command == ClusterSetAsideCommand.self, let repair = try? repair(words, context)
@@ -67,9 +67,11 @@ enum ClusterStep {
 
   /// Does some work on the cluster that the options select.
   static func perform(
-    _ words: CommandWords, _ context: CommandContext, _ work: (ClusterRepair) throws -> Void
+    _ command: any RepairCommand.Type, _ words: CommandWords, _ context: CommandContext,
+    _ work: (ClusterRepair) throws -> Void
   ) throws {
     let repair = try repair(words, context)
+    if command.needsOneCluster { try repair.requireOneCluster() }
     // From here on a signal ends the command between two calls, after its cleanup.
     Interruption.holdEverySignal()
     do { try work(repair) } catch {
@@ -78,10 +80,10 @@ enum ClusterStep {
     }
   }
 
-  private static func parse(_ call: [String], timeout: Double?) throws
+  private static func parse(_ call: ClusterCall, timeout: Double?) throws
     -> (any RepairCommand.Type, CommandWords)
   {
-    guard let (found, rest) = CommandRegistry.find(call),
+    guard let (found, rest) = CommandRegistry.find(call.words),
       let command = found as? any RepairCommand.Type
     else { throw UsageError("the step is no command of a repair") }
     let limit: [String] = timeout.map { ["--timeout", "\(Int($0))"] } ?? []

@@ -3,6 +3,7 @@ import WeaviateTriage
 
 /// `logtriage cluster save`.
 enum ClusterSaveCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "save", "save the data of nodes as SERVICE-data.tar",
     operands: .words("SERVICE", 0...100),
@@ -22,6 +23,7 @@ enum ClusterSaveCommand: RepairCommand {
 
 /// `logtriage cluster load`.
 enum ClusterLoadCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "load", "unpack saved data into the volume of a node",
     operands: .words("SERVICE", 1...1),
@@ -100,6 +102,7 @@ enum ClusterRecoverCommand: RepairCommand {
 
 /// `logtriage cluster serve-old`.
 enum ClusterServeOldCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "serve-old", "open the data that a repair has set aside",
     operands: .words("SERVICE", 1...100),

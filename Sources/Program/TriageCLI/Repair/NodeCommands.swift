@@ -2,6 +2,7 @@ import WeaviateAdmin
 
 /// `logtriage cluster wait`.
 enum ClusterWaitCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "wait", "wait until nodes are ready",
     operands: .words("SERVICE", 0...100),
@@ -60,10 +61,17 @@ enum ClusterVerifyCommand: RepairCommand {
 
 /// `logtriage cluster up`.
 enum ClusterUpCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "up", "start the project so that nodes keep their IP addresses",
     operands: .words("SERVICE", 0...100),
-    options: [OptionSyntax("--no-recreate", summary: "only start the stopped nodes, as they are")],
+    options: [
+      OptionSyntax("--no-recreate", summary: "only start the stopped nodes, as they are"),
+      OptionSyntax("--restart", .text("A,B"), summary: "restart these nodes, as they are"),
+      OptionSyntax("--force-recreate", summary: "recreate the named nodes even if unchanged"),
+      OptionSyntax("--build", summary: "build the images of the named nodes"),
+      OptionSyntax("--pull", summary: "pull the images of the named nodes again"),
+    ],
     discussion:
       "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
       + "their old addresses. It refuses an image that is older than a node's container. "
@@ -71,8 +79,16 @@ enum ClusterUpCommand: RepairCommand {
     example: "--yes")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    guard !words.has("--no-recreate") else { return try repair.upProject(only: []) }
-    try repair.upProject(only: words.operands.isEmpty ? nil : repair.nodes(words.operands))
+    var start = ClusterRepair.PartialStart()
+    start.restarted = try words.list("--restart").map(repair.node)
+    start.renewed = words.has("--no-recreate") ? [] : try words.operands.map(repair.node)
+    start.isForced = words.has("--force-recreate")
+    (start.builds, start.pulls) = (words.has("--build"), words.has("--pull"))
+    guard !start.renewed.isEmpty || !(start.isForced || start.builds || start.pulls) else {
+      throw UsageError("name the nodes to recreate")
+    }
+    let isWhole = !words.has("--no-recreate") && (start.restarted + start.renewed).isEmpty
+    try repair.upProject(only: isWhole ? nil : start)
   }
 }
 
@@ -112,6 +128,7 @@ enum ClusterRestartCommand: RepairCommand {
 
 /// `logtriage cluster rejoin`.
 enum ClusterRejoinCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "rejoin", "wait for nodes, and reconnect one that stays alone",
     operands: .words("SERVICE", 0...100),

@@ -3,11 +3,16 @@ import WeaviateTriage
 
 /// A `logtriage cluster` command that is one step of a repair.
 protocol RepairCommand: Command {
+  /// False if it treats each node by itself, and so also serves independent servers.
+  static var needsOneCluster: Bool { get }
+
   /// Runs the step; `output` goes to standard output, also after a failure.
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws
 }
 
 extension RepairCommand {
+  static var needsOneCluster: Bool { true }
+
   /// The syntax of a step, with the options and exit statuses that all steps have.
   static func step(
     _ verb: String, _ summary: String, operands: OperandSyntax = .none,
@@ -35,7 +40,7 @@ extension RepairCommand {
   ) -> CommandLineProgram.Outcome {
     var output = ""
     do {
-      try ClusterStep.perform(words, commandContext) { try run($0, words, output: &output) }
+      try ClusterStep.perform(self, words, commandContext) { try run($0, words, output: &output) }
       return (output, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return usageError("\(error)")

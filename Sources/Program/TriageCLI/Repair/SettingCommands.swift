@@ -2,6 +2,7 @@ import WeaviateAdmin
 
 /// `logtriage cluster restore-names`.
 enum ClusterRestoreNamesCommand: RepairCommand {
+  static let needsOneCluster: Bool = false
   static let syntax = step(
     "restore-names", "give each node the old name that its data belongs to",
     operands: .words("NAME", 1...100),

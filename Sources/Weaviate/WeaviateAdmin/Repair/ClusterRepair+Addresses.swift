@@ -49,14 +49,23 @@ extension ClusterRepair {
     try call("-d", wholeProject ? [] : wanted.services)
   }
 
-  /// Applies the compose file to some nodes, and starts the other stopped ones as they are.
-  func up(_ wanted: [RepairNode], starting others: [RepairNode]) throws {
-    guard !(wanted + others).isEmpty else { return }
-    let old = addresses(of: wanted + others)
-    let flags: [String] = ["--no-start", "--pull", "missing", "--no-deps"] + grace(wanted)
-    if !wanted.isEmpty { try compose(["up"] + flags + wanted.services) }
-    try startInOrder(old)
-    try startAnywhere(wanted + others)
+  /// Renews or restarts some nodes, and starts the other stopped ones as they are.
+  func up(_ part: PartialStart, starting others: [RepairNode]) throws {
+    let all: [RepairNode] = part.renewed + part.restarted + others
+    guard !all.isEmpty else { return }
+    let old = addresses(of: all)
+    var flags: [String] = ["--no-start", "--pull", part.pulls ? "always" : "missing", "--no-deps"]
+    if part.isForced { flags.append("--force-recreate") }
+    if part.builds { flags.append("--build") }
+    if !part.renewed.isEmpty {
+      try compose(["up"] + flags + grace(part.renewed) + part.renewed.services)
+    }
+    try run {
+      if !part.restarted.isEmpty { try stop(part.restarted) }
+    } finally: {
+      try startInOrder(old)
+      try startAnywhere(all)
+    }
   }
 
   /// The known addresses, the lowest first; a node without peers needs none.

@@ -31,22 +31,38 @@ extension ClusterRepair {
       == nil
   }
 
+  /// A start of the stopped nodes, with which some running ones start anew.
+  package struct PartialStart {
+    /// The nodes that get the settings of the compose file.
+    package var renewed: [RepairNode] = []
+    package var restarted: [RepairNode] = []
+    /// Whether the renewed nodes get new containers even with unchanged settings.
+    package var isForced: Bool = false
+    /// Whether their images are built, or pulled, although the engine has them.
+    package var builds: Bool = false
+    package var pulls: Bool = false
+
+    package init() {}
+  }
+
   /// Does what `docker compose up -d` does, with the nodes first and at their old addresses.
   ///
-  /// With `named` nodes, only these get new containers, and no client is started.
-  package func upProject(only named: [RepairNode]? = nil) throws {
-    try requireStartable(named ?? nodes)
+  /// A partial start leaves the clients alone.
+  package func upProject(only part: PartialStart? = nil) throws {
+    try requireStartable(part?.renewed ?? nodes)
+    if let part, !part.restarted.isEmpty { try requireRestartable(part.restarted) }
     let journal = try journal()
     if journal.isOpen, journal.stage < .recovered {
       throw refusal(ofOpenRepair: "a repair is open")
     }
-    let change: String = named == [] ? "" : "apply the compose file, and "
+    let change: String = part?.renewed == [] ? "" : "apply the compose file, and "
     try confirm("\(change)start the nodes with their old addresses")
-    if let named {
+    if let part {
       let stopped = try nodes.filter {
-        try !named.contains($0) && inspection(of: $0)?["State"]?["Running"]?.bool == false
+        try !(part.renewed + part.restarted).contains($0)
+          && inspection(of: $0)?["State"]?["Running"]?.bool == false
       }
-      try up(named, starting: stopped)
+      try up(part, starting: stopped)
     } else {
       try up(nodes, wholeProject: true)
     }

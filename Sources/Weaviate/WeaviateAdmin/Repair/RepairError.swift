@@ -20,6 +20,7 @@ package enum Refusal: String, Sendable {
   case remoteEngine = "remote-engine"
   case noProject = "no-project"
   case noNodes = "no-nodes"
+  case serversApart = "servers-apart"
   case unknownNode = "unknown-node"
   case noContainer = "no-container"
   case keyRefused = "key-refused"

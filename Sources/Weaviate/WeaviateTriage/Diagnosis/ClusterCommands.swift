@@ -1,5 +1,6 @@
 import StackModel
 import Diagnosis
+import Weaviate
 import WeaviateAdmin
 
 /// Expands `{cluster:VERB}` in a step to the repair command with the options of this stack.
@@ -77,7 +78,7 @@ package struct ClusterCommands {
     return .line((["logtriage", "cluster", verb] + options + losses).joined(separator: " "))
   }
 
-  /// The project, and the services where the command would not choose these by their images.
+  /// The project, and the services where the command would not find these by images and settings.
   private var composeOptions: [String]? {
     let words = stack.compose.dropFirst(2)
     let quoted = words.compactMap {
@@ -86,7 +87,14 @@ package struct ClusterCommands {
     guard quoted.count == words.count else { return nil }
     let byImage = stack.services.filter { RepairNode.isWeaviate(image: $0.image ?? "") }
     let services = nodes.map(\.service)
-    guard byImage.map(\.service).sorted() != services else { return quoted }
+    let links = byImage.map { node in
+      var links = NodeLinks(hosts: [node.service])
+      links.add { node.environment?[$0] }
+      return links
+    }
+    guard byImage.map(\.service).sorted() != services || NodeLinks.groups(links).count > 1 else {
+      return quoted
+    }
     return option("--services", services).map { quoted + $0 }
   }
 

@@ -77,7 +77,8 @@ struct ClusterPlan {
   func keepingAddresses(_ remedy: Remedy) -> Remedy? {
     func startsNode(_ operation: ContainerOperation) -> Bool {
       guard base.clusterNodes.contains(operation.service.service) else { return false }
-      return [.start, .recreate(.same), .recreate(.named)].contains(operation.action)
+      if case .recreate = operation.action { return true }
+      return [.start, .restart].contains(operation.action)
     }
     let indices = remedy.steps.indices.filter {
       remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
@@ -87,7 +88,7 @@ struct ClusterPlan {
     var remedy = remedy
     for index in indices.reversed() {
       let rest = remedy.steps.remove(at: index).operations.filter { !startsNode($0) }
-      guard let verb = rest.first.map({ $0.recreates ? "Recreate" : "Start" }) else { continue }
+      guard let verb = rest.first?.verb else { continue }
       let names = rest.map(\.service.service).joined(separator: ", ")
       remedy.steps.insert(Remedy.Step("\(verb) \(names)", operations: rest), at: index)
     }
@@ -99,30 +100,43 @@ struct ClusterPlan {
   /// The step for some operations on nodes, which also starts the members that are stopped.
   private func step(running up: String, for operations: [ContainerOperation]) -> Remedy.Step? {
     let stopped = nodes.filter { $0.inspection?.state.isRunning == false }
-    let all = (operations + stopped.map { base.stack.operation(.start, on: $0) })
+    let all =
+      (operations.filter(\.recreates) + operations
+      + stopped.map { base.stack.operation(.start, on: $0) })
       .distinct(by: \.service.service)
     let names: [String] = all.map(\.service.service)
-    let renewed: [String] = all.filter(\.recreates).map(\.service.service)
-    guard names.allSatisfy(ShellWord.isSafe),
-      let operands = renewed.isEmpty ? "--no-recreate" : ShellWord.line(renewed)
+    guard names.allSatisfy(ShellWord.isSafe), let arguments = ShellWord.line(Self.arguments(all))
     else { return nil }
-    var lines = ["\(up) \(operands)"]
+    var lines = ["\(up) \(arguments)"]
     // A node without CLUSTER_JOIN stays alone, unless a peer starts after it.
     if names.count == 1, base.values.services[names[0]]?["fetcher"] != nil,
       let rejoin = command("rejoin"), let name = ShellWord.quoted(names[0])
     {
       lines.append("\(rejoin) --yes \(name)")
     }
+    let named: [String] = all.filter { $0.verb == all[0].verb }.map(\.service.service)
     let task =
-      renewed.isEmpty
-      ? "Start \(names.joined(separator: ", "))"
-      : "Recreate \(renewed.joined(separator: ", "))"
-        + (names == renewed ? "" : ", and start the other nodes")
+      "\(all[0].verb) \(named.joined(separator: ", "))"
+      + (names == named ? "" : ", and start the other nodes")
     var step = Remedy.Step(
       task, why: "the command keeps the IP addresses that RAFT has stored",
       command: lines.joined(separator: "\n"))
     (step.kind, step.operations, step.isResumable) = (.automatic, all, true)
     return step
+  }
+
+  /// The arguments with which `cluster up` carries out some operations.
+  private static func arguments(_ operations: [ContainerOperation]) -> [String] {
+    let restarted: [String] = operations.filter { $0.action == .restart }.map(\.service.service)
+    var options: [String] =
+      restarted.isEmpty ? [] : ["--restart", restarted.joined(separator: ",")]
+    for case .recreate(let image, let isForced) in operations.map(\.action) {
+      if isForced { options.append("--force-recreate") }
+      if image == .built || image == .newest { options.append("--build") }
+      if image == .newest { options.append("--pull") }
+    }
+    let arguments = options.distinct() + operations.filter(\.recreates).map(\.service.service)
+    return arguments.isEmpty ? ["--no-recreate"] : arguments
   }
 
   /// The `logtriage cluster` command of a verb, if it works on this stack.
@@ -133,6 +147,10 @@ struct ClusterPlan {
 
 extension Remedy.Step {
   fileprivate func runs(_ verb: String) -> Bool {
-    clusterCalls?.contains { $0.starts(with: ["cluster", verb]) } ?? false
+    clusterCalls?.contains { $0.verb == verb } ?? false
   }
+}
+
+extension ContainerOperation {
+  fileprivate var verb: String { recreates ? "Recreate" : action == .restart ? "Restart" : "Start" }
 }

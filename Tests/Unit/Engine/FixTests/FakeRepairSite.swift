@@ -158,7 +158,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     return nil
   }
 
-  func run(cluster call: [String]) -> OperationResult {
+  func run(cluster call: ClusterCall) -> OperationResult {
     fails() ? .failed("failed", hasAdvice: false) : check
   }
 

@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
+import Weaviate
 
 /// Checks which node founds the gossip cluster, and whether all others reach it.
 struct GossipFounder: WeaviateCheck {

@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
+import Weaviate
 
 /// CLUSTER_JOIN against the services and the gossip ports that it names.
 struct GossipJoin: WeaviateCheck {

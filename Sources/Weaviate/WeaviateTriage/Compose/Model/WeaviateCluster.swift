@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
+import Weaviate
 
 /// The Weaviate services that are meant to be one cluster; a cluster may have one node.
 struct WeaviateCluster {

@@ -2,6 +2,7 @@ import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
+import Weaviate
 
 extension WeaviateNode {
   /// The fixed node name: CLUSTER_HOSTNAME or the compose file's `hostname`; nil: the container id.
@@ -37,5 +38,16 @@ extension WeaviateNode {
     if let now = setting(variable), now.isFlag || now.text == value { return nil }
     if value == nil, service[environment: variable] == nil { return nil }
     return .environment(service.name, variable, value)
+  }
+}
+
+extension WeaviateNode {
+  var links: NodeLinks {
+    let addresses: [String] = service.networks.compactMap {
+      service.node[path: ["networks", $0.name, "ipv4_address"]]?.text
+    }
+    var links = NodeLinks(hosts: service.hostNames + addresses, names: hostname.map { [$0] } ?? [])
+    links.add { setting($0)?.text }
+    return links
   }
 }

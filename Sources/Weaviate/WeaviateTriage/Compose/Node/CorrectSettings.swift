@@ -1,6 +1,7 @@
 import ComposeChecks
 import Findings
 import StackModel
+import Weaviate
 
 /// Reports correct settings as neutral findings, which rule out causes.
 ///

@@ -1,12 +1,12 @@
 /// One entry of CLUSTER_JOIN.
-struct GossipEntry: Equatable {
+package struct GossipEntry: Equatable {
   /// As it was written.
-  var text: String
-  var host: String
+  package var text: String
+  package var host: String
   /// Nil means the joining node's own gossip port; 0 means an invalid number.
-  var port: Int?
+  package var port: Int?
 
-  init(_ text: String) {
+  package init(_ text: String) {
     let sides = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
     self.text = text
     host = String(sides.first ?? "")

@@ -1,13 +1,13 @@
 /// A union-find structure over the indices `0..<count`.
-struct DisjointSets {
+package struct DisjointSets {
   private var parents: [Int]
 
-  init(count: Int) {
+  package init(count: Int) {
     parents = Array(0..<count)
   }
 
   /// The index that identifies the group of an index.
-  mutating func representative(of index: Int) -> Int {
+  package mutating func representative(of index: Int) -> Int {
     var index = index
     while parents[index] != index {
       parents[index] = parents[parents[index]]
@@ -16,7 +16,7 @@ struct DisjointSets {
     return index
   }
 
-  mutating func unite(_ one: Int, _ other: Int) {
+  package mutating func unite(_ one: Int, _ other: Int) {
     parents[representative(of: one)] = representative(of: other)
   }
 }

@@ -1,28 +1,30 @@
 import Basics
-import ComposeFile
 import Findings
-import StackModel
 
 /// What one server is called, and which others it names or has seen.
 ///
 /// Nothing else makes servers one cluster: independent ones share images, ports and even names.
-struct NodeLinks {
+package struct NodeLinks {
   /// Its DNS names and addresses.
-  var hosts: [String] = []
+  package var hosts: [String] = []
   /// Its node names, as written and as running.
-  var names: [String] = []
+  package var names: [String] = []
   /// The hosts of CLUSTER_JOIN.
   var joins: [String] = []
   /// The names of RAFT_JOIN.
   var voters: [String] = []
   /// The members that gossip or RAFT has shown beside it.
-  var peers: [String] = []
+  package var peers: [String] = []
 
   /// How many names are compared with a misspelt one, which bounds the time for a huge file.
   private static let maxCompared: Int = 64
 
+  package init(hosts: [String] = [], names: [String] = []) {
+    (self.hosts, self.names) = (hosts, names)
+  }
+
   /// The indices of the servers of each cluster, in their order.
-  static func groups(_ nodes: [NodeLinks]) -> [[Int]] {
+  package static func groups(_ nodes: [NodeLinks]) -> [[Int]] {
     var groups = DisjointSets(count: nodes.count)
     let (byHost, byName) = (index(nodes, by: \.hosts), index(nodes, by: \.names))
     // Two clusters may use the same names, so an owner in the own group is the one meant.
@@ -81,7 +83,7 @@ struct NodeLinks {
   }
 
   /// Adds the links that a server's variables state, also in a malformed list.
-  mutating func add(settings value: (String) -> String?) {
+  package mutating func add(settings value: (String) -> String?) {
     func entries(_ variable: String) -> [String] {
       (value(variable) ?? "").split { ",;\"'[]".contains($0) || $0.isWhitespace }
         .compactMap { $0.split(separator: "://").last }.map { GossipEntry(String($0)).host }
@@ -90,16 +92,5 @@ struct NodeLinks {
     hosts += entries("CLUSTER_ADVERTISE_ADDR")
     joins += entries("CLUSTER_JOIN")
     voters = (voters + entries("RAFT_JOIN")).distinct()
-  }
-}
-
-extension WeaviateNode {
-  var links: NodeLinks {
-    let addresses: [String] = service.networks.compactMap {
-      service.node[path: ["networks", $0.name, "ipv4_address"]]?.text
-    }
-    var links = NodeLinks(hosts: service.hostNames + addresses, names: hostname.map { [$0] } ?? [])
-    links.add { setting($0)?.text }
-    return links
   }
 }
