@@ -181,7 +181,7 @@ extension WatchSession {
       || before?.isStopRequested == true
     {
       notifier?.noteDeployment(in: event.project)
-      goodStates?.noteDeployment()
+      fullAnalyses?.repeatSoon()
     }
     switch event.action {
     case "start":

@@ -39,7 +39,7 @@ package final class WatchSession {
   >()
   let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
-  var goodStates: GoodStateWatch?
+  var fullAnalyses: FullAnalyses?
   var inspected = ContinuousClock.now
   /// The time of the last event, until the inspection that follows it.
   var lastEventTime: ContinuousClock.Instant?
@@ -105,12 +105,10 @@ package final class WatchSession {
     if options.copiedInput != nil { logs.unnamed = "stdin" }
   }
 
-  /// Lets a watch of whole projects remember their good states, and name the changes since.
-  package func compareWithGoodStates(_ knowledge: TriageKnowledge) {
-    guard !options.readsInput, options.names.isEmpty, options.queriesNodes,
-      MemoryStore.active(source.environment) != nil
-    else { return }
-    goodStates = GoodStateWatch(source, knowledge)
+  /// Lets a watch of whole projects remember their good states, and take readings.
+  package func addFullAnalyses(_ knowledge: TriageKnowledge) {
+    guard !options.readsInput, options.names.isEmpty, options.queriesNodes else { return }
+    fullAnalyses = FullAnalyses(source, knowledge)
   }
 
   /// The engine's time.
@@ -208,8 +206,9 @@ package final class WatchSession {
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
     notifier?.poll()
-    for text in goodStates?.poll(projects: stack.inspections.compactMap(\.project)) ?? [] {
-      display.note(text)
+    if let notes = fullAnalyses?.poll(projects: stack.inspections.compactMap(\.project)) {
+      notes.forEach(display.note)
+      markStale()
     }
     if display.isDue { showSnapshot(now) }
   }
@@ -236,6 +235,7 @@ package final class WatchSession {
     evidence.now = logs.stampsArrivals ? now : nil
     if !options.readsInput {
       evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
+      evidence.engine.checks = .init(fullAnalyses?.readings ?? [], source: ChecksFile.name)
     } else if !logs.composeOutput.isEmpty {
       evidence.engine.messages = .init(
         EngineMessage.list(output: logs.composeOutput), source: "docker compose")

@@ -81,7 +81,7 @@ enum WatchCommand: Command {
       display: words.has("--quiet")
         ? SilentDisplay() : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
-    session.compareWithGoodStates(knowledge)
+    session.addFullAnalyses(knowledge)
     if let problem = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
     {
