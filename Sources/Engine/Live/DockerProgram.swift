@@ -30,15 +30,18 @@ package struct DockerProgram: Sendable {
   private static let inheritedPrefixes = ["DOCKER_", "CONTAINER_", "CONTAINERS_", "XDG_"]
 
   package init(environment: [String: String]) {
-    let folders = environment["PATH"]?.split(separator: ":") ?? []
-    let installed = ["docker", "podman"].first { name in
-      folders.contains { FileSystem.isExecutable("\($0)/\(name)") }
-    }
+    let installed = ["docker", "podman"].first { Self.isInstalled($0, environment) }
     name =
       environment["LOGTRIAGE_DOCKER"].flatMap { $0.isEmpty ? nil : $0 } ?? installed ?? "docker"
     self.environment = environment.filter { name, _ in
       Self.inherited.contains(name) || Self.inheritedPrefixes.contains(where: name.hasPrefix)
     }
+  }
+
+  /// Whether a program is on the PATH.
+  package static func isInstalled(_ name: String, _ environment: [String: String]) -> Bool {
+    let folders = environment["PATH"]?.split(separator: ":") ?? []
+    return folders.contains { FileSystem.isExecutable("\($0)/\(name)") }
   }
 
   /// Starts an invocation whose output is streamed; nil where it cannot be started.

@@ -5,6 +5,8 @@ usage: Tests/EndToEnd/engine/readings.py LOGTRIAGE [CASE...]
 """
 
 import json
+import shlex
+import subprocess
 import sys
 
 from harness import Project, require_images, run_cases
@@ -73,16 +75,28 @@ def stopped() -> None:
         follow(project, "", "reading/process-stopped")
 
 
+def watched() -> None:
+    """No log tells of the freeze, nor of its end."""
+    with Project("watched", {"compose.yaml": CACHE}) as project:
+        project.run("docker compose up -d && docker compose exec cache redis-cli ping", timeout=60)
+        command = f"exec $LT watch -p {project.name} > ../watch.txt"
+        with subprocess.Popen(command, shell=True, cwd=project.folder, env=project.environment, stdin=subprocess.DEVNULL) as watch:
+            try:
+                for signal, words in ("STOP", "process-stopped"), ("CONT", "process-stopped.*(HEALTHY|RECOVERED)"):
+                    project.run(f"docker compose exec cache sh -c 'kill -{signal} $(cat /proc/1/task/1/children)'")
+                    project.run(f"cat ../watch.txt; grep -qizE '{words}' ../watch.txt", timeout=120)
+            finally:
+                watch.terminate()
+
+
 def lock() -> None:
     with Project("lock", {"compose.yaml": DATABASE, "start.sh": START}) as project:
         project.run("docker compose up -d && docker compose logs | grep 'ready to accept'", timeout=90)
         project.run("""docker compose exec db psql -c "create table t as select 'x' as name" """)
-        # The engine's events record the arguments of `exec`, so the statement comes through a pipe.
         statement = f"begin; update t set name = '{LITERAL}';"
-        project.run(f'echo "{statement}" | docker compose exec -T db tee /tmp/session.sql')
-        session = "(cat /tmp/session.sql; sleep 300) | psql"
+        session = shlex.quote(f'(echo "{statement}"; sleep 300) | psql')
         for _ in range(2):
-            project.run(f'docker compose exec -d db sh -c "{session}"')
+            project.run(f"docker compose exec -d db sh -c {session}")
         follow(project, "--exec", "reading/lock-held")
 
 
@@ -94,6 +108,7 @@ def used_up(name: str, program: str, words: str) -> None:
 
 CASES = {
     "stopped": stopped,
+    "watched": watched,
     "lock": lock,
     "leak": lambda: used_up("leak", LEAK, "/etc/hostname is open"),
     "throttled": lambda: used_up("throttled", SPIN, "is throttled"),

@@ -90,6 +90,7 @@ package struct SupportBundle {
   package mutating func read(progress: @escaping @Sendable (String) -> Void) throws(DockerProgram
     .Failure)
   {
+    source.allowsExec = allowsExec
     var list = ListedContainer.lines(try source.program.query(.list(choice)))
     let all = choice == ContainerChoice() ? ListedContainer.list(list) : nil
     var workspace = Workspace(folder: project?.folder ?? "")
@@ -99,8 +100,9 @@ package struct SupportBundle {
       (workspace.profiles, workspace.namedService) = (project.options.profiles, project.service)
       choice.project = project.name(among: all, source.environment)
       guard choice.project != nil || acceptsUnstarted else {
+        let compose: String = source.plansPodmanCompose ? "podman-compose" : "docker compose"
         throw DockerProgram.Failure(
-          reason: "the project in this folder has no container; docker compose up -d starts it")
+          reason: "the project in this folder has no container; \(compose) up -d starts it")
       }
       for container in all
       where container.project != choice.project && container.status == "running" {
@@ -249,8 +251,7 @@ package struct SupportBundle {
     source.nodes(inspections).filter { $0.endpoint == nil }.map { node in
       Member(
         name: "api/\(Self.fileName(node.service))/not-asked", bytes: [],
-        problem: "this machine has no route to its API; publish its port, or use `logtriage "
-          + "cluster --node URL`")
+        problem: "this machine has no route to its API; --exec asks it from inside its container")
     }
   }
 

@@ -40,6 +40,7 @@ package enum ClusterContainerKeys {
     _ container: ContainerInspection, _ base: String, _ routes: NodeRoutes
   ) -> Bool {
     let base = base.replacing("//localhost:", with: "//127.0.0.1:")
+    if base == NodeRoutes.base(inside: container) { return true }
     if routes.bases(of: container.reachablePorts).contains(base) { return true }
     return container.networks.flatMap(\.addresses).contains { base == "http://\($0):8080" }
       && routes.ownAddress(of: container) != nil

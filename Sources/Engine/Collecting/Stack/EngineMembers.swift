@@ -19,9 +19,18 @@ struct EngineMembers {
         // forward, and gives nothing until "0s".
         let now: String = EngineInfo(json: info.value.bytes).systemTime ?? "1s"
         let request = DockerInvocation.events(choice, since: since ?? "24h", until: now)
-        return Self.member("events.jsonl", request, program, .kind(.events))
+        var member = Self.member("events.jsonl", request, program, .kind(.events))
+        member.bytes = Self.withoutCommands(member.bytes)
+        return member
       }
     }
+  }
+
+  /// Leaves out the events that quote a `docker exec`, whose statement may hold a user's data.
+  private static func withoutCommands(_ events: [UInt8]) -> [UInt8] {
+    events.split(separator: 0x0A).filter { line in
+      !line.contains(#":"exec_create"#.utf8) && !line.contains(#":"exec_start"#.utf8)
+    }.flatMap { $0 + [0x0A] }
   }
 
   /// Waits for the engine's settings alone.

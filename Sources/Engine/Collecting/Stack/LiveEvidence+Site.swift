@@ -17,6 +17,11 @@ extension LiveEvidence {
     return info.virtualMachine == nil && info.hostName ?? Machine.hostName != Machine.hostName
   }
 
+  /// Whether podman-compose would start a project; no container says so yet.
+  var plansPodmanCompose: Bool {
+    program.isPodman && DockerProgram.isInstalled("podman-compose", environment)
+  }
+
   /// The evidence with its whole site; without files, the containers describe the project.
   func evidence(of containers: [ContainerInspection], engine: EngineInfo, sharedNetworks: [String])
     -> StackEvidence
@@ -26,6 +31,7 @@ extension LiveEvidence {
     (site.hasFiles, site.deniedFiles) = (evidence.site.hasFiles, evidence.site.deniedFiles)
     (site.isRemote, site.isMac) = (isRemote(engine), !Machine.runsContainers)
     site.isPodman = site.isPodman || program.isPodman
+    if containers.isEmpty, plansPodmanCompose { site.deployer = .podmanCompose }
     if site.isMac, !site.isRemote { site.virtualMachine = site.virtualMachine ?? .other }
     if !site.hasFiles {
       let limit = ReadableFolders(environment)

@@ -19,6 +19,8 @@ package struct LiveEvidence {
   package var bearer: String?
   /// Whether a node that refuses a request gets the key from its own container.
   package var usesContainerKeys = true
+  /// Whether a node to which this machine has no route is asked from inside its container.
+  var allowsExec: Bool = false
   /// The user's compose options, which stand in for the labels where there is no container.
   var planned: ComposeInvocation?
 
@@ -127,7 +129,8 @@ package struct LiveEvidence {
     return containers.map { container in
       let member = members.first { $0.service == container.service }
       let node = container.variable("CLUSTER_HOSTNAME") ?? member?.node
-      let endpoint = routes.base(of: container, declared: member?.restPort).map {
+      let inside = allowsExec ? NodeRoutes.base(inside: container) : nil
+      let endpoint = (routes.base(of: container, declared: member?.restPort) ?? inside).map {
         NodeEndpoint(service: container.service, node: node, base: $0)
       }
       return (container.service, endpoint)
@@ -154,9 +157,10 @@ package struct LiveEvidence {
     }
     let project = evidence(of: Reading(inspections: inspections)).project
     let queries = ClusterQueries(project: project, inspections: inspections) {
-      [environment, bearer, usesContainerKeys] nodes in
-      var query = NodeQuery(
-        nodes, transport: WebTransport(environment: environment), bearer: bearer)
+      [environment, program, bearer, usesContainerKeys] nodes in
+      let transport = ContainerTransport(
+        WebTransport(environment: environment), engine: program.name, environment: environment)
+      var query = NodeQuery(nodes, transport: transport, bearer: bearer)
       (query.timeout, query.progress, query.indexTestServices) = (timeout, progress, Set(tested))
       if usesContainerKeys {
         query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }

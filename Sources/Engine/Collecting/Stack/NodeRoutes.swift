@@ -1,6 +1,7 @@
 import Docker
 import Live
 import Platform
+import Weaviate
 
 /// Finds the address under which this machine reaches the REST API of a Weaviate container.
 ///
@@ -25,6 +26,11 @@ struct NodeRoutes {
       bindings = [PublishedPort(containerPort: port, hostAddress: "", hostPort: port)]
     }
     return bases(of: bindings).first ?? ownAddress(of: container).map { "http://\($0):8080" }
+  }
+
+  /// The base URL under which `docker exec` reaches the API.
+  static func base(inside container: ContainerInspection) -> String {
+    ContainerTransport.base(container: container.id, port: 8080)
   }
 
   /// The base URL of each binding that this machine reaches, IPv4 first.
