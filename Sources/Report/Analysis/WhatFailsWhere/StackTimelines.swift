@@ -102,6 +102,9 @@ struct StackTimelines {
       timelines.append(timeline)
     }
     for standstill in Standstill.all(in: engine, model) { add(standstill) }
+    for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
+      addIndirectClients(ofFrozen: paused.service)
+    }
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
     }
@@ -143,17 +146,21 @@ struct StackTimelines {
     timelines[index].symptoms.append(symptom)
   }
 
-  /// Adds a fault that a reading shows; the services between it and a client hang without an error.
+  /// Adds a fault that a reading shows.
   private mutating func add(_ standstill: Standstill) {
     let (cause, name) = (standstill.candidate.cause, standstill.service.name)
-    guard !signatures.ignored.covers(cause) else { return }
-    for (index, timeline) in timelines.enumerated() {
-      if timeline.name == name {
-        timelines[index].faults.append(
-          ServiceTimeline.ReportedError(cause.title, since: cause.first))
-      } else if model.reach(of: timeline.name).contains(name) {
-        timelines[index].dependencies.insert(name)
-      }
+    guard !signatures.ignored.covers(cause),
+      let index = timelines.firstIndex(where: { $0.name == name })
+    else { return }
+    timelines[index].faults.append(ServiceTimeline.ReportedError(cause.title, since: cause.first))
+    addIndirectClients(ofFrozen: name)
+  }
+
+  /// The services between a frozen one and a client hang without an error, which hides the link.
+  private mutating func addIndirectClients(ofFrozen name: String) {
+    for (index, timeline) in timelines.enumerated()
+    where model.reach(of: timeline.name).dropFirst().contains(name) {
+      timelines[index].dependencies.insert(name)
     }
   }
 

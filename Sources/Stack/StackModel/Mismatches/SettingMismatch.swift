@@ -154,7 +154,8 @@ extension SettingValue {
     let origin = setting.origin
     guard origin.line > 0 else { return setting.name }
     if origin.file == DescribedProject.source { return "\(setting.name) of \(setting.service)" }
-    return "\(setting.name), "
+    // A redaction would take the word after `--password,` for the next item of a command.
+    return setting.name + (setting.name.hasPrefix("-") ? " in " : ", ")
       + (origin.file == other.setting.origin.file
         ? "line \(origin.line)" : "\(origin.file.lastPathPart ?? ""):\(origin.line)")
   }

@@ -162,9 +162,12 @@ struct ConnectionSurvey {
     }
     guard service != client else { return nil }
     if isDown(service) { return down(peer, finding, service) }
-    // An error that is older than the container does not show that the address is stale.
     let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
-    let mayBeStale = peer.isAddress && isReplaced != true && hasMoved(peer, for: client)
+    // A container gets its address at each start, so an earlier error does not show a stale one.
+    let isEarlier = container(service)?.state.started.flatMap { time in
+      finding.last.map { $0 < time }
+    }
+    let mayBeStale = peer.isAddress && isEarlier != true && hasMoved(peer, for: client)
     if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
@@ -172,7 +175,7 @@ struct ConnectionSurvey {
         "peer-address-changed", "It connects to an address that has since gone to another service",
         peer, finding, service)
     }
-    // nginx resolves its upstreams when it starts; a container made later cannot have been meant.
+    // nginx resolves its upstreams when it starts; a container started later cannot have been meant.
     if mayBeStale, finding.family == "nginx", startedAfter(service, client) {
       return makeFinding(
         "peer-address-changed",
@@ -310,7 +313,8 @@ struct ConnectionSurvey {
   }
 
   private func startedAfter(_ service: String, _ other: String) -> Bool {
-    guard let one = container(service)?.created, let two = container(other)?.state.started else {
+    guard let one = container(service)?.state.started, let two = container(other)?.state.started
+    else {
       return false
     }
     return one > two

@@ -199,14 +199,17 @@ struct IncidentGrouping {
   ///
   /// In logs alone, `dial tcp 172.25.0.3:8000: connect: connection refused` is such an error.
   private mutating func linkUnmappedAddresses() {
-    guard
-      let root = ordered.first(where: { links[$0.name] == nil && !$0.mayBeBlocked })
-        ?? ordered.first(where: { links[$0.name] == nil && $0.symptom?.isAboutPeer != true })
-        ?? links.values.filter({ $0.role == .witness }).map(\.target).min().flatMap({ services[$0] }
-        )
-    else { return }
+    let open = ordered.filter { links[$0.name] == nil }
+    let witnessed = links.values.filter { $0.role == .witness }.map(\.target).min()
+    let likeliest: TroubledService? =
+      open.first { !$0.mayBeBlocked } ?? open.first { !$0.lacksPeer }
+      ?? witnessed.flatMap { services[$0] }
+    // The engine forgets the address of a container that has ended.
+    let ended = open.first { $0.isInspected && $0.severity == .crashed }
     let needed = Set(ordered.flatMap(\.dependencies))
-    for service in ordered where service.symptom?.isAboutPeer == true {
+    for service in ordered where service.lacksPeer {
+      let isRefused = service.isUp && service.symptom?.failureClass == .connectionRefused
+      guard let root = likeliest ?? (isRefused ? ended : nil) else { continue }
       // A server without dependencies logs such errors about its clients.
       let isServer = service.isInspected && service.isUp && needed.contains(service.name)
       // The loopback of a known container leads to no other service.

@@ -71,11 +71,20 @@ struct TroubledService {
 
   var isUp: Bool { severity < .stopped }
 
+  /// Whether the engine could not reach what its start needs, such as the server of a log driver.
+  private var isStartRefusedByPeer: Bool {
+    !isInspected && refusal?.hasSuffix("connection refused") == true
+  }
+
+  /// Whether it, or the engine on its behalf, fails to reach another program.
+  var lacksPeer: Bool { symptom?.isAboutPeer == true || isStartRefusedByPeer }
+
   /// Whether its trouble may come from a dependency.
   ///
   /// A crash with a reason of its own does not.
   var mayBeBlocked: Bool {
     guard severity != .stopped else { return isWaiting }
+    guard !isStartRefusedByPeer else { return true }
     guard let symptom else { return isUp }
     return symptom.isAboutPeer || symptom.failureClass == nil && (isUp || !symptom.peers.isEmpty)
   }
