@@ -1,5 +1,5 @@
 class: wrong-platform
-title: The image does not fit this platform
+title: The image does not match this platform
 rules:
   - class: wrong-platform
     match:

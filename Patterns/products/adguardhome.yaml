@@ -9,7 +9,7 @@ rules:
   - match: 'listen udp {address}:53: bind: address already in use'
     class: port-taken
     object: '53'
-    meaning: Another DNS server has the port, on the host mostly systemd-resolved.
+    meaning: Another DNS server has the port, on the host usually systemd-resolved.
     fix: Set DNSStubListener=no in resolved.conf, or publish on one address of the host.
     source: AdguardTeam/AdGuardHome internal/home/web.go @75e43ab5
   - match: 'listen udp {address}:53: bind: permission denied'
@@ -21,7 +21,7 @@ rules:
   - match: 'parsing config file for upgrade: {cause}'
     class: setting-invalid
     object: AdGuardHome.yaml
-    meaning: The configuration is no valid YAML.
+    meaning: The configuration is not valid YAML.
     fix: Correct it or restore a copy.
     source: AdguardTeam/AdGuardHome internal/configmigrate/migrator.go @75e43ab5
   - match: 'unknown current schema version'

@@ -31,7 +31,7 @@ rules:
   - match: 'ERROR! Airflow Admin password not set via _AIRFLOW_WWW_USER_PASSWORD or _AIRFLOW_WWW_USER_PASSWORD_CMD variables!'
     class: setting-missing
     object: _AIRFLOW_WWW_USER_PASSWORD
-    meaning: The first user shall be made without a password.
+    meaning: The first user is to be created without a password.
     fix: Set the variable in the init service.
     source: apache/airflow scripts/docker/entrypoint_prod.sh @04de75f272f8
   - match: "PermissionError: [Errno 13] Permission denied: '/opt/airflow/{path}'"

@@ -14,7 +14,7 @@ rules:
     class: path-not-permitted
     object: /alertmanager
     meaning: The data folder cannot be written.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /alertmanager`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /alertmanager`'
     source: prometheus/alertmanager app/app.go @68fb2d57
   - match: 'unable to initialize gossip mesh'
     class: cluster-membership
@@ -36,7 +36,7 @@ rules:
   - match: 'Notify for alerts failed{cause}'
     class: peer-unreachable
     meaning: A message could not be sent; err tells why.
-    fix: Check address, login and the way out.
+    fix: Check address, login and outbound connectivity.
     source: prometheus/alertmanager dispatch/dispatch.go @68fb2d57
   - match: 'msg="Listen error"'
     class: port-taken

@@ -7,7 +7,7 @@ rules:
     role: ready
   - match: 'could not perform the initial load successfully{cause}'
     class: setting-invalid
-    meaning: The configuration has an error; lines with file and position stand above.
+    meaning: The configuration has an error; lines with file and position are logged above.
     fix: Correct it; alloy fmt shows mistakes.
     source: grafana/alloy internal/alloycli/cmd_run.go @66ebea85
   - match: 'cannot find the definition of component name "{name}"'

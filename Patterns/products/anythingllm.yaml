@@ -15,5 +15,5 @@ rules:
     class: path-not-permitted
     object: /app/server/storage
     meaning: The database file cannot be opened.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/server/storage`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /app/server/storage`'
     source: seen in public reports; Mintplex-Labs/anything-llm docker/Dockerfile and server/prisma/schema.prisma @72aabbd1

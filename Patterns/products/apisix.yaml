@@ -17,13 +17,13 @@ rules:
     class: connection-refused
     object: deployment.etcd.host
     meaning: The connection to etcd was lost while it ran.
-    fix: See that etcd is up; routes that are loaded go on working.
+    fix: Check that etcd is up; routes that are loaded keep working.
     source: apache/apisix apisix/core/config_etcd.lua @f519a0f0
   - match: 'failed to read local yaml config of apisix: {cause}'
     class: setting-invalid
     object: config.yaml
     meaning: The mounted configuration is not there or cannot be parsed.
-    fix: Correct the line that it names; indents must be blanks.
+    fix: Correct the line that it names; indent with spaces.
     source: apache/apisix apisix/cli/ops.lua @f519a0f0
   - match: 'ERROR: missing valid Admin API token.'
     class: setting-missing

@@ -57,4 +57,4 @@ rules:
     meaning: Only http is served.
   - match: 'Detected a TLS handshake to an endpoint that does not have TLS enabled.'
     role: noise
-    meaning: One client used https on a plain port; the server is well.
+    meaning: One client used https on a plain port; the server is healthy.

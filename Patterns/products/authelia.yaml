@@ -7,7 +7,7 @@ rules:
     class: setting-missing
     object: storage.encryption_key
     meaning: The key for stored secrets is missing.
-    fix: Set AUTHELIA_STORAGE_ENCRYPTION_KEY with 20 characters or more; keep it for ever.
+    fix: Set AUTHELIA_STORAGE_ENCRYPTION_KEY with 20 characters or more; never change it.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - match: "storage: configuration for a 'local', 'mysql' or 'postgres' database must be provided"
     class: setting-missing
@@ -24,13 +24,13 @@ rules:
   - match: "authentication_backend: you must ensure either the 'file' or 'ldap' authentication backend is configured"
     class: setting-missing
     object: authentication_backend
-    meaning: Nothing says where users are.
+    meaning: No authentication backend is configured.
     fix: Add one.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - match: "notifier: you must ensure either the 'smtp' or 'filesystem' notifier is configured"
     class: setting-missing
     object: notifier
-    meaning: Nothing says how to send codes.
+    meaning: No notifier is configured.
     fix: Add one; filesystem is enough for a test.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - match: "session: domain config {}: option 'domain' is not a valid cookie domain: must have at least a single period or be an ip address"

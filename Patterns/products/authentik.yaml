@@ -10,7 +10,7 @@ rules:
     class: setting-missing
     object: AUTHENTIK_SECRET_KEY
     meaning: The secret is not set, often because the .env file is not next to the compose file.
-    fix: Set AUTHENTIK_SECRET_KEY and keep it for ever.
+    fix: Set AUTHENTIK_SECRET_KEY and never change it.
     source: goauthentik/authentik lifecycle/wait_for_db.py
   - match: 'PostgreSQL connection failed, retrying... ({cause})'
     class: connection-refused

@@ -22,7 +22,7 @@ rules:
   - match: 'Exit due to unhandled error: {cause}'
     class: path-not-permitted
     meaning: It cannot start; the rest of the line says why.
-    fix: See that its data folder can be written and that nothing else has its ports.
+    fix: Check that its data folder can be written and that nothing else has its ports.
     source: Azure/Azurite src/azurite.ts @9074bea3
   - match: 'Server failed to authenticate the request. Make sure the value of the Authorization header is formed correctly including the signature.'
     class: wrong-credentials

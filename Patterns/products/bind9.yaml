@@ -10,7 +10,7 @@ rules:
   - match: 'loading configuration: permission denied'
     class: path-not-permitted
     meaning: The configuration may not be read by the user bind.
-    fix: Let the user of the container read the mounted configuration; it may hold keys, so not everybody.
+    fix: Let the user of the container read the mounted configuration; it may hold keys, so do not make it world-readable.
     source: isc-projects/bind9 bin/named/server.c @bf74540d
   - match: 'loading configuration: file not found'
     class: file-missing
@@ -20,7 +20,7 @@ rules:
   - match: 'loading configuration: failure'
     class: setting-invalid
     meaning: A line of the configuration is not accepted; it is named just above.
-    fix: Correct the line that stands above with its number.
+    fix: Correct the line whose number is logged above.
     source: isc-projects/bind9 bin/named/server.c @bf74540d
   - match: 'loading from master file {file} failed: {cause}'
     class: setting-invalid
@@ -36,7 +36,7 @@ rules:
   - match: 'not listening on any interfaces'
     class: setting-invalid
     object: listen-on
-    meaning: No address fits the option listen-on, or port 53 is taken.
+    meaning: No address matches the option listen-on, or port 53 is taken.
     fix: 'Set listen-on { any; }; and free port 53 where network_mode is host.'
     source: isc-projects/bind9 lib/ns/interfacemgr.c @bf74540d
   - match: "network unreachable resolving '{}': {}:{}#53"

@@ -6,7 +6,7 @@ rules:
   - match: 'The application key is missing, halting init!'
     class: setting-missing
     object: APP_KEY
-    meaning: No key is set, and the container waits for ever.
+    meaning: No key is set, and the container waits forever.
     fix: If it has data, set APP_KEY to the old key, which decrypts stored secrets. For a new installation, make one with the command that the log shows.
     source: linuxserver/docker-bookstack root/etc/s6-overlay/s6-rc.d/init-bookstack-config/run @v26.05.3-ls280
   - match: 'Unsupported cipher or incorrect key length.'
@@ -25,7 +25,7 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The database refuses the login.
-    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
+    fix: Use the same password in DB_PASSWORD and in the database service; a changed password has no effect on a database that already exists.
     source: seen in public reports
   - match: 'SQLSTATE[HY000] [2002]'
     class: connection-refused
@@ -35,7 +35,7 @@ rules:
     source: seen in public reports
   - match: 'Waiting for DB to be available'
     role: noise
-    meaning: Normal; it goes on after 30 seconds at the latest.
+    meaning: Normal; it continues after 30 seconds at the latest.
   - match: 'Nothing to migrate'
     role: noise
     meaning: Normal.

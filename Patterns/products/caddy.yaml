@@ -44,8 +44,8 @@ rules:
   - match: 'ambiguous site definition: {site}'
     class: setting-invalid
     object: '{site}'
-    meaning: The same address stands in two blocks.
-    fix: Join them.
+    meaning: The same address appears in two blocks.
+    fix: Merge the two blocks.
     source: caddyserver/caddy caddyconfig/httpcaddyfile/httptype.go @0cf03d32
   - match: 'server block without any key is global configuration, and if used, it must be first'
     class: setting-invalid
@@ -59,8 +59,8 @@ rules:
     source: caddyserver/certmagic config.go @9f98c96d
   - match: 'dial tcp {address}: connect: connection refused'
     class: connection-refused
-    meaning: The service behind does not listen there; visitors see 502.
-    fix: Use the service name and its inner port in reverse_proxy.
+    meaning: The upstream service does not listen there; visitors see 502.
+    fix: Use the service name and its container port in reverse_proxy.
     source: tailscale/go src/syscall/zerrors_linux_amd64.go @32975027
   - match: 'acme:error:rateLimited'
     class: limit-reached
@@ -100,4 +100,4 @@ rules:
     meaning: A scanner or a client without trust in the certificate.
   - match: 'failed to sufficiently increase receive buffer size'
     role: noise
-    meaning: Only a hint on speed.
+    meaning: Only a performance hint.

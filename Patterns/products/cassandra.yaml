@@ -17,13 +17,13 @@ rules:
   - match: 'Unable to gossip with any peers'
     class: cluster-membership
     object: CASSANDRA_SEEDS
-    meaning: 'A node that is no seed found none: the seed is still starting, or its name is wrong.'
+    meaning: 'A node that is not a seed found none: the seed is still starting, or its name is wrong.'
     fix: Start the seed first (depends_on with a health check); let a single node be its own seed.
     source: docker-library/cassandra#169
   - match: 'Could not read commit log descriptor in file {file}'
     class: data-damaged
     object: commitlog
-    meaning: A log file is empty or cut, mostly after a hard stop or a full disk.
+    meaning: A log file is empty or truncated, usually after a hard stop or a full disk.
     fix: 'Copy the commitlog folder before you change anything: writes may exist only in that file.'
     source: docker-library/cassandra#246
   - match: "Cannot start node if snitch's data center ({new}) differs from previous data center ({old})."
@@ -53,7 +53,7 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The data folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R cassandra:cassandra /var/lib/cassandra`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R cassandra:cassandra /var/lib/cassandra`'
     source: apache/cassandra src/java/org/apache/cassandra/service/StartupChecks.java @01915e65
   - match: 'Detected unreadable sstables {files}'
     class: data-version
@@ -71,7 +71,7 @@ rules:
     meaning: A performance hint.
   - match: 'JMX is not enabled to receive remote connections'
     role: noise
-    meaning: Ordinary in a container.
+    meaning: Normal in a container.
   - match: 'Cassandra server running in degraded mode'
     role: noise
     meaning: Swap or limits are not ideal; it serves.
@@ -79,4 +79,4 @@ rules:
     match:
       - 'Unable to gossip with any peers but continuing anyway since node is in its own seed list'
       - 'Unable to gossip with any seeds but continuing since node is in its own seed list'
-    meaning: Ordinary for the first node.
+    meaning: Normal for the first node.

@@ -31,7 +31,7 @@ rules:
   - match: 'No such transport: {name}'
     class: setting-invalid
     object: '{name}'
-    meaning: The address begins with an unknown word.
+    meaning: The address has an unknown scheme.
     fix: Correct the scheme of the broker address.
     source: celery/kombu kombu/transport/__init__.py @9ee8595b
   - match: 'Task {task} cannot be acknowledged after a connection loss since late acknowledgement is enabled for it.'

@@ -13,12 +13,12 @@ rules:
   - match: 'Certbot failed to authenticate some domains (authenticator: {name}). The Certificate Authority reported these problems:'
     class: connection-refused
     meaning: The list below has name, type and detail, for instance Timeout or 404.
-    fix: 'Do what the detail in the next lines says: mostly the DNS record or port 80.'
+    fix: 'Do what the detail in the next lines says: usually the DNS record or port 80.'
     source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py @f769e35e
   - match: 'Could not bind TCP port {port} because it is already in use by another process on this system (such as a web server).'
     class: port-taken
     object: '80'
-    meaning: The standalone way needs port 80.
+    meaning: Standalone mode needs port 80.
     fix: Stop the web server for that time, or use --webroot.
     source: certbot/certbot certbot/src/certbot/_internal/plugins/standalone.py @f769e35e
   - match: 'Another instance of Certbot is already running.'

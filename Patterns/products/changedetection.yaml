@@ -55,10 +55,10 @@ rules:
     source: dgtlmoon/changedetection.io changedetectionio/store/updates.py @fce24780
   - match: 'Legacy datastore detected at'
     role: noise
-    meaning: It brings old data to the new form and goes on.
+    meaning: It brings old data to the new form and continues.
   - match: 'Applying update_'
     role: noise
     meaning: An ordinary step after an upgrade, logged as critical.
   - match: 'MIGRATION COMPLETED SUCCESSFULLY!'
     role: noise
-    meaning: Good news, logged as critical.
+    meaning: A success message, logged as critical.

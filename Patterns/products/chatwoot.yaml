@@ -29,7 +29,7 @@ rules:
     source: chatwoot/chatwoot#10858; chatwoot/chatwoot lib/tasks/db_enhancements.rake
   - match: 'Waiting for postgres to become ready....'
     role: noise
-    meaning: It prints this on each start and goes on when the database answers.
+    meaning: It prints this on each start and continues when the database answers.
   - match: 'IP_LOOKUP_API_KEY empty. Skipping geoip database setup'
     role: noise
     meaning: Optional.

@@ -29,7 +29,7 @@ rules:
   - match: 'Your system has an unsupported version of sqlite3.'
     class: module-missing
     object: sqlite3
-    meaning: The base system is too old; only in own images.
+    meaning: The base system is too old; only in custom images.
     fix: Use the official image or a newer base.
     source: chroma-core/chroma chromadb/__init__.py @93652ec0
   - match: 'no such column: collections.topic'

@@ -11,7 +11,7 @@ rules:
       - 'You are still on cool-down until after: {time}'
     object: '{time}'
     meaning: The signatures were loaded too often, so the server makes it wait.
-    fix: Wait until then, and keep /var/lib/clamav in a volume so that not each start loads everything anew.
+    fix: Wait until then, and keep /var/lib/clamav in a volume so that the signatures are not downloaded at every start.
     source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
   - match: 'Failed to create a new freshclam.dat!'
     class: path-not-permitted

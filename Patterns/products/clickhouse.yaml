@@ -45,14 +45,14 @@ rules:
   - match: 'Cannot change directory to {path}'
     class: path-not-permitted
     object: '{path}'
-    meaning: 'The folder for core files cannot be entered: rights of the data folder.'
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
+    meaning: 'The folder for core files cannot be entered: permissions of the data folder.'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 101:101 /var/lib/clickhouse`'
     source: ClickHouse/ClickHouse#8856; ClickHouse/docker-library server/25.8.29.51/Dockerfile.ubuntu @b3475167
   - match: 'Cannot lock file {path}/status. Another server instance in same directory is already running.'
     class: data-locked
     object: '{path}/status'
     meaning: Two servers use the same data.
-    fix: One container for each volume.
+    fix: Use one container per volume.
     source: ClickHouse/ClickHouse StatusFile.cpp
   - match: 'Code: 516. DB::Exception: {user}: Authentication failed: password is incorrect, or there is no user with such name.'
     class: wrong-credentials
@@ -68,7 +68,7 @@ rules:
     source: seen in public reports
   - match: 'ClickHouse Database directory appears to contain a database; Skipping initialization'
     role: noise
-    meaning: Ordinary second start; init scripts are not run again.
+    meaning: Normal second start; init scripts are not run again.
   - match: "create new user '{}' instead 'default'"
     role: noise
     meaning: As asked for by the variables.

@@ -14,8 +14,8 @@ rules:
   - match: 'Provided Tunnel token is not valid.'
     class: setting-invalid
     object: TUNNEL_TOKEN
-    meaning: The token is cut, has blanks or quotes around it, or the variable is empty.
-    fix: Copy it anew into TUNNEL_TOKEN.
+    meaning: The token is truncated, has blanks or quotes around it, or the variable is empty.
+    fix: Copy it again into TUNNEL_TOKEN.
     source: cloudflare/cloudflared cmd/cloudflared/tunnel/subcommands.go @d1df7985
   - match: 'Cannot determine default configuration path. No file {names} in {paths}'
     class: file-missing
@@ -29,8 +29,8 @@ rules:
     source: cloudflare/cloudflared cmd/cloudflared/tunnel/credential_finder.go @d1df7985
   - match: 'Unable to reach the origin service. The service may be down or it may not be responding to traffic from cloudflared'
     class: connection-refused
-    meaning: The service behind does not answer; visitors see 502.
-    fix: In the tunnel's settings use the service name and inner port, not localhost.
+    meaning: The upstream service does not answer; visitors see 502.
+    fix: In the tunnel's settings use the service name and container port, not localhost.
     source: cloudflare/cloudflared proxy/proxy.go @d1df7985
   - match: 'failed to dial to edge with quic:'
     class: peer-unreachable
@@ -47,7 +47,7 @@ rules:
   - match: 'The last ingress rule must match all URLs (i.e. it should not have a hostname or path filter)'
     class: setting-missing
     object: ingress
-    meaning: The list of services lacks its end.
+    meaning: The list of services lacks the final catch-all rule.
     fix: 'Add - service: http_status:404 as the last.'
     source: cloudflare/cloudflared ingress/ingress.go @d1df7985
   - match: 'ICMP proxy feature is disabled'
@@ -55,10 +55,10 @@ rules:
     meaning: Ping through the tunnel is off; nothing else.
   - match: 'Unregistered tunnel connection'
     role: noise
-    meaning: One of four lines was renewed.
+    meaning: One of four connections was renewed.
   - match: 'increase receive buffer size'
     role: noise
-    meaning: Only a hint on speed.
+    meaning: Only a performance hint.
   - match: 'Retrying connection in up to'
     role: noise
     meaning: One of four connections is made again.

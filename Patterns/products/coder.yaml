@@ -8,7 +8,7 @@ rules:
   - match: 'The built-in PostgreSQL cannot run as the root user.'
     class: setting-missing
     object: CODER_PG_CONNECTION_URL
-    meaning: Without an own database it must not run as root.
+    meaning: Without an external database it must not run as root.
     fix: 'Add a PostgreSQL service and set CODER_PG_CONNECTION_URL, or remove user: root.'
     source: coder/coder cli/server.go
   - match: 'access-url must include a scheme'
@@ -25,4 +25,4 @@ rules:
     source: coder/coder cli/server.go
   - match: 'Opening tunnel so workspaces can connect to your deployment.'
     role: noise
-    meaning: Ordinary without CODER_ACCESS_URL.
+    meaning: Normal without CODER_ACCESS_URL.

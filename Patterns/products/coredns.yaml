@@ -6,6 +6,6 @@ rules:
   - match: 'plugin/loop: Loop ({from}) detected for zone'
     class: setting-invalid
     object: forward
-    meaning: 'Questions come back to this server: it asks itself.'
+    meaning: 'Queries loop back to this server: it forwards to itself.'
     fix: Write a real server in the line forward, for instance forward . 1.1.1.1, not /etc/resolv.conf.
     source: coredns/coredns plugin/loop @4b26cced

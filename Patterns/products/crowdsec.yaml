@@ -24,5 +24,5 @@ rules:
     class: connection-refused
     object: db_config
     meaning: It cannot open its database; the rest of the line says why.
-    fix: Check db_config, or the rights of /var/lib/crowdsec/data.
+    fix: Check db_config, or the permissions of /var/lib/crowdsec/data.
     source: crowdsecurity/crowdsec cmd/crowdsec/run_in_svc.go @a88b497b

@@ -28,6 +28,6 @@ rules:
   - match: '$DAGSTER_HOME "{path}" must be an absolute path.'
     class: setting-invalid
     object: DAGSTER_HOME
-    meaning: DAGSTER_HOME is no absolute path.
+    meaning: DAGSTER_HOME is not an absolute path.
     fix: Set DAGSTER_HOME=/opt/dagster/dagster_home, with dagster.yaml in it.
     source: dagster-io/dagster python_modules/dagster/dagster/_core/instance/factory.py

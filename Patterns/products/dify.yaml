@@ -34,7 +34,7 @@ rules:
   - match: 'plugin remote installing host is empty'
     class: setting-missing
     object: PLUGIN_REMOTE_INSTALLING_HOST
-    meaning: A setting is missing, mostly from an old .env.
+    meaning: A setting is missing, usually from an old .env.
     fix: Compare your .env with the new example after each upgrade.
     source: langgenius/dify-plugin-daemon internal/types/app/config.go @bdb5642a
   - match: 'No command specified for job mode.'

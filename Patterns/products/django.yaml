@@ -20,7 +20,7 @@ rules:
   - match: 'settings.DATABASES is improperly configured. Please supply the NAME value.'
     class: setting-missing
     object: DATABASES.NAME
-    meaning: The database name is empty, mostly because a variable is not set.
+    meaning: The database name is empty, usually because a variable is not set.
     fix: Set the variable that the settings read.
     source: django/django django/db/backends/postgresql/base.py @0059b8b7f56c
   - match: 'Error loading psycopg2 module:'

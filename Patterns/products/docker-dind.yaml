@@ -14,7 +14,7 @@ rules:
   - match: 'mount: permission denied (are you root?)'
     class: kernel-setting
     object: privileged
-    meaning: Docker inside a container needs all rights.
+    meaning: Docker inside a container needs privileged mode.
     fix: 'Set privileged: true for the service. This gives the container control of the host.'
     source: seen in public reports; docker-library/docs docker/content.md @c4a9ba41
   - match: 'failed to start daemon, ensure docker is not running or delete /var/run/docker.pid'
@@ -25,4 +25,4 @@ rules:
     source: seen in public reports
   - match: 'Could not mount /sys/kernel/security'
     role: noise
-    meaning: Ordinary in a container.
+    meaning: Normal in a container.

@@ -28,7 +28,7 @@ rules:
     class: setting-invalid
     object: users.yml
     meaning: The passwords are in an old form.
-    fix: Make users.yml anew with the command generate of Dozzle.
+    fix: Regenerate users.yml with the command generate of Dozzle.
     source: amir20/dozzle internal/auth/users.go @ca4cab8c
   - match: 'Invalid auth provider'
     class: setting-invalid
@@ -44,6 +44,6 @@ rules:
   - match: 'Failed to load custom dozzle certificate and key. Stopping...'
     class: tls
     object: DOZZLE_CERT, DOZZLE_KEY
-    meaning: The own certificate cannot be loaded.
+    meaning: The custom certificate cannot be loaded.
     fix: Mount certificate and key at the paths that the line names.
     source: amir20/dozzle internal/support/cli/certs.go @ca4cab8c

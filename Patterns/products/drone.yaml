@@ -8,14 +8,14 @@ rules:
   - match: 'main: source code management system not configured'
     class: setting-missing
     object: DRONE_GITEA_SERVER
-    meaning: No place of the source code is configured.
+    meaning: No source code provider is configured.
     fix: Set the variables of one, such as DRONE_GITEA_SERVER, DRONE_GITEA_CLIENT_ID and DRONE_GITEA_CLIENT_SECRET.
     source: drone/drone cmd/drone-server/inject_client.go @2d34f8e0
   - match: 'Invalid port configuration. See https://discourse.drone.io'
     class: setting-invalid
     object: DRONE_SERVER_PORT
     meaning: Kubernetes sets a variable of the same name for a service called drone-server.
-    fix: Name the service otherwise, or set DRONE_SERVER_PORT yourself.
+    fix: Rename the service, or set DRONE_SERVER_PORT yourself.
     source: drone/drone cmd/drone-server/config/config.go @2d34f8e0
   - match: 'bootstrap: cannot create account, missing token'
     class: setting-missing

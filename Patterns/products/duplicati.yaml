@@ -9,20 +9,20 @@ rules:
   - match: 'Database encryption key is required. Supply an encryption key via the environment variable'
     class: setting-missing
     object: SETTINGS_ENCRYPTION_KEY
-    meaning: The settings shall be encrypted but there is no key.
-    fix: Set SETTINGS_ENCRYPTION_KEY to a long text and keep it for ever.
+    meaning: The settings should be encrypted but there is no key.
+    fix: Set SETTINGS_ENCRYPTION_KEY to a long text and never change it.
     source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
   - match: 'The database appears to be encrypted, but no key was specified.'
     class: setting-missing
     object: SETTINGS_ENCRYPTION_KEY
     meaning: The settings were written with a key that is now missing.
-    fix: Set SETTINGS_ENCRYPTION_KEY to the key of before.
+    fix: Set SETTINGS_ENCRYPTION_KEY to the previous key.
     source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
   - match: 'The database encryption key is blacklisted and cannot be used.'
     class: setting-invalid
     object: SETTINGS_ENCRYPTION_KEY
     meaning: The key is a well-known one.
-    fix: Set SETTINGS_ENCRYPTION_KEY to an own long text.
+    fix: Set SETTINGS_ENCRYPTION_KEY to a long string of your own.
     source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
   - match: 'The database has version {found} but the largest supported version is {known}.'
     class: data-version
@@ -34,8 +34,8 @@ rules:
     class: file-missing
     object: '{file}'
     meaning: A file of options cannot be read.
-    fix: 'Mount it at {file} with read rights.'
+    fix: 'Mount it at {file} with read permission.'
     source: duplicati/duplicati Duplicati/Library/RestAPI/Strings.cs @66cfb242
   - match: 'No database encryption key was found. The database will be stored unencrypted.'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.

@@ -88,7 +88,7 @@ rules:
   - match: 'unable to authenticate user [{user}] for REST request [{path}]'
     class: wrong-credentials
     object: ELASTIC_PASSWORD
-    meaning: Wrong password; ELASTIC_PASSWORD only counts on the first start with an empty volume.
+    meaning: Wrong password; ELASTIC_PASSWORD only applies on the first start with an empty volume.
     fix: Give the client the stored password. If it is lost, elasticsearch-reset-password sets a new one, which all clients of that user then need.
     source: deviantony/docker-elk#777
   - match: 'because "anyController" is null'
@@ -105,19 +105,19 @@ rules:
     source: seen in public reports
   - match: 'exception during geoip databases update'
     role: noise
-    meaning: It has no way to the internet; only the geoip processor needs this.
+    meaning: It cannot reach the internet; only the geoip processor needs this.
   - match: 'this node is locked into cluster UUID [{}] and will not attempt further cluster bootstrapping'
     role: noise
-    meaning: Ordinary on a node that belongs to a cluster.
+    meaning: Normal on a node that belongs to a cluster.
   - match: 'Elasticsearch built-in security features are not enabled'
     role: noise
     meaning: A hint; it runs without login.
   - match: 'Unable to lock JVM Memory: error=12, reason=Cannot allocate memory'
     role: noise
-    meaning: The limit memlock is too low, and no memory is lacking. If that stops the node, a bootstrap check says so.
+    meaning: The limit memlock is too low, and memory is not short. If that stops the node, a bootstrap check says so.
   - match: 'unable to install syscall filter'
     role: noise
-    meaning: Ordinary in some containers; it runs.
+    meaning: Normal in some containers; it runs.
   - match: 'received plaintext http traffic on an https channel, closing connection'
     role: noise
     meaning: One client used http, and this server wants https. If it is yours, write https:// in its address.

@@ -26,7 +26,7 @@ rules:
   - match: "Cannot continue with default cookie and EMQX_SECURITY_PROFILE set to '{profile}'."
     class: setting-invalid
     object: EMQX_SECURITY_PROFILE
-    meaning: The hardened profile wants an own secret.
+    meaning: The hardened profile wants a custom secret.
     fix: Set EMQX_NODE__COOKIE.
     source: emqx/emqx bin/emqx @50e04386
   - match: "Invalid node name, should be of format '^[0-9A-Za-z_-]+$'."

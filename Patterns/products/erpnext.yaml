@@ -27,4 +27,4 @@ rules:
     source: vishnubob/wait-for-it wait-for-it.sh
   - match: 'Site frontend already exists, skipping creation'
     role: noise
-    meaning: Ordinary at each later start.
+    meaning: Normal at each later start.

@@ -16,7 +16,7 @@ rules:
     class: file-missing
     object: '{path}'
     meaning: A configuration file cannot be read.
-    fix: Mount the folder at /config and correct its rights.
+    fix: Mount the folder at /config and correct its permissions.
     source: esphome/esphome esphome/yaml_util.py @33fdbbe30c
   - match: 'Could not write file at {path}'
     class: path-not-permitted

@@ -30,7 +30,7 @@ rules:
   - match: 'expected IP in URL for binding'
     class: setting-invalid
     object: '--listen-client-urls'
-    meaning: A name stands where only an address is taken.
+    meaning: A name is used where an IP address is required.
     fix: Use 0.0.0.0 in the --listen options, and names only in the --advertise options.
     source: etcd-io/etcd server/embed/config.go @c34dc7ee
   - match: 'data-dir used by this member must be removed'
@@ -87,7 +87,7 @@ rules:
       - match: 'failed to recover v3 backend from snapshot'
         class: data-damaged
         object: '--data-dir'
-        meaning: The store is damaged, mostly after a hard stop.
+        meaning: The store is damaged, usually after a hard stop.
         fix: Copy the data folder first. If the other members are healthy, replace this one; otherwise restore a snapshot, which loses later writes.
         source: etcd-io/etcd server/etcdserver/bootstrap.go @c34dc7ee
       - 'freepages: failed to get all reachable pages'

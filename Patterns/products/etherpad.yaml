@@ -10,8 +10,8 @@ rules:
   - match: 'There was an error processing your settings file from {file}: {cause}'
     class: setting-invalid
     object: '{file}'
-    meaning: The file of the settings is no valid JSON.
-    fix: Correct the place that it names, mostly a comma or a quote.
+    meaning: The settings file is not valid JSON.
+    fix: Correct the place that it names, usually a comma or a quote.
     source: ether/etherpad-lite src/node/utils/Settings.ts @b827f5b3
   - match: "EACCES: permission denied, open '/opt/etherpad-lite/{file}'"
     class: path-not-permitted

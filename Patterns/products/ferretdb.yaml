@@ -35,7 +35,7 @@ rules:
     source: FerretDB/FerretDB internal/documentdb/pool_new.go @97706605
   - match: 'Authentication is disabled; the server will accept any connection'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.
   - match: 'This is a development build; the performance will be affected'
     role: noise
     meaning: It works, more slowly.

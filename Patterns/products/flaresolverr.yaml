@@ -5,13 +5,13 @@ rules:
     class: peer-unreachable
     object: maxTimeout
     meaning: The site's check was not passed in time.
-    fix: Update the image, raise maxTimeout in the asking program, and see whether a browser on this connection passes it.
+    fix: Update the image, raise maxTimeout in the client, and see whether a browser on this connection passes it.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
   - match: 'Cloudflare has blocked this request. Probably your IP is banned for this site'
     class: refused-by-policy
     object: Cloudflare
     meaning: The site refuses this address.
-    fix: Ask from another connection or leave out this site.
+    fix: Use another connection or leave out this site.
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
   - match: 'Error getting browser User-Agent. {cause}'
     class: kernel-setting
@@ -27,4 +27,4 @@ rules:
     source: FlareSolverr/FlareSolverr src/flaresolverr_service.py @0f05ed8f
   - match: 'was removed in FlareSolverr v2.'
     role: noise
-    meaning: The asking program sends an old parameter; it is ignored.
+    meaning: The client sends an old parameter; it is ignored.

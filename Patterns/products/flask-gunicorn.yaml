@@ -16,7 +16,7 @@ rules:
     class: out-of-memory
     any-program: true
     object: '{pid}'
-    meaning: The kernel or someone killed a worker, mostly for memory.
+    meaning: The kernel or someone killed a worker, usually for memory.
     fix: Raise mem_limit, or use fewer workers.
     source: benoitc/gunicorn gunicorn/arbiter.py @65ac1a3a
   - match: 'WORKER TIMEOUT (pid:'

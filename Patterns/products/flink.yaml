@@ -21,7 +21,7 @@ rules:
     class: module-missing
     object: '{name}'
     meaning: The plugin of ENABLE_BUILT_IN_PLUGINS is not in this version of the image.
-    fix: Write the name of the jar as it stands below /opt/flink/opt.
+    fix: Write the name of the jar as it appears under /opt/flink/opt.
     source: apache/flink-docker docker-entrypoint.sh @dev-master
   - match: 'WARNING: Running as root user is not recommended.'
     role: noise

@@ -24,12 +24,12 @@ rules:
   - match: 'failed to write data into buffer by buffer overflow'
     class: limit-reached
     object: buffer
-    meaning: The target is too slow or away and the buffer is full.
+    meaning: The target is too slow or unavailable and the buffer is full.
     fix: Repair it first; then raise total_limit_size.
     source: fluent/fluentd lib/fluent/plugin/output.rb @ff8682d7
   - match: 'no nodes are available'
     class: peer-unreachable
-    meaning: The forward output has no living receiver.
+    meaning: The forward output has no reachable receiver.
     fix: Check the receiver and both port types (tcp and udp for heartbeats).
     source: fluent/fluentd lib/fluent/plugin/out_forward/load_balancer.rb @ff8682d7
   - match: 'define <match fluent.**> to capture fluentd logs in top level is deprecated. Use <label @FLUENT_LOG> instead'

@@ -21,7 +21,7 @@ rules:
   - match: 'Detected failed migration to version {version}'
     class: data-version
     object: '{version}'
-    meaning: An earlier run broke off.
+    meaning: An earlier run was interrupted.
     fix: Undo by hand what it left, run flyway repair, then migrate.
     source: flyway/flyway flyway-core/src/main/java/org/flywaydb/core/internal/info/MigrationInfoImpl.java @flyway-13.0.0
   - match: 'Detected applied migration not resolved locally: {version}'

@@ -7,7 +7,7 @@ rules:
     role: ready
   - match: 'Unable to read the config file: {cause}'
     class: file-missing
-    meaning: The file of the settings is missing or no valid JSON.
+    meaning: The settings file is missing or not valid JSON.
     fix: Mount a file and not a folder there, and correct its JSON.
     source: mattermost-community/focalboard server/main/main.go @de5e5cc4
   - match: 'Database Ping failed{cause}'

@@ -21,7 +21,7 @@ rules:
     class: path-not-permitted
     object: /etc/raddb
     meaning: Everybody may write the configuration, which it does not accept.
-    fix: 'Take away the write right for others on the host: `chmod -R o-w` on the mounted folder.'
+    fix: 'Remove write permission for others on the host: `chmod -R o-w` on the mounted folder.'
     source: FreeRADIUS/freeradius-server src/main/conffile.c @v3.2.x
   - match: 'Failed binding to {listener}: {cause}'
     class: port-taken

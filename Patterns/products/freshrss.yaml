@@ -25,7 +25,7 @@ rules:
   - match: 'FreshRSS invalid authentication method!'
     class: setting-invalid
     object: '--auth-type'
-    meaning: The way of logging in is none of form, http_auth and none.
+    meaning: The login method is none of form, http_auth and none.
     fix: Correct it in FRESHRSS_INSTALL.
     source: FreshRSS/FreshRSS cli/do-install.php @6c58b905
   - match: 'FreshRSS invalid default username!'

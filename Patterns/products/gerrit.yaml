@@ -12,7 +12,7 @@ rules:
     class: data-version
     object: '{name}'
     meaning: 'The index {name} is missing or of an older version.'
-    fix: 'Back up the volumes, then make it anew once: `docker compose -f {compose-file} run --rm {service} init`'
+    fix: 'Back up the volumes, then rebuild the index once: `docker compose -f {compose-file} run --rm {service} init`'
     source: GerritCodeReview/gerrit lucene VersionManager.java; GerritCodeReview/docker-gerrit ubuntu/24/entrypoint.sh @e367f4f9
   - match: 'expected schema version {needed}.{}Run init to upgrade'
     class: data-version
@@ -28,4 +28,4 @@ rules:
     source: GerritCodeReview/gerrit NoteDbSchemaVersionCheck.java
   - match: 'Initializing Gerrit site ...'
     role: noise
-    meaning: Ordinary at the first start.
+    meaning: Normal at the first start.

@@ -27,14 +27,14 @@ rules:
   - match: 'Migration lock was never released or currently a migration is running.'
     class: data-locked
     object: migrations_lock
-    meaning: A former start was cut off in the middle of a migration, or a second Ghost runs it now.
+    meaning: An earlier start was interrupted in the middle of a migration, or a second Ghost runs it now.
     fix: If no other Ghost runs, back up the database and check it for a half-done migration. Only if it is intact, set locked to 0 in the table migrations_lock.
     source: TryGhost/knex-migrator lib/locking.js @d73ee40
   - match: 'Database is in an error state.'
     class: database-not-prepared
     object: mysql
-    meaning: The state of the database cannot be told.
-    fix: Look at the error after it; mostly rights or a half-made schema.
+    meaning: The state of the database cannot be determined.
+    fix: Look at the error after it; usually it is permissions or an incomplete schema.
     source: TryGhost/Ghost ghost/core/core/server/data/db/database-state-manager.js @2a54ea81b2a0
   - match: 'connect ECONNREFUSED {address}:3306'
     class: connection-refused

@@ -42,7 +42,7 @@ rules:
   - match: '"database.AUTO_MIGRATION" is disabled, but current database version {version} is not equal to the expected version {expected}.'
     class: data-version
     object: AUTO_MIGRATION
-    meaning: The schema must be upgraded and the automatic way is off.
+    meaning: The schema must be upgraded and automatic migration is off.
     fix: Run gitea migrate or enable it again.
     source: go-gitea/gitea routers/common/db.go @093150dada4e
   - match: "Can not find APP_DATA_PATH '{path}'"

@@ -10,14 +10,14 @@ rules:
   - match: 'Malformed configuration JSON file found at {file}'
     class: data-damaged
     object: '{file}'
-    meaning: The last start was cut off while it wrote this file inside the container.
-    fix: 'Make the container anew, the data stays in its volumes: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
+    meaning: The last start was interrupted while it wrote this file inside the container.
+    fix: 'Recreate the container; the data stays in its volumes: `docker compose -f {compose-file} up -d --no-deps --force-recreate {service}`'
     source: seen in public reports
   - match: 'It seems you are upgrading from {old} to {new}.'
     class: data-version
     object: '{old}'
     meaning: A required stop of the upgrade path was left out; the next line names the version.
-    fix: Start that version first, wait for the background migrations, then go on.
+    fix: Start that version first, wait for the background migrations, then continue.
     source: gitlabhq/omnibus-gitlab files/gitlab-ctl-commands/upgrade-check.rb @440b1f835
   - match: 'Upgrading the existing database failed and was reverted.'
     class: data-version
@@ -57,4 +57,4 @@ rules:
     meaning: Normal.
   - match: '/proc/sys/fs/file-max: Read-only file system'
     role: noise
-    meaning: Ordinary in a container.
+    meaning: Normal in a container.

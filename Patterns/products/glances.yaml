@@ -31,4 +31,4 @@ rules:
     source: nicolargo/glances glances/main.py @92156d06
   - match: 'Glances web server is running without'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.

@@ -10,25 +10,25 @@ rules:
     class: path-not-permitted
     object: /var/lib/grafana
     meaning: The user of the image, 472, may not write the mounted folder.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: grafana/grafana-docker run.sh @984f4e02; grafana/grafana Dockerfile and packaging/docker/run.sh
   - match: "mkdir: can't create directory '{path}': Permission denied"
     class: path-not-permitted
     object: /var/lib/grafana/plugins
-    meaning: The user of the container may not create a folder, mostly the one for plugins.
+    meaning: The user of the container may not create a folder, usually the one for plugins.
     fix: 'Let the user of the container create {path}. If it is in the data folder, run this: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: grafana/grafana#51931
   - match: 'attempt to write a readonly database'
     class: path-not-permitted
     object: /var/lib/grafana/grafana.db
     meaning: The database file does not belong to the user of Grafana.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 472:0 /var/lib/grafana`'
     source: seen in public reports; grafana/grafana Dockerfile and packaging/docker/run.sh
   - match: "GF_PATHS_CONFIG='{file}' is not readable."
     class: path-not-permitted
     object: '{file}'
     meaning: A mounted grafana.ini may not be read.
-    fix: Let the user of the container (472 by default) read {file}; it may hold passwords, so not everybody.
+    fix: Let the user of the container (472 by default) read {file}; it may hold passwords, so do not make it world-readable.
     source: grafana/grafana-docker run.sh @984f4e02
   - match: 'Datasource provisioning error: data source not found'
     class: setting-invalid
@@ -39,7 +39,7 @@ rules:
   - match: 'migration failed (id = {migration})'
     class: data-version
     object: '{migration}'
-    meaning: The database could not be brought to this version; the rest of the line says why.
+    meaning: The database could not be migrated to this version; the rest of the line says why.
     fix: Copy the database before you change anything, then correct what the line names.
     source: seen in public reports
   - match: 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
@@ -58,14 +58,14 @@ rules:
     class: data-locked
     any-program: true
     object: /var/lib/grafana/grafana.db
-    meaning: Two writers use the SQLite file at once, or it lies on a network disk.
+    meaning: Two writers use the SQLite file at once, or it is on a network disk.
     fix: Run one Grafana on it and keep it on a local disk; for more, use PostgreSQL or MySQL.
     source: grafana/grafana
   - match: 'database disk image is malformed'
     class: data-damaged
     any-program: true
     object: /var/lib/grafana/grafana.db
-    meaning: The SQLite file is damaged, mostly after a full disk or a hard stop.
+    meaning: The SQLite file is damaged, usually after a full disk or a hard stop.
     fix: Stop the container, keep a copy of grafana.db, and restore a backup of it.
     source: grafana/grafana
   - role: noise
@@ -80,7 +80,7 @@ rules:
     meaning: The folder does not exist, so nothing of this kind is provisioned. In JSON logs the error comes first.
   - match: 'Database locked, sleeping then retrying'
     role: noise
-    meaning: It waits for another writer and goes on.
+    meaning: It waits for another writer and continues.
   - role: noise
     match:
       - 'Failed to read plugin provisioning files from directory{}no such file or directory'

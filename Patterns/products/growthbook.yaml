@@ -19,13 +19,13 @@ rules:
     class: setting-missing
     object: JWT_SECRET
     meaning: The secret for the logins is missing.
-    fix: Set JWT_SECRET to a long random text.
+    fix: Set JWT_SECRET to a long random string.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
   - match: 'Cannot use ENCRYPTION_KEY=dev in production.'
     class: setting-missing
     object: ENCRYPTION_KEY
     meaning: The key for the passwords of data sources is missing.
-    fix: Set ENCRYPTION_KEY to a long random text and keep it.
+    fix: Set ENCRYPTION_KEY to a long random string and keep it.
     source: growthbook/growthbook packages/back-end/src/util/secrets.ts @8f1db445
   - match: 'Local uploads directory "{path}" is not writable'
     class: path-not-permitted

@@ -40,13 +40,13 @@ rules:
   - match: 'Extension "{name}" could not be loaded: {cause}'
     class: module-missing
     object: '{name}'
-    meaning: An extension does not fit this version of the program.
+    meaning: An extension does not match this version of the program.
     fix: Use the extension of the same version as the image.
     source: apache/guacamole-client guacamole/src/main/java/org/apache/guacamole/extension/ExtensionModule.java @5be18be1
   - match: 'Unable to read guacamole.properties: {cause}'
     class: path-not-permitted
     object: guacamole.properties
-    meaning: The file of the settings cannot be read.
+    meaning: The settings file cannot be read.
     fix: Correct what the rest of the line names. The file may hold passwords, so do not make it readable for everybody.
     source: apache/guacamole-client guacamole/src/main/java/org/apache/guacamole/GuacamoleServletContextListener.java @5be18be1
   - match: 'Unable to bind socket to any addresses.'

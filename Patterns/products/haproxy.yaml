@@ -46,14 +46,14 @@ rules:
   - match: 'Cannot raise FD limit to {}, limit is'
     class: kernel-setting
     object: ulimit-n
-    meaning: The wished number of connections needs more files than the container may open.
+    meaning: The requested number of connections needs more files than the container may open.
     fix: 'Set ulimits: nofile or a lower maxconn.'
     source: haproxy/haproxy src/limits.c @50872daa
   - match: 'Server {backend}/{server} is DOWN, reason: Layer4 connection problem, info: "Connection refused"'
     class: connection-refused
     object: '{server}'
-    meaning: The check finds nobody at that address; visitors see 503.
-    fix: Look at that service, and use its inner port.
+    meaning: The check finds nothing listening at that address; visitors see 503.
+    fix: Look at that service, and use its container port.
     source: haproxy/haproxy src/check.c @50872daa
   - match: "missing timeouts for {} '{}'."
     role: noise

@@ -13,7 +13,7 @@ rules:
     source: goharbor/harbor src/core/main.go @c50c7ddd6e
   - match: 'failed to migrate the database, error: {cause}'
     class: data-version
-    meaning: The schema could not be brought to this version, as after a skipped version or a cut upgrade.
+    meaning: The schema could not be migrated to this version, as after a skipped version or an interrupted upgrade.
     fix: Read the reason in the line, back up the database before you change it, and upgrade in the order of the releases.
     source: goharbor/harbor src/core/main.go @c50c7ddd6e
   - match: 'failed to get database configuration: {cause}'

@@ -15,7 +15,7 @@ rules:
     class: connection-refused
     object: CMD_DB_URL
     meaning: The database does not answer yet.
-    fix: It tries again; if that does not end, check CMD_DB_URL.
+    fix: It tries again; if that persists, check CMD_DB_URL.
     source: hedgedoc/hedgedoc app.js @master
   - match: '"imageuploadtype" is not correctly set.'
     class: setting-invalid

@@ -27,11 +27,11 @@ rules:
     class: setting-invalid
     object: configuration.yaml
     meaning: The configuration cannot be used, and only a reduced page starts.
-    fix: Correct the error that stands before the line.
+    fix: Correct the error that is logged before this line.
     source: seen in public reports
   - match: 'We found a custom integration {} which has not been tested by Home Assistant'
     role: noise
-    meaning: Said of every integration of others.
+    meaning: This is logged for every third-party integration.
   - match: 'Login attempt or request with invalid authentication'
     role: noise
     meaning: Somebody typed a wrong password, or an old app asks with an old token.

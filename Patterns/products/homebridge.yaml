@@ -8,7 +8,7 @@ rules:
   - match: 'bind EADDRINUSE 0.0.0.0:5353'
     class: port-taken
     object: '5353/udp'
-    meaning: Another mDNS service, mostly the host's Avahi, has this port for itself.
+    meaning: Another mDNS service, usually the host's Avahi, has this port for itself.
     fix: 'Set bridge: advertiser: to ciao or avahi as it fits the host, or stop Avahi on the host if nothing needs it.'
     source: homebridge/docker-homebridge#107
   - match: 'Error: dns service error: unknown'
@@ -20,7 +20,7 @@ rules:
   - match: 'There was a problem reading your config.json file.'
     class: setting-invalid
     object: config.json
-    meaning: The file of the settings is no valid JSON.
+    meaning: The settings file is not valid JSON.
     fix: Correct it or put back a copy from the backups folder; the error below names the place.
     source: homebridge/homebridge src/server.ts @50f91541
   - match: 'No plugin was found for the platform "{name}" in your config.json.'

@@ -15,7 +15,7 @@ rules:
   - match: 'Failed to load {file}.yaml, please check for errors'
     class: setting-invalid
     object: '{file}.yaml'
-    meaning: The file is no correct YAML.
+    meaning: The file is not valid YAML.
     fix: Correct the indentation in {file}.yaml.
     source: gethomepage/homepage src/utils/config/api-response.js @b2a52ff2
   - match: 'Failed to discover services, please check {file} for errors'

@@ -9,12 +9,12 @@ rules:
     any-program: true
     object: '{directive}'
     meaning: The module that knows this line is not loaded, or it is misspelled.
-    fix: Take the comment mark off the LoadModule line in httpd.conf.
+    fix: Uncomment the LoadModule line in httpd.conf.
     source: apache/httpd server/config.c @0cb68044
   - match: 'Cannot load {file} into server:'
     class: module-missing
     object: '{file}'
-    meaning: A module file is missing or does not fit the image.
+    meaning: A module file is missing or does not match the image.
     fix: Use the paths of this image (modules/mod_x.so).
     source: apache/httpd modules/core/mod_so.c @0cb68044
   - match: 'AH00526: Syntax error on line {line} of {file}:'
@@ -36,7 +36,7 @@ rules:
     source: apache/httpd server/listen.c @0cb68044
   - match: '(13)Permission denied: AH00072: make_sock: could not bind to address {address}'
     class: path-not-permitted
-    meaning: A user without rights may not open port 80.
+    meaning: An unprivileged user may not open port 80.
     fix: 'Listen on 8080 when user: is set.'
     source: apache/httpd server/listen.c @0cb68044
   - match: "SSLCertificateFile: file '{file}' does not exist or is empty"
@@ -54,8 +54,8 @@ rules:
   - match: 'AH00957: {}: attempt to connect to {address} failed'
     class: connection-refused
     object: '{address}'
-    meaning: The service behind does not listen there; visitors see 503.
-    fix: Use the service name and its inner port.
+    meaning: The upstream service does not listen there; visitors see 503.
+    fix: Use the service name and its container port.
     source: apache/httpd modules/aaa/mod_authnz_fcgi.c @0cb68044
   - match: "AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using {}. Set the 'ServerName' directive globally to suppress this message"
     role: noise

@@ -17,7 +17,7 @@ rules:
     class: connection-refused
     object: icingadb-redis
     meaning: The Redis of Icinga DB was lost while it ran.
-    fix: See that icingadb-redis runs and has memory.
+    fix: Check that icingadb-redis runs and has memory.
     source: Icinga/icinga2 lib/icingadb/icingadb.cpp @81f7bce3
   - match: "Schema version '{found}' does not match the required version '{needed}'"
     class: data-version

@@ -7,7 +7,7 @@ rules:
     class: setting-missing
     object: ENCRYPTION_KEY
     meaning: The key for the secrets is missing.
-    fix: 'Set ENCRYPTION_KEY to the result of `openssl rand -hex 16`, or to the old one where there are data.'
+    fix: 'Set ENCRYPTION_KEY to the result of `openssl rand -hex 16`, or to the old one if data already exists.'
     source: Infisical/infisical backend/src/lib/config/env.ts @001a2ef6
   - match: 'Either REDIS_URL or REDIS_SENTINEL_HOSTS must be defined.'
     class: setting-missing
@@ -19,5 +19,5 @@ rules:
     class: setting-invalid
     object: '.env'
     meaning: A variable is missing or wrong; the next lines name it under path.
-    fix: Correct the variable that stands there.
+    fix: Correct the variable that the log names.
     source: Infisical/infisical backend/src/lib/config/env.ts @001a2ef6

@@ -38,7 +38,7 @@ rules:
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93
   - match: 'Failed opening bolt'
     class: path-not-permitted
-    meaning: 'The file with users and buckets cannot be opened: rights, or a lock by a second container (error timeout).'
+    meaning: 'The file with users and buckets cannot be opened: permissions, or a lock by a second container (error timeout).'
     fix: 'Let one container only use the folder, and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/influxdb2`'
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
@@ -57,14 +57,14 @@ rules:
   - match: 'Failed to load x509 key pair'
     class: tls
     meaning: Certificate or key cannot be read or do not belong together.
-    fix: Check both files and their rights.
+    fix: Check both files and their permissions.
     versions: "=2"
     source: influxdata/influxdb cmd/influxd/launcher/launcher.go @v2.7.9
   - match: 'unauthorized access'
     class: wrong-credentials
     object: token
     meaning: The client sent no token or one that this server does not know.
-    fix: The token of DOCKER_INFLUXDB_INIT_ADMIN_TOKEN only counts on an empty volume; make a new one with influx auth create.
+    fix: The token of DOCKER_INFLUXDB_INIT_ADMIN_TOKEN only applies on an empty volume; make a new one with influx auth create.
     versions: "=2"
     source: influxdata/influxdb influxdb3_server/src/http.rs @d7834110
   - match: 'run: open server: open tsdb store: {cause}'
@@ -75,7 +75,7 @@ rules:
     source: influxdata/influxdb cmd/influxd/run/server.go @v1.8.9
   - match: 'run: parse config: {cause}'
     class: setting-invalid
-    meaning: influxdb.conf is no valid TOML.
+    meaning: influxdb.conf is not valid TOML.
     fix: Correct the line that is named.
     versions: "=1"
     source: influxdata/influxdb cmd/influxd/run/command.go @v1.8.9
@@ -98,7 +98,7 @@ rules:
     meaning: First start without setup; the web page asks for it.
   - match: 'found existing boltdb file, skipping setup wrapper'
     role: noise
-    meaning: Ordinary second start; the INIT variables are not used.
+    meaning: Normal second start; the INIT variables are not used.
   - match: 'initialization complete, shutting down background influxd'
     role: noise
     meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.

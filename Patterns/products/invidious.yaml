@@ -17,8 +17,8 @@ rules:
   - match: "Config: The value of '{name}' needs to be changed!!"
     class: setting-invalid
     object: '{name}'
-    meaning: An example value still stands there.
-    fix: 'Set {name} to an own random text.'
+    meaning: An example value is still set.
+    fix: 'Set {name} to a random string of your own.'
     source: iv-org/invidious src/invidious/config.cr @eff609d0
   - match: "Config: The value of 'invidious_companion_key' needs to be a size of 16 characters."
     class: setting-invalid

@@ -21,7 +21,7 @@ rules:
     class: path-not-permitted
     object: '{file}'
     meaning: The settings cannot be saved.
-    fix: Give the folder of this file to the user of the container, and see that the disk has room.
+    fix: Give the folder of this file to the user of the container, and check that the disk has room.
     source: Jackett/Jackett src/Jackett.Common/Services/ConfigurationService.cs @7911696c
   - match: 'Error while loading Cardigann definitions: {cause}'
     class: file-missing

@@ -20,7 +20,7 @@ rules:
     class: file-missing
     object: '{path}'
     meaning: The web files are missing from the image or hidden by a mount.
-    fix: Take away the mount over that folder, or pull the image again.
+    fix: Remove the mount over that folder, or pull the image again.
     source: jellyfin/jellyfin Jellyfin.Server/Program.cs @c3ed1407ca
   - match: 'The path `{path}` has insufficient free space. Available: {}, Required: {needed}'
     class: disk-full

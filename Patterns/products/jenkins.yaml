@@ -9,18 +9,18 @@ rules:
     class: path-not-permitted
     object: /var/jenkins_home
     meaning: The mounted home folder belongs to another user than uid 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
     source: jenkinsci/docker jenkins.sh @2.578
   - match: 'INSTALL WARNING: User: {user} missing rw permissions on JENKINS_HOME: {home}'
     class: path-not-permitted
     object: '{home}'
     meaning: The home folder cannot be read or written by the container's user; the start fails right after.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
     source: jenkinsci/docker jenkins.sh @2.578
   - match: 'Running with Java {version} from {home}, which is older than the minimum required version (Java {needed}).'
     class: protocol-mismatch
     object: '{version}'
-    meaning: The war needs a newer Java than the image or agent has.
+    meaning: The WAR file needs a newer Java than the image or agent has.
     fix: Take a newer image tag (or the jdk variant that the message asks for).
     source: jenkinsci/jenkins war/src/main/java/executable/Main.java @ff9430ee1d
   - match: 'Running with Java {version} from {home}, which is not yet fully supported.'
@@ -39,7 +39,7 @@ rules:
     class: path-not-permitted
     object: '{home}'
     meaning: JENKINS_HOME does not exist and cannot be created.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/jenkins_home`'
     source: jenkinsci/jenkins core/src/main/resources/hudson/util/NoHomeDir/index.properties @ff9430ee1d
   - match: 'Plugin is missing: {plugin} ({version})'
     class: module-missing
@@ -58,4 +58,4 @@ rules:
     meaning: The first start prints the password for the wizard.
   - match: 'Running with Java {} from {}, which is not fully supported. Continuing because {} is set.'
     role: noise
-    meaning: You chose to go on with that Java.
+    meaning: You chose to continue with that Java.

@@ -4,7 +4,7 @@ rules:
   - match: 'auth password must be set'
     class: setting-missing
     object: gen-passwords.sh
-    meaning: The passwords between the parts are not set.
+    meaning: The passwords between the components are not set.
     fix: Run ./gen-passwords.sh in the folder with .env, then recreate all containers.
     source: jitsi/docker-jitsi-meet @2e6b31d8
   - match: "directory '{path}' is not writable by the container user"
@@ -22,6 +22,6 @@ rules:
   - match: 'password must be changed, check the README'
     class: setting-missing
     object: gen-passwords.sh
-    meaning: The passwords between the parts are still the examples.
+    meaning: The passwords between the components are still the examples.
     fix: Run ./gen-passwords.sh in the folder with .env, then recreate all containers.
     source: seen in public reports

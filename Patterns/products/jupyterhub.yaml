@@ -21,14 +21,14 @@ rules:
     source: jupyterhub/jupyterhub jupyterhub/orm.py @2841153d
   - match: 'Failed to connect to db: {}'
     class: connection-refused
-    meaning: The database cannot be opened; a SQLite file may lie in a folder that cannot be written.
+    meaning: The database cannot be opened; a SQLite file may be in a folder that cannot be written.
     fix: Check the address of the database, that its server is up, and the owner of the folder of a SQLite file.
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: '{user} cannot create files in {folder}'
     class: path-not-permitted
     object: '{folder}'
     meaning: The user of the hub may not write into this folder.
-    fix: 'Give {folder} to the user as whom the hub runs.'
+    fix: 'Give {folder} to the user that the hub runs as.'
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: 'Refusing to run JupyterHub with invalid cookie_secret_file. {file} error was: cookie_secret_file can be read or written by anybody'
     class: path-not-permitted
@@ -40,7 +40,7 @@ rules:
   - match: 'Refusing to run JupyterHub with invalid cookie_secret_file. {file} error was: {cause}'
     class: path-not-permitted
     object: '{file}'
-    meaning: The file of the cookie secret cannot be read, or its content is no hex text.
+    meaning: The file of the cookie secret cannot be read, or its content is not hexadecimal.
     fix: Let the user of the hub read the file, or write a new secret into it; a new secret only logs everybody out.
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: 'Failed to find proxy {command}'
@@ -69,4 +69,4 @@ rules:
     source: jupyterhub/jupyterhub jupyterhub/app.py @2841153d
   - match: 'Running JupyterHub without SSL.'
     role: noise
-    meaning: Ordinary behind a reverse proxy that does https.
+    meaning: Normal behind a reverse proxy that does https.

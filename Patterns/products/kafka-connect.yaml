@@ -7,7 +7,7 @@ rules:
     class: connection-refused
     object: '{address}'
     meaning: Kafka does not answer at that address.
-    fix: Set CONNECT_BOOTSTRAP_SERVERS (BOOTSTRAP_SERVERS for Debezium) to the name and port of the inner listener, for instance kafka:29092.
+    fix: Set CONNECT_BOOTSTRAP_SERVERS (BOOTSTRAP_SERVERS for Debezium) to the name and port of the internal listener, for instance kafka:29092.
     source: apache/kafka
   - match: 'Failed to find any class that implements Connector and which name matches'
     class: module-missing

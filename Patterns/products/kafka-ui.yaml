@@ -9,12 +9,12 @@ rules:
       - 'Error while creating AdminClient for Cluster {name}'
     object: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS
     meaning: 'The brokers of the cluster {name} cannot be reached.'
-    fix: "Use the broker's service name and its inner port, such as kafka:29092, and see that this address stands in the broker's advertised listeners."
+    fix: "Use the broker's service name and its container port, such as kafka:29092, and check that this address appears in the broker's advertised listeners."
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/service/AdminClientServiceImpl.java @ab8c9ceb
   - match: 'Connection to node {id} (localhost/127.0.0.1:{port}) could not be established. Broker may not be available.'
     class: setting-invalid
     object: KAFKA_ADVERTISED_LISTENERS
-    meaning: The broker tells its clients to come to localhost, which is another container for them.
+    meaning: The broker tells its clients to connect to localhost, which is another container for them.
     fix: At the broker, advertise one listener with its service name for containers and one with localhost for the host.
     source: kafbat/kafka-ui#817
   - match: "Application config isn't valid. Two clusters can't have the same name"
@@ -32,12 +32,12 @@ rules:
   - match: 'Dynamic file path is a directory, but should be a file path'
     class: setting-invalid
     object: DYNAMIC_CONFIG_PATH
-    meaning: A folder is mounted where the saved settings shall be a file.
+    meaning: A folder is mounted where the saved settings should be a file.
     fix: Mount a folder, and let DYNAMIC_CONFIG_PATH name a file in it.
     source: kafbat/kafka-ui api/src/main/java/io/kafbat/ui/util/DynamicConfigOperations.java @ab8c9ceb
   - match: 'Authentication is disabled. Access will be unrestricted.'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.
   - match: 'Dynamic config file {} doesnt exist or is not readable'
     role: noise
     meaning: There are no saved settings yet.

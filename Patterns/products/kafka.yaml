@@ -19,7 +19,7 @@ rules:
   - match: '{variable} environment variable not set'
     class: setting-missing
     object: '{variable}'
-    meaning: The official image needs this variable as soon as any own setting is given; CLUSTER_ID and KAFKA_SSL_ names are the frequent ones.
+    meaning: The official image needs this variable as soon as any custom setting is given; CLUSTER_ID and KAFKA_SSL_ names are the frequent ones.
     fix: Set the variable. With any KAFKA_ variable the whole default configuration is dropped, so give process roles, node id, listeners and voters together.
     source: apache/kafka docker/docker_official_images/3.7.0/jvm/resources/common-scripts/configure @1eb76443
   - match: 'KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller.'
@@ -50,13 +50,13 @@ rules:
     class: setting-missing
     object: zookeeper.connect
     meaning: Neither ZooKeeper nor KRaft is configured.
-    fix: Set KAFKA_PROCESS_ROLES and its companions, or KAFKA_ZOOKEEPER_CONNECT on versions before 4.0.
+    fix: Set KAFKA_PROCESS_ROLES and the related variables, or KAFKA_ZOOKEEPER_CONNECT on versions before 4.0.
     versions: "<4.0"
     source: apache/kafka clients/src/main/java/org/apache/kafka/common/config/ConfigDef.java @1eb76443
   - match: "doesn't match stored clusterId Some"
     class: cluster-membership
     object: meta.properties
-    meaning: 'The data folder belongs to another cluster: ZooKeeper was made anew and Kafka kept its volume, or the other way round.'
+    meaning: 'The data folder belongs to another cluster: ZooKeeper was recreated and Kafka kept its volume, or the other way round.'
     fix: Mount the ZooKeeper data that belongs to this broker. A new ZooKeeper volume has another cluster id; deleting the volume of the broker loses all topics.
     versions: "<4"
     source: seen in public reports
@@ -77,7 +77,7 @@ rules:
     any-program: true
     object: '{path}'
     meaning: Two brokers mount the same volume, or the old one is still stopping.
-    fix: One volume for each broker.
+    fix: Give each broker its own volume.
     source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
   - match: '{path} file not writable'
     class: path-not-permitted
@@ -100,8 +100,8 @@ rules:
   - match: 'Shutdown broker because all log dirs in {path} have failed'
     class: disk-full
     object: '{path}'
-    meaning: 'The log folder cannot be written any more: full disk, lost mount or rights; the first error stands above.'
-    fix: Repair the disk or the rights, then start again.
+    meaning: 'The log folder cannot be written any more: full disk, lost mount or permissions; the first error is logged above.'
+    fix: Repair the disk or the permissions, then start again.
     source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala @1eb76443
   - match: 'This broker ID is already in use.'
     class: cluster-membership
@@ -118,7 +118,7 @@ rules:
     class: connection-refused
     any-program: true
     object: '{host}'
-    meaning: A client or broker cannot reach the address that is advertised, localhost being the classic.
+    meaning: A client or broker cannot reach the address that is advertised, typically localhost.
     fix: Advertise the service name for other containers and localhost only on the port published for the host.
     source: apache/kafka clients/src/main/java/org/apache/kafka/clients/NetworkClient.java @1eb76443
   - match: 'Stored node id {old}'
@@ -135,7 +135,7 @@ rules:
     source: apache/kafka core/src/main/scala/kafka/utils/CoreUtils.scala @1eb76443
   - match: 'not set. Setting it to default value: "{}"'
     role: noise
-    meaning: The official image tells its defaults.
+    meaning: The official image prints its defaults.
   - match: 'Recovering unflushed segment'
     role: noise
     meaning: After a hard stop it reads its logs again.

@@ -9,7 +9,7 @@ rules:
     class: setting-missing
     object: '{property}'
     meaning: The configuration lacks this part.
-    fix: 'Give {property} in KESTRA_CONFIGURATION or the mounted file; see that the indents of the YAML are right.'
+    fix: 'Give {property} in KESTRA_CONFIGURATION or the mounted file; check that the indents of the YAML are right.'
     source: kestra-io/kestra cli/src/main/java/io/kestra/cli/ServerCommandValidator.java @58c1ca2d
   - match: 'com.sun.jna.LastErrorException: [13] Permission denied'
     class: path-not-permitted
@@ -32,6 +32,6 @@ rules:
   - match: "Unable to load all plugin classes from '{path}'."
     class: module-missing
     object: '{path}'
-    meaning: A plugin does not fit this version.
+    meaning: A plugin does not match this version.
     fix: Use the plugin of the same version as the image.
     source: kestra-io/kestra core/src/main/java/io/kestra/core/plugins/PluginScanner.java @58c1ca2d

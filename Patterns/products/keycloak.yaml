@@ -60,7 +60,7 @@ rules:
     meaning: The first administrator is already there.
   - match: 'ISPN000569: Unable to persist Infinispan internal caches'
     role: noise
-    meaning: Ordinary for a single server.
+    meaning: Normal for a single server.
   - role: noise
     match:
       - 'LOGIN_ERROR{}invalid_user_credentials'

@@ -6,7 +6,7 @@ rules:
   - match: '*** FATAL CONFIG FILE ERROR (KeyDB {}) ***'
     class: setting-invalid
     object: keydb.conf
-    meaning: A line of the configuration is not accepted; it stands below.
+    meaning: A line of the configuration is not accepted; it is logged below.
     fix: Correct or remove that line.
     source: Snapchat/KeyDB src/config.cpp @603ebb27
   - match: "Can't handle RDB format version {version}"
@@ -31,7 +31,7 @@ rules:
     class: port-taken
     object: '{address}'
     meaning: The address cannot be opened.
-    fix: Free the port, or take away a bind line with an address that the container does not have.
+    fix: Free the port, or remove a bind line with an address that the container does not have.
     source: Snapchat/KeyDB src/server.cpp @603ebb27
   - match: 'WARNING overcommit_memory is set to 0!'
     role: noise

@@ -11,8 +11,8 @@ rules:
   - match: 'Unable to retrieve version information from Elasticsearch nodes. connect ECONNREFUSED {ip}:{port}'
     class: connection-refused
     object: '{ip}:{port}'
-    meaning: Elasticsearch does not answer; normal for a minute at the start, a fault if it stays.
-    fix: Look at the log of elasticsearch, mostly it stopped; else correct ELASTICSEARCH_HOSTS.
+    meaning: Elasticsearch does not answer; normal for a minute at the start, a fault if it persists.
+    fix: Look at the log of elasticsearch, usually it stopped; else correct ELASTICSEARCH_HOSTS.
     source: deviantony/docker-elk#995
   - match: 'Unable to retrieve version information from Elasticsearch nodes. getaddrinfo ENOTFOUND {host}'
     class: name-not-resolved
@@ -59,7 +59,7 @@ rules:
   - match: 'Another Kibana instance appears to be migrating the index'
     class: data-locked
     object: .kibana
-    meaning: An earlier upgrade was cut off, or two instances start at once.
+    meaning: An earlier upgrade was interrupted, or two instances start at once.
     fix: Run only one instance. If no other one runs, take a snapshot and check that the index in the line is not the only copy of your saved objects; only then delete it.
     source: seen in public reports
   - match: 'Reason: missing authentication credentials'

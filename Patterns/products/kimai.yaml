@@ -26,7 +26,7 @@ rules:
     class: connection-refused
     object: DATABASE_URL
     meaning: The database is not up yet or listens on another port.
-    fix: It tries again every 3 seconds; if that does not end, check host and port in DATABASE_URL.
+    fix: It tries again every 3 seconds; if that persists, check host and port in DATABASE_URL.
     source: kimai/kimai .docker/dbtest.php @1f421c27
   - match: 'Testing DB:{cause} (0)'
     class: name-not-resolved

@@ -29,7 +29,7 @@ rules:
   - match: '[SQLITE_BUSY]'
     class: data-locked
     object: database.sqlite
-    meaning: Another program holds the database, or it lies on a network share.
+    meaning: Another program holds the database, or it is on a network share.
     fix: Keep the config folder on a local disk and run one instance on it.
     source: xerial/sqlite-jdbc SQLiteErrorCode.java
   - match: '[SQLITE_CORRUPT]'

@@ -9,7 +9,7 @@ rules:
     source: sqlalchemy/alembic alembic/script/base.py @20e58db0
   - match: "There's a mismatch between the models and the database."
     class: data-version
-    meaning: The schema does not fit this version.
+    meaning: The schema does not match this version.
     fix: 'Use the version of Langflow that wrote the database. Its command migration --fix undoes migrations and can delete data: try it only on a copy.'
     source: seen in public reports
   - match: 'Received SIGTERM signal. Performing graceful shutdown...'

@@ -28,7 +28,7 @@ rules:
   - match: 'Please provide a valid cache path.'
     class: file-missing
     object: storage/framework/views
-    meaning: The storage folders are missing, mostly hidden by an empty volume.
+    meaning: The storage folders are missing, usually hidden by an empty volume.
     fix: Create storage/framework/{views,cache,sessions} and give them to www-data.
     source: laravel/framework src/Illuminate/View/Compilers/Compiler.php @bd71b45fbb
   - match: 'Vite manifest not found at: {path}'
@@ -84,7 +84,7 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The database refuses the login.
-    fix: Use the same password in DB_PASSWORD and in the database service; a changed password does not reach a database that already exists.
+    fix: Use the same password in DB_PASSWORD and in the database service; a changed password has no effect on a database that already exists.
     source: seen in public reports
   - match: "Base table or view not found: 1146 Table '{table}' doesn't exist"
     class: database-not-prepared
@@ -98,10 +98,10 @@ rules:
     meaning: Normal.
   - match: "'user' directive is ignored when FPM is not running as root"
     role: noise
-    meaning: Ordinary when the container has its own user.
+    meaning: Normal when the container has its own user.
   - match: "'group' directive is ignored when FPM is not running as root"
     role: noise
-    meaning: Ordinary when the container has its own user.
+    meaning: Normal when the container has its own user.
   - match: 'PHP Deprecated: '
     role: noise
     meaning: A hint for the developer.

@@ -7,7 +7,7 @@ rules:
     role: ready
   - match: 'Failed to load settings file{cause}'
     class: setting-invalid
-    meaning: The file of the settings is missing or cannot be parsed.
+    meaning: The settings file is missing or cannot be parsed.
     fix: Correct the place that the line names; Lemmy reads /config/config.hjson.
     source: LemmyNet/lemmy#1550
   - match: 'Hostname variable is not set!'
@@ -23,6 +23,6 @@ rules:
     source: LemmyNet/lemmy-ansible#191
   - match: "Couldn't run DB Migrations: {cause}"
     class: data-version
-    meaning: The tables cannot be brought to this version.
+    meaning: The tables cannot be migrated to this version.
     fix: Read the reason in the line, and back up the database before you change it.
     source: LemmyNet/lemmy crates/db_schema

@@ -16,7 +16,7 @@ rules:
     class: setting-missing
     object: JWT_SECRET
     meaning: The secret for the logins is missing.
-    fix: Set JWT_SECRET to a long random text; .env.example lists the other secrets.
+    fix: Set JWT_SECRET to a long random string; .env.example lists the other secrets.
     source: mikenicholson/passport-jwt lib/strategy.js
   - match: 'Invalid custom config file at {file}'
     class: setting-invalid
@@ -27,7 +27,7 @@ rules:
   - match: 'Config file YAML format is invalid'
     class: setting-invalid
     object: librechat.yaml
-    meaning: The file is no valid YAML.
+    meaning: The file is not valid YAML.
     fix: Correct its indents, and mount a file there and not a folder.
     source: danny-avila/LibreChat api/server/services/Config/loadCustomConfig.js
   - match: 'Failed to fetch the remote config file from {url}'

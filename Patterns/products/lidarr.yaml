@@ -24,7 +24,7 @@ rules:
   - match: '{file} is corrupt. Please delete the config file and Lidarr will recreate it.'
     class: data-damaged
     object: config.xml
-    meaning: The settings file was cut off.
+    meaning: The settings file was truncated.
     fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
     source: Lidarr/Lidarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0501e615
   - match: 'Lidarr does not have access to config file: {file}.'
@@ -53,4 +53,4 @@ rules:
     source: Lidarr/Lidarr src/NzbDrone.Core/Datastore/DbFactory.cs @0501e615
   - match: 'Logging database is corrupt, attempting to recreate it automatically'
     role: noise
-    meaning: Only the log database is made anew; the music data is another file.
+    meaning: Only the log database is recreated; the music data is another file.

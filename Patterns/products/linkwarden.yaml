@@ -12,14 +12,14 @@ rules:
   - match: 'P1013: The provided database string is invalid. {cause}'
     class: setting-invalid
     object: DATABASE_URL
-    meaning: 'The address of the database cannot be parsed, mostly because the password holds characters such as # or /.'
+    meaning: 'The address of the database cannot be parsed, usually because the password holds characters such as # or /.'
     fix: Percent-encode them or choose a password of letters and digits.
     source: linkwarden/linkwarden#519
   - match: '[next-auth][error][NO_SECRET]'
     class: setting-missing
     object: NEXTAUTH_SECRET
     meaning: The secret for the logins is missing.
-    fix: Set NEXTAUTH_SECRET in .env to a long random text.
+    fix: Set NEXTAUTH_SECRET in .env to a long random string.
     source: nextauthjs/next-auth packages/next-auth/src/core/lib/assert.ts
   - match: '[next-auth][error][CLIENT_FETCH_ERROR]'
     class: setting-invalid

@@ -25,7 +25,7 @@ rules:
     class: path-not-permitted
     object: /run
     meaning: The user has group 0, but the group may not write to /run.
-    fix: Mount /run as tmpfs with group rights, or start as root.
+    fix: Mount /run as tmpfs with group permissions, or start as root.
     source: just-containers/s6-overlay layout/rootfs-overlay/package/admin/s6-overlay-@VERSION@/libexec/preinit
   - match: 's6-overlay-suexec: fatal: can only run as pid 1'
     class: start-command-broken
@@ -55,7 +55,7 @@ rules:
     class: device-missing
     object: '{device}'
     meaning: The group of the GPU or other device may not use it on the host.
-    fix: Give the group read and write rights to the device on the host if transcoding fails.
+    fix: Give the group read and write permission to the device on the host if transcoding fails.
     source: linuxserver/docker-baseimage-alpine root/etc/s6-overlay/s6-rc.d/init-device-perms/run @3.22-0e27f78e-ls12
   - match: '[migrations] no migrations found'
     role: noise
@@ -65,4 +65,4 @@ rules:
     meaning: It is repaired by itself.
   - match: '**** permissions for {} are good ****'
     role: noise
-    meaning: Good news in loud letters.
+    meaning: A success message that looks like a warning.

@@ -8,7 +8,7 @@ rules:
   - match: 'Could not acquire change log lock.  Currently locked by {holder}'
     class: data-locked
     object: DATABASECHANGELOGLOCK
-    meaning: A former run was killed and left its lock, or another instance migrates now.
+    meaning: An earlier run was killed and left its lock, or another instance migrates now.
     fix: 'If none runs: liquibase release-locks, or set LOCKED to false in that table.'
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly
   - match: 'Waiting for changelog lock....'

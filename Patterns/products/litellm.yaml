@@ -15,4 +15,4 @@ rules:
     source: BerriAI/litellm litellm/proxy/auth/auth_checks.py
   - match: 'LiteLLM: Proxy initialized with Config'
     role: noise
-    meaning: Ordinary at the start.
+    meaning: Normal at the start.

@@ -11,7 +11,7 @@ rules:
     class: setting-missing
     object: LLDAP_JWT_SECRET
     meaning: The secret for the web logins is missing.
-    fix: Set LLDAP_JWT_SECRET to a long random text.
+    fix: Set LLDAP_JWT_SECRET to a long random string.
     source: lldap/lldap server/src/configuration.rs @9cc54ab0
   - match: 'The LDAP admin password must be initialized.'
     class: setting-missing
@@ -22,7 +22,7 @@ rules:
   - match: 'The private key encoding the passwords has changed since last successful startup.'
     class: setting-invalid
     object: LLDAP_KEY_SEED
-    meaning: Key file or key seed are others than before, so no password would fit.
+    meaning: The key file or key seed has changed, so no password would match.
     fix: Put back the old LLDAP_KEY_SEED or the file server_key, and keep /data in a volume.
     source: lldap/lldap server/src/main.rs @9cc54ab0
   - match: 'A key_seed was given, but a key file already exists at `{file}`.'
@@ -40,7 +40,7 @@ rules:
   - match: 'Restart the server without --force-update-private-key or --force-ldap-user-pass-reset to continue.'
     class: setting-invalid
     object: LLDAP_FORCE_LDAP_USER_PASS_RESET
-    meaning: The reset is done and its option must go.
+    meaning: The reset is done and its option must be removed.
     fix: Remove LLDAP_FORCE_UPDATE_PRIVATE_KEY and LLDAP_FORCE_LDAP_USER_PASS_RESET and start again.
     source: lldap/lldap server/src/main.rs @9cc54ab0
   - match: 'DB version downgrading is not supported'
@@ -52,15 +52,15 @@ rules:
   - match: '[entrypoint] Config file is not readable.'
     class: path-not-permitted
     object: /data/lldap_config.toml
-    meaning: The file of the settings belongs to another user.
+    meaning: The settings file belongs to another user.
     fix: 'Give /data, with its files, to UID:GID of the container.'
     source: lldap/lldap docker-entrypoint.sh @9cc54ab0
   - match: 'Could not find an admin user, trying to create the user "admin"'
     role: noise
-    meaning: Ordinary at the first start.
+    meaning: Normal at the first start.
   - match: 'WARNING: Unknown environment variable'
     role: noise
-    meaning: It is ignored; perhaps a slip of the pen.
+    meaning: It is ignored; perhaps a typo.
   - match: 'WARNING: A key_seed was given, we will ignore the key_file'
     role: noise
     meaning: Set so on purpose.

@@ -22,7 +22,7 @@ rules:
   - match: 'Database migrate failed due to not find the db instance.'
     class: setting-missing
     object: DATABASE_DRIVER
-    meaning: The way to the database is not chosen.
+    meaning: No database driver is set.
     fix: Set DATABASE_DRIVER=node.
     source: lobehub/lobe-chat scripts/migrateServerDB/errorHint.js @003aebcf
   - match: 'DNS Error: Could not resolve {host}. Check DNS server'

@@ -51,7 +51,7 @@ rules:
     class: file-missing
     object: pipelines.yml
     meaning: The file cannot be read or is a folder.
-    fix: Mount the file, not a folder; give read rights to uid 1000.
+    fix: Mount the file, not a folder; give read permission to uid 1000.
     source: elastic/logstash logstash-core/locales/en.yml @5e535656
   - match: 'The given configuration is invalid. Reason: {cause}'
     class: setting-invalid

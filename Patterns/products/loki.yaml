@@ -39,7 +39,7 @@ rules:
     source: grafana/loki pkg/storage/chunk/client/testutils/inmemory_storage_client.go @65e30f84
   - match: 'msg="validating config"'
     class: setting-invalid
-    meaning: A value does not fit others; the error follows.
+    meaning: A value conflicts with others; the error follows.
     fix: Correct the value that the line names.
     source: grafana/loki cmd/loki/main.go @65e30f84
   - match: 'Ingestion rate limit exceeded for user {user}'
@@ -52,7 +52,7 @@ rules:
     class: limit-reached
     object: reject_old_samples_max_age
     meaning: Lines older than a week are refused.
-    fix: Ordinary when an agent reads old files; raise reject_old_samples_max_age if they matter.
+    fix: Normal when an agent reads old files; raise reject_old_samples_max_age if they matter.
     source: grafana/loki pkg/validation/validate.go @65e30f84
   - match: 'Ingester not ready: waiting for {} after being ready'
     class: not-ready-yet

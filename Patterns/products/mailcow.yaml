@@ -5,7 +5,7 @@ rules:
     class: name-not-resolved
     object: '{host}'
     meaning: 'The name {host} does not lead to this server, so there is no certificate for it.'
-    fix: Correct its A or AAAA record, or set SKIP_IP_CHECK=y where the server stands behind NAT.
+    fix: Correct its A or AAAA record, or set SKIP_IP_CHECK=y where the server is behind NAT.
     source: mailcow/mailcow-dockerized data/Dockerfiles/acme/functions.sh @06424670
   - match: 'record with IP {ip}, but HTTP validation failed'
     class: peer-unreachable
@@ -39,10 +39,10 @@ rules:
     source: mailcow/mailcow-dockerized data/Dockerfiles/netfilter/modules/IPTables.py @06424670
   - match: 'Could not get mysql-mailcow container id... trying again'
     role: noise
-    meaning: Ordinary while the stack starts.
+    meaning: Normal while the stack starts.
   - match: "Found certificate with issuer other than mailcow snake-oil CA and Let's Encrypt"
     role: noise
-    meaning: An own certificate is in use.
+    meaning: A custom certificate is in use.
   - match: 'more attempts in the next {} seconds until'
     role: noise
     meaning: It counts failed logins of strangers.

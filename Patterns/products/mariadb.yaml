@@ -20,7 +20,7 @@ rules:
       - 'The error means mysqld does not have the access rights to the directory'
     object: /var/lib/mysql
     meaning: Files in the data folder do not belong to the user of the server.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; MariaDB/mariadb-docker docker-entrypoint.sh @1b6429ba
   - match: 'InnoDB: Upgrade after a crash is not supported. The redo log was created with MariaDB {version}.'
     class: data-version
@@ -43,14 +43,14 @@ rules:
   - match: 'Aria recovery failed. Please run aria_chk -r on all Aria tables'
     class: data-damaged
     object: /var/lib/mysql/aria_log_control
-    meaning: A log of the system tables is damaged, mostly after a hard stop.
+    meaning: A log of the system tables is damaged, usually after a hard stop.
     fix: Copy the volume first, then do what the line says.
     source: seen in public reports
   - match: "Can't open and lock privilege tables: Table 'mysql.{table}' doesn't exist"
     class: database-not-prepared
     object: mysql.{table}
-    meaning: 'The system tables are missing: the first start was cut off, or a wrong or half-empty folder is mounted.'
-    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup. If the first start was cut off, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
+    meaning: 'The system tables are missing: the first start was interrupted, or a wrong or half-empty folder is mounted.'
+    fix: 'Look into the volume first. If it holds data of yours, copy it and restore a backup. If the first start was interrupted, mount a new volume: the image initialises only a folder that has no mysql folder in it.'
     source: AzuraCast/AzuraCast#6307; docker-library/docs mariadb/content.md @c4a9ba41
   - match: 'skipped due to $MARIADB_AUTO_UPGRADE{cause}'
     class: database-not-prepared
@@ -74,14 +74,14 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The password does not match what is stored in the volume, or that user may not come from that host.
-    fix: 'The MARIADB_ variables only count on the first start: change the password in SQL, or give the client the old one.'
+    fix: 'The MARIADB_ variables only apply on the first start: change the password in SQL, or give the client the old one.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - class: data-damaged
     match:
       - 'InnoDB: Missing FILE_CHECKPOINT'
       - 'InnoDB: Missing MLOG_CHECKPOINT'
     object: ib_logfile0
-    meaning: The log of the last changes is damaged, mostly after a hard stop or a copy of a running database.
+    meaning: The log of the last changes is damaged, usually after a hard stop or a copy of a running database.
     fix: Stop the server and copy the volume before you try any repair. Do not delete ib_logfile0.
     source: seen in public reports
   - match: 'Cannot allocate memory for the buffer pool'
@@ -114,7 +114,7 @@ rules:
     meaning: Memory pressure information of the kernel is not readable in the container; only a cache shrinking feature is lost.
   - match: 'MariaDB upgrade information missing, assuming required'
     role: noise
-    meaning: Ordinary on a folder that never was upgraded.
+    meaning: Normal on a folder that never was upgraded.
   - match: 'Starting temporary server'
     role: noise
     meaning: 'First start: a private server runs the init scripts, then the public one follows.'
@@ -141,7 +141,7 @@ rules:
     meaning: Printed on every first start.
   - match: 'Got an error reading communication packets'
     role: noise
-    meaning: A client went away without saying so.
+    meaning: A client disconnected without closing the connection.
   - match: '''user'' entry ''@{}'' ignored in --skip-name-resolve mode'
     role: noise
     meaning: The anonymous account for the host name of the container, which nobody uses.

@@ -15,7 +15,7 @@ rules:
   - match: 'Migrations are pending. To resolve this issue, run:'
     class: database-not-prepared
     object: db:migrate
-    meaning: The schema does not fit the new version.
+    meaning: The schema does not match the new version.
     fix: Run bundle exec rails db:migrate in the web container once.
     source: rails/rails activerecord/lib/active_record/migration.rb @2a2db1e8d6d
   - match: 'Database not found: {name}.'

@@ -52,4 +52,4 @@ rules:
     meaning: It tries again each second.
   - match: 'Mautic is not installed, skipping migrations.'
     role: noise
-    meaning: Ordinary before the installation in the browser.
+    meaning: Normal before the installation in the browser.

@@ -9,12 +9,12 @@ rules:
       - 'Server listening on:'
   - match: 'Your database version ({old}) is incompatible with your current engine version ({new}).'
     class: data-version
-    meaning: The data was made by an older version, and data are not opened over versions without being asked to.
+    meaning: The data was made by an older version, and is not upgraded automatically.
     fix: Start once with --experimental-dumpless-upgrade (--upgrade-db in newer versions) after a copy, or make a dump with the old version and import it. Deleting the folder loses the data.
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
   - match: 'Database version {old} is higher than the Meilisearch version {new}. Downgrade is not supported'
     class: data-version
-    meaning: The image went back.
+    meaning: The image was downgraded.
     fix: Use the newer image again.
     source: meilisearch/meilisearch crates/index-scheduler/src/upgrade/mod.rs @5cb2f2e9
   - match: 'The master key must be at least {} bytes in a production environment.'
@@ -26,7 +26,7 @@ rules:
   - match: 'Version file is corrupted and thus Meilisearch is unable to determine the version of the database.'
     class: data-damaged
     object: VERSION
-    meaning: The file VERSION is empty or missing, mostly after a full disk or a wrong mount.
+    meaning: The file VERSION is empty or missing, usually after a full disk or a wrong mount.
     fix: Mount the right folder; restore a copy.
     source: meilisearch/meilisearch crates/meilisearch-types/src/versioning.rs @5cb2f2e9
   - match: 'The provided API key is invalid.'

@@ -29,6 +29,6 @@ rules:
   - match: 'failed to set rlimit for open files. Try starting as root or requesting smaller maxconns value.'
     class: kernel-setting
     object: nofile
-    meaning: More connections are wished than files may be opened.
+    meaning: More connections are requested than files may be opened.
     fix: 'Set ulimits: nofile, or a smaller -c.'
     source: memcached/memcached memcached.c @2d51e364

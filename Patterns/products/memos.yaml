@@ -27,7 +27,7 @@ rules:
     source: usememos/memos internal/profile/profile.go @76a76292
   - match: 'failed to migrate database: {cause}'
     class: data-version
-    meaning: The tables cannot be brought to this version.
+    meaning: The tables cannot be migrated to this version.
     fix: Put back the copy of the data folder and the earlier image, and read the rest of the line.
     source: usememos/memos cmd/memos/main.go @76a76292
   - match: 'failed to create database driver: {cause}'

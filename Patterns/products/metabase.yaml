@@ -24,7 +24,7 @@ rules:
   - match: 'Could not acquire change log lock.  Currently locked by {holder}'
     class: data-locked
     object: databasechangeloglock
-    meaning: A former start was killed during its migration.
+    meaning: An earlier start was killed during its migration.
     fix: 'If no other instance runs: migrate release-locks.'
     source: liquibase/liquibase liquibase-standard/src/main/java/liquibase/lockservice/StandardLockService.java @nightly; Metabase's troubleshooting guide for the application database
   - match: 'Database may be already in use: "Locked by another process"'

@@ -8,14 +8,14 @@ rules:
   - match: 'find no available rootcoord, check rootcoord state'
     class: connection-refused
     object: etcd
-    meaning: An inner part is not registered yet, as etcd is slow or away; if it repeats for more than a minute the start failed.
+    meaning: An internal component is not registered yet, as etcd is slow or unavailable; if it repeats for more than a minute the start failed.
     fix: Look at the log of etcd first; give it a fast disk.
     source: milvus-io/milvus#34821
   - match: '"retry func failed"] [retried={}] [error="Get \"http://{host}:{port}/{bucket}/?location=\": dial tcp {}:{}: connect: connection refused"]'
     class: connection-refused
     object: minio
     meaning: The object store does not listen at that port.
-    fix: Use the inner port 9000 in MINIO_ADDRESS, whatever is published.
+    fix: Use the container port 9000 in MINIO_ADDRESS, whatever is published.
     source: milvus-io/milvus#45688
   - match: 'disconnected from etcd and exited'
     class: peer-unreachable

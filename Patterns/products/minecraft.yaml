@@ -78,7 +78,7 @@ rules:
     meaning: online-mode is off; that is a choice.
   - match: 'Ambiguity between arguments'
     role: noise
-    meaning: Ordinary at the start.
+    meaning: Normal at the start.
   - match: 'Advanced terminal features are not available in this environment'
     role: noise
-    meaning: Ordinary in a container.
+    meaning: Normal in a container.

@@ -62,7 +62,7 @@ rules:
   - match: 'Unable to initialize backend{cause}'
     class: cluster-membership
     meaning: Not enough nodes or drives answer yet; it tries again.
-    fix: Normal while others start; if it stays check names and that all run the same command.
+    fix: Normal while others start; if it persists, check names and that all run the same command.
     source: minio/minio cmd/erasure-server-pool.go @7aac2a2c
   - match: 'Cannot read the TLS certificate'
     class: tls
@@ -78,7 +78,7 @@ rules:
   - match: 'Invalid MINIO_SERVER_URL value in environment variable'
     class: setting-invalid
     object: MINIO_SERVER_URL
-    meaning: The address is no full URL.
+    meaning: The address is not a full URL.
     fix: Write http:// or https:// with the host; leave it out if unsure.
     source: minio/minio cmd/common-main.go @7aac2a2c
   - match: 'You are running an older version of MinIO released'

@@ -13,7 +13,7 @@ rules:
     class: wrong-credentials
     object: ME_CONFIG_MONGODB_ADMINUSERNAME
     meaning: MongoDB refuses the login.
-    fix: Use the same user and password as in the mongo service; a changed password does not reach a volume that already exists.
+    fix: Use the same user and password as in the mongo service; a changed password has no effect on a volume that already exists.
     source: seen in public reports
   - match: 'basicAuth credentials are "admin:pass"'
     role: noise

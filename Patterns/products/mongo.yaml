@@ -11,13 +11,13 @@ rules:
   - match: 'UPGRADE PROBLEM: Found an invalid featureCompatibilityVersion document'
     class: data-version
     object: featureCompatibilityVersion
-    meaning: The data was last used by a version more than one step away; the line names the version that was found and those that fit.
+    meaning: The data was last used by a version more than one step away; the line names the version that was found and those that are supported.
     fix: Copy the volume and go back to the image of the version that was found. Then go up one major version at a time, and after each step run setFeatureCompatibilityVersion with that version. Deleting the volume loses the data.
     source: docker-library/mongo#557; MongoDB manual, Upgrade a Standalone to 6.0
   - match: 'MongoDB 5.0+ requires a CPU with AVX support, and your current system does not appear to have that!'
     class: wrong-platform
     object: AVX
-    meaning: The processor, or the CPU type given to the virtual machine, lacks AVX; the server then dies with Illegal instruction (exit code 132) and no further word.
+    meaning: The processor, or the CPU type given to the virtual machine, lacks AVX; the server then dies with Illegal instruction (exit code 132) and no further message.
     fix: Use mongo:4.4, or set the CPU type of the virtual machine to host.
     versions: ">=5.0"
     source: docker-library/mongo 7.0/docker-entrypoint.sh @2c69a57b
@@ -72,8 +72,8 @@ rules:
     source: mongodb/mongo storage_engine_lock_file_posix.cpp; docker-library/mongo Dockerfile-linux.template @2c69a57b
   - match: 'unexpected "js-yaml.js" output while parsing config:'
     class: setting-invalid
-    meaning: The mounted mongod.conf is no valid YAML.
-    fix: Correct the file (blanks, no tabs).
+    meaning: The mounted mongod.conf is not valid YAML.
+    fix: Correct the file (spaces, no tabs).
     source: docker-library/mongo 7.0/docker-entrypoint.sh @2c69a57b
   - match: 'WiredTiger.wt: handle-open: open: Operation not permitted'
     class: path-not-permitted
@@ -85,12 +85,12 @@ rules:
     class: wrong-credentials
     object: MONGO_INITDB_ROOT_PASSWORD
     meaning: A client sent a user name or password that is not in this database.
-    fix: 'MONGO_INITDB_ROOT_PASSWORD only counts on an empty volume: use the old password, or change it with db.changeUserPassword(). The client also needs the right authSource.'
+    fix: 'MONGO_INITDB_ROOT_PASSWORD only applies on an empty volume: use the old password, or change it with db.changeUserPassword(). The client also needs the right authSource.'
     source: mongodb/mongo
   - match: 'WT_PANIC: WiredTiger library panic'
     class: data-damaged
     object: /data/db
-    meaning: 'The store met an error from which it cannot go on; the lines before say which: a full disk, a damaged file or too many open files.'
+    meaning: 'The store met an error from which it cannot recover; the lines before say which: a full disk, a damaged file or too many open files.'
     fix: Read the lines before, and check disk space and owner. Copy the volume before you try any repair, or restore a backup.
     source: seen in public reports; MongoDB manual, Recover a Standalone after an Unexpected Shutdown
   - match: 'Our replica set config is invalid or we are not a member of it'
@@ -134,7 +134,7 @@ rules:
     meaning: No password is set; that is a choice, not a fault.
   - match: 'Using the XFS filesystem is strongly recommended'
     role: noise
-    meaning: An advice on speed.
+    meaning: A performance hint.
   - match: 'vm.max_map_count is too low'
     role: noise
     meaning: A warning here; the server runs.
@@ -143,7 +143,7 @@ rules:
     meaning: A client closed its connection.
   - match: "We suggest setting it to 'never'"
     role: noise
-    meaning: An advice on speed.
+    meaning: A performance hint.
   - match: 'Soft rlimits for open file descriptors too low'
     role: noise
     meaning: A hint; it runs.

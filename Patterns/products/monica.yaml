@@ -19,7 +19,7 @@ rules:
     class: setting-invalid
     object: APP_KEY
     meaning: APP_KEY has the wrong length.
-    fix: 'Set it to exactly 32 characters, or to base64: followed by 32 random bytes; keep the old key where there are data.'
+    fix: 'Set it to exactly 32 characters, or to base64: followed by 32 random bytes; keep the old key if data already exists.'
     source: laravel/framework src/Illuminate/Encryption/Encrypter.php
   - match: 'Waiting for database to settle...'
     role: noise

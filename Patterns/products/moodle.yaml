@@ -24,12 +24,12 @@ rules:
   - match: 'An invalid port was specified in the environment variable {name}'
     class: setting-invalid
     object: '{name}'
-    meaning: The port is no number or out of range.
+    meaning: The port is not a number or is out of range.
     fix: Write a number from 1024 to 65535 without quotes.
     source: bitnami/containers bitnami/moodle libmoodle.sh @1340a2d2
   - match: 'You set the environment variable ALLOW_EMPTY_PASSWORD'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.
   - match: 'Skipping cron configuration for Moodle because of running as a non-root user'
     role: noise
     meaning: It runs; start cron.php otherwise.

@@ -9,14 +9,14 @@ rules:
     class: listens-elsewhere
     any-program: true
     object: listener
-    meaning: From 2.0 on it only answers itself when no listener is configured; other containers and the host are refused.
+    meaning: From 2.0 on it accepts only local connections when no listener is configured; other containers and the host are refused.
     fix: Mount a mosquitto.conf with listener 1883 and a password_file.
     versions: ">=2.0"
     source: eclipse-mosquitto/mosquitto src/listeners.c @7b8aba10
   - match: 'Client {} [{}:{port}] disconnected: not authorised.'
     class: wrong-credentials
     object: allow_anonymous
-    meaning: The client gave no or a wrong login; with an own listener anonymous clients are refused by default.
+    meaning: The client gave no or a wrong login; with a configured listener anonymous clients are refused by default.
     fix: Give the client a user and password that password_file has.
     source: eclipse-mosquitto/mosquitto src/loop.c @7b8aba10
   - match: 'Unable to open config file {file}'
@@ -77,7 +77,7 @@ rules:
     meaning: Set its mode to 0700.
   - match: 'closed its connection'
     role: noise
-    meaning: A client went away.
+    meaning: A client disconnected.
 
   - id: mosquitto/config-invalid
     title: 'The mosquitto configuration is invalid or unreadable'
@@ -168,7 +168,7 @@ rules:
     match:
       - match: 'Socket error on client'
         role: noise
-        meaning: A client went away without saying so.
+        meaning: A client disconnected without closing the connection.
       - 'has exceeded timeout, disconnecting'
     source: 'eclipse/mosquitto src'
     examples:

@@ -44,13 +44,13 @@ rules:
   - match: "unknown variable '{option}={value}'."
     class: setting-invalid
     object: '{option}'
-    meaning: An option on the command line or in a .cnf file is not known to this version; default-authentication-plugin left with 8.4, query_cache and NO_AUTO_CREATE_USER with 8.0.
+    meaning: An option on the command line or in a .cnf file is not known to this version; default-authentication-plugin was removed in 8.4, query_cache and NO_AUTO_CREATE_USER in 8.0.
     fix: 'Remove the option from command: or the config; on 8.4 use --mysql-native-password=ON when old clients need that plugin.'
     source: shyim/shopware-docker#185
   - match: 'Invalid MySQL server downgrade: Cannot downgrade from {from} to {to}. Downgrade is only permitted between patch releases.'
     class: data-version
     object: '{from} to {to}'
-    meaning: The volume was opened by a newer release before, often through the tag latest; data cannot go back.
+    meaning: The volume was opened by a newer release before, often through the tag latest; data cannot be downgraded.
     fix: Set the image tag to the version that the line names first. To really go back, dump the data there and load it into a new volume; MySQL supports that only as far as the previous LTS series, not to 5.7, and only if the data uses no newer feature.
     versions: ">=8.1"
     source: docker-library/mysql#1007; MySQL 8.0 and 8.4 manuals, Downgrading MySQL
@@ -58,24 +58,24 @@ rules:
     class: path-not-permitted
     object: /var/lib/mysql
     meaning: The server may not enter its data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - match: 'The error means mysqld does not have the access rights to the directory'
     class: path-not-permitted
     object: /var/lib/mysql
     meaning: Files in the data folder do not belong to the user of the server.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R mysql:mysql /var/lib/mysql`'
     source: seen in public reports; docker-library/mysql docker-entrypoint.sh @7f30fdb0
   - match: 'Cannot create redo log files because data files are corrupt or the database was not shut down cleanly'
     class: data-damaged
     object: ib_logfile0
-    meaning: The first start was cut off, or the log files were deleted after a crash.
+    meaning: The first start was interrupted, or the log files were deleted after a crash.
     fix: Copy the data folder, then restore a backup.
     source: seen in public reports; MySQL 9.5 manual, InnoDB Recovery
   - match: 'Cannot boot server version {to} on data directory built by version {from}. Downgrade is not supported'
     class: data-version
     object: '{from} to {to}'
-    meaning: The data folder was opened by a newer MySQL before, and data cannot go back.
+    meaning: The data folder was opened by a newer MySQL before, and data cannot be downgraded.
     fix: Set the image tag to at least the version that the line names.
     versions: "8.0"
     source: tpetry/stackbricks-community#22
@@ -83,7 +83,7 @@ rules:
     class: data-version
     object: '{from} to {to}'
     meaning: 'The step is too big: the next major series can only take data of the last long-term release before it.'
-    fix: Start once with the LTS in between (8.0, then 8.4, then 9.x), stop cleanly, and go on.
+    fix: Start once with the LTS in between (8.0, then 8.4, then 9.x), stop cleanly, and continue.
     versions: ">=8.1"
     source: docker/getting-started-todo-app#63
   - match: 'Upgrade is not supported after a crash or shutdown with innodb_fast_shutdown = 2. This redo log was created with'
@@ -106,7 +106,7 @@ rules:
   - match: 'Unable to lock ./ibdata1 error: 11'
     class: data-locked
     object: ibdata1
-    meaning: Another mysqld has the data folder open, mostly a second container on the same volume or the old one that still stops.
+    meaning: Another mysqld has the data folder open, usually a second container on the same volume or the old one that still stops.
     fix: Let only one container use the volume; wait for the old one to end. On network shares without locks use a local volume.
     source: mailcow/mailcow-dockerized#3057
   - match: "Different lower_case_table_names settings for server ('{new}') and data dictionary ('{old}')."
@@ -125,7 +125,7 @@ rules:
   - match: 'mysqld: [ERROR] Found option without preceding group in config file {file} at line {line}.'
     class: setting-invalid
     object: '{file}'
-    meaning: A line of a mounted .cnf stands before any [mysqld] header.
+    meaning: A line of a mounted .cnf comes before any [mysqld] header.
     fix: Put [mysqld] on top of the file.
     source: mysql/mysql-server share/messages_to_error_log.txt @01388acc (short form of the text)
   - match: 'Fatal glibc error: CPU does not support x86-64-v2'
@@ -139,13 +139,13 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The password does not match the one stored in the volume, or no such user may come from that host.
-    fix: 'The MYSQL_ variables only count on the first start: change the password with ALTER USER, or give the client the old one. NO at the end means that the client sent none.'
+    fix: 'The MYSQL_ variables only apply on the first start: change the password with ALTER USER, or give the client the old one. NO at the end means that the client sent none.'
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - match: "Host '{host}' is not allowed to connect to this MySQL server"
     class: refused-by-policy
     object: '{host}'
     meaning: No account matches this client address; root is often only there for localhost.
-    fix: Create an account for {host} with CREATE USER, and grant it the database that it needs. MYSQL_USER and MYSQL_ROOT_HOST only count at the first start.
+    fix: Create an account for {host} with CREATE USER, and grant it the database that it needs. MYSQL_USER and MYSQL_ROOT_HOST only apply at the first start.
     source: go-mysql-org/go-mysql mysql/errname.go @e5cf1da8
   - match: 'Too many connections'
     class: limit-reached
@@ -198,7 +198,7 @@ rules:
     meaning: The first start sets the password a moment later.
   - match: 'Got an error reading communication packets'
     role: noise
-    meaning: A client went away without saying so.
+    meaning: A client disconnected without closing the connection.
 
   - id: mysql/auth-plugin
     title: "A client does not support the server's authentication method"

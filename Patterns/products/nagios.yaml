@@ -15,7 +15,7 @@ rules:
       - 'There are no services defined!'
     object: define host
     meaning: The configuration folder is empty or not read.
-    fix: Mount the whole etc folder with cfg_file or cfg_dir lines that fit.
+    fix: Mount the whole etc folder with cfg_file or cfg_dir lines that match it.
     source: NagiosEnterprises/nagioscore base/config.c @8d1d276b
   - class: file-missing
     match:
@@ -23,7 +23,7 @@ rules:
       - "Cannot open resource file '{file}' for reading!"
     object: '{file}'
     meaning: The file is not there or may not be read.
-    fix: 'Mount it at {file} with read rights.'
+    fix: 'Mount it at {file} with read permission.'
     source: NagiosEnterprises/nagioscore base/config.c @8d1d276b
   - match: "Failed to open logfile '{file}' for writing: {cause}"
     class: path-not-permitted

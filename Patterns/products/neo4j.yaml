@@ -22,7 +22,7 @@ rules:
     class: setting-invalid
     object: NEO4J_AUTH
     meaning: The password may not be the default one.
-    fix: Choose another.
+    fix: Choose another password.
     source: neo4j/docker-neo4j docker-image-src/3.0/docker-entrypoint.sh @9df98ef9
   - match: 'Invalid admin username, it must be neo4j.'
     class: setting-invalid
@@ -33,7 +33,7 @@ rules:
   - match: "Invalid value for NEO4J_AUTH: '{value}'"
     class: setting-invalid
     object: NEO4J_AUTH
-    meaning: The value has not the form user/password.
+    meaning: The value does not have the form user/password.
     fix: Write neo4j/password or none.
     source: neo4j/docker-neo4j docker-image-src/2.3/docker-entrypoint.sh @9df98ef9
   - match: 'Folder {path} is not accessible for user:'
@@ -46,7 +46,7 @@ rules:
     class: data-locked
     object: store_lock
     meaning: Another container has the database open, or the folder cannot be written.
-    fix: One container for each volume; correct the owner (uid 7474).
+    fix: Use one container per volume; correct the owner (uid 7474).
     source: neo4j/docker-neo4j#199; neo4j/docker-neo4j docker-image-src/5/coredb/Dockerfile-trixie @9df98ef9
   - match: 'Neo4j is already running (pid:{pid}).'
     class: data-locked

@@ -19,13 +19,13 @@ rules:
     class: file-missing
     object: '{path}'
     meaning: A folder that must be there is not.
-    fix: Mount it, or take away the mount that hides it.
+    fix: Mount it, or remove the mount that hides it.
     source: netdata/netdata src/daemon/environment.c @04b1cf54
   - match: 'Failed to initialize database at {file}, due to "{cause}"'
     class: path-not-permitted
     object: '{file}'
     meaning: The database of the metadata cannot be opened.
-    fix: See that its folder can be written and its disk has room.
+    fix: Check that its folder can be written and its disk has room.
     source: netdata/netdata src/database/sqlite/sqlite_metadata.c @04b1cf54
   - match: "LISTENER: IPv4 bind() on ip '{ip}' port {port}, socktype {} failed."
     class: port-taken
@@ -36,7 +36,7 @@ rules:
   - match: "ACLK: TLS certificate verification failed for host '{host}': {}"
     class: tls
     object: '{host}'
-    meaning: The connection to Netdata Cloud meets a foreign certificate, mostly of a company's proxy.
+    meaning: The connection to Netdata Cloud gets an untrusted certificate, usually of a company's proxy.
     fix: Add that proxy's authority to the container; the local dashboard works without it.
     source: netdata/netdata src/aclk/https_client.c @04b1cf54
   - match: 'Entrypoint started as non-root user.'
@@ -47,7 +47,7 @@ rules:
     meaning: Only claiming to Netdata Cloud can fail; update Docker for that.
   - match: 'ACLK: failed to get ACLK environment'
     role: noise
-    meaning: It has no way to Netdata Cloud; the local dashboard works.
+    meaning: It cannot reach Netdata Cloud; the local dashboard works.
   - match: 'Unable to change permissions without errors.'
     role: noise
-    meaning: Ordinary in a container without that right.
+    meaning: Normal in a container without that right.

@@ -24,8 +24,8 @@ rules:
   - match: 'rsync: [receiver] {}: Permission denied (13)'
     class: path-not-permitted
     object: /var/www/html
-    meaning: 'The new version cannot be copied: files in the volume belong to another user, or lie on a network disk.'
-    fix: 'Give them back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html` and keep the program on a local disk.'
+    meaning: 'The new version cannot be copied: files in the volume belong to another user, or are on a network disk.'
+    fix: 'Restore their owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:www-data /var/www/html` and keep the program on a local disk.'
     source: nextcloud/docker#2207; nextcloud/docker docker-entrypoint.sh @4de1eed6
   - match: 'Another process is initializing Nextcloud. Waiting...'
     class: data-locked
@@ -49,7 +49,7 @@ rules:
     class: refused-by-policy
     object: '{host}'
     meaning: The name or address in the browser is not in trusted_domains.
-    fix: If {host} is a name of your server, add it with occ config:system:set trusted_domains N --value=NAME, where N is an unused index; NEXTCLOUD_TRUSTED_DOMAINS only counts at the installation.
+    fix: If {host} is a name of your server, add it with occ config:system:set trusted_domains N --value=NAME, where N is an unused index; NEXTCLOUD_TRUSTED_DOMAINS only applies at the installation.
     source: nextcloud/server lib/base.php @005635b13de9
   - match: 'Your data directory is invalid.'
     class: file-missing
@@ -59,7 +59,7 @@ rules:
   - match: 'Your data directory is not writable.'
     class: path-not-permitted
     meaning: The web server's user may not write to the data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/data`'
     source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
   - match: 'Your data directory is readable by other people.'
     class: path-not-permitted
@@ -70,7 +70,7 @@ rules:
     class: path-not-permitted
     object: /var/www/html/config
     meaning: The web server's user may not write the configuration.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/config`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /var/www/html/config`'
     source: nextcloud/server lib/private/legacy/OC_Util.php @001260223e54
   - match: 'PHP module {module} not installed.'
     class: module-missing
@@ -82,12 +82,12 @@ rules:
     class: data-locked
     object: maintenance
     meaning: Maintenance mode is on, for a backup or since an upgrade that did not finish, so the site stays closed.
-    fix: If a backup or an upgrade is running, wait for it. If an upgrade broke off, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
+    fix: If a backup or an upgrade is running, wait for it. If an upgrade was interrupted, back up the database, run `docker compose -f {compose-file} exec -u www-data {service} php occ upgrade` and then `docker compose -f {compose-file} exec -u www-data {service} php occ maintenance:mode --off`
     source: nextcloud/server, writeMaintenanceModeInfo of the console; nextcloud/documentation admin_manual/maintenance/manual_upgrade.rst
   - match: 'Console has to be executed with the user that owns the file'
     class: path-not-permitted
     object: config/config.php
-    meaning: occ or cron runs as another user than the owner of config.php, mostly as root through docker exec.
+    meaning: occ or cron runs as another user than the owner of config.php, usually as root through docker exec.
     fix: Run occ and cron as the user that owns config.php (www-data in the official image). Change the owner of the file only if the lines that follow give 0 as its owner id.
     source: nextcloud/server console.php
   - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"

@@ -20,7 +20,7 @@ rules:
     class: program-bug
     object: '{url}'
     meaning: A page raised an error; the trace follows.
-    fix: Act on the trace, mostly a service that the server side cannot reach by localhost.
+    fix: Act on the trace, usually a service that the server side cannot reach by localhost.
     source: vercel/next.js packages/next/src/server/lib/start-server.ts @00a54b9c16b6
   - match: 'TypeError: fetch failed{cause}'
     class: connection-refused

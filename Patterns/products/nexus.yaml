@@ -9,7 +9,7 @@ rules:
     class: path-not-permitted
     object: /nexus-data
     meaning: Uid 200 may not write to the mounted folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: flytreeleft/nexus3-keycloak-plugin#46; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
   - match: 'java.nio.file.AccessDeniedException: {path}'
     class: path-not-permitted
@@ -29,7 +29,7 @@ rules:
     class: path-not-permitted
     object: nexus.mv.db
     meaning: The H2 file was copied in with a wrong owner.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 200:200 /nexus-data`'
     source: sonatype/nexus-public#545; sonatype/docker-nexus3 Dockerfile and README.md @7b38e1c8
   - match: 'Unable to initialize blob store directory structure: {name}'
     class: path-not-permitted

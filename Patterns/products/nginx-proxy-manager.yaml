@@ -7,13 +7,13 @@ rules:
   - match: '/data is not mounted! Check your docker configuration.'
     class: file-missing
     object: /data
-    meaning: The data folder is no mount.
+    meaning: The data folder is not mounted.
     fix: Mount a volume at /data.
     source: NginxProxyManager/nginx-proxy-manager docker/rootfs/etc/s6-overlay/s6-rc.d/prepare/20-paths.sh @a62c2a6d
   - match: '/etc/letsencrypt is not mounted! Check your docker configuration.'
     class: file-missing
     object: /etc/letsencrypt
-    meaning: The folder for certificates is no mount.
+    meaning: The folder for certificates is not mounted.
     fix: Mount a volume at /etc/letsencrypt.
     source: NginxProxyManager/nginx-proxy-manager docker/rootfs/etc/s6-overlay/s6-rc.d/prepare/20-paths.sh @a62c2a6d
   - match: 'This docker container must be run as root, do not specify a user.'
@@ -37,7 +37,7 @@ rules:
   - match: 'Startup Error: {cause}'
     class: connection-refused
     object: DB_MYSQL_HOST
-    meaning: The backend does not start; with ECONNREFUSED the database is away, it tries again. The page shows Bad Gateway meanwhile.
+    meaning: The backend does not start; with ECONNREFUSED the database is unavailable, it tries again. The page shows Bad Gateway meanwhile.
     fix: Check the DB_ settings, or leave them out for SQLite.
     source: NginxProxyManager/nginx-proxy-manager backend/index.js @a62c2a6d
   - match: "ER_ACCESS_DENIED_ERROR: Access denied for user '{user}'@'{host}' (using password: YES)"
@@ -56,12 +56,12 @@ rules:
     class: port-taken
     object: '80'
     meaning: With host networking another server has the port.
-    fix: Free it.
+    fix: Free the port.
     source: nginx/nginx src/core/ngx_connection.c @3f6f7824
   - match: 'Some challenges have failed.'
     class: tls
     meaning: 'The certificate was refused: port 80 closed, wrong DNS, or a proxy in front.'
-    fix: Open port 80 from outside, or use the DNS way.
+    fix: Open port 80 from outside, or use the DNS challenge.
     source: certbot/certbot certbot/src/certbot/_internal/auth_handler.py
   - match: 'acme:error:rateLimited'
     class: limit-reached

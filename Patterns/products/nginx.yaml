@@ -21,7 +21,7 @@ rules:
   - match: '"{directive}" directive is not allowed here in {file}:{line}'
     class: setting-invalid
     object: '{directive}'
-    meaning: The line stands in the wrong block; typical is a whole nginx.conf mounted into conf.d.
+    meaning: The line is in the wrong block; typical is a whole nginx.conf mounted into conf.d.
     fix: Mount whole configurations at /etc/nginx/nginx.conf and server blocks into /etc/nginx/conf.d.
     source: nginx/nginx src/core/ngx_conf_file.c @3f6f7824
   - match: 'unexpected end of file, expecting "{mark}" in {file}:{line}'
@@ -63,7 +63,7 @@ rules:
   - match: 'bind() to {address}:{port} failed (13: Permission denied)'
     class: path-not-permitted
     object: '{port}'
-    meaning: A user without rights may not open ports below 1024.
+    meaning: An unprivileged user may not open ports below 1024.
     fix: Listen on 8080 in unprivileged images.
     source: nginx/nginx src/core/ngx_connection.c @3f6f7824
   - match: 'ERROR: {dir} exists, but {output} is not writable'
@@ -79,7 +79,7 @@ rules:
     source: nginx/nginx src/http/ngx_http_upstream.c @3f6f7824
   - match: 'upstream timed out (110: Connection timed out) while'
     class: peer-unreachable
-    meaning: The service behind answers too slowly or not at all. Visitors see 504.
+    meaning: The upstream service responds too slowly or not at all. Visitors see 504.
     fix: Look at that service; raise proxy_read_timeout for long work.
     source: nginx/nginx src/http/ngx_http_upstream.c @3f6f7824
   - match: 'could not be resolved ({}: '
@@ -117,7 +117,7 @@ rules:
   - match: 'duplicate upstream "{upstream}"'
     class: setting-invalid
     object: '{upstream}'
-    meaning: The same upstream is defined twice, often because a copy of the file lies in conf.d too.
+    meaning: The same upstream is defined twice, often because a copy of the file is in conf.d too.
     fix: Keep one upstream block of that name; often a copy of a file in conf.d is included too.
     source: nginx/nginx src @3f6f7824
   - match: '[emerg] unknown "{variable}" variable'
@@ -215,7 +215,7 @@ rules:
     meaning: The limit in the configuration works.
   - match: 'client closed connection while waiting for request'
     role: noise
-    meaning: A client went away.
+    meaning: A client disconnected.
 
   - id: nginx/bind-not-permitted
     title: 'nginx has no permission to bind a low port'

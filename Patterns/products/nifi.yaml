@@ -23,13 +23,13 @@ rules:
   - match: 'Must specify an absolute path to the keystore being used.'
     class: setting-missing
     object: KEYSTORE_PATH
-    meaning: https with own certificates needs a keystore.
+    meaning: https with custom certificates needs a keystore.
     fix: Set KEYSTORE_PATH, KEYSTORE_TYPE and KEYSTORE_PASSWORD, or leave out AUTH.
     source: apache/nifi nifi-docker/dockerhub/sh/secure.sh @60319e26
   - match: 'Must specify an absolute path to the truststore being used.'
     class: setting-missing
     object: TRUSTSTORE_PATH
-    meaning: https with own certificates needs a truststore.
+    meaning: https with custom certificates needs a truststore.
     fix: Set TRUSTSTORE_PATH, TRUSTSTORE_TYPE and TRUSTSTORE_PASSWORD.
     source: apache/nifi nifi-docker/dockerhub/sh/secure.sh @60319e26
   - match: 'Keystore file specified ({file}) does not exist.'

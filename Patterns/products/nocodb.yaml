@@ -30,5 +30,5 @@ rules:
   - match: 'Knex: Timeout acquiring a connection. The pool is probably full.'
     class: limit-reached
     meaning: No connection to the database was free in time.
-    fix: See that the database answers, raise its number of connections, and update the image.
+    fix: Check that the database answers, raise its number of connections, and update the image.
     source: nocodb/nocodb#7770

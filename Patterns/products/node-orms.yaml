@@ -5,7 +5,7 @@ rules:
     class: data-locked
     any-program: true
     object: knex_migrations_lock
-    meaning: A former run was cut off, or a second container migrates at the same time.
+    meaning: An earlier run was interrupted, or a second container migrates at the same time.
     fix: Let one service migrate; if none runs, knex migrate:unlock.
     source: knex/knex lib/migrations/migrate/Migrator.js @3.3.0
   - match: 'The migration directory is corrupt, the following files are missing: {files}'

@@ -34,7 +34,7 @@ rules:
     class: path-not-permitted
     object: /data
     meaning: The mounted folder does not belong to uid 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /data`'
     source: libuv/libuv include/uv.h @6179e7af8; node-red/node-red-docker README.md @100a7256
   - match: 'Palette editor disabled : npm command not found'
     role: noise

@@ -30,6 +30,6 @@ rules:
   - match: 'missing setting for email validation'
     class: setting-missing
     object: OAUTH2_PROXY_EMAIL_DOMAINS
-    meaning: It is not said who may log in.
+    meaning: No setting says who may log in.
     fix: Set OAUTH2_PROXY_EMAIL_DOMAINS to your domain. * admits every account of the provider.
     source: oauth2-proxy/oauth2-proxy pkg/validation @14af2951

@@ -13,7 +13,7 @@ rules:
   - match: 'The {setting} has not been set properly in your config for {program}.'
     class: setting-missing
     object: '{setting}'
-    meaning: A value that init makes is missing, mostly after an upgrade.
+    meaning: A value that init makes is missing, usually after an upgrade.
     fix: Run init --diff in the container, and add what it shows to the configuration.
     source: opencloud-eu/opencloud-compose#13; opencloud-eu/opencloud opencloud/pkg/init/init.go @ebba8614
   - class: path-not-permitted

@@ -31,5 +31,5 @@ rules:
     class: path-not-permitted
     object: /var/lib/odoo/{path}
     meaning: The folder of the files and sessions belongs to another user.
-    fix: 'Give it back: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
+    fix: 'Restore its owner: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R odoo:odoo /var/lib/odoo`'
     source: seen in public reports; odoo/docker 18.0/Dockerfile @f7f67653

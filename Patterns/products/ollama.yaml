@@ -20,7 +20,7 @@ rules:
     source: ollama/ollama server/routes.go @v0.33.0-rc2
   - match: 'llama-server process has terminated:'
     class: out-of-memory
-    meaning: The process with the model ended; mostly memory, or a driver that does not fit.
+    meaning: The process with the model ended; usually memory, or a driver that is not compatible.
     fix: Use a smaller model or context; check free memory and the GPU driver.
     source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
   - match: 'llama-server reported out-of-memory during startup: {message}'
@@ -38,7 +38,7 @@ rules:
     class: limit-reached
     object: OLLAMA_MAX_QUEUE
     meaning: More requests wait than allowed.
-    fix: Raise OLLAMA_MAX_QUEUE, or ask less at once.
+    fix: Raise OLLAMA_MAX_QUEUE, or send fewer requests at once.
     source: ollama/ollama server/sched.go @v0.33.0-rc2
   - match: 'could not create directory {cause}'
     class: path-not-permitted

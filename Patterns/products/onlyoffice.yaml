@@ -9,7 +9,7 @@ rules:
   - match: 'Waiting for connection to the {host} host on port {port}'
     class: connection-refused
     object: DB_HOST
-    meaning: It waits without end for this service.
+    meaning: It waits indefinitely for this service.
     fix: 'Check that {host} runs and is on the same network; a mount over /var/lib/postgresql or /var hides the built-in one.'
     source: ONLYOFFICE/Docker-DocumentServer run-document-server.sh @ce582025
   - match: 'unknown database type'

@@ -7,7 +7,7 @@ rules:
     class: setting-missing
     object: WEBUI_SECRET_KEY
     meaning: Logins are on and no secret key is set or could be made.
-    fix: Set WEBUI_SECRET_KEY to a long random text.
+    fix: Set WEBUI_SECRET_KEY to a long random string.
     source: open-webui/open-webui backend/open_webui/constants.py
   - match: "alembic.util.exc.CommandError: Can't locate revision identified by '{revision}'"
     class: data-version
@@ -23,7 +23,7 @@ rules:
     source: seen in public reports
   - match: 'Loading WEBUI_SECRET_KEY from file, not provided as an environment variable.'
     role: noise
-    meaning: Normal; set the variable to keep logins when the container is made anew.
+    meaning: Normal; set the variable to keep logins when the container is recreated.
   - match: "CORS_ALLOW_ORIGIN IS SET TO '*'"
     role: noise
     meaning: Printed by every start with the default.

@@ -15,7 +15,7 @@ rules:
     class: path-not-permitted
     object: '/openbao/file'
     meaning: The data folder cannot be written, or the storage service does not answer.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R openbao:openbao /openbao/file`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R openbao:openbao /openbao/file`'
     source: openbao/openbao internal/command/server.go @df6ce2ce
   - match: 'Error initializing listener of type {type}: {cause}'
     class: port-taken

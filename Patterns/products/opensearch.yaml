@@ -57,7 +57,7 @@ rules:
     class: database-not-prepared
     object: .opendistro_security
     meaning: The index with users and roles is not there yet, or the cluster has no master.
-    fix: Wait for the first start to finish. If it stays, check that the cluster has formed and that the right data volume is mounted.
+    fix: Wait for the first start to finish. If it persists, check that the cluster has formed and that the right data volume is mounted.
     source: opensearch-project/security src/main/java/org/opensearch/security/auth/BackendRegistry.java @bb55e64d
   - match: 'Empty file path for {setting}'
     class: tls
@@ -67,7 +67,7 @@ rules:
   - match: 'No SSL configuration found'
     class: tls
     object: plugins.security.ssl
-    meaning: The security plugin is on but has no certificates, as DISABLE_INSTALL_DEMO_CONFIG=true was set without own ones.
+    meaning: The security plugin is on but has no certificates, as DISABLE_INSTALL_DEMO_CONFIG=true was set without custom ones.
     fix: Mount certificates and name them in opensearch.yml.
     source: opensearch-project/security src/main/java/org/opensearch/security/ssl/SslSettingsManager.java @bb55e64d
   - match: 'Is a directory: {path} Expected a file for {setting}'
@@ -79,7 +79,7 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: Wrong user or password at the HTTP port.
-    fix: Use the initial admin password; it only counts on the first start with an empty volume.
+    fix: Use the initial admin password; it only applies on the first start with an empty volume.
     source: opensearch-project/security src/main/java/org/opensearch/security/auth/BackendRegistry.java @bb55e64d
   - match: 'because "anyController" is null'
     class: program-bug

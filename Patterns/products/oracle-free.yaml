@@ -25,7 +25,7 @@ rules:
     source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
   - match: 'CONTAINER: pluggable database not ready for service, aborting container start!'
     class: not-ready-yet
-    meaning: The inner database did not open.
+    meaning: The embedded database did not open.
     fix: Look at the lines above; often too little memory or disk.
     source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
   - match: 'CONTAINER: WARNING: The container has less than 2 GB memory available to run Oracle Database Free.'
@@ -38,11 +38,11 @@ rules:
     class: path-not-permitted
     object: /opt/oracle/oradata
     meaning: The mounted folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R oracle:oinstall /opt/oracle/oradata`'
     source: gvenzl/oci-oracle-free Dockerfile.23 and README.md @04af30b6; the text is that of mkdir
   - match: 'ORACLE_PASSWORD has been specified but the database is already initialized. The password will be ignored.'
     role: noise
-    meaning: Ordinary second start.
+    meaning: Normal second start.
   - match: 'NOTICE: YOU ARE USING AN OLD IMAGE VERSION'
     role: noise
     meaning: A hint.

@@ -30,7 +30,7 @@ rules:
     source: open-telemetry/opentelemetry-collector otelcol/command.go @934999fb
   - match: 'failed to get config: cannot unmarshal the configuration: {cause}'
     class: setting-invalid
-    meaning: The file does not fit what is expected.
+    meaning: The file does not match what is expected.
     fix: Read the lines under it.
     source: open-telemetry/opentelemetry-collector otelcol/configprovider.go @934999fb
   - match: 'Exporting failed. Will retry the request after interval.'
@@ -41,7 +41,7 @@ rules:
   - match: 'sending queue is full'
     class: limit-reached
     object: sending_queue
-    meaning: The target is away for too long and data is dropped.
+    meaning: The target is unavailable for too long and data is dropped.
     fix: Repair it; raise the queue.
     source: open-telemetry/opentelemetry-collector exporter/exporterhelper/internal/queue/queue.go @934999fb
   - match: 'failed to start "{}" receiver: listen tcp {address}: bind: address already in use'

@@ -50,7 +50,7 @@ rules:
     class: data-version
     object: postgres
     meaning: The migrations could not be checked or run.
-    fix: Read the error below it; restore the backup if a step broke off.
+    fix: Read the error below it; restore the backup if a step was interrupted.
     source: outline/outline server/utils/startup.ts @d77dcdf853
   - match: 'Enforced https was disabled with FORCE_HTTPS env variable'
     role: noise

@@ -7,7 +7,7 @@ rules:
     class: connection-refused
     object: OWNCLOUD_DB_HOST
     meaning: The database did not answer while it waited.
-    fix: Set OWNCLOUD_DB_HOST to the service name, and look why the database is not up.
+    fix: Set OWNCLOUD_DB_HOST to the service name, and check why the database is not up.
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/15-database.sh @30a86dc9
   - match: "Redis didn't come up in time!"
     class: connection-refused
@@ -34,7 +34,7 @@ rules:
       - 'Your Data directory is not writable by ownCloud'
     object: '/mnt/data'
     meaning: The user of the web server, www-data, may not write the folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /mnt/data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R www-data:root /mnt/data`'
     source: owncloud/core lib/private/legacy/util.php @0db82f53
   - match: "failed to install app '{app}' from the marketplace."
     class: module-missing

@@ -21,7 +21,7 @@ rules:
     class: setting-missing
     object: PAPERLESS_SECRET_KEY
     meaning: The secret key is required.
-    fix: Set a long random text and keep it; a change logs everybody out.
+    fix: Set a long random string and keep it; a change logs everybody out.
     versions: ">=3"
     source: paperless-ngx/paperless-ngx src/paperless/settings/__init__.py @b0e0e8a35
   - match: 'Cannot upgrade to Paperless-ngx v3 from this version.'

@@ -38,7 +38,7 @@ rules:
   - match: 'Error on ParseServer.startApp: {cause}'
     class: connection-refused
     object: PARSE_SERVER_DATABASE_URI
-    meaning: It could not start, mostly because the database does not answer.
+    meaning: It could not start, usually because the database does not answer.
     fix: Use the service name in PARSE_SERVER_DATABASE_URI.
     source: parse-community/parse-server src/ParseServer.js @7ea2a295
   - match: 'DeprecationWarning: The Parse Server option'

@@ -31,7 +31,7 @@ rules:
   - match: 'Error when fetching backup: pg_basebackup exited with code={code}'
     class: wrong-credentials
     object: replication
-    meaning: A replica could not copy the leader; the line above says why, mostly the password or pg_hba.conf.
+    meaning: A replica could not copy the leader; the line above says why, usually the password or pg_hba.conf.
     fix: Give all nodes the same replication password and allow the user in pg_hba.
     source: patroni/patroni patroni/postgresql/bootstrap.py @de6b22c8
   - match: 'post_init script {script} returned non-zero code {code}'

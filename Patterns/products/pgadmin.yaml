@@ -25,4 +25,4 @@ rules:
     source: pgadmin-org/pgadmin4 web/pgadmin/setup/data_directory.py @bc58657d
   - match: 'postfix/postlog: starting the Postfix mail system'
     role: noise
-    meaning: Ordinary at the start.
+    meaning: Normal at the start.

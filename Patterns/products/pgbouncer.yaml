@@ -8,7 +8,7 @@ rules:
   - match: 'Setup pgbouncer config error! You must set DB_HOST env'
     class: setting-missing
     object: DB_HOST
-    meaning: The image (edoburu) does not know the server behind.
+    meaning: The image (edoburu) does not know the database server.
     fix: Set DB_HOST or DATABASE_URL.
     source: edoburu/docker-pgbouncer entrypoint.sh @91a581b7
   - match: 'cannot load config file{cause}'
@@ -29,7 +29,7 @@ rules:
   - match: 'server login failed: wrong password type'
     class: protocol-mismatch
     object: auth_type
-    meaning: The stored form of the password does not fit what the server asks for, mostly md5 with a newer PostgreSQL.
+    meaning: The stored form of the password does not match what the server asks for, usually md5 with a newer PostgreSQL.
     fix: Set AUTH_TYPE=scram-sha-256 and give the password in plain text.
     source: pgbouncer/pgbouncer src/proto.c @13a344f2
   - match: 'no such database: {database}'
@@ -40,7 +40,7 @@ rules:
     source: pgbouncer/pgbouncer src/admin.c @13a344f2
   - match: 'closing because: connect failed (age={}s)'
     class: connection-refused
-    meaning: The PostgreSQL behind does not answer.
+    meaning: The PostgreSQL server does not answer.
     fix: Check host and port; use the service name.
     source: pgbouncer/pgbouncer src/server.c @13a344f2
   - match: 'DNS lookup failed: {host}: result='

@@ -27,8 +27,8 @@ rules:
   - match: 'config: {memory} of memory detected, {needed} GB required'
     class: out-of-memory
     object: '{memory}'
-    meaning: The machine or the container has less memory than the least amount.
-    fix: Give more memory or take away the limit; add swap on small machines.
+    meaning: The machine or the container has less memory than the minimum.
+    fix: Give more memory or remove the limit; add swap on small machines.
     source: photoprism/photoprism internal/config/config.go @382ffa899
   - match: 'config: originals and storage folder must be different directories'
     class: setting-invalid
@@ -57,7 +57,7 @@ rules:
   - match: 'server port must be a number between 1 and 65535'
     class: setting-invalid
     object: PHOTOPRISM_HTTP_PORT
-    meaning: The port is no valid number.
+    meaning: The port is not a valid number.
     fix: Set a plain number.
     source: photoprism/photoprism internal/commands/start.go @382ffa899
   - match: 'config: password required to initialize {user} account'

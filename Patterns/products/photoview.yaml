@@ -19,8 +19,8 @@ rules:
     source: photoview/photoview api/database/database.go @91cbeb41
   - match: 'Could not migrate database: {cause}'
     class: data-version
-    meaning: The schema cannot be brought to this version.
-    fix: Restore a backup with the earlier image, or mend what the line names.
+    meaning: The schema cannot be migrated to this version.
+    fix: Restore a backup with the earlier image, or fix what the line names.
     source: photoview/photoview api/server.go @91cbeb41
   - match: 'Could not initialize face detector: {cause}'
     class: file-missing

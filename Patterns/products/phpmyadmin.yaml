@@ -11,7 +11,7 @@ rules:
     class: wrong-credentials
     object: PMA_USER
     meaning: The database refuses the login.
-    fix: Log in with the user and password of the database; a changed MYSQL_ROOT_PASSWORD does not reach a database that already exists.
+    fix: Log in with the user and password of the database; a changed MYSQL_ROOT_PASSWORD has no effect on a database that already exists.
     source: seen in public reports
   - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     role: noise

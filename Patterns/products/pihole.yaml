@@ -6,7 +6,7 @@ rules:
   - match: 'failed to create listening socket for port 53: Address in use'
     class: port-taken
     object: '53'
-    meaning: Another DNS server has the port, on the host mostly systemd-resolved.
+    meaning: Another DNS server has the port, on the host usually systemd-resolved.
     fix: Set DNSStubListener=no in resolved.conf and restart it, or publish on one address such as 192.168.1.2:53:53. When the engine itself refuses the port it is the same cause.
     source: pi-hole/FTL src/dnsmasq/network.c @8d1add8d
   - match: 'DNS resolution is currently unavailable'
@@ -17,13 +17,13 @@ rules:
   - match: 'DHCP requested but NET_ADMIN is not available. DHCP will not be started.'
     class: kernel-setting
     object: NET_ADMIN
-    meaning: DHCP needs a right.
+    meaning: DHCP needs a capability.
     fix: 'Add cap_add: NET_ADMIN.'
     source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
   - match: '[!] ERROR: Unable to set capabilities for pihole-FTL. Cannot run as non-root.'
     class: kernel-setting
     object: capabilities
-    meaning: The container may not give rights to its server.
+    meaning: The container may not give capabilities to its server.
     fix: 'Remove cap_drop from the service: the image runs setcap on its server at each start.'
     source: pi-hole/docker-pi-hole src/bash_functions.sh @dd91b484
   - match: 'Cannot parse config file: {cause}'

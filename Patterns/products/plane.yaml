@@ -5,7 +5,7 @@ rules:
     class: connection-refused
     object: DATABASE_URL
     meaning: PostgreSQL does not answer yet.
-    fix: It tries again; if that does not end, check POSTGRES_HOST and DATABASE_URL in plane.env.
+    fix: It tries again; if that persists, check POSTGRES_HOST and DATABASE_URL in plane.env.
     source: makeplane/plane apps/api/plane/db/management/commands/wait_for_db.py @4ca6d6c7
   - match: 'Waiting for database migrations to complete...'
     class: not-ready-yet
@@ -26,7 +26,7 @@ rules:
     source: makeplane/plane apps/api/plane/db/management/commands/create_bucket.py @4ca6d6c7
   - match: 'configuration already exists'
     role: noise
-    meaning: Ordinary at each later start.
+    meaning: Normal at each later start.
   - match: 'Error checking for latest version'
     role: noise
-    meaning: It has no way to the internet; only the update hint needs it.
+    meaning: It cannot reach the internet; only the update hint needs it.

@@ -31,6 +31,6 @@ rules:
   - match: 'Unknown mailer_adapter; expected SMTPAdapter or PostmarkAdapter'
     class: setting-invalid
     object: MAILER_ADAPTER
-    meaning: The name of the mail way is unknown.
+    meaning: The mail adapter is unknown.
     fix: Correct MAILER_ADAPTER.
     source: plausible/analytics config/runtime.exs @0054c9fc9661

@@ -34,7 +34,7 @@ rules:
   - match: "invalid LOCAL_IPV6_RANGES '{value}'"
     class: setting-invalid
     object: LOCAL_IPV6_RANGES
-    meaning: The list holds something that is no IPv6 range.
+    meaning: The list holds something that is not an IPv6 range.
     fix: 'Write ranges such as fd00::/8, with commas between them.'
     source: pocket-id/pocket-id backend/internal/common/env_config.go @d258d952
   - match: 'TLS_CERT_FILE not found'

@@ -17,7 +17,7 @@ rules:
     class: data-version
     object: edition
     meaning: The data is from the business edition.
-    fix: Use portainer-ee, or go back with the documented way.
+    fix: Use portainer-ee, or follow the documented downgrade procedure.
     source: portainer/portainer api/dataservices/errors/errors.go @cc751674
   - match: 'failed migration'
     class: data-version
@@ -34,7 +34,7 @@ rules:
   - match: 'database is currently in updating state. Failed prior upgrade. Please restore from backup or delete'
     class: data-damaged
     object: updating
-    meaning: An upgrade was cut off.
+    meaning: An upgrade was interrupted.
     fix: Restore the copy; a new file loses users and settings, not the containers.
     source: portainer/portainer api/dataservices/errors/errors.go @cc751674
   - match: 'The portainer database is encrypted, but no secret was loaded'
@@ -69,7 +69,7 @@ rules:
     source: moby/moby daemon/server/middleware/version.go @b985e231
   - match: 'encryption key file not present'
     role: noise
-    meaning: Ordinary without encryption.
+    meaning: Normal without encryption.
   - match: 'proceeding without encryption key'
     role: noise
     meaning: The same.

@@ -133,7 +133,7 @@ rules:
   - match: 'was terminated by signal 9: Killed'
     class: out-of-memory
     object: mem_limit
-    meaning: A process of the server was killed, mostly because memory ran out; all connections are cut and it recovers.
+    meaning: A process of the server was killed, usually because memory ran out; all connections are cut and it recovers.
     fix: Raise the memory limit of the service, or lower work_mem and the number of connections.
     source: orioledb/postgres src/backend/postmaster/postmaster.c @6aeb4e48
   - match: 'could not create any TCP/IP sockets'
@@ -158,10 +158,10 @@ rules:
   - match: 'invalid length of startup packet'
     role: noise
     any-program: true
-    meaning: Something that does not speak the protocol (a port probe, HTTP) knocked.
+    meaning: Something that does not speak the protocol (a port probe, HTTP) connected.
   - match: 'PostgreSQL Database directory appears to contain a database; Skipping initialization'
     role: noise
-    meaning: Ordinary second start; it also means that POSTGRES_ variables and init scripts are not used.
+    meaning: Normal second start; it also means that POSTGRES_ variables and init scripts are not used.
   - match: 'initdb: warning: enabling "trust" authentication for local connections'
     role: noise
     meaning: Printed on every first start.
@@ -170,13 +170,13 @@ rules:
     meaning: The first preparation ended; the server for others starts only after this line, so it is no proof that it serves.
   - match: 'duplicate key value violates unique constraint'
     role: noise
-    meaning: One statement of a client was refused; the server is well.
+    meaning: One statement of a client was refused; the server is healthy.
   - match: 'could not receive data from client: Connection reset by peer'
     role: noise
-    meaning: A client went away without saying so.
+    meaning: A client disconnected without closing the connection.
   - match: 'unexpected EOF on client connection'
     role: noise
-    meaning: A client went away without saying so.
+    meaning: A client disconnected without closing the connection.
   - match: 'there is already a transaction in progress'
     role: noise
     meaning: A client opened a transaction twice.
@@ -228,7 +228,7 @@ rules:
         any-program: true
         object: '{user}'
         meaning: A client sent another password than the one stored in the data folder, or that role is not there.
-        fix: 'POSTGRES_PASSWORD only counts for the first start on an empty volume: change it with ALTER ROLE, or make the client use the old one.'
+        fix: 'POSTGRES_PASSWORD only applies to the first start on an empty volume: change it with ALTER ROLE, or make the client use the old one.'
         source: orioledb/postgres src/backend/libpq/auth.c @6aeb4e48
       - match: 'fe_sendauth: no password supplied'
         class: wrong-credentials
@@ -388,7 +388,7 @@ rules:
         any-program: true
         object: '{path}'
         meaning: The server does not run as the user who owns the data folder.
-        fix: 'Remove a user: line that does not fit, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
+        fix: 'Remove a user: line that does not match the owner, or give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R postgres:postgres /var/lib/postgresql`'
         source: orioledb/postgres src/backend/utils/init/miscinit.c @6aeb4e48; docker-library/postgres docker-entrypoint.sh @6edb0a8c
       - match: 'data directory "{path}" has invalid permissions'
         class: path-not-permitted
@@ -415,7 +415,7 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
 
   - id: postgres/data-version
-    title: 'The data directory does not fit this PostgreSQL'
+    title: 'The data directory does not match this PostgreSQL'
     severity: error
     match:
       - 'The data directory was initialized by PostgreSQL version {old:word}, which is not compatible with this version {new:word}'

@@ -29,7 +29,7 @@ rules:
     class: setting-invalid
     object: PGRST_JWT_SECRET
     meaning: The secret is too short.
-    fix: Set PGRST_JWT_SECRET to 32 letters or more, the same as the program that signs the tokens.
+    fix: Set PGRST_JWT_SECRET to 32 characters or more, the same as the program that signs the tokens.
     source: PostgREST/postgrest src/library/PostgREST/Config.hs @48346789
   - match: 'Server lacks JWT secret'
     class: setting-missing

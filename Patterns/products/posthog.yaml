@@ -4,14 +4,14 @@ rules:
   - match: 'You are using the default SECRET_KEY in a production environment!'
     class: setting-missing
     object: SECRET_KEY
-    meaning: No own secret is set, and the server stops.
-    fix: Set SECRET_KEY to a long random text (the hobby installer calls it POSTHOG_SECRET).
+    meaning: No custom secret is set, and the server stops.
+    fix: Set SECRET_KEY to a long random string (the hobby installer calls it POSTHOG_SECRET).
     source: PostHog/posthog posthog/settings/access.py @021d4371a18d
   - match: 'Default SECRET_KEY in production. Stopping Django server…'
     class: setting-missing
     object: SECRET_KEY
     meaning: SECRET_KEY still has its default value.
-    fix: 'Set SECRET_KEY to a random text: `openssl rand -hex 28`'
+    fix: 'Set SECRET_KEY to a random string: `openssl rand -hex 28`'
     source: PostHog/posthog posthog/settings/access.py @021d4371a18d
   - match: 'Migrations are not up to date. If this continues migrations have failed'
     class: database-not-prepared

@@ -6,7 +6,7 @@ rules:
   - match: "Unable to bind UDP socket to '{address}': {cause}"
     class: port-taken
     object: '53'
-    meaning: 'Port 53 is in use, mostly by systemd-resolved with network_mode: host, or may not be opened by this user.'
+    meaning: 'Port 53 is in use, usually by systemd-resolved with network_mode: host, or may not be opened by this user.'
     fix: Publish another port, or turn off the stub listener of systemd-resolved on the host.
     source: PowerDNS/pdns pdns/nameserver.cc @20096dc7
   - match: 'Unable to launch {backend} connection: {cause}'

@@ -6,7 +6,7 @@ rules:
   - match: "P1001: Can't reach database server at {host}:{port}"
     class: connection-refused
     object: '{host}:{port}'
-    meaning: Nothing listens there, mostly because the database still starts or the host is localhost.
+    meaning: Nothing listens there, usually because the database still starts or the host is localhost.
     fix: Use the service name in DATABASE_URL and wait for the database with a healthcheck.
     source: prisma/prisma packages/client-engine-runtime/src/user-facing-error.ts @7.9.1
   - match: 'Authentication failed against the database server, the provided database credentials for `{user}` are not valid'

@@ -14,4 +14,4 @@ rules:
     source: prometheus-community/postgres_exporter
   - match: 'TLS is disabled'
     role: noise
-    meaning: Ordinary inside a stack.
+    meaning: Normal inside a stack.

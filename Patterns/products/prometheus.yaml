@@ -10,13 +10,13 @@ rules:
     class: path-not-permitted
     object: queries.active
     meaning: The data folder cannot be written; a panic on the active query log follows.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
     source: prometheus/prometheus promql/query_logger.go @d15adb9a
   - match: 'create mmap-ed active query log: open {path}/queries.active: permission denied'
     class: path-not-permitted
     object: queries.active
     meaning: 'The same in one line, at the end of a panic; older versions print: Unable to create mmap-ed active query log.'
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
     source: prometheus/prometheus promql/query_logger.go @d15adb9a
   - match: 'parsing YAML file {file}: yaml: {cause}'
     class: setting-invalid
@@ -36,7 +36,7 @@ rules:
     source: prometheus/prometheus cmd/prometheus/main.go @d15adb9a
   - match: 'Found healthy block'
     role: noise
-    meaning: Ordinary.
+    meaning: Normal.
   - match: 'Error on ingesting out-of-order samples'
     role: noise
     meaning: A target gives old time stamps; others are not touched.

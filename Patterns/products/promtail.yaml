@@ -17,7 +17,7 @@ rules:
     source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
   - match: 'final error sending batch'
     class: setting-invalid
-    meaning: Loki refused a batch for good, with 400 (old or wrong lines), 429 (too much) or 404 (wrong address).
+    meaning: Loki refused a batch permanently, with 400 (old or wrong lines), 429 (too much) or 404 (wrong address).
     fix: Read the answer in the error field.
     source: grafana/loki clients/pkg/promtail/client/client.go @v3.6.0
   - match: 'error creating promtail{cause}'

@@ -21,7 +21,7 @@ rules:
   - match: '{file} is corrupt. Please delete the config file and Prowlarr will recreate it.'
     class: data-damaged
     object: config.xml
-    meaning: The settings file was cut off.
+    meaning: The settings file was truncated.
     fix: Put back config.xml from the Backups folder.
     source: Prowlarr/Prowlarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @0ffcfccf1
   - match: 'Error creating main database{cause}'

@@ -16,7 +16,7 @@ rules:
   - match: 'Resource temporarily unavailable'
     class: data-locked
     meaning: Two containers use the same storage.
-    fix: One volume for each.
+    fix: Give each container its own volume.
     source: bminor/glibc sysdeps/gnu/errlist.h @04e750e7
   - match: "Can't read config."
     class: setting-invalid

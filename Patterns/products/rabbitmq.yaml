@@ -18,7 +18,7 @@ rules:
     class: path-not-permitted
     object: /var/lib/rabbitmq/.erlang.cookie
     meaning: The cookie belongs to another user than the one that runs the server.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
     source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
   - match: 'Feature flags: `{flag}`: required feature flag not enabled! It must be enabled before upgrading RabbitMQ.'
     class: data-version
@@ -42,7 +42,7 @@ rules:
   - match: 'node with name {node} is already running on host {host}'
     class: data-locked
     object: '{node}'
-    meaning: Another server with the same node name answers, mostly with a shared network or a second start inside the container.
+    meaning: Another server with the same node name answers, usually with a shared network or a second start inside the container.
     fix: Run one server per hostname; do not start rabbitmq-server by docker exec.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl @5b09e556
   - match: 'could not bind to distribution port {port}, it is in use by another node: {node}@{host}'
@@ -54,12 +54,12 @@ rules:
   - match: 'Error preparing configuration in phase {phase}:'
     class: setting-invalid
     meaning: rabbitmq.conf has a key or value that is not known; the next lines name it.
-    fix: Correct that line; keys of the old Erlang format belong into advanced.config.
+    fix: Correct that line; keys of the old Erlang format belong in advanced.config.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_conf.erl @5b09e556
   - match: 'Failed to load advanced configuration file "{file}", incorrect format:'
     class: setting-invalid
     object: '{file}'
-    meaning: advanced.config is no valid Erlang term.
+    meaning: advanced.config is not a valid Erlang term.
     fix: Check brackets and the full stop at the end.
     source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_conf.erl @5b09e556
   - match: 'Timeout contacting cluster nodes: {nodes}.'
@@ -78,7 +78,7 @@ rules:
     class: wrong-credentials
     object: '{user}'
     meaning: The password is wrong or the user is not in the stored data.
-    fix: RABBITMQ_DEFAULT_USER and _PASS only count on an empty volume; change the password with rabbitmqctl change_password.
+    fix: RABBITMQ_DEFAULT_USER and _PASS only apply on an empty volume; change the password with rabbitmqctl change_password.
     source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_auth_backend_internal.erl @5b09e556
   - match: "user '{user}' can only connect via localhost"
     class: refused-by-policy
@@ -89,7 +89,7 @@ rules:
   - match: "access to vhost '{vhost}' refused for user '{user}'"
     class: refused-by-policy
     object: '{vhost}'
-    meaning: The user has no rights there.
+    meaning: The user has no permissions there.
     fix: If {user} is meant to use this virtual host, give it the rights that it needs there with rabbitmqctl set_permissions -p.
     source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_access_control.erl @5b09e556; rabbitmq/rabbitmq-website docs/access-control.md @0acf2a42
   - match: 'Free disk space is insufficient. Free bytes: {}. Limit:'
@@ -113,27 +113,27 @@ rules:
   - match: 'inconsistent_database, starting_partitioned_network'
     class: cluster-membership
     object: cluster
-    meaning: Members lost sight of each other and went on apart.
-    fix: Choose the partition whose data shall stay, stop all nodes of the others, then start them again; their changes since the split are lost.
+    meaning: Members lost contact and kept running separately.
+    fix: Choose the partition whose data you want to keep, stop all nodes of the others, then start them again; their changes since the split are lost.
     source: seen in public reports
   - match: 'failed_to_prepare_configuration'
     class: setting-invalid
     object: /etc/rabbitmq/rabbitmq.conf
     meaning: rabbitmq.conf has a key or value that is not known.
-    fix: Correct the line that the messages before name; keys of the old Erlang form belong into advanced.config.
+    fix: Correct the line that the messages before name; keys of the old Erlang form belong in advanced.config.
     source: seen in public reports
   - match: 'client did not start with AMQP protocol header'
     role: noise
     meaning: A scanner, or a client of another protocol.
   - match: 'closing AMQP connection'
     role: noise
-    meaning: A client went without a goodbye, often a health check on the port; only a sign of trouble if that client complains.
+    meaning: A client disconnected without closing the connection, often a health check on the port; only a sign of trouble if that client complains.
   - match: 'resource limit alarm cleared on node'
     role: noise
     meaning: Back to normal.
   - match: 'missed heartbeats from client, timeout'
     role: noise
-    meaning: A client went away or was busy for too long.
+    meaning: A client disconnected or was busy for too long.
   - match: '[warning] {} Deprecated features: '
     role: noise
     meaning: The feature still works. A denied feature is logged with the same words, but as an error.
@@ -220,7 +220,7 @@ rules:
       - match: 'Cookie file {path:path} must be accessible by owner only'
         class: path-not-permitted
         object: /var/lib/rabbitmq/.erlang.cookie
-        meaning: The shared secret file can be read by others, mostly after a bind mount, a copy or a changed mode.
+        meaning: The shared secret file can be read by others, usually after a bind mount, a copy or a changed mode.
         fix: 'Set mode 400 on the file and give it to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R rabbitmq:rabbitmq /var/lib/rabbitmq`'
         source: erlang/otp lib/kernel/src/auth.erl @0252b3c7; docker-library/rabbitmq docker-entrypoint.sh @9193c1de
     source: 'rabbitmq/rabbitmq-server deps/rabbit/src, and recordings of 3.10'

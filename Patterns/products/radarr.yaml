@@ -21,7 +21,7 @@ rules:
   - match: '{file} is corrupt. Please delete the config file and Radarr will recreate it.'
     class: data-damaged
     object: config.xml
-    meaning: The settings file was cut off.
+    meaning: The settings file was truncated.
     fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login.
     source: Radarr/Radarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @1b9662d58
   - match: 'Error creating main database{cause}'

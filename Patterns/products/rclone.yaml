@@ -19,8 +19,8 @@ rules:
   - match: 'Failed to load config file "{file}": {cause}'
     class: setting-invalid
     object: '{file}'
-    meaning: 'The configuration cannot be read: wrong password or rights.'
-    fix: Give read rights, and RCLONE_CONFIG_PASS if it is encrypted.
+    meaning: 'The configuration cannot be read: wrong password or permissions.'
+    fix: Give read permission, and RCLONE_CONFIG_PASS if it is encrypted.
     source: rclone/rclone fs/config/config.go @64ab1ac3
   - match: 'fusermount{}: mount failed:'
     class: kernel-setting

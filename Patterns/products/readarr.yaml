@@ -18,14 +18,14 @@ rules:
   - match: 'Database file: {file} is corrupt, restore from backup if available.'
     class: data-damaged
     object: '{file}'
-    meaning: The database is damaged, mostly on a network disk.
+    meaning: The database is damaged, usually on a network disk.
     fix: Restore a copy from /config/Backups, and keep /config on a local disk.
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
   - match: 'Please delete the config file and Readarr will recreate it.'
     class: data-damaged
     object: config.xml
-    meaning: The settings file was cut off, often by a full disk.
-    fix: Put back config.xml from the Backups folder; without it the API key and the login are made anew.
+    meaning: The settings file was truncated, often by a full disk.
+    fix: Put back config.xml from the Backups folder; without it the API key and the login are recreated.
     source: Readarr/Readarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @4fb62c07
   - match: 'Failure to connect to Postgres DB, {count} retries remaining'
     class: connection-refused

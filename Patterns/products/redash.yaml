@@ -7,7 +7,7 @@ rules:
     class: setting-missing
     object: REDASH_COOKIE_SECRET
     meaning: There is no key for the logins.
-    fix: Set REDASH_COOKIE_SECRET and REDASH_SECRET_KEY to long random texts, the same for server, scheduler and workers.
+    fix: Set REDASH_COOKIE_SECRET and REDASH_SECRET_KEY to long random strings, the same for server, scheduler and workers.
     source: getredash/redash redash/settings/__init__.py @ca79fe98
   - class: database-not-prepared
     match:

@@ -57,14 +57,14 @@ rules:
     class: data-damaged
     any-program: true
     object: '{file}'
-    meaning: The append-only log has a damaged part, mostly after a hard stop or a full disk.
+    meaning: The append-only log has a damaged part, usually after a hard stop or a full disk.
     fix: Copy the volume, run redis-check-aof --fix on the file in a throw-away container; what follows the damage is lost.
     source: redis/redis src/aof.c @4f8cdc2a
   - match: "Can't open or create append-only dir {path}: Permission denied"
     class: path-not-permitted
     object: '{path}'
     meaning: The redis user may not write in the data folder.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R redis:redis /data`'
     versions: ">=7.0"
     source: redis/redis src/aof.c @4f8cdc2a; redis/docker-library-redis docker-entrypoint.sh @e5650da9
   - match: 'Failed opening the temp RDB file {file} (in server root dir {path}) for saving: Permission denied'
@@ -76,7 +76,7 @@ rules:
   - match: "Can't save in background: fork: Cannot allocate memory"
     class: out-of-memory
     object: overcommit_memory
-    meaning: The kernel refuses the copy of the process that writes the snapshot.
+    meaning: The kernel refuses to fork the process that writes the snapshot.
     fix: Set vm.overcommit_memory=1 on the host and leave memory free; it cannot be set in the compose file.
     source: redis/redis src/rdb.c @4f8cdc2a
   - match: "OOM command not allowed when used memory > 'maxmemory'."
@@ -97,20 +97,20 @@ rules:
     class: refused-by-policy
     any-program: true
     object: protected-mode
-    meaning: Without a password and a bind line the server only answers itself.
+    meaning: Without a password and a bind line the server accepts only local connections.
     fix: Set a password with --requirepass, and give it to the clients.
     source: redis/redis src/networking.c @4f8cdc2a
   - match: 'Module {path} failed to load:'
     class: module-missing
     object: '{path}'
-    meaning: A loadmodule line names a library that is missing or does not fit.
+    meaning: A loadmodule line names a library that is missing or is not compatible.
     fix: Use redis/redis-stack-server or Redis 8, which bring the modules, and correct the path.
     source: redis/redis src/module.c @4f8cdc2a
   - match: '<jemalloc>: Unsupported system page size'
     class: wrong-platform
     object: page size
     meaning: The memory allocator was built for 4 KB pages, but the kernel uses larger ones (Raspberry Pi 5, some ARM hosts).
-    fix: Use a newer tag or the Alpine or Debian variant with a fitting build, or boot the 4 KB kernel (kernel=kernel8.img).
+    fix: Use a newer tag or the Alpine or Debian variant with a compatible build, or boot the 4 KB kernel (kernel=kernel8.img).
     source: jemalloc/jemalloc src/pages.c @295e4894
   - match: 'environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes'
     class: setting-missing
@@ -121,13 +121,13 @@ rules:
   - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
     class: data-damaged
     object: dump.rdb
-    meaning: The saved data file ends too early, mostly after a full disk or a cut-off copy.
+    meaning: The saved data file ends too early, usually after a full disk or a cut-off copy.
     fix: Restore a backup of dump.rdb. Moving the file away lets the server start, but without its data.
     source: redis/redis src/rdb.c
   - match: 'Unexpected end of file reading the append only file'
     class: data-damaged
     object: appendonlydir
-    meaning: The last write to the append-only file was cut off.
+    meaning: The last write to the append-only file was truncated.
     fix: Copy the file, then repair it with redis-check-aof --fix; the last commands can be lost.
     source: redis/redis src/aof.c; redis/redis src/redis-check-aof.c @4f8cdc2a
   - match: "Can't open the log file"
@@ -139,7 +139,7 @@ rules:
   - match: "READONLY You can't write against a read only replica"
     class: setting-invalid
     object: replicaof
-    meaning: A client writes to a copy, not to the main server.
+    meaning: A client writes to a replica, not to the main server.
     fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
     source: redis/redis src/server.c
   - match: 'CLUSTERDOWN The cluster is down'
@@ -152,7 +152,7 @@ rules:
   - match: 'Error condition on socket for SYNC'
     class: connection-refused
     object: replicaof
-    meaning: The copy does not reach the main server.
+    meaning: The replica cannot reach the main server.
     fix: Check that the main server runs, and the host and port in replicaof.
     source: redis/redis src/replication.c
   - match: 'Memory overcommit must be enabled!'
@@ -160,7 +160,7 @@ rules:
     meaning: A hint on a host setting; the server works, only snapshots may fail when memory is short.
   - match: 'no config file specified, using the default config.'
     role: noise
-    meaning: Ordinary in containers.
+    meaning: Normal in containers.
   - match: 'The TCP backlog setting of {} cannot be enforced because /proc/sys/net/core/somaxconn is set to the lower value of'
     role: noise
     meaning: A performance hint.
@@ -172,10 +172,10 @@ rules:
     meaning: Somebody stopped the container.
   - match: 'Increased maximum number of open files to'
     role: noise
-    meaning: Ordinary at the start.
+    meaning: Normal at the start.
   - match: 'Error accepting a client connection:'
     role: noise
-    meaning: One client spoke without TLS, or TLS to a plain port; the server is well.
+    meaning: One client spoke without TLS, or TLS to a plain port; the server is healthy.
 
   - id: redis/aof-corrupt
     title: 'The append-only file of Redis is damaged or missing'
@@ -701,7 +701,7 @@ rules:
       - match: 'MISCONF Redis is configured to save RDB snapshots'
         class: disk-full
         object: stop-writes-on-bgsave-error
-        meaning: 'Writes are refused because the last snapshot failed: no space, no rights, or no memory for the fork.'
+        meaning: 'Writes are refused because the last snapshot failed: no space, no permissions, or no memory for the fork.'
         fix: Look in the server log for the reason of the failed save and repair that; switching the option off only hides it.
         source: redis/redis src/script.c @4f8cdc2a
       - 'MISCONF Errors writing to the AOF file'

@@ -8,8 +8,8 @@ rules:
   - match: 'Crash loop detected. Too many consecutive crashes {count}'
     class: limit-reached
     object: crash_loop_limit
-    meaning: It ended badly several times and now refuses to start; an earlier line has the real reason.
-    fix: Mend the first error, then remove the small file that the line names; the data stays.
+    meaning: It crashed several times and now refuses to start; an earlier line has the real reason.
+    fix: Fix the first error, then remove the small file that the line names; the data stays.
     source: redpanda-data/redpanda src/v/redpanda/application.cc @1c6cff34
   - match: 'Incompatible downgrade detected!'
     class: data-version
@@ -50,7 +50,7 @@ rules:
     source: redpanda-data/redpanda src/v/syschecks
   - match: 'is on ext4, not XFS. This will probably work'
     role: noise
-    meaning: A hint on speed.
+    meaning: A performance hint.
   - match: 'below recommended:'
     role: noise
-    meaning: In developer mode it goes on; otherwise "Failure during startup" follows.
+    meaning: In developer mode it continues; otherwise "Failure during startup" follows.

@@ -24,7 +24,7 @@ rules:
     class: refused-by-policy
     object: REGISTRY_STORAGE_DELETE_ENABLED
     meaning: Deleting is off.
-    fix: If a client tried to delete and shall be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
+    fix: If a client tried to delete and should be able to, set REGISTRY_STORAGE_DELETE_ENABLED=true.
     source: distribution/distribution registry/api/errcode/register.go @0d6b721d
   - match: 'http: server gave HTTP response to HTTPS client'
     class: protocol-mismatch
@@ -48,7 +48,7 @@ rules:
     meaning: Only matters with more than one registry behind a balancer.
   - match: 'redis not configured'
     role: noise
-    meaning: Ordinary.
+    meaning: Normal.
   - match: 'error authorizing context: basic authentication challenge for realm {}: invalid authorization credential'
     role: noise
     meaning: Each docker login begins with a request without a password.

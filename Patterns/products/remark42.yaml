@@ -26,19 +26,19 @@ rules:
       - 'failed to create bolt store: {cause}'
       - 'failed to make data store engine: {cause}'
     object: '/srv/var'
-    meaning: 'The database file cannot be opened: rights, or another container has it open.'
+    meaning: 'The database file cannot be opened: permissions, or another container has it open.'
     fix: 'Let only one container use the folder. If the reason is permission denied, give it to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R app:app /srv/var`'
     source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
   - match: "the required flag `--secret' was not specified"
     class: setting-missing
     object: SECRET
     meaning: There is no key for the logins.
-    fix: Set SECRET to a long random text and keep it.
+    fix: Set SECRET to a long random string and keep it.
     source: umputun/remark42 backend/vendor/github.com/jessevdk/go-flags/parser.go @4793c1cd
   - match: 'custom oauth provider configuration is incomplete, missing: {settings}'
     class: setting-missing
     object: AUTH_CUSTOM
-    meaning: The own login provider is set up in part.
+    meaning: The custom login provider is set up in part.
     fix: Set what the line names, or none of it.
     source: umputun/remark42 backend/app/cmd/server.go @4793c1cd
   - match: 'no auth providers defined'
@@ -46,7 +46,7 @@ rules:
     meaning: It serves; nobody can write before a login such as AUTH_ANON is set.
   - match: '--trusted-proxy not set: forwarding headers are trusted from any client'
     role: noise
-    meaning: A hint on safety.
+    meaning: A security hint.
   - match: '/srv/var ownership change failed, if application will fail that might be the reason'
     role: noise
     meaning: Harmless where the user can write.

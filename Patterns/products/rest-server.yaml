@@ -28,7 +28,7 @@ rules:
   - match: 'rest-server expects no arguments - unknown argument: {argument}'
     class: setting-invalid
     object: OPTIONS
-    meaning: A word stands in the command that is no option.
+    meaning: The command has an argument that is not an option.
     fix: Put options in OPTIONS, each with -- in front.
     source: restic/rest-server cmd/rest-server/main.go @2f31e10c
   - match: "**WARNING** No user exists, please 'docker exec"

@@ -19,7 +19,7 @@ rules:
     source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
   - match: 'YOUR CURRENT NODEJS VERSION IS NOT SUPPORTED,'
     class: protocol-mismatch
-    meaning: 'Only in own builds: the Node.js version does not fit.'
+    meaning: 'Only in custom builds: the Node.js version is not compatible.'
     fix: Use the official image.
     source: RocketChat/Rocket.Chat apps/meteor/server/startup/serverRunning.js @08bd686f9c5d
   - match: 'MongoServerSelectionError: getaddrinfo ENOTFOUND {host}'

@@ -7,7 +7,7 @@ rules:
     class: connection-refused
     object: SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS
     meaning: Kafka does not answer, or names an address that this container cannot reach.
-    fix: Set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the inner listener of Kafka, for instance PLAINTEXT://kafka:29092.
+    fix: Set SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS to the internal listener of Kafka, for instance PLAINTEXT://kafka:29092.
     source: confluentinc/schema-registry core/src/main/java/io/confluent/kafka/schemaregistry @794611bd
   - match: 'Failed trying to create or validate schema topic configuration'
     class: connection-refused

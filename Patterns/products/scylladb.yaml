@@ -33,7 +33,7 @@ rules:
     class: file-missing
     object: '{file}'
     meaning: The mounted configuration cannot be read.
-    fix: 'Mount the file itself at {file}, and give read rights.'
+    fix: 'Mount the file itself at {file}, and give read permission.'
     source: scylladb/scylladb main.cc @f4a4091c
   - match: 'continuing since running in developer mode'
     role: noise

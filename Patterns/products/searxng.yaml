@@ -10,7 +10,7 @@ rules:
     class: setting-missing
     object: SEARXNG_SECRET
     meaning: The secret of the server still has its default.
-    fix: 'Set SEARXNG_SECRET to a random text: `openssl rand -hex 32`'
+    fix: 'Set SEARXNG_SECRET to a random string: `openssl rand -hex 32`'
     source: searxng/searxng searx/webapp.py @9fea4120
   - match: 'ValueError: Invalid settings.yml'
     class: setting-invalid

@@ -25,7 +25,7 @@ rules:
     class: wrong-credentials
     object: SEMAPHORE_ACCESS_KEY_ENCRYPTION
     meaning: The stored keys were written with another encryption key.
-    fix: Set SEMAPHORE_ACCESS_KEY_ENCRYPTION back to the earlier value; it also stands in the old config.json.
+    fix: Set SEMAPHORE_ACCESS_KEY_ENCRYPTION back to the earlier value; it is also in the old config.json.
     source: semaphoreui/semaphore db/AccessKey.go @d4a27137
   - class: path-not-permitted
     match:
@@ -34,7 +34,7 @@ rules:
       - "Can't create Semaphore tmp path {path}."
     object: SEMAPHORE_DB_PATH
     meaning: A mounted folder does not let the user of the image, 1001, write.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1001:0 /var/lib/semaphore`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1001:0 /var/lib/semaphore`'
     source: semaphoreui/semaphore deployment/docker/server/server-wrapper @d4a27137
   - match: 'Can not read configuration'
     class: file-missing

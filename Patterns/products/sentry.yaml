@@ -36,7 +36,7 @@ rules:
   - match: 'Seems like you are not using the latest commit from the self-hosted repository.'
     class: data-version
     object: master
-    meaning: The folder is behind.
+    meaning: The checkout is out of date.
     fix: Use a release tag, or --skip-commit-check.
     source: getsentry/self-hosted install/check-latest-commit.sh @89a143f8
   - match: "`system.secret-key` MUST be set. Use 'sentry config generate-secret-key' to get one."

@@ -10,7 +10,7 @@ rules:
     class: path-not-permitted
     object: '/var/lib/sftpgo'
     meaning: The home folder cannot be written, so it cannot keep its SSH keys.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/sftpgo /srv/sftpgo`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 1000:1000 /var/lib/sftpgo /srv/sftpgo`'
     source: drakkan/sftpgo internal/sftpd/server.go @42f7a4d4
   - match: 'database schema version {version} is newer than the supported one: {supported}'
     class: data-version

@@ -19,7 +19,7 @@ rules:
     class: setting-invalid
     object: REDIS_PROVIDER
     meaning: The variable has an address instead of a name.
-    fix: Set REDIS_URL and take REDIS_PROVIDER away.
+    fix: Set REDIS_URL and remove REDIS_PROVIDER.
     source: sidekiq/sidekiq lib/sidekiq/redis_connection.rb @v8.1.7
   - match: 'Please point Sidekiq to a Rails application or a Ruby file'
     class: start-command-broken

@@ -20,7 +20,7 @@ rules:
   - match: 'Your APP_URL in your .env is misconfigured - it is:'
     class: setting-invalid
     object: APP_URL
-    meaning: The public address does not fit.
+    meaning: The public address does not match.
     fix: 'Set APP_URL to the address in the browser, with https:// and no slash at the end.'
     source: snipe/snipe-it app/Providers/AppServiceProvider.php @5aa5c480
   - class: setting-invalid
@@ -36,6 +36,6 @@ rules:
       - 'The only supported ciphers are AES-128-CBC and AES-256-CBC with the correct key lengths.'
       - 'Unsupported cipher or incorrect key length.'
     object: APP_KEY
-    meaning: The key was cut or changed.
+    meaning: The key was truncated or changed.
     fix: 'Copy the whole key, with base64: in front, and without quotes in an env file.'
     source: grokability/snipe-it#8390

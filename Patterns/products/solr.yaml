@@ -11,7 +11,7 @@ rules:
     class: path-not-permitted
     object: /var/solr
     meaning: The data folder belongs to somebody else.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 8983:8983 /var/solr`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 8983:8983 /var/solr`'
     source: docker-solr/docker-solr 8.0/scripts/init-var-solr @70e930e6
   - match: 'Could not find any cores'
     class: database-not-prepared

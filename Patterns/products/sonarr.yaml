@@ -27,7 +27,7 @@ rules:
   - match: '{file} is corrupt. Please delete the config file and Sonarr will recreate it.'
     class: data-damaged
     object: config.xml
-    meaning: The settings file was cut off, mostly by a full disk or a hard stop.
+    meaning: The settings file was truncated, usually by a full disk or a hard stop.
     fix: Put back config.xml from the Backups folder; deleting it loses the API key and the login, not the series.
     source: Sonarr/Sonarr src/NzbDrone.Core/Configuration/ConfigFileProvider.cs @49df353fa
   - match: '{file} is empty. Please delete the config file and Sonarr will recreate it.'

@@ -82,7 +82,7 @@ rules:
   - match: 'Sharing is only supported for boot loader classes'
     role: noise
     any-program: true
-    meaning: Ordinary with an agent.
+    meaning: Normal with an agent.
   - match: 'SLF4J: Failed to load class'
     role: noise
     meaning: Nothing more than missing log lines.

@@ -34,13 +34,13 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: From 2019 on the server runs as the user mssql, who may not write the folder.
-    fix: 'Give the folder to the user of the container: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     versions: ">=2019"
     source: microsoft/mssql-docker#739; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
   - match: 'Setup FAILED copying system data file ''C:\templatedata\master.mdf'' to ''{path}'':  2(The system cannot find the file specified.)'
     class: file-missing
     object: '{path}'
-    meaning: The folder is not there or the file system does not fit.
+    meaning: The folder is not there or the file system is not compatible.
     fix: Mount the volume at /var/opt/mssql.
     source: microsoft/mssql-docker#542
   - match: '/opt/mssql/bin/sqlservr: Error: The system directory [/.system] could not be created. File: {file} [Status: 0xC0000022 Access Denied errno = 0xD(13) Permission denied]'
@@ -53,7 +53,7 @@ rules:
     class: path-not-permitted
     object: instance_id
     meaning: Files of an earlier run belong to root or another user.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 10001:0 /var/opt/mssql`'
     source: dotnet-architecture/eShopOnContainers#1660; microsoft/mssql-docker linux/preview/examples/mssql-server-linux-non-root/Dockerfile-2019 @d7e572d6
   - match: "Error 5(Access is denied.) occurred while opening file '{path}' to obtain configuration information at startup."
     class: path-not-permitted
@@ -64,7 +64,7 @@ rules:
   - match: "Login failed for user '{user}'. Reason: Password did not match that for the login provided. [CLIENT: {}]"
     class: wrong-credentials
     object: sa
-    meaning: A client has another password; the variable only counts on the first start.
+    meaning: A client has another password; the variable only applies on the first start.
     fix: Change it with ALTER LOGIN, or give the client the old one.
     source: seen in public reports
   - match: 'This is an evaluation version'
@@ -72,4 +72,4 @@ rules:
     meaning: No licence key is set.
   - match: 'will run as non-root by default'
     role: noise
-    meaning: Ordinary at the start.
+    meaning: Normal at the start.

@@ -15,7 +15,7 @@ rules:
     class: path-not-permitted
     object: '/home/step'
     meaning: The folder does not belong to the user of the image, 1000.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R step /home/step`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R step /home/step`'
     source: smallstep/certificates docker/entrypoint.sh @1c44aeca
   - match: 'error reading /home/step/secrets/password'
     class: file-missing

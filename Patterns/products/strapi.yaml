@@ -7,7 +7,7 @@ rules:
     class: setting-missing
     object: APP_KEYS
     meaning: No keys for the session.
-    fix: Set APP_KEYS to two or more texts with commas.
+    fix: Set APP_KEYS to two or more comma-separated strings.
     source: strapi/strapi packages/core/core/src/middlewares/session.ts @2e081d225b9c
   - match: 'Missing jwtSecret. Please, set configuration variable "jwtSecret" for the users-permissions plugin in config/plugins.js'
     class: setting-missing

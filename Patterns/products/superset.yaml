@@ -6,8 +6,8 @@ rules:
   - match: 'A Default SECRET_KEY was detected, please use superset_config.py to override it.'
     class: setting-missing
     object: SUPERSET_SECRET_KEY
-    meaning: No own secret key is set.
-    fix: Set SUPERSET_SECRET_KEY to a long random text and keep it.
+    meaning: No custom secret key is set.
+    fix: Set SUPERSET_SECRET_KEY to a long random string and keep it.
     source: apache/superset superset/initialization/__init__.py
   - match: 'Refusing to start due to insecure SECRET_KEY'
     class: setting-missing

@@ -36,8 +36,8 @@ rules:
   - match: 'Unable to retrieve EAB credentials from ZeroSSL.'
     class: peer-unreachable
     object: api.zerossl.com
-    meaning: The container has no way to ZeroSSL, or its names are not resolved.
-    fix: Check DNS and the way to the internet from the container.
+    meaning: The container cannot reach ZeroSSL, or its names are not resolved.
+    fix: Check DNS and internet access from the container.
     source: linuxserver/docker-swag root/etc/s6-overlay/s6-rc.d/init-certbot-config/run @bc02502e
   - match: 'No e-mail address entered or address invalid'
     role: noise

@@ -35,4 +35,4 @@ rules:
     source: Tautulli/Tautulli plexpy/webstart.py @c7153deb
   - match: 'Web server authentication is disabled!'
     role: noise
-    meaning: A hint on safety.
+    meaning: A security hint.

@@ -14,13 +14,13 @@ rules:
   - match: 'no outputs found, probably invalid config file provided'
     class: setting-missing
     object: outputs
-    meaning: Nothing tells it where to send.
+    meaning: No output is configured.
     fix: Mount a full telegraf.conf at /etc/telegraf/telegraf.conf.
     source: influxdata/telegraf cmd/telegraf/telegraf.go @b2726314
   - match: 'no inputs found, probably invalid config file provided'
     class: setting-missing
     object: inputs
-    meaning: Nothing is to be measured.
+    meaning: No input is configured.
     fix: Add an [[inputs...]] section to telegraf.conf, and check that the file is mounted at /etc/telegraf/telegraf.conf.
     source: influxdata/telegraf cmd/telegraf/telegraf.go @b2726314
   - match: 'Failed to connect to [{output}], retrying in 15s, error was {cause}'
@@ -48,6 +48,6 @@ rules:
   - match: 'Metric buffer overflow; {} metrics have been dropped'
     class: limit-reached
     object: metric_buffer_limit
-    meaning: The output is too slow or away.
-    fix: Look why the output does not answer; the lost values do not come back.
+    meaning: The output is too slow or unavailable.
+    fix: Check why the output does not answer; the lost values do not come back.
     source: influxdata/telegraf models/running_output.go @b2726314

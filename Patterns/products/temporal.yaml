@@ -32,7 +32,7 @@ rules:
   - match: 'Waiting for PostgreSQL to startup.'
     class: connection-refused
     object: POSTGRES_SEEDS
-    meaning: 'It is a fault when it repeats for ever: wrong host or DB_PORT, whose default is 3306.'
+    meaning: 'It is a fault when it repeats forever: wrong host or DB_PORT, whose default is 3306.'
     fix: Set DB_PORT to 5432.
     source: temporalio/docker-builds docker/auto-setup.sh @d0ab85e
   - match: 'sql schema version compatibility check failed: {cause}'
@@ -56,7 +56,7 @@ rules:
   - match: 'Unable to create server. Error: {cause}'
     class: setting-invalid
     meaning: The server's parts could not be made; the text names the reason.
-    fix: Do what the rest of the line says; mostly the database does not answer.
+    fix: Do what the rest of the line says; usually the database does not answer.
     source: temporalio/temporal cmd/server/main.go @6805caea59
   - match: 'TEMPORAL_ADDRESS is not set, setting it to'
     role: noise

@@ -10,7 +10,7 @@ rules:
   - match: 'extension "timescaledb" must be preloaded'
     class: module-missing
     object: shared_preload_libraries
-    meaning: The library is not loaded at the start, mostly with a postgresql.conf of your own.
+    meaning: The library is not loaded at the start, usually with a postgresql.conf of your own.
     fix: "Add shared_preload_libraries = 'timescaledb' and start the server again."
     source: timescale/timescaledb src/extension_utils.c @4bf70ffa
   - match: 'could not access file "$libdir/timescaledb-{version}": No such file or directory'

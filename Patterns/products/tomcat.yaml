@@ -14,7 +14,7 @@ rules:
   - match: 'Failed to initialize component [{component}]'
     class: port-taken
     meaning: A connector could not open its port or read its certificate.
-    fix: Free the port; check the keystore path and its rights.
+    fix: Free the port; check the keystore path and its permissions.
     source: apache/tomcat java/org/apache/catalina/util/LocalStrings.properties @84ac9af072
   - match: 'Failed to create server shutdown socket on address [{address}] and port [{port}]'
     class: port-taken

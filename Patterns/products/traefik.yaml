@@ -73,7 +73,7 @@ rules:
   - match: "Could not find network named {network} for container {container}. Maybe you're missing the project's prefix in the label?"
     class: name-not-resolved
     object: '{network}'
-    meaning: The label traefik.docker.network names a network that Docker calls otherwise.
+    meaning: The label traefik.docker.network names a network that has another name in Docker.
     fix: Use the full name (project_network) or give the network a fixed name:.
     source: traefik/traefik pkg/provider/docker/config.go @fd5a576d
   - match: 'port is missing'
@@ -90,7 +90,7 @@ rules:
   - match: 'middleware "{name}" does not exist'
     class: setting-invalid
     meaning: A router uses a middleware that was not found. Without a suffix such as @file, only the router's own provider is searched.
-    fix: If the error goes on after the start, define the middleware in the provider that its suffix names.
+    fix: If the error persists after the start, define the middleware in the provider that its suffix names.
     source: traefik/traefik pkg/server/middleware/middlewares.go @fd5a576d
   - match: 'error opening listener: listen tcp {address}: bind: address already in use'
     class: port-taken

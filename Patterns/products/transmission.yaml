@@ -47,7 +47,7 @@ rules:
   - match: "Couldn't save '{path}': {cause} ("
     class: path-not-permitted
     object: '{path}'
-    meaning: A file of the config or download folder cannot be written (rights or full disk).
+    meaning: A file of the config or download folder cannot be written (permissions or full disk).
     fix: Give the folder to PUID:PGID and check the free space.
     source: transmission/transmission libtransmission/torrent.cc @85fc9d915
   - match: "Couldn't read '{path}': {cause} ("

@@ -37,7 +37,7 @@ rules:
   - match: 'Multi-node with no leader: refusing to reset peers.'
     class: cluster-membership
     object: peering
-    meaning: Most members are away, or all got new addresses after a restart.
+    meaning: Most members are unavailable, or all got new addresses after a restart.
     fix: Start all nodes again, with the addresses that the nodes file lists. Resetting the peers can lose writes.
     source: typesense/typesense src/raft_server.cpp @4a092b04
   - match: 'Not Ready or Lagging'
@@ -48,5 +48,5 @@ rules:
   - match: 'Rejecting write: running out of resource type:'
     class: disk-full
     meaning: Disk or memory is nearly full and writes are refused.
-    fix: Free some.
+    fix: Free disk space or memory.
     source: typesense/typesense src/batched_indexer.cpp @4a092b04

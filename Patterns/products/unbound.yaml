@@ -37,6 +37,6 @@ rules:
   - match: 'so-rcvbuf {} was not granted. Got {}. To fix: start with root permissions(linux) or sysctl bigger net.core.rmem_max(linux) or kern.ipc.maxsockbuf(bsd) values.'
     class: kernel-setting
     object: so-rcvbuf
-    meaning: 'A warning: the wished buffer is larger than allowed.'
+    meaning: 'A warning: the requested buffer is larger than allowed.'
     fix: Lower so-rcvbuf, or raise net.core.rmem_max on the host.
     source: NLnetLabs/unbound services/listen_dnsport.c @7fb79b06

@@ -19,4 +19,4 @@ rules:
     source: Unleash/unleash src/lib/types/models/api-token.ts @ceeb5a9c
   - match: 'Could not check newest version'
     role: noise
-    meaning: It has no way to the internet.
+    meaning: It cannot reach the internet.

@@ -8,7 +8,7 @@ rules:
   - match: 'Failed to prepare your database: {cause}'
     class: data-damaged
     object: /app/data/kuma.db
-    meaning: The database cannot be opened; the text tells whether it is rights, a lock or damage.
+    meaning: The database cannot be opened; the text tells whether it is permissions, a lock or damage.
     fix: Keep /app/data on a local disk, not on NFS, and give it to the right user; restore a backup if it is malformed.
     source: louislam/uptime-kuma server/server.js @6398a9581
   - match: 'Cannot listen: {cause}'
@@ -39,7 +39,7 @@ rules:
   - match: 'Your Node.js version: {version} is not supported, please upgrade your Node.js to {needed}.'
     class: protocol-mismatch
     object: '{version}'
-    meaning: 'Only in own builds: Node is too old.'
+    meaning: 'Only in custom builds: Node is too old.'
     fix: Use the official image.
     source: louislam/uptime-kuma server/server.js @6398a9581
   - match: 'Unknown Database type: {type}'

@@ -55,4 +55,4 @@ rules:
     meaning: Printed in dev mode.
   - match: Couldn't start vault with IPC_LOCK. Disabling IPC_LOCK, please use --cap-add IPC_LOCK
     role: noise
-    meaning: The entrypoint prints it whenever the capability is missing, and goes on.
+    meaning: The entrypoint prints it whenever the capability is missing, and continues.

@@ -38,7 +38,7 @@ rules:
   - match: '`DATABASE_URL` does not match any known database scheme (mysql://, postgresql://, sqlite://)'
     class: setting-invalid
     object: DATABASE_URL
-    meaning: The address has an unknown beginning, often because of quotes in the env file.
+    meaning: The address has an unknown scheme, often because of quotes in the env file.
     fix: Write it without quotes and with the right scheme.
     source: dani-garcia/vaultwarden src/db/mod.rs @1.37.2
   - match: 'Error running migrations{cause}'
@@ -49,7 +49,7 @@ rules:
   - match: "The configured Argon2 PHC in `ADMIN_TOKEN` is invalid: '{}'"
     class: setting-invalid
     object: ADMIN_TOKEN
-    meaning: Compose has eaten the dollar signs of the hash.
+    meaning: Compose has read the dollar signs of the hash as variables.
     fix: Double each $ in the compose file, or put the token in an env file in single quotes.
     source: dani-garcia/vaultwarden src/config.rs @1.37.2
   - match: 'All Duo options need to be set for global Duo support'
@@ -84,4 +84,4 @@ rules:
     meaning: The admin page is off, the vault is not touched.
   - match: 'plain text `ADMIN_TOKEN` which is insecure'
     role: noise
-    meaning: A hint on safety; it runs.
+    meaning: A security hint; it runs.

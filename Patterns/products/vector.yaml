@@ -19,13 +19,13 @@ rules:
   - match: 'No sources defined in the config.'
     class: setting-missing
     object: sources
-    meaning: Nothing is to be read.
+    meaning: No source is configured.
     fix: Add a source.
     source: vectordotdev/vector src/config/validation.rs @c3445d42
   - match: 'No sinks defined in the config.'
     class: setting-missing
     object: sinks
-    meaning: Nothing tells where to send.
+    meaning: No sink is configured.
     fix: Add a sink.
     source: vectordotdev/vector src/config/validation.rs @c3445d42
   - match: 'data_dir "{path}" does not exist'

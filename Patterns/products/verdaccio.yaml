@@ -18,7 +18,7 @@ rules:
     class: file-missing
     object: '{file}'
     meaning: An empty folder is mounted over the configuration.
-    fix: Put a config.yaml into the mounted folder, or take that mount away.
+    fix: Put a config.yaml into the mounted folder, or remove that mount.
     source: verdaccio/verdaccio#248
   - match: '"crypt" algorithm is deprecated consider switch to "bcrypt".'
     role: noise

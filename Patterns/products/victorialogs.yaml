@@ -31,4 +31,4 @@ rules:
     source: VictoriaMetrics/VictoriaLogs lib/logstorage/partition.go @7c0626e0
   - match: 'this could happen if VictoriaLogs shuts down uncleanly'
     role: noise
-    meaning: It mends this itself.
+    meaning: It repairs this itself.

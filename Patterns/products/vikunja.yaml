@@ -13,6 +13,6 @@ rules:
   - match: 'Could not parse publicurl'
     class: setting-invalid
     object: VIKUNJA_SERVICE_PUBLICURL
-    meaning: The public address is no full URL.
+    meaning: The public address is not a full URL.
     fix: Set VIKUNJA_SERVICE_PUBLICURL=https://tasks.example.com/
     source: go-vikunja/vikunja pkg @762dc4eb

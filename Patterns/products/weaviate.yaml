@@ -13,15 +13,15 @@ rules:
       - 'failed to contact quorum of nodes, stepping down'
       - 'pre-vote campaign failed, waiting for election timeout'
       - 'could not join a cluster from [{address}]'
-    meaning: The nodes do not find together, so no leader is elected and the schema cannot change.
-    fix: Compare CLUSTER_HOSTNAME, CLUSTER_JOIN, RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT of all nodes, and look whether each one runs.
+    meaning: The nodes do not find each other, so no leader is elected and the schema cannot change.
+    fix: Compare CLUSTER_HOSTNAME, CLUSTER_JOIN, RAFT_JOIN and RAFT_BOOTSTRAP_EXPECT of all nodes, and check whether each one runs.
     source: read in logs of Weaviate 1.19 to 1.32
   - class: data-damaged
     match:
       - 'failed sanity check, {}prop len tracker'
       - 'property length tracker: failed sanity check'
     object: proplengths
-    meaning: A file that counts the lengths of properties is damaged, mostly after the power or the disk failed.
+    meaning: A file that counts the lengths of properties is damaged, usually after the power or the disk failed.
     fix: Move that one file away and start once with RECOUNT_PROPERTIES_AT_STARTUP=true, then remove the variable; no objects are lost.
     source: read in logs of Weaviate 1.19 to 1.32; moving the file was tried on 1.32 and 1.39
   - match: 'deserialize commit log {}: unrecognized commit type'

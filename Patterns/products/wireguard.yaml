@@ -14,7 +14,7 @@ rules:
   - match: '**** Tunnel {file} failed, will stop all others! ****'
     class: setting-invalid
     object: '/config/wg_confs'
-    meaning: This tunnel could not be brought up; the command that failed stands above.
+    meaning: This tunnel could not be brought up; the command that failed is logged above.
     fix: 'Correct {file}, and add cap_add: NET_ADMIN and the sysctl that the failing command asks for.'
     source: linuxserver/docker-wireguard root/etc/s6-overlay/s6-rc.d/svc-wireguard/run @684a0dd1
   - match: '**** No valid tunnel config found. Please create a valid config and restart the container ****'

@@ -35,7 +35,7 @@ rules:
     class: wrong-credentials
     object: WORDPRESS_DB_PASSWORD
     meaning: The database refuses the login.
-    fix: Use the same password on both sides; a changed password does not reach a database that already exists.
+    fix: Use the same password on both sides; a changed password has no effect on a database that already exists.
     source: seen in public reports
   - match: 'mysqli_real_connect(): (HY000/2002)'
     class: connection-refused
@@ -51,7 +51,7 @@ rules:
     source: seen in public reports
   - match: 'is not empty! (copying anyhow)'
     role: noise
-    meaning: Files lie in the web folder but index.php does not; check the mount only if your site is gone.
+    meaning: The web folder has files but no index.php; check the mount only if your site is gone.
   - match: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name"
     role: noise
     meaning: Apache has no ServerName; it serves all the same.

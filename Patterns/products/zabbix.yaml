@@ -15,14 +15,14 @@ rules:
   - match: 'table is empty (is this the Zabbix proxy database?)'
     class: database-not-prepared
     object: DB_SERVER_DBNAME
-    meaning: The first start was cut off before the database was filled.
+    meaning: The first start was interrupted before the database was filled.
     fix: Check that the server points to its own database and not to that of a proxy, and that the first import of the schema has finished.
     source: seen in public reports
   - match: 'server is not available. Waiting {} seconds...'
     class: connection-refused
     object: DB_SERVER_HOST
     meaning: Zabbix waits for its database.
-    fix: Normal for a minute; if it stays, check DB_SERVER_HOST and the login.
+    fix: Normal for a minute; if it persists, check DB_SERVER_HOST and the login.
     source: zabbix/zabbix-docker Dockerfiles/server-pgsql/alpine/docker-entrypoint.sh @66a0efd5
   - match: '**** Secret file "{file}" is not found'
     class: file-missing

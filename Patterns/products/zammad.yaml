@@ -4,8 +4,8 @@ rules:
   - match: 'waiting for postgresql server to be ready...'
     class: connection-refused
     object: POSTGRESQL_HOST
-    meaning: It waits without end for PostgreSQL.
-    fix: Look why the database service is not up, and that POSTGRESQL_HOST is its name.
+    meaning: It waits indefinitely for PostgreSQL.
+    fix: Check why the database service is not up, and that POSTGRESQL_HOST is its name.
     source: zammad/zammad bin/docker-entrypoint
   - match: 'zammad-init waiting for elasticsearch server to be ready'
     class: connection-refused

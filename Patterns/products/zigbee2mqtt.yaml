@@ -51,7 +51,7 @@ rules:
   - match: 'Adapter disconnected, stopping'
     class: device-missing
     object: serial.port
-    meaning: The stick went away while running.
+    meaning: The stick was disconnected while running.
     fix: 'Use a USB extension cable or hub with power, and restart: unless-stopped.'
     source: Koenkk/zigbee2mqtt lib/controller.ts @6835cbf5
   - match: "Using '{}' as data directory"

@@ -4,8 +4,8 @@ rules:
   - match: 'masterkey must be 32 bytes, but is {length}'
     class: setting-invalid
     object: '--masterkey'
-    meaning: 'The master key has {length} letters instead of 32.'
-    fix: Give exactly 32 letters; for an existing database the key that it was made with.
+    meaning: 'The master key has {length} characters instead of 32.'
+    fix: Give exactly 32 characters; for an existing database the key that it was made with.
     source: zitadel/zitadel cmd/key
   - match: 'Instance not found. Make sure you got the domain right.'
     class: refused-by-policy

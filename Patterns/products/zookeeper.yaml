@@ -11,7 +11,7 @@ rules:
   - match: 'Unable to access datadir, exiting abnormally'
     class: path-not-permitted
     meaning: The data or log folder cannot be created or written.
-    fix: 'Give the folder to its user: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R zookeeper:zookeeper /data /datalog`'
+    fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R zookeeper:zookeeper /data /datalog`'
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/ZooKeeperServerMain.java @53a78e36
   - match: 'Invalid config, exiting abnormally'
     class: setting-invalid
@@ -27,7 +27,7 @@ rules:
   - match: 'Unable to load database on disk'
     class: data-damaged
     any-program: true
-    meaning: The stored tree cannot be read, mostly after a full disk.
+    meaning: The stored tree cannot be read, usually after a full disk.
     fix: 'Read the exception after this line: a wrong owner or a full disk gives it too. Copy /data and /datalog before you change anything; restore a backup if they are damaged.'
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeer.java @53a78e36
   - match: 'My id {} not in the peer list'
@@ -46,7 +46,7 @@ rules:
     class: cluster-membership
     object: '{id}'
     meaning: Another member cannot be reached yet, or its name or port is wrong.
-    fix: Normal while the others start; if it stays, check the names in ZOO_SERVERS, port 3888, and use 0.0.0.0 for the member itself on old versions.
+    fix: Normal while the others start; if it persists, check the names in ZOO_SERVERS, port 3888, and use 0.0.0.0 for the member itself on old versions.
     source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumCnxManager.java @53a78e36
   - match: 'We got a connection request from a server with our own ID.'
     class: cluster-membership

@@ -23,8 +23,8 @@ rules:
     source: zulip/docker-zulip entrypoint.sh @3a592ade
   - match: 'Zulip migration failed with exit code {code}. Exiting.'
     class: data-version
-    meaning: The database could not be brought to this version; the reason stands above.
-    fix: Restore the backup with the earlier image, or mend what the traceback names.
+    meaning: The database could not be migrated to this version; the reason is logged above.
+    fix: Restore the backup with the earlier image, or fix what the traceback names.
     source: zulip/docker-zulip entrypoint.sh @3a592ade
   - match: 'Unknown value for CERTIFICATES: {value}'
     class: setting-invalid
@@ -49,7 +49,7 @@ rules:
   - match: 'Error in the Zulip configuration. Exiting.'
     class: setting-invalid
     object: '/etc/zulip/settings.py'
-    meaning: The check of the settings failed; the reason stands above.
+    meaning: The check of the settings failed; the reason is logged above.
     fix: Correct the setting that it names.
     source: zulip/docker-zulip entrypoint.sh @3a592ade
   - match: 'Empty value for config'

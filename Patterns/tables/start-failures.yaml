@@ -42,7 +42,7 @@
     - 'executable file not found in $PATH'
     - 'executable file {} not found in $PATH'
 - id: start-exec-format
-  title: Its program is built for another processor, or is no program
+  title: Its program is built for another processor, or is not a program
   match:
     - 'exec format error'
 - id: start-entrypoint-missing

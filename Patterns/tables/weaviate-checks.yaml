@@ -91,7 +91,7 @@
       when: [value: [trace]]
       severity: info
       title: LOG_LEVEL is {value}
-      proves: Every request is written down.
+      proves: Every request is logged.
       set: {LOG_LEVEL: info}
 
 # The cluster.
@@ -103,7 +103,7 @@
       unless: [value: ignored]
       title: RAFT_BOOTSTRAP_TIMEOUT is {number} s
       proves: >-
-        A node that finds no leader in that time ends; images that are still being pulled and volumes that are still
+        A node that finds no leader in that time exits; images that are still being pulled and volumes that are still
         being loaded take longer.
       set: {RAFT_BOOTSTRAP_TIMEOUT: null}
 - id: async-replication-disabled
@@ -113,7 +113,7 @@
       when: [value: on, node: clustered]
       unless: [value: ignored]
       title: ASYNC_REPLICATION_DISABLED is set
-      proves: 'Replicas that missed writes stay different: the switch is stronger than what a collection asks for.'
+      proves: 'Replicas that missed writes stay different: the variable overrides the collection''s setting.'
       set: {ASYNC_REPLICATION_DISABLED: null}
 - id: advertise-loopback
   summary: CLUSTER_ADVERTISE_ADDR leads every peer back to itself.
@@ -139,14 +139,14 @@
       values: {address: '{value}'}
       set: {CLUSTER_BIND_ADDR: null}
 - id: advertise-not-an-address
-  summary: CLUSTER_ADVERTISE_ADDR or CLUSTER_BIND_ADDR is no IP address.
+  summary: CLUSTER_ADVERTISE_ADDR or CLUSTER_BIND_ADDR is not an IP address.
   cases:
     - variable: [CLUSTER_ADVERTISE_ADDR, CLUSTER_BIND_ADDR]
       each: true
       when: [value: set, node: clustered, node: validates-addresses]
       unless: [value: ip-address, value: loopback]
       severity: error
-      title: '{variable} is "{value}", which is no IP address'
+      title: '{variable} is "{value}", which is not an IP address'
       proves: This release refuses to start with a name in place of an IP address.
       values: {address: '{value}'}
       set: {'{variable}': null}
@@ -179,7 +179,7 @@
       when: [value: on, AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED: on, node: login, release: '>=1.28.3']
       severity: error
       title: RBAC and anonymous access are both on
-      proves: &nameless 'The server ends at start: it cannot give roles to users without a name.'
+      proves: &nameless 'The server exits at startup: it cannot give roles to users without a name.'
       show: [AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED, '{variable}']
       set: {AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED: 'false'}
     # Without an authentication method, anonymous access cannot be switched off.
@@ -221,7 +221,7 @@
       unless: [value: set]
       severity: error
       title: PERSISTENCE_DATA_PATH is not set
-      proves: Release {release} ends at start without it.
+      proves: Release {release} exits at startup without it.
       set: {PERSISTENCE_DATA_PATH: /var/lib/weaviate}
 - id: backup-filesystem-on-cluster
   summary: Backups to the file system are enabled on a cluster, where every node has its own.

@@ -1,6 +1,6 @@
 title: 'Docker Desktop has lost a file that is mounted from WSL'
 explanation: >-
-  The container keeps the mount of its creation. That mount ends when an editor replaces the file,
+  The container keeps the mount that it was created with. That mount breaks when an editor replaces the file,
   or when WSL restarts.
 class: engine
 evidence:

@@ -103,7 +103,7 @@ remedy:
       for-each: compose/volume-size-small
       operation: copy-out
       with: ['{sized-mount}']
-      expect: 'no output. If cmp reports a difference, pause all that write to the volume, and repeat this step'
+      expect: 'no output. If cmp reports a difference, pause everything that writes to the volume, and repeat this step'
       otherwise: []
     - do: 'Raise the size of the volume, under driver_opts in the compose file'
       when: [compose/volume-size-small]
@@ -131,7 +131,7 @@ remedy:
       check: '{exec} df -h {sized-mount}'
       expect: 'less than 100%. If no data is missing, you can delete the folder before-restore'
       otherwise: []
-    - do: 'If the service does not go on by itself, start it'
+    - do: 'If the service does not recover by itself, start it'
       operation: start
       unless: [weaviate/disk/no-space, compose/volume-size-small]
 source: 'see the sources of its signatures and checks'

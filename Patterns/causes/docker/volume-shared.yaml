@@ -54,7 +54,7 @@ remedy:
         - do: 'Give it its own volume, in place of {found.volume}'
           set: {'volumes.{data-path}': '{service}-data:{data-path}'}
         - do: 'Find the other container that uses this folder, and give one of the two a volume of its own'
-    - do: Check that the data of each Weaviate node fits its name
+    - do: Check that the data of each Weaviate node matches its name
       why: under another name, a node does not serve the collections with factor 1
       command: '{cluster:verify} --names'
       otherwise: []

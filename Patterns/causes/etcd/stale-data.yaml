@@ -1,4 +1,4 @@
-title: "An etcd member's data does not fit the cluster"
+title: "An etcd member's data does not match the cluster"
 explanation: >-
   The cluster rejects a member that was removed, has the volume of another or earlier cluster, or
   returns with an empty volume. A member's data belongs to one cluster id and one member id.

@@ -10,7 +10,7 @@ evidence:
 remedy:
   title: 'Correct the owner or mode of the path'
   steps:
-    - do: 'Close {changeable-path} to other users'
+    - do: 'Restrict other users'' access to {changeable-path}'
       operation: change-mode
       with: ['{found.wanted-mode}', '{changeable-path}']
       otherwise:

@@ -1,4 +1,4 @@
-title: The image does not fit this platform
+title: The image does not match this platform
 explanation: >-
   A program in it needs another CPU architecture, CPU feature or C library. A virtual machine may
   hide features that the host's CPU has.

@@ -37,7 +37,7 @@ remedy:
   steps:
     - do: 'Give the client the user and password that the server has stored. To use a new password, log in with the old one and run ALTER USER'
       unless: [compose/database-set-after-first-start]
-    - do: 'Write the old name of the database again, in the server and in its clients. Your data is in that one'
+    - do: 'Revert to the old database name, in the server and in its clients. Your data is in that database'
       when: [compose/database-set-after-first-start]
       check: '{mariadb.sql} -e "show databases"'
       expect: the old name

@@ -1,4 +1,4 @@
-title: 'The data folder does not fit this PostgreSQL'
+title: 'The data folder does not match this PostgreSQL'
 explanation: >-
   PostgreSQL reads only data that the same major version wrote on the same kind of platform. Usually
   the image tag was changed on a volume with data. The data is intact.

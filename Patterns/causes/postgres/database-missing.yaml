@@ -33,8 +33,8 @@ remedy:
   danger:
     - when: [compose/database-set-after-first-start]
       text: >-
-        Your data is in the database of the old name, and a new database is empty. To go on with the
-        data, write the old name again. Do not delete the volume to apply the new one.
+        Your data is in the database of the old name, and a new database is empty. To keep using the data,
+        revert to the old name. Do not delete the volume to apply the new one.
     - unless: [compose/database-set-after-first-start]
       text: >-
         If POSTGRES_DB was changed after the first start, your data is in the database of the old name,

@@ -19,7 +19,7 @@ explains:
   - weaviate/client/*
   - weaviate/backup/*
 remedy:
-  title: Make the backup path hold the backup
+  title: Point the backup path at the backup
   danger:
     - when: [compose/weaviate/for-error/backup-path]
       text: >-

@@ -8,10 +8,10 @@ evidence:
   - {finding: weaviate/api/count-wrong, decisive: true, expected: true}
 requires: [weaviate/api/count-wrong]
 remedy:
-  title: Build the indexes of that replica anew
+  title: Rebuild the indexes of that replica
   danger: Pause the clients that write first. The node is restarted.
   steps:
-    - do: Move the replica into the folder damaged, and fill it from the others
+    - do: Move the replica into the folder named damaged, and fill it from the others
       why: the command refuses unless all replicas hold the same objects
       command: '{cluster:repair-shards} --collection {found.collection} --yes {service}'
     - do: Check for one cluster whose replicas agree and whose objects can be read

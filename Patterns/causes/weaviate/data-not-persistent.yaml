@@ -65,7 +65,7 @@ remedy:
       unless: [weaviate/api/holds-nothing]
       command: '{cluster:verify}'
       otherwise: []
-    - do: Check for one cluster, and name what was lost before
+    - do: Check for one cluster, and list what was already lost
       when: [weaviate/api/holds-nothing]
       command: "{cluster:verify} --lost 'the earlier containers'"
       otherwise: []

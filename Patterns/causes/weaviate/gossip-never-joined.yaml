@@ -55,7 +55,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

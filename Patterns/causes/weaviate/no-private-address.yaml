@@ -13,7 +13,7 @@ over-when: [weaviate/api/whole]
 remedy:
   title: Give the network a private subnet
   danger: >-
-    All containers are recreated. First save any data that is on no volume. Do not use docker
+    All containers are recreated. First save any data that is outside volumes. Do not use docker
     compose down: the new containers would not get the anonymous volumes of the old ones.
   steps:
     - do: >-
@@ -35,7 +35,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

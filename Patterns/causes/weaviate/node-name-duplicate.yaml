@@ -35,7 +35,7 @@ remedy:
   steps:
     - do: Use the name from RAFT_JOIN that no node has yet
       set: {}
-    - do: Check that the data of each node fits its name
+    - do: Check that the data of each node matches its name
       unless: [compose/weaviate/data-path-not-on-volume]
       why: with a name on the wrong volume, all nodes look healthy, but objects are missing
       command: '{cluster:verify} --names'
@@ -50,7 +50,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -1,8 +1,8 @@
 title: The node's internal requests go to a proxy
 explanation: >-
-  NO_PROXY lacks the container network, so HTTPS_PROXY catches the gRPC call by which a node joins
+  NO_PROXY lacks the container network, so HTTPS_PROXY intercepts the gRPC call by which a node joins
   its cluster. Even a single node makes that call to its own IP address, and elects no leader
-  without it. HTTP_PROXY catches the calls to inference services in the same way.
+  without it. HTTP_PROXY intercepts the calls to inference services in the same way.
 class: refused-by-policy
 applies-to: weaviate
 evidence:

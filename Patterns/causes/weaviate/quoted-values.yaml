@@ -1,6 +1,6 @@
 title: The values of variables contain their quotes
 explanation: >-
-  In the list form of environment, everything behind the equals sign is the value, quotes too. That
+  In the list form of environment, everything after the equals sign is the value, quotes too. That
   concerns {compose/weaviate/for-error/quotes:object}.
 class: setting-invalid
 applies-to: weaviate
@@ -31,7 +31,7 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

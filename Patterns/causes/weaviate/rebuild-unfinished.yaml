@@ -7,7 +7,7 @@ evidence:
 requires: [weaviate/rebuild-open]
 leads-to: [weaviate/index-gap]
 remedy:
-  title: Go on with the rebuild, unless it still runs
+  title: Continue the rebuild, unless it is still running
   steps:
     - do: Finish the rebuild, and remove its settings
       command: '{cluster:rebuild-index} --yes'

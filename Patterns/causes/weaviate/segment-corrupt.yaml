@@ -27,7 +27,7 @@ refuted-by:
   - finding: weaviate/shard/load-refused
     because: the error names a setting, a permission or the memory, and no damage
   - finding: weaviate/runtime/too-many-files
-    because: the node has reached its limit of open files, so it cannot open sound files either
+    because: the node has reached its limit of open files, so it cannot open intact files either
 over-when: [weaviate/api/replicas-alike]
 afterwards:
   - unless: [weaviate/api/replicas-alike]
@@ -75,7 +75,7 @@ remedy:
     - do: Fill the replicas
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on, for good, in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

@@ -30,7 +30,7 @@ explains: [a-stopped-service, weaviate/module/*, weaviate/client/*]
 remedy:
   title: Wait for it, and change nothing
   steps:
-    - do: Wait for it, and change nothing; a restart would begin the wait anew
+    - do: Wait for it, and change nothing; a restart would start the wait over
     - do: See when it is ready
       command: '{cluster:wait}'
       otherwise: []

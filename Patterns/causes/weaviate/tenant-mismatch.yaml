@@ -12,7 +12,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
 remedy:
-  title: Send a tenant exactly if the collection has tenants
+  title: Send a tenant for multi-tenant collections only
   steps:
     - do: Add the tenant to the client's requests or remove it, as the error says
 source: see the sources of its signatures and checks

@@ -325,7 +325,7 @@ rules:
       - 'denseSearch failed'
       - 'sparseSearch failed'
     proves: The vector part or the keyword part of a search failed.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate usecases/traverser/explorer_hybrid.go
     examples:
       match:
@@ -341,7 +341,7 @@ rules:
       - 'local index "{collection}" not found'
       - 'tried to browse non-existing index for {collection:word}'
     proves: The asked node does not have the collection in its schema, or has not opened it.
-    proves-not: Whether it lacks the schema entry for good or for a moment.
+    proves-not: Whether it lacks the schema entry permanently or briefly.
     also:
       - weaviate/api/request-failed
     source: weaviate/weaviate usecases/sharding/remote_index_incoming.go

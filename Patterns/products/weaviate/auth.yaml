@@ -136,7 +136,7 @@ rules:
     where:
       action: '^oidc_init$'
     proves: The OIDC settings are incomplete, or the issuer could not be reached at startup.
-    proves-not: 'Which of the two: the error tells.'
+    proves-not: 'Which of the two: see the error.'
     also:
       - weaviate/auth/oidc-issuer-unreachable
     source: weaviate/weaviate adapters/handlers/rest/configure_server.go
@@ -182,7 +182,7 @@ rules:
     where:
       action: '^authorize$'
     proves: The permission check failed with an error for a request.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go
     examples:
       match:

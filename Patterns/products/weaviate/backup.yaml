@@ -111,7 +111,7 @@ rules:
     match:
       - 'timed out waiting for coordinator to commit'
       - 'cannot resolve hostname for "{node}"'
-    proves: A node was away, or the backup names nodes that are not here.
+    proves: A node was unavailable, or the backup names nodes that are not here.
     proves-not: That stored data is affected.
     also:
       - weaviate/api/request-failed

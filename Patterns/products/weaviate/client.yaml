@@ -72,7 +72,7 @@ rules:
       - 'Failed to send all objects in a batch of {objects:int}'
     in: text
     proves: All objects of one request were refused; the message says why.
-    proves-not: 'A fault of the server: the objects may not fit the collection.'
+    proves-not: 'A fault of the server: the objects may not match the collection.'
     source: weaviate/weaviate-python-client weaviate/exceptions.py, weaviate/connect/v4.py; weaviate/typescript-client src/errors.ts
     examples:
       match:

@@ -177,7 +177,7 @@ rules:
       - 'memberlist.lan:'
       - 'memberlist.wan:'
     proves: 'An HTTP client at this address uses the gossip port. When the address is a peer, its data requests go to the gossip port: the two ports of this node are equal, or the peer assumes the wrong one.'
-    proves-not: Which client it is when the address is no peer.
+    proves-not: Which client it is when the address is not a peer.
     also:
       - weaviate/gossip/invalid-message
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go; recording data-port-clash@1.39.0
@@ -778,7 +778,7 @@ rules:
       - 'memberlist.lan:'
       - 'memberlist.wan:'
     proves: Another member suspected that this node had failed, but it was alive.
-    proves-not: 'A fault: load, a restart or a short cut of the network causes it.'
+    proves-not: 'A fault: load, a restart or a short network outage causes it.'
     source: hashicorp/memberlist v0.5.2 and v0.5.4, through weaviate/weaviate usecases/cluster/log_workaround.go
     examples:
       match:

@@ -250,7 +250,7 @@ rules:
       - 'send POST request: {reason:rest}'
     services: [weaviate]
     proves: The inference service did not do its work for a request.
-    proves-not: 'Whether it is down, busy or refuses the request: the text tells.'
+    proves-not: 'Whether it is down, busy or refuses the request: see the message.'
     also:
       - weaviate/request/provider-not-resolved
       - weaviate/api/request-failed

@@ -226,7 +226,7 @@ rules:
     versions: '>=1.25.0'
     identifies: true
     proves: Creating a collection failed because the leader could not be asked.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate usecases/schema/class.go @v1.32.5
     examples:
       match:
@@ -406,7 +406,7 @@ rules:
     versions: '>=1.25.0'
     services: [weaviate]
     proves: A collection or shard failed to load, and the node does not become ready.
-    proves-not: 'Which one: the error tells.'
+    proves-not: 'Which one: see the error.'
     source: weaviate/weaviate cluster/store.go @v1.27.0
     examples:
       match:
@@ -896,7 +896,7 @@ rules:
     versions: '>=1.25.15'
     identifies: true
     proves: At this moment no member that RAFT_JOIN names was known to gossip under that name.
-    proves-not: Whether the names are wrong or the nodes have not been seen yet; when it repeats for more than some seconds the names do not fit.
+    proves-not: Whether the names are wrong or the nodes have not been seen yet; when it repeats for more than some seconds the names do not match.
     source: weaviate/weaviate cluster/bootstrap/bootstrap.go @v1.27.0 to @v1.39.0; recorded with RAFT_JOIN holding service names at 1.32.5
     examples:
       match:
@@ -1007,7 +1007,7 @@ rules:
     versions: '>=1.25.0'
     identifies: true
     proves: While this was logged the node knew no RAFT leader, so schema changes and consistent reads through it failed.
-    proves-not: How long that lasted, or which nodes are away.
+    proves-not: How long that lasted, or which nodes are unavailable.
     source: weaviate/weaviate cluster/raft_apply_endpoints.go, raft_query_endpoints.go @v1.32.0; recording quorum-lost@1.32.5
     examples:
       match:
@@ -1192,7 +1192,7 @@ rules:
     versions: '>=1.25.0'
     identifies: true
     proves: The process of this node exited because its RAFT store could not be opened or no cluster was reached.
-    proves-not: 'Which of the two: the error tells.'
+    proves-not: 'Which of the two: see the error.'
     also:
       - weaviate/raft/bootstrap-timeout
       - weaviate/raft/store-corrupt
@@ -1571,7 +1571,7 @@ rules:
       action: '^bootstrap$'
       error: 'node is not a voter'
     versions: '>=1.25.0'
-    proves: 'The notified node bootstraps a cluster in which it is itself no voter: RAFT_JOIN is unset or differs between the nodes.'
+    proves: 'The notified node bootstraps a cluster in which it is not a voter itself: RAFT_JOIN is unset or differs between the nodes.'
     proves-not: 'That the nodes ended in different clusters: the same lines appear where they found each other.'
     also:
       - weaviate/raft/notify-failed
@@ -1612,7 +1612,7 @@ rules:
     sequence: {without: 'legacy schema is empty', within: 1s}
     versions: '>=1.25.0'
     proves: The data on this disk was written before 1.25, and this is the first start of a newer release on it.
-    proves-not: That the objects came along.
+    proves-not: That the objects were migrated.
     also: [weaviate/raft/migration-started]
     source: weaviate/weaviate cluster/store.go @v1.25.0
     examples:
@@ -1905,7 +1905,7 @@ rules:
       level: 'error'
     services: [weaviate]
     proves: Peers cannot reach the RPC port of this node any more.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate cluster/rpc/server.go @v1.32.5
     examples:
       match:
@@ -2125,7 +2125,7 @@ rules:
     versions: '>=1.25.15'
     identifies: true
     proves: This node has been part of a RAFT cluster before and keeps to the configuration that it has on disk.
-    proves-not: That this configuration fits the settings that it has now.
+    proves-not: That this configuration matches the settings that it has now.
     source: weaviate/weaviate cluster/service.go @v1.27.0; recording rolling-restart@1.32.5
     examples:
       match:
@@ -2211,7 +2211,7 @@ rules:
       - '.raft: '
     versions: '>=1.25.0'
     proves: The disk below the data path refused a write or read of the RAFT log.
-    proves-not: 'Why: the error tells; that entries are lost.'
+    proves-not: 'Why: see the error; that entries are lost.'
     source: weaviate/weaviate hashicorp/raft raft.go v1.7.2
     examples:
       match:
@@ -2384,7 +2384,7 @@ rules:
     match: 'leader not found, can not resolve nodes [{names}]'
     versions: '>=1.25.0'
     proves: There is no leader, and these members of the RAFT configuration are not known to gossip now.
-    proves-not: Why they are away.
+    proves-not: Why they are unavailable.
     also:
       - weaviate/raft/leader-not-found
     source: weaviate/weaviate cluster/store.go @v1.32.0; recording quorum-lost@1.32.5

@@ -416,7 +416,7 @@ rules:
     versions: '>=1.31.0'
     services: [weaviate]
     proves: The copy was not finished; the source still holds the data.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     also:
       - weaviate/replication/movement-step-failed
     source: weaviate/weaviate cluster/replication/consumer.go @v1.32.5
@@ -488,7 +488,7 @@ rules:
     versions: '>=1.31.0'
     services: [weaviate]
     proves: The copy was not finished; the source still holds the data.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate cluster/replication/consumer.go @v1.32.5
     examples:
       match:
@@ -529,7 +529,7 @@ rules:
       - 'replica found : class "{collection}" shard "{shard}"'
     unless: 'hashbeat iteration failed'
     proves: The schema places a replica on a node that gossip does not know under this name now.
-    proves-not: Whether the node is away or was renamed.
+    proves-not: Whether the node is unavailable or was renamed.
     also:
       - weaviate/api/request-failed
     source: weaviate/weaviate usecases/replica/resolver.go @v1.30.0, usecases/sharding/remote_index.go

@@ -169,7 +169,7 @@ rules:
       - 'init shard "{id}"'
       - 'initializing shard "{shard}" of index "{folder}"'
     proves: This node cannot serve the shard.
-    proves-not: 'Why: the error tells; that other replicas are affected.'
+    proves-not: 'Why: see the error; that other replicas are affected.'
     source: weaviate/weaviate adapters/repos/db/shard_lazyloader.go, migrator.go @v1.32.5
     examples:
       match:
@@ -300,7 +300,7 @@ rules:
       - 'load shard{}read-only file system'
     services: [weaviate]
     proves: A setting, a permission or the memory keeps the shard from loading.
-    proves-not: That other shards are sound.
+    proves-not: That other shards are intact.
     also:
       - weaviate/shard/load-failed
       - weaviate/api/dynamic-index-refused

@@ -10,7 +10,7 @@ rules:
         - '^oidc_init$'
     identifies: true
     proves: The process exited while it set up API keys; an unwritable data path ends it here too.
-    proves-not: 'Which of the two: the error tells.'
+    proves-not: 'Which of the two: see the error.'
     also:
       - weaviate/disk/read-only-file-system
       - weaviate/startup/data-path-not-writable
@@ -319,7 +319,7 @@ rules:
     where:
       action: '^cluster_api'
     proves: Peers cannot reach the data port of this node.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate adapters/handlers/rest/clusterapi/serve.go @v1.32.5
     examples:
       match:
@@ -343,7 +343,7 @@ rules:
       level: 'fatal'
     services: [weaviate]
     proves: The process exited while it opened its data.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go
     examples:
       match:
@@ -914,7 +914,7 @@ rules:
     match: 'could not initialize schema repo'
     identifies: true
     proves: The file schema.db could not be opened, and the process exited.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     also:
       - weaviate/startup/schema-repo-locked
     source: weaviate/weaviate adapters/handlers/rest/configure_api.go @v1.30.0
@@ -1084,7 +1084,7 @@ rules:
     where:
       action: '^restapi_management$'
     proves: The process received a stop signal and began a clean shutdown.
-    proves-not: That it ended in order.
+    proves-not: That it exited cleanly.
     source: weaviate/weaviate adapters/handlers/rest/server.go
     examples:
       match:

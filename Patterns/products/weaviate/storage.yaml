@@ -7,7 +7,7 @@ rules:
     where:
       action: '^lsm_create_or_load_bucket$'
     proves: The shard is down on this node.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     also:
       - weaviate/shard/load-failed
     source: weaviate/weaviate adapters/repos/db/lsmkv/store.go @v1.32.5
@@ -135,7 +135,7 @@ rules:
     severity: error
     match: 'hnsw commit log switch failed'
     proves: A new log file could not be created.
-    proves-not: 'Why: the error tells.'
+    proves-not: 'Why: see the error.'
     source: weaviate/weaviate adapters/repos/db/vector/hnsw/commit_logger.go @v1.32.5
     examples:
       match:
@@ -302,7 +302,7 @@ rules:
       - 'recoverable errors detected, retrying batch in {time:word}'
       - 'transient errors detected, retrying batch in {time:word}'
       - 'failed to index vectors, retrying in {time:word}'
-    proves: The queue of vectors stands still for now.
+    proves: The queue of vectors is stalled for now.
     proves-not: That vectors are lost.
     also:
       - weaviate/shard/write-refused-read-only
@@ -456,7 +456,7 @@ rules:
       - 'convert old property length tracker'
       - 'read property length tracker file:{reason:rest}'
     about: 'init shard "{id}"'
-    proves: 'The file could not be read: the weights of keyword searches start anew, or the shard does not load.'
+    proves: 'The file could not be read: the weights of keyword searches are reset, or the shard does not load.'
     proves-not: That objects are lost.
     source: weaviate/weaviate adapters/repos/db/inverted/new_prop_length_tracker.go @v1.32.5
     examples:
