@@ -120,7 +120,7 @@ extension NodeView {
       let body = String(decoding: response.body.prefix(2000), as: UTF8.self)
       let reason =
         isSuccess
-        ? "the answer is no JSON: \(body.prefix(80))" : Self.message(response.body) ?? body
+        ? "the answer is not JSON: \(body.prefix(80))" : Self.message(response.body) ?? body
       failures[response.request] = Failure(
         source: response.source, status: response.status, message: String(reason.prefix(300)))
       return

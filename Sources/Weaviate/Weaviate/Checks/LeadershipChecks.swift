@@ -127,7 +127,7 @@ enum LeadershipChecks {
       return [
         ClusterFindings.finding(
           "one-voter", .warning, "Only one of the members has a vote",
-          proves: "When \(leader.name) is away, nothing can change the schema or take writes.",
+          proves: "When \(leader.name) is down, nothing can change the schema or take writes.",
           samples: samples(cluster, [leader]), values: ["voters": leader.voters])
       ]
     }

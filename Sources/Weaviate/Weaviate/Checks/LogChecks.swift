@@ -57,7 +57,7 @@ package enum LogChecks {
           "alone-though-replicated", .error,
           "A node is the only voter of its RAFT cluster, and other nodes share its collections",
           proves: "It holds a collection with a factor above 1, or is asked for one that it does "
-            + "not know: there are other nodes, and their schemas never meet.",
+            + "not know: there are other nodes, and their schemas stay separate.",
           from: replicated + shards,
           about: replicated.first?.subject))
     }
@@ -185,7 +185,7 @@ package enum LogChecks {
         finding(
           "join-failed-repeatedly", .error,
           "The node fails to join at every start (\(failure.count) times)",
-          proves: "This is no start race: what it joins does not answer on that port.",
+          proves: "This is not a startup race: what it joins does not answer on that port.",
           from: [failure], about: failure.subject, values: failure.values))
     }
     for configured in nodeLogs.all("gossip/configured") {
@@ -196,7 +196,7 @@ package enum LogChecks {
       result.append(
         finding(
           "stalled-in-join", .error, "The node went silent while it was joining gossip",
-          proves: "It printed its gossip settings and nothing more, while other nodes went on: it "
+          proves: "It printed its gossip settings and nothing more, while others continued: it "
             + "neither joined nor opened its REST port.", from: [configured],
           about: configured.subject))
     }
@@ -288,7 +288,7 @@ package enum LogChecks {
       Finding(
         id: "weaviate/logs/versions-differ", kind: .log, severity: .warning,
         title: "The nodes log different versions",
-        proves: "Normal for the minutes of a rolling upgrade, wrong beyond it.",
+        proves: "This is normal only during a rolling upgrade.",
         samples: latest.prefix(3).map { log, version in
           Evidence(source: log.sources.first ?? log.service, text: "\(log.service): \(version)")
         }, values: ["versions": Set(latest.map(\.1)).sorted()])

@@ -61,7 +61,7 @@ enum MembershipChecks {
             isDataPort ? "node-unavailable" : "node-unhealthy", isDataPort ? .error : .warning,
             isDataPort
               ? "Gossip sees the node, but its data port does not answer"
-              : "The node finds itself unhealthy",
+              : "The node reports itself as unhealthy",
             proves: isDataPort
               ? "Reads and writes that need its replicas fail."
               : "Its gossip health is degraded: packets or peers are lost.",

@@ -25,7 +25,7 @@ enum PlacementChecks {
       result.append(
         ClusterFindings.finding(
           "fewer-replicas-than-factor", .error,
-          "Shards of a collection with factor \(collection.factor) lie on fewer nodes",
+          "Shards of a collection with factor \(collection.factor) are on fewer nodes",
           proves: "The replicas were assigned but never made: the other nodes do not know the "
             + "collection, or failed to open the shard.",
           about: Subject(.collection, collection.name),

@@ -31,7 +31,7 @@ enum ReachabilityChecks {
       return [
         ClusterFindings.finding(
           "not-ready", .error, "The node says that it is not ready (HTTP \(status))",
-          proves: "It has no RAFT leader, has not loaded its data, or gossip finds it unwell.",
+          proves: "It has no RAFT leader, has not loaded its data, or gossip reports it unhealthy.",
           about: subject, samples: sample)
       ]
     default:
@@ -45,7 +45,7 @@ enum ReachabilityChecks {
       .sorted { $0.source < $1.source }
     return [
       ClusterFindings.finding(
-        "unauthorized", .info, "The API refused whoever asked (401 or 403)",
+        "unauthorized", .info, "The API refused the request (401 or 403)",
         proves: "Only that the collector had no valid key; it says nothing about the cluster.",
         about: .service(view.service), samples: refused.prefix(1).map { ($0.source, $0.message) })
     ]
@@ -69,7 +69,7 @@ enum ReachabilityChecks {
       result.append(
         ClusterFindings.finding(
           "schema-without-leader", .error, "The schema cannot be read: there is no leader",
-          proves: "This node knows no RAFT leader; the HTTP status 403 is not about rights.",
+          proves: "This node knows no RAFT leader; the HTTP status 403 is not about permissions.",
           about: .service(view.service), samples: [(failure.source, failure.message)]))
     }
     return result
@@ -105,7 +105,7 @@ enum ReachabilityChecks {
     return [
       ClusterFindings.finding(
         "versions-differ", .warning, "The nodes run different versions",
-        proves: "Normal for the minutes of a rolling upgrade, wrong beyond it.",
+        proves: "This is normal only during a rolling upgrade.",
         samples: cluster.views.compactMap { view in
           view.version.map { (view.source(.meta), "\(view.service): \($0)") }
         }, values: ["versions": versions.sorted()])

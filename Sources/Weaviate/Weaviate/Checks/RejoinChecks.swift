@@ -58,7 +58,7 @@ enum RejoinChecks {
           ? "\(joining.count) nodes have a leader and still ask to be let into its cluster"
           : "A node has a leader and still asks to be let into its cluster",
         proves: "The leader cannot register them: an address that it stores is another node's "
-          + "now. They end after RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.",
+          + "now. They exit after RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.",
         subject: isMutual ? nil : first.subject, count: joining.reduce(0) { $0 + $1.count },
         first: joining.compactMap(\.first).min(), last: joining.compactMap(\.last).max(),
         samples: joining.compactMap(\.samples.first),

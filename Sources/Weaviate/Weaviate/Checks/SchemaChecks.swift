@@ -55,7 +55,7 @@ enum SchemaChecks {
     guard let first = indexes.first, indexes.allSatisfy({ $0.own < $0.leader }) else { return nil }
     return ClusterFindings.finding(
       "node-lags", .error, "The node has not applied all of the leader's RAFT log",
-      proves: "Its collections differ until it has caught up; that is no merge of histories.",
+      proves: "Its collections differ until it has caught up; that is not a merge of histories.",
       about: .service(view.service),
       samples: [
         (

@@ -108,7 +108,7 @@ package struct IndexTest {
   private func failed(_ index: IndexReading, _ reason: String? = nil) -> IndexReading {
     var reading = index
     reading.found = nil
-    reading.caveat = reason ?? (deadline > .now ? "the node did not answer" : "the time was up")
+    reading.caveat = reason ?? (deadline > .now ? "the node did not answer" : "the test timed out")
     return reading
   }
 

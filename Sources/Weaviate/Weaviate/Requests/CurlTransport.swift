@@ -112,18 +112,18 @@ struct CurlTransport: NodeTransport {
   /// What curl's exit status means (`man curl`, EXIT CODES).
   private static func failure(_ status: Int32?) -> HTTPFailure {
     switch status {
-    case 1, 3: .notConnected(reason: "the address is no HTTP address")
+    case 1, 3: .notConnected(reason: "the address is not an HTTP URL")
     case 5, 6: .notConnected(reason: "the host name cannot be resolved")
     case 7: .notConnected(reason: "refused, or no route")
-    case 18: .broken(reason: "half an answer: the connection ended within it")
-    case 27: .notConnected(reason: "curl has not enough memory")
+    case 18: .broken(reason: "the connection closed in the middle of the response")
+    case 27: .notConnected(reason: "curl ran out of memory")
     case 28: .timedOut
     case 35: .notConnected(reason: "the TLS handshake failed")
     case 52: .broken(reason: "the connection ended without an answer")
     case 55, 56: .broken(reason: "the connection was reset")
     case 58, 60, 77: .notConnected(reason: "the server's certificate is not trusted")
     case 63: .tooLong
-    case .some(let code): .broken(reason: "no whole answer (curl exit status \(code))")
+    case .some(let code): .broken(reason: "incomplete response (curl exit status \(code))")
     case nil: .timedOut
     }
   }

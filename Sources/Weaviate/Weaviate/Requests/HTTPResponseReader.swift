@@ -57,7 +57,7 @@ struct HTTPResponseReader {
     case .untilClose, .done: .complete
     case .head where buffer.isEmpty:
       .failed(.broken(reason: "the connection ended without an answer"))
-    default: .failed(.broken(reason: "half an answer: the connection ended within it"))
+    default: .failed(.broken(reason: "the connection closed in the middle of the response"))
     }
   }
 
@@ -86,7 +86,7 @@ struct HTTPResponseReader {
     }
   }
 
-  private static let notHTTP = Progress.failed(.broken(reason: "this is no HTTP answer"))
+  private static let notHTTP = Progress.failed(.broken(reason: "this is not an HTTP response"))
   private static let tooLong = Progress.failed(.tooLong)
 
   /// Reads up to `count` bytes of the body; `next` maps the number still missing to the next part.

@@ -20,7 +20,7 @@ struct SocketTransport: NodeTransport {
     var waiting: [Job] = []
     for (index, request) in requests.enumerated() {
       guard let address = addresses[index], !address.isSecure else {
-        responses[index].failure = .notConnected(reason: "the address is no HTTP address")
+        responses[index].failure = .notConnected(reason: "the address is not an HTTP URL")
         continue
       }
       let key = SocketAddress.Name(host: address.host, port: address.port)

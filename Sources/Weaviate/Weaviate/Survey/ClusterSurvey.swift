@@ -119,8 +119,8 @@ package struct ClusterSurvey: Sendable {
     case .degraded:
       if let worst = findings.first(where: { $0.severity >= .warning }) { return worst.title }
       return has("unauthorized")
-        ? "the API refused the questions: no key, or a wrong one"
-        : "the answers do not suffice to call it whole"
+        ? "the API refused the requests: no key, or a wrong one"
+        : "too few responses to confirm that it is healthy"
     }
   }
 

@@ -157,7 +157,7 @@ package struct CollectionSurvey: Equatable, Sendable {
       let lacksRepair = factor > 1 && isAsync != true
       issues.append(
         "the nodes count differently"
-          + (lacksRepair ? ", and no async replication evens it out" : ""))
+          + (lacksRepair ? ", and no async replication repairs that" : ""))
     }
   }
 }

@@ -30,7 +30,7 @@ struct ClusterMembers {
       let nodes = running.count + stopped.count
       return "its replication factor is \(factor), but the target has only \(nodes) "
         + "\(nodes == 1 ? "node" : "nodes"); make the collection there with the same settings and "
-        + "factor \(nodes), and give the same command again"
+        + "factor \(nodes), and run the same command again"
     }
     return "its replication factor is \(factor), but only \(running.count) of the target's nodes "
       + "run; start \(stopped.joined(separator: ", ")) first"

@@ -169,7 +169,7 @@ struct CopyServer: Sendable {
     }
     if let limited {
       throw CopyError(
-        message: "\(base) is at a usage limit (\(limited.message)); raise it, and give the same "
+        message: "\(base) is at a usage limit (\(limited.message)); raise it, and run the same "
           + "command again",
         isPartial: true)
     }
@@ -197,7 +197,7 @@ struct CopyServer: Sendable {
     guard backoff.waited < Self.maxOutage else {
       throw CopyError(
         message:
-          "\(base) has not worked for \(Int(backoff.waited)) s: \(reason); see its log, and give "
+          "\(base) has not worked for \(Int(backoff.waited)) s: \(reason); see its log, and run "
           + "the same command again when it is ready")
     }
     timeouts.notify("waiting for \(base): \(reason)")

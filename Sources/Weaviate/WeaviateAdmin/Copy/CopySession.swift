@@ -130,7 +130,7 @@ struct CopySession {
       copy.report.gaps += [replicaWarning].compactMap { $0 }
       if copy.isBehind, copy.hasSeenChanges {
         copy.report.gaps.append(
-          "it is still being written to on a source; pause that, and give the same command again")
+          "it is still being written to on a source; pause that, and run the same command again")
       }
     }
   }

@@ -119,7 +119,7 @@ struct PartitionReader {
     guard let replicas = holders.values.map(\.count).max(), answers.count >= replicas else {
       throw CopyError(
         message: "a replica has deleted \(partition.label(object.id)), and not all others answer; "
-          + "give the same command again when all nodes are ready", isPartial: true)
+          + "run the same command again when all nodes are ready", isPartial: true)
     }
     return answers.filter { $0.status == 200 }
       .compactMap { StoredObject(JSONPieces($0.body), in: partition) }.max {

@@ -34,7 +34,7 @@ struct SourceCursor {
     let ids = [after] + page.map(\.id)
     guard zip(ids, ids.dropFirst()).allSatisfy({ $0 < $1 }) else {
       throw CopyError(
-        message: "\(server.base) lists \(partition.displayName) in no order behind \(after)",
+        message: "\(server.base) lists \(partition.displayName) out of order after \(after)",
         isPartial: true)
     }
     isAtEnd = page.isEmpty
@@ -71,7 +71,7 @@ struct SourceCursor {
       // A tenant that was just made active, or a node that has just started, needs a moment.
       tries += 1
       guard tries < 5, response.status >= 500 || BatchResult.isTransient(response.message) else {
-        let position = after.isEmpty ? "" : " behind \(after)"
+        let position = after.isEmpty ? "" : " after \(after)"
         throw CopyError(
           message: "cannot be read\(position) from \(server.base): \(response.message)",
           isPartial: true)

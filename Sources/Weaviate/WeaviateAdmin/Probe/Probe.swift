@@ -50,7 +50,7 @@ package struct Probe: Sendable {
       return report
     }
     if report.write?.isSuccess == true { watch(&report) }
-    if isInterrupted() { report.stopped = "interrupted, so the record was taken away early" }
+    if isInterrupted() { report.stopped = "interrupted, so the record was deleted early" }
     remove(&report)
     if written.status == 0 || written.status >= 500 { recheckDeletion(&report) }
     return report
@@ -73,7 +73,7 @@ package struct Probe: Sendable {
     guard !holders.isEmpty else { return true }
     guard holders.allSatisfy({ record.isOwn($0.1.body) }) else {
       report.stopped =
-        "an object has the id of the test record (\(record.id)) and is none; it was left alone"
+        "an object has the id of the test record (\(record.id)) but is not one; it was left alone"
       return false
     }
     report.leftOver = holders.map(\.0)

@@ -80,7 +80,7 @@ package enum ProbePlan: Equatable, Sendable {
     _ collection: String, _ view: NodeView?, _ cluster: ClusterView, _ settings: ProbeSettings
   ) throws(PlanError) -> CollectionSchema {
     guard NodeQuery.isPlain(collection) else {
-      throw PlanError(reason: "`\(collection)` is no name of a collection")
+      throw PlanError(reason: "`\(collection)` is not a valid collection name")
     }
     guard let known = view?.localSchema ?? view?.schema else {
       throw PlanError(
@@ -91,7 +91,7 @@ package enum ProbePlan: Equatable, Sendable {
     guard let schema = known.first(where: { $0.name == collection }) else {
       let names = known.map(\.name).sorted().prefix(8).joined(separator: ", ")
       throw PlanError(
-        reason: "there is no collection `\(collection)` (exactly so written), and a probe never "
+        reason: "there is no collection `\(collection)` (exact spelling), and a probe never "
           + "creates one; there are: \(names.isEmpty ? "none" : names)")
     }
     let lacking = cluster.views.filter { other in

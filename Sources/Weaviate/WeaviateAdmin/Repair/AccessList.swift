@@ -59,6 +59,6 @@ extension Inventory {
     guard !losing.isEmpty else { return nil }
     return "These users will lose their API keys, which cannot be copied: "
       + "\(Set(losing.map(\.name)).sorted().joined(separator: ", ")). The repair ends with the "
-      + "requests that make them anew."
+      + "requests that recreate them."
   }
 }

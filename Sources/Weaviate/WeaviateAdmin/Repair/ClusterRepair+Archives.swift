@@ -154,7 +154,7 @@ extension ClusterRepair {
     try runWithVolumes(node, "sh", Self.shell(unpack, in: ".", [folder]), input: file)
     guard try loadState(of: node, in: folder) != ["loaded"] else { return }
     throw refusal(
-      .targetOnNoVolume, "\(folder) of \(node.service) is on no volume that keeps files",
+      .targetOnNoVolume, "\(folder) of \(node.service) is not on a persistent volume",
       next: "Keep \(file). Mount a named volume there in the compose file, and run this "
         + "command again")
   }

@@ -40,8 +40,8 @@ extension ClusterRepair {
     guard missing.isEmpty else {
       throw refusal(
         .onNoVolume,
-        "a new container of \(node.service) would lack \(missing.summary). The data is on "
-          + "no volume, or the compose file names another one by now",
+        "a new container of \(node.service) would lack \(missing.summary). The data is "
+          + "outside volumes, or the compose file names another one by now",
         next: "Save it with `\(command("save --from-container --yes"))`; `logtriage fix --apply` "
           + "then puts it on the volume")
     }
@@ -131,7 +131,7 @@ extension ClusterRepair {
     let aside: [String] = try journal().aside
     let words: [String] = Set(collections).sorted().flatMap { ["--leave", $0] } + aside
     let line: String = try aside.isEmpty ? abandonment() : command("set-aside --yes", words)
-    return "To go on without this data, which keeps its files, run `\(line)`"
+    return "To continue without this data, which keeps its files, run `\(line)`"
   }
 
   /// The shell command that ends an open repair by hand.

@@ -46,9 +46,9 @@ extension ClusterRepair {
         .wrongName,
         "the data of \(node.service) does not belong to the name \(name), and its objects "
           + "would be missing",
-        next: "Take the last edit back, make it for the other service, and run this command again")
+        next: "Revert the last edit, make it for the other service, and run this command again")
     }
-    host.log("the data of each node fits its name")
+    host.log("the data of each node matches its name")
   }
 
   /// Writes into the compose files the old name that the data of each node belongs to.
@@ -66,7 +66,7 @@ extension ClusterRepair {
       guard let name = chosen[node.service] else {
         let more = try script(Self.storedNames, on: node).dropFirst().filter { !old.contains($0) }
         throw refusal(
-          .noFittingName, "the data of \(node.service) fits no name that is left",
+          .noFittingName, "the data of \(node.service) matches no remaining name",
           next: more.isEmpty
             ? "Give each service the volume that it had, and run this command with all old names"
             : "Its data has further names; run `\(command("restore-names --yes", old + more))`")

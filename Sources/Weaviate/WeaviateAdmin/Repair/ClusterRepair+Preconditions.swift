@@ -37,7 +37,7 @@ extension ClusterRepair {
       isComposed
       ? "Replace the tmpfs by a new named volume in the compose file, and run "
         + "`\((loads + [command("up --yes")]).joined(separator: " && "))`"
-      : "Unpack each archive into a new named volume, and make the container anew with that volume"
+      : "Unpack each archive into a new named volume, and recreate the container with that volume"
     throw refusal(
       .onTmpfs, "the data of \(inMemory.list) is on a tmpfs, which a stop empties",
       next: "Stop the clients, and run `\(command("save --yes", inMemory.services))`. \(move)")
@@ -164,7 +164,7 @@ extension ClusterRepair {
   private func requireUnion(_ journal: RepairJournal, leaders: [String: String]) throws {
     func way(_ aside: [String], leaving: [String] = []) -> String {
       let words: [String] = (journal.left + leaving).flatMap { ["--leave", $0] } + aside
-      return "`\(command("set-aside --yes", words))`, and go on with `logtriage fix --apply`"
+      return "`\(command("set-aside --yes", words))`, and continue with `logtriage fix --apply`"
     }
     let inventory = journal.inventory
     let kept = nodes.services.filter { !journal.aside.contains($0) && inventory.schemas[$0] != nil }

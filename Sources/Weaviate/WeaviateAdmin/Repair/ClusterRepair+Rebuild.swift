@@ -119,7 +119,7 @@ extension ClusterRepair {
     }
     guard let problem else { return }
     throw RepairError.failed(
-      "the rebuild goes on, with its temporary settings: \(problem)", next: "Run this command again"
+      "the rebuild continues with temporary settings: \(problem)", next: "Run this command again"
     )
   }
 

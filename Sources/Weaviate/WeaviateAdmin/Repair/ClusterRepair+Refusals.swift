@@ -62,7 +62,7 @@ extension ClusterRepair {
   }
 
   func refusal(ofOpenRepair reason: String) -> RepairError {
-    refusal(.repairOpen, reason, next: "Go on with `logtriage fix --apply`")
+    refusal(.repairOpen, reason, next: "Continue with `logtriage fix --apply`")
   }
 
   func refusalOfUnreadableJournal() -> RepairError {

@@ -16,7 +16,7 @@ extension ClusterRepair {
     guard !off.isEmpty else {
       return host.log("the replicas are alike, or async replication fills them already")
     }
-    try confirm("switch async replication on for good in \(off.joined(separator: ", "))")
+    try confirm("switch async replication on permanently in \(off.joined(separator: ", "))")
     for name in off {
       // The text is sent back as it came, since a parser would round large numbers.
       let response = try send(node, "/v1/schema/\(name)")
@@ -67,7 +67,7 @@ extension ClusterRepair {
     throw refusal(
       .missedDeletes,
       "some replicas of \(undecided.joined(separator: ", ")) have missed deletes, which "
-        + "no read mends",
+        + "reading does not repair",
       next: "To let the latest change win, set the deletionStrategy with "
         + "`\(changes.joined(separator: " && "))`, and run this command again")
   }
@@ -111,7 +111,7 @@ extension ClusterRepair {
     let body = HTTPRequest.graphQLBody("{Get{\(partition.collection)(\(page)){_additional{id}}}}")
     let response = try require(node, "/v1/graphql", .post, body: body)
     guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
-      let reason = response["errors"]?.elements.first?["message"]?.string ?? "no list came"
+      let reason = response["errors"]?.elements.first?["message"]?.string ?? "no list returned"
       throw RepairError.unexpected(
         "\(node.service) cannot read \(partition.displayName): \(reason)")
     }

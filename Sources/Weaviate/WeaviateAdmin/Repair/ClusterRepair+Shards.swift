@@ -94,7 +94,7 @@ extension ClusterRepair {
     let holders = try placement(of: collection, on: node).holders
     guard !holders.isEmpty, holders.values.allSatisfy({ $0.count > 1 }) else {
       throw refusal(
-        toRepair: name, readingFrom: nodes, "not each shard of \(name) has a second replica")
+        toRepair: name, readingFrom: nodes, "not every shard of \(name) has a second replica")
     }
     try requireRestartable([node])
     try confirm("move the replica of \(name) on \(node.service) into damaged, and fill it again")

@@ -29,7 +29,7 @@ extension ClusterRepair {
     if stored == nil { check.unseen.insert("the files of the shards, which cannot be listed") }
     let strays = try shardsInNoSchema(stored ?? [], journal)
     let recovery: String =
-      "To get it back, run `\(command("set-aside --yes", nodes.services))`, and go on with "
+      "To get it back, run `\(command("set-aside --yes", nodes.services))`, and continue with "
       + "`logtriage fix --apply`"
     if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
     let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
@@ -47,7 +47,7 @@ extension ClusterRepair {
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
     if strays != nil { verdict.next = recovery }
     try listLeftovers(journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
-    for part in check.unseen.sorted() { host.log("not looked at: \(part)") }
+    for part in check.unseen.sorted() { host.log("not checked: \(part)") }
     for note in wholeness.notes { host.log("note: \(note)") }
     return verdict
   }

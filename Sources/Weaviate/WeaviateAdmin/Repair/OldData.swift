@@ -61,7 +61,7 @@ final class OldData {
     for line in (try? repair.host.docker(logs))?.lines ?? [] { repair.host.log("  \(line)") }
     throw RepairError.failed(
       "\(node.service) does not open; its last lines are above",
-      next: "Keep the folder \(Self.folder). Mend what those lines name, and run this command "
+      next: "Keep the folder \(Self.folder). Fix the error in those lines, and run this command "
         + "again")
   }
 

@@ -50,12 +50,12 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       let isUnknown = unknownPaths.contains(file.path)
       let isBroken = (200..<300).contains(statuses[file.path] ?? 0) && Self.isBrokenJSON(file)
       if isBroken {
-        problems.append("\(file.path): this is no JSON, so the answer is not used; the rest is")
+        problems.append("\(file.path): this is not JSON, so the answer is not used; the rest is")
       }
       return TriageReport.Input(
         path: file.path, format: EvidenceKind.apiResponse.format, bytes: file.bytes.count,
         used: !isUnknown && !isBroken,
-        note: isUnknown ? "an answer of no known question" : isBroken ? "no JSON" : nil)
+        note: isUnknown ? "a response to an unknown request" : isBroken ? "no JSON" : nil)
     }
     return (inputs, problems)
   }

@@ -23,7 +23,7 @@ package struct ClusterPage {
         Section("Members", [table(tables.members)]),
         Section("Collections", [table(tables.collections), .bullets(tables.collectionIssues)]),
         Section("Issues", [.bullets(tables.issues)]),
-        Section("Replicas on the move", [.bullets(tables.operations)]),
+        Section("Replicas being moved", [.bullets(tables.operations)]),
         Section("Notes", [.bullets(tables.notes)]),
         Section("Not observable", [.bullets(tables.unobservedInShort)]),
       ])

@@ -63,7 +63,7 @@ package struct CopyPage {
       "\(total.copied) objects copied\(Self.replaced(total)), \(total.present) were there already"
     if let stopped = report.stopped {
       return "stopped: \(stopped)"
-        + (total.read > 0 ? " (\(counts); the same command goes on from there)" : "")
+        + (total.read > 0 ? " (\(counts); the same command continues from there)" : "")
     }
     if report.isPlan {
       let sources = copy.from.joined(separator: ", ")

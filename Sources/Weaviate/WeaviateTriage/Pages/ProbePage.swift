@@ -64,11 +64,11 @@ package struct ProbePage {
         + "delete \(report.record.id)"
     }
     if !report.stopped.isEmpty { return "stopped: \(report.stopped)" }
-    if report.write?.isSuccess == false { return "the cluster does not take the write" }
+    if report.write?.isSuccess == false { return "the cluster refuses the write" }
     if report.shownBy.count < report.replicas {
       return "only \(report.shownBy.count) of \(report.replicas) replicas showed the record"
     }
-    return "written, but that it is gone is not proven on every node"
+    return "written, but its deletion is not confirmed on every node"
   }
 
   private var deletion: [String] {

@@ -77,7 +77,7 @@ struct ClusterSurveyTests {
         for index in nodes.indices { nodes[index].counts = ["Article": index] }
       })
     #expect(row.agreement == .no)
-    #expect(row.issues == ["the nodes count differently, and no async replication evens it out"])
+    #expect(row.issues == ["the nodes count differently, and no async replication repairs that"])
   }
 
   @Test func `Nodes without the collection are named`() throws {

@@ -47,19 +47,23 @@ import Testing
 
   @Test(
     arguments: [
-      ("", "without an answer"), ("HTTP/1.1 200 OK\r\n", "half an answer"),
-      ("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nabc", "half an answer"),
-      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nab", "half an answer"),
-      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n", "half an answer"),
-      ("SSH-2.0-OpenSSH_9\r\n", "no HTTP answer"), ("<html>", "no HTTP answer"),
-      ("HTTP/1.1 20x OK\r\n\r\n", "no HTTP answer"), ("HTTP/1.1 99 OK\r\n\r\n", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nxx", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\nxx", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nabc\r\n", "no HTTP answer"),
-      ("HTTP/1.1 101 Switch\r\n\r\n", "no HTTP answer"),
-      ("HTTP/1.1 200 OK\r\nContent-Length: 99999999999999999999\r\n\r\n", "no HTTP answer"),
+      ("", "without an answer"), ("HTTP/1.1 200 OK\r\n", "middle of"),
+      ("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nabc", "middle of"),
+      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nab", "middle of"),
+      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n", "middle of"),
+      ("SSH-2.0-OpenSSH_9\r\n", "not an HTTP response"), ("<html>", "not an HTTP response"),
+      ("HTTP/1.1 20x OK\r\n\r\n", "not an HTTP response"),
+      ("HTTP/1.1 99 OK\r\n\r\n", "not an HTTP response"),
+      ("HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n", "not an HTTP response"),
+      (
+        "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nxx",
+        "not an HTTP response"
+      ),
+      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\nxx", "not an HTTP response"),
+      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n", "not an HTTP response"),
+      ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nabc\r\n", "not an HTTP response"),
+      ("HTTP/1.1 101 Switch\r\n\r\n", "not an HTTP response"),
+      ("HTTP/1.1 200 OK\r\nContent-Length: 99999999999999999999\r\n\r\n", "not an HTTP response"),
       ("HTTP/1.1 200 OK\r\nContent-Length: 1001\r\n\r\n", "too long"),
       ("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nfffffff\r\n", "too long"),
     ])
@@ -69,9 +73,9 @@ import Testing
 
   @Test func anEndlessHeadIsRefused() {
     let head = "HTTP/1.1 200 OK\r\n" + String(repeating: "X: y\r\n", count: 20_000)
-    #expect(Self.read(head, piece: 4096).problem == "this is no HTTP answer")
+    #expect(Self.read(head, piece: 4096).problem == "this is not an HTTP response")
     let line = "HTTP/1.1 200 OK\r\nX: " + String(repeating: "y", count: 100_000)
-    #expect(Self.read(line, piece: 4096).problem == "this is no HTTP answer")
+    #expect(Self.read(line, piece: 4096).problem == "this is not an HTTP response")
   }
 
   @Test func anEndlessBodyIsRefused() {

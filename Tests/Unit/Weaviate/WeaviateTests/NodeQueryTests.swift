@@ -81,7 +81,7 @@ struct NodeQueryTests {
     (403, #"{"error":[{"message":"leader not found"}]}"#, "no leader"),
     (404, "not here", "HTTP 404: not here"), (422, "{}", "HTTP 422"),
     (503, "<!DOCTYPE html><title>x</title>", "web page"), (302, "", "redirects"),
-    (200, "<html><body>Login</body></html>", "web page"), (200, #"{"nodes":["#, "no JSON"),
+    (200, "<html><body>Login</body></html>", "web page"), (200, #"{"nodes":["#, "not JSON"),
   ])
   func `A response that says nothing is said to say nothing`(
     status: Int, body: String, expected: String
@@ -100,7 +100,7 @@ struct NodeQueryTests {
       node == "node2" && request.path == "/v1/nodes"
         ? .init(200, Array(#"{"nodes":[{"name":"node1"}]}"#.utf8), ending: .half) : nil
     }
-    #expect(reason(result.view, "api/node2/nodes")?.hasPrefix("half an answer") == true)
+    #expect(reason(result.view, "api/node2/nodes")?.contains("middle of") == true)
   }
 
   @Test(arguments: [(30, ["Article"]), (0, [])] as [(Int, [String])])

@@ -75,7 +75,7 @@ struct TransportTests {
     }
     let response = try #require(kind.transport.send([HTTPRequest(.get, server.base)]).first)
     #expect(response.status == 0)
-    #expect(response.problem.hasPrefix("half an answer"))
+    #expect(response.problem.contains("middle of"))
     #expect(response.mayHaveArrived)
   }
 

@@ -42,7 +42,7 @@ struct ObjectComparison {
     guard !parts.isEmpty else { return nil }
     let difference = "differs in \(parts.prefix(5).joined(separator: ", "))"
     if object.hasValues, lists.isEmpty {
-      return difference + "; the target computed it anew (ref2vec) from the referenced objects, "
+      return difference + "; the target recomputed it (ref2vec) from the referenced objects, "
         + "whose vectors changed after the source computed it"
     }
     if object.isReplaceable { tally.outdated += 1 }

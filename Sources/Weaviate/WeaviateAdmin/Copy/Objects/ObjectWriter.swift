@@ -154,7 +154,7 @@ struct ObjectWriter {
     throw CopyError(
       message:
         "\(target.base) has lost \(partition.collection) while it was copied; see whether its "
-        + "data folder is on a volume, and give the same command again")
+        + "data folder is on a volume, and run the same command again")
   }
 
   /// The objects that a failed batch did not write after all.
@@ -204,8 +204,8 @@ struct ObjectWriter {
     guard givenUp > Self.maxGivenUp, let message = failures.first?.message else { return }
     throw CopyError(
       message:
-        "\(target.base) does not take a part of the objects: \(message); see whether all nodes "
-        + "run, and give the same command again")
+        "\(target.base) rejects some of the objects: \(message); see whether all nodes "
+        + "run, and run the same command again")
   }
 
   private mutating func reject(_ object: ObjectVersions, _ message: String) throws(CopyError) {

@@ -60,7 +60,7 @@ struct ReplicaCheck {
   /// The replicas that are behind, or could not be asked.
   var gaps: [String] {
     behind.sorted { $0.key < $1.key }.map { node, count in
-      "the replica on \(node) lacks \(count) objects or has an older version of them; give the "
+      "the replica on \(node) lacks \(count) objects or has an older version of them; run the "
         + "same command again when that node is ready"
     }
       + problems.sorted { $0.key < $1.key }.map { node, problem in

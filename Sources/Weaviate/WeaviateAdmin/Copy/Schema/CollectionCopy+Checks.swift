@@ -15,7 +15,7 @@ extension CollectionCopy {
     report.hasUnseenTenants = settings.schema.hasTenants && !unseen.isEmpty
     if (existing ?? settings).expiresByWriteTime {
       report.gaps.append(
-        "its objects expire by their creation or update time, which a copy sets anew: they live "
+        "its objects expire by their creation or update time, which a copy resets: they live "
           + "longer on the target, and expired ones that the source still stores return")
     }
     report.notes += [activationNote, vectorizerNote].compactMap { $0 }

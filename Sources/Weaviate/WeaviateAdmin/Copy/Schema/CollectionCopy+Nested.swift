@@ -38,7 +38,7 @@ extension CollectionCopy {
         + "\(wrong.sorted().listed(max: 10)). Keep the collection: a server adds a nested "
         + "property with the first object that has it. For an int, start the target with "
         + "AUTOSCHEMA_DEFAULT_NUMBER=int; for a text, use a plain word. Write and delete one such "
-        + "object, take the setting out, and give the same command again",
+        + "object, remove the setting, and run the same command again",
       isPartial: true)
   }
 

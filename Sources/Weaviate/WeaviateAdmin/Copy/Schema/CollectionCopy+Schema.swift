@@ -51,7 +51,7 @@ extension CollectionCopy {
     }
     guard hasOwnObjects else { return lacking }
     throw CopyError(
-      message: "the one of its name there has no vectors called "
+      message: "the target's collection has no vectors called "
         + "\(added.sorted().joined(separator: ", ")); add them there first",
       isPartial: true)
   }

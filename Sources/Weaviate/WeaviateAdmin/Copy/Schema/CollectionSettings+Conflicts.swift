@@ -32,7 +32,7 @@ extension CollectionSettings {
   func conflict(with other: CollectionSettings) -> String? {
     guard schema.hasTenants != other.schema.hasTenants else { return other.blocker }
     return schema.hasTenants
-      ? "it has tenants, and the one of its name there has none"
-      : "it has no tenants, and the one of its name there has some"
+      ? "it has tenants, and the target's collection has none"
+      : "it has no tenants, and the target's collection has some"
   }
 }

@@ -69,7 +69,7 @@ struct GossipFounder: WeaviateCheck {
     let wanted = cluster.wantedJoin(of: node)
     return Self.selfOnly.finding(
       .error, node.service, "CLUSTER_JOIN leads to no node of the rest of the cluster",
-      proves: "Joining oneself succeeds and changes nothing, so the node founds a cluster apart.",
+      proves: "Joining oneself succeeds and changes nothing, so the node forms its own cluster.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["wanted": wanted.map { [$0] } ?? []],
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }

@@ -11,7 +11,7 @@ struct GossipJoin: WeaviateCheck {
     "CLUSTER_JOIN names a host that is no service, alias, container or host of the stack.")
   static let notWeaviate = CheckRule(
     "compose/weaviate/join-host-other-product",
-    "CLUSTER_JOIN names a service that is no Weaviate node.")
+    "CLUSTER_JOIN names a service that is not a Weaviate node.")
   static let portWrong = CheckRule(
     "compose/weaviate/join-port-wrong",
     "CLUSTER_JOIN names a port on which that node does not gossip.")
@@ -57,7 +57,7 @@ struct GossipJoin: WeaviateCheck {
   ) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
     return Self.malformed.finding(
-      .error, node.service, "CLUSTER_JOIN has an entry that is no host:port: \"\(entry)\"",
+      .error, node.service, "CLUSTER_JOIN has an entry that is not host:port: \"\(entry)\"",
       proves: "The list is split at commas only; blanks, quotes and schemes become part of a host "
         + "name that does not resolve.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["entry": [entry]],
@@ -98,7 +98,7 @@ struct GossipJoin: WeaviateCheck {
     let intended = cluster.nodeMeant(by: entry.host, from: node)
     let wanted = intended.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
     return Self.hostUnknown.finding(
-      .error, node.service, "CLUSTER_JOIN names \(entry.host), which is no host of this stack",
+      .error, node.service, "CLUSTER_JOIN names \(entry.host), which is not a host of this stack",
       proves: "The name does not resolve, so the node stays alone in gossip; when it is the first "
         + "of the list, the other entries are not tried either.",
       at: [node.setting("CLUSTER_JOIN")?.evidence, intended?.service.evidence],

@@ -50,7 +50,7 @@ struct NodeReplication: WeaviateCheck {
     else { return nil }
     return Self.aboveMaximum.finding(
       .error, node.service, "The minimum factor \(low) is above the maximum factor \(high)",
-      proves: "The node ends at start: the minimum cannot exceed the maximum.",
+      proves: "The node exits at startup: the minimum cannot exceed the maximum.",
       at: [minimum.evidence, maximum.evidence])
   }
 

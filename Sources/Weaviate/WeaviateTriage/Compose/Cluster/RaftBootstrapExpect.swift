@@ -7,7 +7,7 @@ import StackModel
 struct RaftBootstrapExpect: WeaviateCheck {
   static let invalid = CheckRule(
     "compose/weaviate/raft-expect-invalid",
-    "RAFT_BOOTSTRAP_EXPECT is no positive number, which ends the process at start.")
+    "RAFT_BOOTSTRAP_EXPECT is not a positive number, which ends the process at start.")
   static let aboveList = CheckRule(
     "compose/weaviate/raft-expect-above-list",
     "RAFT_BOOTSTRAP_EXPECT is above the number of names in RAFT_JOIN, which ends the process.")
@@ -38,8 +38,8 @@ struct RaftBootstrapExpect: WeaviateCheck {
       return nil
     }
     return Self.invalid.finding(
-      .error, node.service, "RAFT_BOOTSTRAP_EXPECT is \"\(setting.text)\", which is no number",
-      proves: "The server ends at start when it cannot read the number of voters.",
+      .error, node.service, "RAFT_BOOTSTRAP_EXPECT is \"\(setting.text)\", which is not a number",
+      proves: "The server exits at startup when it cannot read the number of voters.",
       at: [setting.evidence], values: ["value": [setting.text], "wanted": [cluster.wanted.expect]],
       fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect)])
   }

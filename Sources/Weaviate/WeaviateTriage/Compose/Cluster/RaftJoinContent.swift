@@ -14,10 +14,10 @@ struct RaftJoinContent: WeaviateCheck {
     "RAFT_JOIN is not the same list in the same order on all nodes of a cluster.")
   static let incomplete = CheckRule(
     "compose/weaviate/raft-join-incomplete",
-    "A node of the cluster is missing from RAFT_JOIN, so it is no voter.")
+    "A node of the cluster is missing from RAFT_JOIN, so it is not a voter.")
   static let malformed = CheckRule(
     "compose/weaviate/raft-join-malformed",
-    "RAFT_JOIN has blanks, quotes, empty entries or a port that is no number.")
+    "RAFT_JOIN has blanks, quotes, empty entries or a port that is not a number.")
   static let repeated = CheckRule(
     "compose/weaviate/raft-join-repeats",
     "RAFT_JOIN lists a name twice, which ends the process at start.")
@@ -35,9 +35,9 @@ struct RaftJoinContent: WeaviateCheck {
     guard let setting = node.setting("RAFT_JOIN"), let entries = node.raftJoin else { return nil }
     guard let bad = entries.first(where: Self.isMalformed) else { return nil }
     return Self.malformed.finding(
-      .error, node.service, "RAFT_JOIN has an entry that is no node name: \"\(bad)\"",
+      .error, node.service, "RAFT_JOIN has an entry that is not a node name: \"\(bad)\"",
       proves: "The list is split at commas only: blanks and quotes become part of a name that no "
-        + "node has, and a port that is no number ends the process.",
+        + "node has, and a port that is not a number ends the process.",
       at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node, cluster))
   }
 
@@ -78,7 +78,7 @@ struct RaftJoinContent: WeaviateCheck {
       guard !unknown.isEmpty, !missing.isEmpty else { return nil }
       return Self.names.finding(
         .error, node.service,
-        "RAFT_JOIN names \(unknown.joined(separator: ", ")), which no node is called",
+        "RAFT_JOIN names \(unknown.joined(separator: ", ")), but no node has such a name",
         proves: "The entries are node names (CLUSTER_HOSTNAME), not services or hosts; the nodes "
           + "are called \(hostnames.sorted().joined(separator: ", ")), so no leader is elected.",
         at: [setting.evidence, node.hostnameEvidence],
@@ -104,7 +104,7 @@ struct RaftJoinContent: WeaviateCheck {
       let isIntended = voters >= 3 && voters % 2 == 1
       return Self.incomplete.finding(
         isIntended ? .info : .warning, node.service,
-        "\(node.hostname ?? node.service.name) is not in RAFT_JOIN, so it is no voter",
+        "\(node.hostname ?? node.service.name) is not in RAFT_JOIN, so it is not a voter",
         proves: "A non-voter holds schema and data, but does not count for quorum: the "
           + "\(voters.counting("voter")) tolerate \((max(1, voters) - 1) / 2) failures.",
         at: [node.setting("RAFT_JOIN")?.evidence, node.hostnameEvidence],

@@ -39,7 +39,7 @@ struct NodeAccess: WeaviateCheck {
     return Self.scheme.finding(
       .error, node.service, "The command does not say --scheme http",
       proves: "An overridden command replaces the image's; the default scheme is https, and the "
-        + "server ends without a certificate.", at: at)
+        + "server exits without a certificate.", at: at)
   }
 
   private func open(_ node: WeaviateNode) -> Finding? {

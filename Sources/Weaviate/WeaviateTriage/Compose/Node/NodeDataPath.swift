@@ -7,7 +7,7 @@ import StackModel
 struct NodeDataPath: WeaviateCheck {
   static let notOnVolume = CheckRule(
     "compose/weaviate/data-path-not-on-volume",
-    "PERSISTENCE_DATA_PATH does not lie on a volume, so all data is lost with the container.")
+    "PERSISTENCE_DATA_PATH is not on a volume, so all data is lost with the container.")
   static let network = CheckRule(
     "compose/weaviate/data-on-network-file-system",
     "The data volume is an NFS or CIFS share, on which memory maps and file locks do not hold.")

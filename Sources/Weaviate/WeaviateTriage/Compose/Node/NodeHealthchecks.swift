@@ -10,7 +10,7 @@ struct NodeHealthchecks: WeaviateCheck {
     "A node waits for another to be ready, which needs the waiting node to elect a leader.")
   static let needsKey = CheckRule(
     "compose/weaviate/healthcheck-authenticated",
-    "The health check asks a path that needs a key, so it always fails.")
+    "The health check requests a path that needs a key, so it always fails.")
   static let rules = [deadlock, needsKey]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
@@ -47,7 +47,7 @@ struct NodeHealthchecks: WeaviateCheck {
       !check.evidence.text.lowercased().contains("authorization")
     else { return nil }
     return Self.needsKey.finding(
-      .warning, node.service, "The health check asks a path that needs a key",
+      .warning, node.service, "The health check requests a path that needs a key",
       proves: "Without a key the answer is 401; /v1/.well-known/live and /ready need none.",
       at: [check.evidence, setting.evidence])
   }

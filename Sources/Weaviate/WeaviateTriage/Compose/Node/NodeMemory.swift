@@ -10,7 +10,7 @@ struct NodeMemory: WeaviateCheck {
     "The container has a memory limit that the server does not know of.")
   static let invalid = CheckRule(
     "compose/weaviate/gomemlimit-invalid",
-    "GOMEMLIMIT is no amount that Go can read, which ends the process at start.")
+    "GOMEMLIMIT is not a size that Go can read, which ends the process at start.")
   static let disk = CheckRule(
     "compose/weaviate/disk-threshold-off",
     "The disk threshold for read-only is off, above 95 % or not above the warning's.")
@@ -34,7 +34,7 @@ struct NodeMemory: WeaviateCheck {
       .info, node.service,
       "The memory limit is \(RuntimeSize.text(limit.value)), GOMEMLIMIT is not set",
       proves: "The server's own memory guards are off and Go collects as if the host's memory "
-        + "were its own, so the kernel ends it where the server would have refused work.",
+        + "were its own, so the kernel kills it where the server would have refused work.",
       at: [limit.origin.evidence(text: "mem_limit: \(RuntimeSize.text(limit.value))")],
       fixes: wanted > 0 ? [.environment(node.service.name, "GOMEMLIMIT", "\(wanted)MiB")] : [])
   }
@@ -46,7 +46,7 @@ struct NodeMemory: WeaviateCheck {
     let intended = ByteSize.bytes(setting.text).map { "\(max(1, $0 >> 20))MiB" }
     return Self.invalid.finding(
       .error, node.service, "GOMEMLIMIT is \"\(setting.text)\", which Go cannot read",
-      proves: "Go takes B, KiB, MiB, GiB and TiB only; the process ends at once with \"malformed "
+      proves: "Go takes B, KiB, MiB, GiB and TiB only; the process exits at once with \"malformed "
         + "GOMEMLIMIT\".",
       at: [setting.evidence], values: ["value": [setting.text]],
       fixes: [intended.flatMap { node.change("GOMEMLIMIT", to: $0) }])

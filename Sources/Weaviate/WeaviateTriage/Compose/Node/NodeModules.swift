@@ -45,7 +45,7 @@ struct NodeModules: WeaviateCheck {
   private func unset(_ node: WeaviateNode, _ module: WeaviateModule) -> Finding {
     Self.endpoint.finding(
       .error, node.service, "\(module.name) is enabled and \(module.variables[0]) is not set",
-      proves: "The module cannot be initialised, and the node ends at start.",
+      proves: "The module cannot be initialised, and the node exits at startup.",
       at: [node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [module.name], "variable": module.variables],
       fixes: module.name == "backup-filesystem"
@@ -100,7 +100,7 @@ struct NodeModules: WeaviateCheck {
       }
       return Self.hostUnknown.finding(
         .error, node.service,
-        "\(setting.variable) names \(end.host), which is no host of this stack",
+        "\(setting.variable) names \(end.host), which is not a host of this stack",
         proves: "\(module.name) is enabled, so the node waits for that service at start and then "
           + "ends or goes on without it.",
         at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence], values: values,
@@ -123,7 +123,7 @@ struct NodeModules: WeaviateCheck {
     else { return nil }
     return Self.notEnabled.finding(
       .error, node.service, "\(setting.text) is the default vectorizer and is not enabled",
-      proves: "The node ends at start, or refuses every collection that names no vectorizer.",
+      proves: "The node exits at startup, or refuses every collection that names no vectorizer.",
       at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [setting.text]],
       fixes: [

@@ -89,7 +89,7 @@ struct NodePorts: WeaviateCheck {
     else { return nil }
     return Self.advertised.finding(
       .warning, node.service, "CLUSTER_ADVERTISE_PORT is \(port), the node gossips on \(gossip)",
-      proves: "Peers are told to come to a port that leads to nothing in this file.",
+      proves: "Peers are told to connect to a port that leads to nothing in this file.",
       at: [setting.evidence, node.setting("CLUSTER_GOSSIP_BIND_PORT")?.evidence],
       values: ["port": ["\(port)"]],
       fixes: [node.change("CLUSTER_ADVERTISE_PORT", to: nil)])

@@ -7,7 +7,7 @@ import StackModel
 struct NodeValues: WeaviateCheck {
   static let invalid = CheckRule(
     "compose/weaviate/env-value-invalid",
-    "A value cannot be read as the number, duration or port that the server wants; it ends at start."
+    "A value is not the number, duration or port that the server needs; it exits at startup."
   )
   static let boolean = CheckRule(
     "compose/weaviate/boolean-not-read",
@@ -39,14 +39,14 @@ struct NodeValues: WeaviateCheck {
     case .port where !(1...65_535).contains(number): problem = "no port"
     case .port where number < 1024 && node.has(.validatedAddresses) == true:
       problem = "below 1024, which this release refuses"
-    case .positive where number <= 0: problem = "no positive number"
-    case .number where Int(variable.value) == nil: problem = "no number"
+    case .positive where number <= 0: problem = "not a positive number"
+    case .number where Int(variable.value) == nil: problem = "not a number"
     case .percentage where !(0...100).contains(number): problem = "no percentage"
     default: return nil
     }
     return Self.invalid.finding(
       .error, node.service, "\(name) is \"\(variable.value)\": \(problem)",
-      proves: "The server reads its settings first and ends when one cannot be read.",
+      proves: "The server reads its settings first and exits when one cannot be read.",
       at: [variable.evidence], values: ["variable": [name], "value": [variable.value]],
       fixes: [.environment(node.service.name, name, nil)])
   }

@@ -195,7 +195,7 @@ struct CopyFaultTests {
     cluster.fill("Notes", 2)
     let page = #"{"objects":[{"id":"\#(CopyCluster.id(1))","lastUpdateTimeUnix":5}]}"#
     cluster.source.intercept { $0.path == "/v1/objects" ? .init(200, text: page) : nil }
-    #expect(cluster.run().collections.first?.failure?.contains("no order") == true)
+    #expect(cluster.run().collections.first?.failure?.contains("out of order") == true)
   }
 
   @Test(arguments: [401, 403])

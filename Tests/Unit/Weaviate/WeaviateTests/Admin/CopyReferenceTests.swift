@@ -131,7 +131,7 @@ struct CopyReferenceTests {
     let article = Self.article(Self.whole).merging(["vector": [1, 0]]) { $1 }
     cluster.source.put(CopyCluster.id(1), in: "Article", article)
     let report = cluster.run()
-    #expect(!report.isComplete && report.names("computed it anew") && !report.names("later"))
+    #expect(!report.isComplete && report.names("recomputed it") && !report.names("later"))
   }
 
   @Test func `A list that the source changed later is replaced`() throws {
