@@ -133,8 +133,8 @@ let package = Package(
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "EvidenceFiles", "Places",
-        "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Platform", "Redaction",
-        "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
+        "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Matching", "Platform",
+        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
 
     module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),

@@ -35,6 +35,9 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
   private let isInterrupted: @Sendable () -> Bool
   private let observer: Observer
   private let state = Mutex(Pace())
+  private let tail = Mutex<[UInt8]>([])
+
+  private static let minTailBytes = 256 << 10
 
   package init(
     _ file: FileDescriptor = .standardInput, path: String = "-",
@@ -50,6 +53,9 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
 
   package var pace: Pace { state.withLock { $0 } }
 
+  /// The last bytes that were read; a pipe cannot be read again.
+  package var lastBytes: [UInt8] { tail.withLock { $0 } }
+
   package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     while !pace.wasInterrupted {
       let start = ContinuousClock.now
@@ -62,7 +68,12 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
         $0.wasInterrupted = isInterrupted()
       }
       if isReady, count == 0 { break }
-      observer(UnsafeRawBufferPointer(rebasing: buffer[..<count]), pace)
+      let block = UnsafeRawBufferPointer(rebasing: buffer[..<count])
+      tail.withLock {
+        if $0.count > 4 * Self.minTailBytes { $0.removeFirst($0.count - Self.minTailBytes) }
+        $0 += block
+      }
+      observer(block, pace)
       if isReady { return count }
     }
     return 0

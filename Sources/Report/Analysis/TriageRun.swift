@@ -68,6 +68,9 @@ package struct TriageRun {
       asked.insert(path)
       return read(path)
     }
+    evidence.readLog = { [read = evidence.readLog] in
+      $0 == "-" ? options.input.lastBytes.suffix($1) : read($0, $1)
+    }
     let infos = evidence.paths.filter { $0.lastPathPart == "engine-info.json" }
     if infos.count == 1 { evidence.engineInfo = evidence.readFile(infos[0]).map(EngineInfo.init) }
     let inspections = evidence.engine.inspections.values

@@ -67,7 +67,8 @@ def same_tag() -> None:
             assert text in report, report
         stack.run("$LT collect -o ../bundle.tar.gz")
         assert "from 1.4.0 to 2.0.0" in stack.run("$LT ../bundle.tar.gz", status=1)
-        pin = re.search(r"with image: (\S+)", report)
+        # Without the prefix, some ids are numbers in YAML.
+        pin = re.search(r"with image: (\S*sha256:\w+)", report)
         assert pin, report
         stack.compose.write_text(COMPOSE.format(image=pin[1]))
         stack.start()
@@ -81,6 +82,14 @@ def first_start() -> None:
         assert "failure/setting-invalid" in report, report
 
 
+def piped() -> None:
+    with Project("piped", {}) as project:
+        for former, is_upgrade in ("1.4.0", True), ("2.0.0", False):
+            lines = [f"Starting pantry version {former}", "Starting pantry version 2.0.0", "FATAL unknown option 'shelf_count'"]
+            report = project.run(f"printf '%s\\n' {shlex.join(lines)} | $LT", status=1)
+            assert ("compose/image-upgraded" in report) == is_upgrade, report
+
+
 if __name__ == "__main__":
     require_images()
-    sys.exit(run_cases({"same-tag": same_tag, "first-start": first_start}, sys.argv[2:]))
+    sys.exit(run_cases({"same-tag": same_tag, "first-start": first_start, "piped": piped}, sys.argv[2:]))

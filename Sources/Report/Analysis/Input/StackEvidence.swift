@@ -26,8 +26,8 @@ package struct StackEvidence {
   var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
   package var readFile: ComposeProject.FileReader = { _ in nil }
-  /// Gives the whole of a log by its path; nil for a stream, or a log that is too large to hold.
-  var readLog: ComposeProject.FileReader = { _ in nil }
+  /// Gives up to so many of a log's last bytes; nil for a log that takes too long to read again.
+  var readLog: (_ path: String, _ count: Int) -> [UInt8]? = { _, _ in nil }
   /// The paths of all files of the input.
   var paths: [String] = []
   /// The engine's current time, for a running stack.

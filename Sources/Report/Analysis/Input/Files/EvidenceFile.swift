@@ -27,4 +27,16 @@ package struct EvidenceFile {
     let bytes = try tree.open(entry).bytes(limit: limit + 1)
     return (Array(bytes.prefix(limit)), bytes.count > limit)
   }
+
+  /// The last bytes of the file; nil if it is longer than `limit`.
+  func tail(_ count: Int, within limit: Int) throws(LogStreamError) -> [UInt8]? {
+    let source = try tree.open(entry)
+    var last: [UInt8] = []
+    for _ in 0...(limit / count) {
+      let block = try source.bytes(limit: count)
+      guard block.count == count else { return last.isEmpty ? block : last[block.count...] + block }
+      last = block
+    }
+    return nil
+  }
 }

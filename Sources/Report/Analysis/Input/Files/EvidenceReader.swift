@@ -164,15 +164,14 @@ package struct EvidenceReader {
     return response?.ignoredLines ?? []
   }
 
-  /// Reads a file beside the compose file, for env files, includes and mounted scripts.
-  private func logReader(_ path: String) -> [UInt8]? {
-    let limit = 2 * Self.maxFileBytes
-    guard let file = intake.files.first(where: { $0.path == path }), file.entry.size <= limit,
-      let contents = try? file.contents(limit: limit), !contents.isCut
+  private func logReader(_ path: String, count: Int) -> [UInt8]? {
+    guard let file = intake.files.first(where: { $0.path == path }),
+      file.entry.size <= 2 * Self.maxFileBytes
     else { return nil }
-    return contents.bytes
+    return try? file.tail(count, within: 2 * Self.maxFileBytes)
   }
 
+  /// Reads a file beside the compose file, for env files, includes and mounted scripts.
   private func fileReader(_ path: String) -> [UInt8]? {
     guard let file = intake.files.first(where: { $0.path == path }) else { return nil }
     return try? file.contents(limit: 4 << 20).bytes

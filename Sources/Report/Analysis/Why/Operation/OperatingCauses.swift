@@ -135,7 +135,7 @@ extension ObservedStack {
   func lastLines(of service: String, until time: Timestamp? = nil) -> [StampedLog.Line] {
     guard evidence.selection == nil,
       let source = logs.first(where: { $0.service == service })?.sources.last,
-      let bytes = evidence.readLog(source)
+      let bytes = evidence.readLog(source, EvidenceReader.maxFileBytes)
     else { return [] }
     return StampedLog(bytes).last(5000, until: time)
   }

@@ -17,7 +17,7 @@ struct Upgrade {
 }
 
 extension ObservedStack {
-  private static let maxBannerLines = 5000
+  private static let maxBannerBytes = 512 << 10
 
   /// Nil also if the settings were edited since, which is then as likely a cause.
   func upgrade(of service: String) -> Upgrade? {
@@ -65,15 +65,18 @@ extension ObservedStack {
     guard let error = decisive[service]?.evidence,
       let sources = logs.first(where: { $0.service == service })?.sources
     else { return nil }
-    let lines = sources.suffix(2).flatMap { source in
+    let log = sources.suffix(2).flatMap { source -> [UInt8] in
+      let bytes = evidence.readLog(source, Self.maxBannerBytes) ?? []
       let isShared = logs.contains { $0.service != service && $0.sources.contains(source) }
-      return (evidence.readFile(source) ?? []).split(separator: 0x0A).suffix(Self.maxBannerLines)
-        .filter { !isShared || $0.prefix { $0 != UInt8(ascii: "|") }.contains(service.utf8) }
+      guard isShared else { return bytes }
+      return bytes.split(separator: 0x0A)
+        .filter { $0.prefix(80).prefix { $0 != UInt8(ascii: "|") }.contains(service.utf8) }
+        .flatMap { $0 + [0x0A] }
     }
     let image = project?[service: service]?.image.map { ImageReference($0.value) }
     let ending = Array(error.text.utf8.suffix(30))
-    guard let change = VersionBanner.lastChange(in: lines, program: image?.name ?? service),
-      !lines[..<change.index].contains(where: { $0.contains(ending) })
+    guard let change = VersionBanner.lastChange(in: log, program: image?.name ?? service),
+      !log[..<change.offset].contains(ending)
     else { return nil }
     return Upgrade(from: change.from, to: change.to)
   }
