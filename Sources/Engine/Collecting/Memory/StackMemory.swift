@@ -173,6 +173,7 @@ struct StackMemory: Sendable {
     guard let changed = recent.map(\.shown.time).min() else { return nil }
     let running = services.filter(\.container.state.isRunning)
     let settled = (recent.map(\.effective) + running.map(\.started)).reduce(changed, max)
+    let recovered = Departures.recovery(in: running.map(\.log), since: settled)
     var all: [Departures] = []
     for service in running {
       let own = recent.filter { $0.shown.service == service.name }
@@ -182,7 +183,7 @@ struct StackMemory: Sendable {
       if own.isEmpty { present[service.name]?.behaviour = good.behaviour }
       let departures = Departures(
         service: service.name, good: good, log: service.log, changes: own, changed: changed,
-        settled: settled, now: now)
+        settled: settled, now: now, recovered: recovered)
       all.insert(departures, at: own.isEmpty ? all.count : 0)
     }
     return all.compactMap(\.first).first
