@@ -20,7 +20,7 @@ rules:
     class: database-not-prepared
     object: airflow-init
     meaning: The database was not prepared, or the images of init and of the others differ.
-    fix: Run airflow db migrate once (the init service) with the same tag as all others.
+    fix: Back up the database, and run airflow db migrate once (the init service) with the same tag as all others.
     source: apache/airflow airflow/utils/db.py
   - match: 'ERROR! You should run the image with GID=0'
     class: path-not-permitted

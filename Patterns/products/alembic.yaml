@@ -18,7 +18,7 @@ rules:
     class: database-not-prepared
     object: upgrade head
     meaning: A new migration was asked for before the old ones ran.
-    fix: 'Run the migrations: alembic upgrade head'
+    fix: 'Back up the database, and run the migrations: alembic upgrade head'
     source: sqlalchemy/alembic alembic/autogenerate/api.py @20e58db0
   - match: "No config file '{path}' found, or file has no '[{section}]' section"
     class: file-missing

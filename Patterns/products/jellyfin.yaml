@@ -53,7 +53,7 @@ rules:
     class: file-missing
     object: '{path}'
     meaning: The https certificate of network.xml is not in the container.
-    fix: Mount it at that path or switch https off.
+    fix: Mount it at that path.
     source: jellyfin/jellyfin Emby.Server.Implementations/ApplicationHost.cs @c3ed1407ca
   - match: 'Failed to apply migrations{cause}'
     class: data-version

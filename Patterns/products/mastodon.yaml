@@ -16,7 +16,7 @@ rules:
     class: database-not-prepared
     object: db:migrate
     meaning: The schema does not match the new version.
-    fix: Run bundle exec rails db:migrate in the web container once.
+    fix: Back up the database, and run bundle exec rails db:migrate in the web container once.
     source: rails/rails activerecord/lib/active_record/migration.rb @2a2db1e8d6d
   - match: 'Database not found: {name}.'
     class: database-not-prepared

@@ -23,7 +23,7 @@ rules:
     class: path-not-permitted
     object: '{path}'
     meaning: The data folder is not there or may not be entered.
-    fix: Mount a volume at /var/opt/memos.
+    fix: Copy the data out of the container first. Then mount a volume with it at /var/opt/memos.
     source: usememos/memos internal/profile/profile.go @76a76292
   - match: 'failed to migrate database: {cause}'
     class: data-version

@@ -20,7 +20,7 @@ rules:
     class: tls
     object: PGSSLMODE
     meaning: PostgreSQL in the stack speaks no TLS.
-    fix: Set PGSSLMODE to disable.
+    fix: Enable TLS on the database. Only if it is on a private network, you can set PGSSLMODE to disable instead.
     source: outline/outline server/storage/database.ts @d77dcdf853
   - match: 'Failed to connect to database{cause}'
     class: connection-refused

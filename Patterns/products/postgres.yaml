@@ -266,7 +266,7 @@ rules:
         class: tls
         object: '{path}'
         meaning: TLS is on, but the certificate is not there or cannot be read.
-        fix: Mount {path}, or start with ssl=off.
+        fix: Mount {path}.
         source: orioledb/postgres src/backend/libpq/be-secure-openssl.c @6aeb4e48
       - match: 'private key file "{path}" has group or world access'
         class: tls

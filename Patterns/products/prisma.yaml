@@ -25,7 +25,7 @@ rules:
     class: database-not-prepared
     object: '{table}'
     meaning: The migrations were not run.
-    fix: Run prisma migrate deploy before the application starts.
+    fix: Back up the database, and run prisma migrate deploy before the application starts.
     source: prisma/prisma packages/client-engine-runtime/src/user-facing-error.ts @7.9.1
   - match: 'Cannot resolve environment variable: {name}.'
     class: setting-missing

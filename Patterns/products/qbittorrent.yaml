@@ -17,7 +17,7 @@ rules:
   - match: 'WebUI: HTTPS setup failed, fallback to HTTP'
     class: tls
     meaning: The certificate or key cannot be used, so the page is plain http.
-    fix: Mount a valid pair that the user may read, or switch https off.
+    fix: Mount a valid pair that the user may read.
     source: qbittorrent/qBittorrent src/webui/webui.cpp @0402289ea
   - match: "WebUI: Invalid Host header, port mismatch. Request source IP: '{}'. Server port: '{port}'. Received Host header: '{host}'"
     class: refused-by-policy

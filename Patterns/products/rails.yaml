@@ -35,7 +35,7 @@ rules:
     class: database-not-prepared
     object: db:migrate
     meaning: The schema is older than the code.
-    fix: 'Run the migrations: `docker compose -f {compose-file} exec {service} bin/rails db:migrate`'
+    fix: 'Back up the database, and run the migrations: `docker compose -f {compose-file} exec {service} bin/rails db:migrate`'
     source: rails/rails activerecord/lib/active_record/migration.rb @2a2db1e8d6d
   - match: "Missing `secret_key_base` for '{environment}' environment, set this string with `bin/rails credentials:edit`"
     class: setting-missing

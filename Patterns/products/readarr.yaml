@@ -19,7 +19,7 @@ rules:
     class: data-damaged
     object: '{file}'
     meaning: The database is damaged, usually on a network disk.
-    fix: Restore a copy from /config/Backups, and keep /config on a local disk.
+    fix: Keep a copy of the database, and restore one from /config/Backups. Keep /config on a local disk.
     source: Readarr/Readarr src/NzbDrone.Core/Datastore/DbFactory.cs @4fb62c07
   - match: 'Please delete the config file and Readarr will recreate it.'
     class: data-damaged

@@ -656,7 +656,7 @@ rules:
         class: data-damaged
         object: dump.rdb
         meaning: 'The saved data file is no Redis file: it is damaged or was replaced by something else.'
-        fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
+        fix: Keep a copy of dump.rdb, and put a backup in its place. If the port was open to the internet without a password, treat the machine as attacked.
         source: redis/redis src/rdb.c
       - 'Fatal error loading the DB'
       - 'Wrong RDB checksum'

@@ -7,13 +7,13 @@ rules:
     class: setting-missing
     object: SUPERSET_SECRET_KEY
     meaning: No custom secret key is set.
-    fix: Set SUPERSET_SECRET_KEY to a long random string and keep it.
+    fix: Set SUPERSET_SECRET_KEY to a long random string and keep it. Saved database passwords need the old key to be encrypted again.
     source: apache/superset superset/initialization/__init__.py
   - match: 'Refusing to start due to insecure SECRET_KEY'
     class: setting-missing
     object: SUPERSET_SECRET_KEY
     meaning: Outside of debug mode the default key ends the start.
-    fix: Set SUPERSET_SECRET_KEY.
+    fix: Set SUPERSET_SECRET_KEY. Saved database passwords need the old key to be encrypted again.
     versions: ">=2.1"
     source: apache/superset superset/initialization/__init__.py
   - match: 'ValueError: Invalid decryption key'

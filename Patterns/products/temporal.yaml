@@ -45,7 +45,7 @@ rules:
     class: data-version
     object: '{name}'
     meaning: The schema must be upgraded first.
-    fix: Run temporal-sql-tool update-schema.
+    fix: Back up the database, and run temporal-sql-tool update-schema.
     source: temporalio/temporal common/persistence/schema/version.go @6805caea59
   - match: 'Unable to load configuration: {cause}'
     class: setting-invalid

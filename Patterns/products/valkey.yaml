@@ -121,7 +121,7 @@ rules:
     class: data-damaged
     object: dump.rdb
     meaning: 'The saved data file is not a Valkey file: it is damaged or was replaced by something else.'
-    fix: Put a backup of dump.rdb in its place. If the port was open to the internet without a password, treat the machine as attacked.
+    fix: Keep a copy of dump.rdb, and put a backup in its place. If the port was open to the internet without a password, treat the machine as attacked.
     source: valkey-io/valkey src/rdb.c
   - match: 'Short read or OOM loading DB. Unrecoverable error, aborting now'
     class: data-damaged

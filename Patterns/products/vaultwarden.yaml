@@ -15,7 +15,7 @@ rules:
     class: setting-missing
     object: /data
     meaning: /data is not mounted, so the vault would be lost with the container.
-    fix: Mount a named volume or a folder at /data.
+    fix: Copy /data out of the container if it has a vault. Then mount a named volume or a folder there, with that copy.
     source: dani-garcia/vaultwarden src/main.rs @1.37.2
   - match: "Data folder '{folder}' doesn't exist."
     class: file-missing

@@ -28,7 +28,7 @@ next-check:
 remedy:
   title: 'Start the service and check that it keeps running'
   steps:
-    - do: 'Let {service} go on; it is paused'
+    - do: 'Unpause {service}'
       operation: unpause
       when: [container/paused]
       for-each: container/paused

@@ -40,7 +40,7 @@ struct AnalyzeCommand: Command {
         summary: "analyse piped lines alone, even if they are those of this folder's project"),
       OptionSyntax(
         "--wait", .text("TIME"), impliedValue: "2m",
-        summary: "wait until the running stack is well (status 0), has failed for good, or TIME is "
+        summary: "wait until the running stack is well (status 0), keeps failing, or TIME is "
           + "over (status 1); default 2m"),
       OptionSyntax.ignore,
       OptionSyntax(

@@ -48,7 +48,7 @@ struct LocalRepairHost: RepairHost {
     } catch let error as DockerProgram.Failure {
       let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
       throw RepairError.failed(
-        "`docker \(command)` failed: \(error.reason)", next: "Mend that, and run this command again"
+        "`docker \(command)` failed: \(error.reason)", next: "Fix that, and run this command again"
       )
     } catch let error as SystemError {
       throw RepairError.failed(

@@ -166,7 +166,8 @@ enum ClusterFillCommand: RepairCommand {
     options: [
       OptionSyntax("--read", summary: "only read the collections whose replicas differ, at ALL")
     ],
-    discussion: "Enables async replication, for good, for collections whose replicas differ. Where "
+    discussion:
+      "Enables async replication permanently for collections whose replicas differ. Where "
       + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead.",
     example: "--yes")
 

@@ -83,7 +83,8 @@ struct DataPersistence: ComposeCheck {
     }
     return Self.besidePath.finding(
       .error, service, "PostgreSQL \(major) keeps its data in \(path), not in \(old)",
-      proves: "From release 18 on the image ends at start when it finds a volume at the old path. "
+      proves:
+        "From release 18 on the image exits at startup when it finds a volume at the old path. "
         + "Data of an older release stays as it is: pg_upgrade must move it first, or the image "
         + "stays at that release.",
       at: [mount.evidence], values: ["path": [path], "mount": [mount.target]],

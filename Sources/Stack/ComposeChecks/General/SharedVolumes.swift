@@ -63,7 +63,7 @@ struct SharedVolumes: ComposeCheck {
   private func readOnly(_ service: ComposeService, _ mount: VolumeMount) -> Finding {
     Self.readOnly.finding(
       .error, service, "\(service.name)'s data in \(mount.target) is mounted read-only",
-      proves: "The server has to write there; it ends at start or refuses every write.",
+      proves: "The server has to write there; it exits at startup or refuses every write.",
       at: [mount.evidence], values: ["path": [mount.target]])
   }
 

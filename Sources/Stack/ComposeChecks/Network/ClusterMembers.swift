@@ -53,7 +53,7 @@ struct ClusterMembers: ComposeCheck {
     else { return nil }
     return Self.etcd.finding(
       .error, member, "The initial cluster list has another peer URL for \(own) than it advertises",
-      proves: "etcd ends at start: the advertised peer URLs must be those of the list.",
+      proves: "etcd exits at startup: the advertised peer URLs must be those of the list.",
       at: [list.evidence, url.evidence], values: ["name": [own]])
   }
 
@@ -66,7 +66,7 @@ struct ClusterMembers: ComposeCheck {
     let isVariable = member[environment: "ETCD_INITIAL_CLUSTER"] != nil
     return Self.etcd.finding(
       .error, member, "etcd's name \(own) is not in its initial cluster list",
-      proves: "A member that does not find itself in the list ends at start.",
+      proves: "A member that does not find itself in the list exits at startup.",
       at: evidence, values: ["name": [own], "listed": entries.map { $0[0] }],
       fixes: isVariable
         ? better.map { [.environment(member.name, "ETCD_INITIAL_CLUSTER", $0.text)] } ?? [] : [])

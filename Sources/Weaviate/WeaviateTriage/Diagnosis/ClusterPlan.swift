@@ -47,7 +47,7 @@ struct ClusterPlan {
     guard !remedy.steps.contains(where: \.appliesEdits) else { return remedy }
     var writer = StepWriter(
       StepScope(stack: base.stack, services: [fixes[0].service]), changes: fixes)
-    var edit = StepTemplate("Give all nodes the settings that keep them together")
+    var edit = StepTemplate("Give all nodes the settings for one cluster")
     edit.settings = []
     remedy.steps.insert(contentsOf: writer.steps([edit]), at: start)
     return remedy

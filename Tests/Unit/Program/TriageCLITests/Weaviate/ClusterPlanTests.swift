@@ -37,7 +37,7 @@ import Testing
 
   @Test func aMergedClusterGetsItsSettingsBeforeItStarts() throws {
     let report = try Self.led(collectionOfB: "Notes").report()
-    let edit = try #require(report.firstRange(of: "the settings that keep them together"))
+    let edit = try #require(report.firstRange(of: "the settings for one cluster"))
     #expect(report[..<edit.lowerBound].contains("cluster set-aside"))
     #expect(report[edit.upperBound...].contains("cluster start"))
   }
