@@ -78,6 +78,7 @@ def heals(service: str, file: str, spoiled: str, command: str) -> None:
         shutil.chown(FOLDER / name, USER)
     server = "podman inspect --format '{{.Id}} {{.State.StartedAt}}' shop_db_1"
     try:
+        expect(run("logtriage; logtriage collect -o b.tar; true"), "podman-compose", without=("docker compose", "podman compose"))
         # Only a good state knows the right spelling. Beside one, a new password would count as meant.
         if spoiled == TYPO:
             run("podman-compose up -d && logtriage --wait 3m && podman stop shop_web_1")

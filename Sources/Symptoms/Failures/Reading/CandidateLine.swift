@@ -104,17 +104,15 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   ///
   /// Errors of one reading come without a pause.
   private func isSuperseded(by latest: CandidateLine) -> Bool {
-    guard let gaps, gaps.upperBound >= 1_000_000_000, let old = namedLine,
-      let new = latest.namedLine
-    else { return false }
-    return old != new
+    gaps?.upperBound ?? 0 >= 1_000_000_000 && zip(namedLines, latest.namedLines).contains(where: !=)
   }
 
-  /// The number behind the first `line`, as in `yaml: line 7: unknown field`.
-  private var namedLine: Int? {
-    let words = messageText.utf8.prefix(Self.maxWrittenLength).split { !$0.isAlphanumeric }
-    let number = words.drop { !$0.elementsEqual("line".utf8) }.dropFirst().first
-    return number.flatMap { Int(String(decoding: $0, as: UTF8.self)) }
+  /// The numbers behind `line`, as in `yaml: line 7: unknown field` or in each frame of a trace.
+  private var namedLines: [Int] {
+    let words = messageText.utf8.split { !$0.isAlphanumeric }
+    return zip(words, words.dropFirst()).compactMap { word, number in
+      word.elementsEqual("line".utf8) ? Int(String(decoding: number, as: UTF8.self)) : nil
+    }
   }
 
   /// The ports in words such as `db:5432`, without those that the kernel gives to clients.

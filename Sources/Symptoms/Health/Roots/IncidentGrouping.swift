@@ -212,12 +212,15 @@ struct IncidentGrouping {
       guard let root = likeliest ?? (isRefused ? ended : nil) else { continue }
       // A server without dependencies logs such errors about its clients.
       let isServer = service.isInspected && service.isUp && needed.contains(service.name)
-      // The loopback of a known container leads to no other service.
-      let words = (service.symptom?.text ?? "").split { !$0.isLetter && !$0.isNumber && $0 != "." }
+      // The loopback of a known container leads to no other service. A Host header is no target.
+      let text = service.symptom?.text.split(separator: #", host: ""#).first ?? ""
+      let words = text.split { !$0.isLetter && !$0.isNumber && $0 != "." }
       if service.isInspected, words.contains("localhost") || words.contains("127.0.0.1") {
         continue
       }
-      if service.dependencies.isEmpty, !isServer { link(service, to: root, .blocked) }
+      if service.dependencies.isEmpty || service.isStartRefusedByPeer, !isServer {
+        link(service, to: root, .blocked)
+      }
     }
   }
 

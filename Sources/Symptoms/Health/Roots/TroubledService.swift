@@ -72,7 +72,7 @@ struct TroubledService {
   var isUp: Bool { severity < .stopped }
 
   /// Whether the engine could not reach what its start needs, such as the server of a log driver.
-  private var isStartRefusedByPeer: Bool {
+  var isStartRefusedByPeer: Bool {
     !isInspected && refusal?.hasSuffix("connection refused") == true
   }
 

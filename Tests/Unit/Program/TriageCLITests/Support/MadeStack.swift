@@ -16,9 +16,11 @@ struct MadeStack {
   mutating func add(
     _ service: String, image: String = "shop", created: Int = 0, started: Int = 0, exit: Int? = nil,
     restart: String = "no", restarts: Int = 0, project: String = "shop", mounting: String? = nil,
-    restartingSince: Int? = nil
+    restartingSince: Int? = nil, isPaused: Bool = false, address: String? = nil
   ) {
-    let status = restartingSince != nil ? "restarting" : exit == nil ? "running" : "exited"
+    let alive = isPaused ? "paused" : "running"
+    let status = restartingSince != nil ? "restarting" : exit == nil ? alive : "exited"
+    let network = address.map { #""NetworkSettings":{"Networks":{"net":{"IPAddress":"\#($0)"}}},"# }
     let finished = restartingSince.map { #","FinishedAt":"\#(Self.time($0))""# } ?? ""
     let mount = mounting.map {
       #"{"Type":"bind","Source":"/srv/x","Destination":"\#($0)","RW":true}"#
@@ -30,7 +32,7 @@ struct MadeStack {
       "Mounts":[\(mount ?? "")],"Config":{"Image":"\(image)","WorkingDir":"/app",
       "Labels":{"com.docker.compose.service":"\(service)",
       "com.docker.compose.project":"\(project)"}},
-      "State":{"Status":"\(status)","Running":\(exit == nil),
+      \(network ?? "")"State":{"Status":"\(status)","Running":\(exit == nil),"Paused":\(isPaused),
       "ExitCode":\(exit ?? (restartingSince == nil ? 0 : 1)),
       "StartedAt":"\(Self.time(started))"\(finished)}}
       """)

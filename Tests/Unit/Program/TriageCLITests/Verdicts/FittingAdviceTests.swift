@@ -57,6 +57,17 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
     #expect(try stack.report().contains("compose.yaml:4") == isMarked)
   }
 
+  @Test(arguments: [
+    ("exec /app/shop: exec format error", "platform: linux/arm64"),
+    ("FATAL could not resize shared memory segment: No space left on device", "shm_size: 8m"),
+    ("FATAL RTNETLINK answers: Operation not permitted", "cap_add: [CHOWN]"),
+    ("FATAL proxyconnect tcp: i/o timeout", "environment: {HTTPS_PROXY: 'http://gate.test'}"),
+  ])
+  func aKeyIsMarkedForItsOwnClassOnly(error: String, key: String) throws {
+    #expect(try crashed(error, keys: key).report().contains("compose.yaml:4"))
+    #expect(try !crashed(noFile, keys: key).report().contains("compose.yaml:4"))
+  }
+
   @Test func oneRefusalOfTheEngineIsOneIncidentWithoutAFix() throws {
     var stack = MadeStack()
     stack.files["compose-up.txt"] = ["app", "db"].map {
@@ -65,6 +76,17 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
     }.joined()
     let report = try stack.report()
     #expect(report.contains("Also affected") && !report.contains("fix:"))
+  }
+
+  @Test func aTraceOfAnEarlierMistakeIsNotQuoted() throws {
+    var stack = crashed()
+    for (second, line) in [(1, 9), (60, 3)] {
+      stack.log("app", at: second, "Traceback (most recent call last):")
+      stack.log("app", at: second, #"  File "/usr/lib/loader.py", line 111, in load"#)
+      stack.log("app", at: second, "SyntaxError: unterminated string (detected at line \(line))")
+    }
+    let report = try stack.report()
+    #expect(report.contains("at line 3") && !report.contains("at line 9"))
   }
 
   @Test func aPathIsNoHost() throws {
