@@ -33,6 +33,14 @@ extension FixDiagnosis {
   /// The services of which the engine has shown that a restart does not help.
   var beyondRestart: Set<String> { unstartable.union(services { $0.basis == .crashLoop }) }
 
+  /// The services that crashed before a time, and that the engine has not tried again yet.
+  func awaitingRestart(since time: Timestamp) -> Set<String> {
+    let waiting = containers.filter {
+      $0.state.status == "restarting" && $0.state.finished ?? time < time
+    }
+    return Set(waiting.map(\.service))
+  }
+
   func members(ofIncident root: String) -> Set<String> {
     Set([root] + (assessment.incidents.first { $0.root == root }?.affected ?? []))
   }

@@ -154,6 +154,8 @@ def image_of_another_name() -> None:
 def independent_servers() -> None:
     cluster = Cluster(**SPLIT)
     cluster.set_variables("node3", RAFT_JOIN="node3")
+    assert "add --yes" in cluster.shell("logtriage cluster set-aside node2 node3", 1), "gossip links them"
+    cluster.stack.has_gossip = False
     assert cluster.refuses("servers-apart", SET_ASIDE) == ["--services node1,node2", "--services node3"]
     cluster.refuses("servers-apart", "verify")
     assert "ready" in cluster.run("wait")

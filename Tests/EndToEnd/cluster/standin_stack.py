@@ -48,6 +48,7 @@ class Stack:
     stale = unindexed = ()      # services with old versions of objects, or an empty vector index
     joining = stays_full = read_only = unreadable = split = False
     was_split = False           # whether the nodes follow several leaders until the first change
+    has_gossip = True           # whether the statistics of a node list the others
     image = None                # that of the containers, if the compose file has another
     has_images = True
     has_lone_shard = False      # whether only the first node has shard b, until replicas are filled
@@ -321,6 +322,7 @@ class Stack:
         names = [config[owner]["environment"]["CLUSTER_HOSTNAME"]] if owner else [own["environment"].get("CLUSTER_HOSTNAME", name) for name, own in config.items()]
         if path.startswith(".well-known"): return (503 if service in self.alone and not owner and path.endswith("ready") else 200), {}
         if service in self.keys and authorization != f"Bearer {self.keys[service]}": return 401, {"code": 401, "message": "unauthorized: invalid api key"}
+        if path == "cluster/statistics" and not self.has_gossip: return 200, {"statistics": []}
         if path == "cluster/statistics": return 200, {"statistics": [{"name": name, "status": "HEALTHY", "raft": {"state": "Follower"}, "leaderAddress": f"{owner or self.leader_host}:8300", "leaderId": name if self.split or self.was_split and not self.changes else names[-1]} for name in names]}
         if path.startswith("nodes"):
             def shards(node): return [{"class": name, "name": shard, "vectorIndexingStatus": "READONLY" if self.read_only and shard == "a" else "READY"} for name in store.schema for shard in self.shards(owner, node, name)]

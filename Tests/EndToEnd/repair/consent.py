@@ -5,6 +5,7 @@ usage: Tests/EndToEnd/repair/consent.py LOGTRIAGE [CASE...]
 """
 
 import functools
+import shlex
 import signal
 import subprocess
 import sys
@@ -13,6 +14,12 @@ from harness import BASE, Project, Skip, require_images, run_cases, until
 
 # With the widest consent, and whatever its status.
 APPLY = "$LT fix --apply --yes --revert --timeout 10 || true"
+QUEUE = """services:
+  queue:
+    image: logtriage-lab/redis:7
+    command: redis-server /etc/redis.conf
+    volumes: [./redis.conf:/etc/redis.conf:ro]
+"""
 
 
 def start(project: Project) -> None:
@@ -114,14 +121,8 @@ def rotated_token() -> None:
 
 def ended_by(number: signal.Signals) -> None:
     """A signal rolls the edit back; after a kill, the next report says how to."""
-    compose = """services:
-  queue:
-    image: logtriage-lab/redis:7
-    command: redis-server /etc/redis.conf
-    volumes: [./redis.conf:/etc/redis.conf:ro]
-"""
     broken = "appendfsync evrysec\nappendonly yes\n"
-    with Project(number.name.lower(), {"compose.yaml": compose, "redis.conf": broken}) as project:
+    with Project(number.name.lower(), {"compose.yaml": QUEUE, "redis.conf": broken}) as project:
         file = project.folder / "redis.conf"
         project.run("docker compose up -d")
         project.run("$LT | grep -e --apply", timeout=120)
@@ -135,6 +136,20 @@ def ended_by(number: signal.Signals) -> None:
             project.run("$LT fix --undo")
         assert file.read_text() == broken
         assert "is unfinished" not in project.run("$LT || true")
+
+
+def question() -> None:
+    """On a terminal, a line is removed only after a yes to a question that says so."""
+    with Project("question", {"compose.yaml": QUEUE, "redis.conf": "appendonly no\n"}) as project:
+        start(project)
+        broken = edit(project, "redis.conf", "\n", "\nshelves 4\n")
+        project.run("docker compose restart")
+        project.run("$LT | grep -e --revert", timeout=120)
+        terminal = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
+        for answer, text in ("n", broken), ("y", "appendonly no\n"):
+            said = project.run(f"echo {answer} | timeout 400 {terminal} $LT fix --apply")
+            assert "removes 1 line" in said and "[y/N]" in said, said
+            assert (project.folder / "redis.conf").read_text() == text, said
 
 
 def no_space() -> None:
@@ -151,5 +166,5 @@ def no_space() -> None:
 if __name__ == "__main__":
     require_images()
     ends = {end.name: functools.partial(ended_by, end) for end in (signal.SIGHUP, signal.SIGTERM, signal.SIGKILL)}
-    cases = {case.__name__: case for case in (migration, new_password, rotated_token, no_space)}
+    cases = {case.__name__: case for case in (migration, new_password, rotated_token, question, no_space)}
     sys.exit(run_cases({**cases, **ends}, sys.argv[2:], at_once=2))

@@ -73,6 +73,7 @@ extension RepairEngine {
     var progress = RepairProgress(
       of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
     let proof = RepairProof(of: remedy, before: diagnosis)
+    let clients = diagnosis.members(ofIncident: remedy.incident ?? "").subtracting(remedy.started)
     var lastLine = 0.0
     user.show("waiting for the result")
     while !site.isInterrupted {
@@ -86,7 +87,9 @@ extension RepairEngine {
         outcome = progress.observe(verified: now?.assessment, after: seconds)
       } else {
         // A server that is still starting logs no error, and has not shown that it works.
-        let starting = now?.starting.intersection(remedy.started).min()
+        // Nor has a client in the engine's back-off, which lasts up to a minute.
+        let delayed = now?.awaitingRestart(since: since).intersection(clients) ?? []
+        let starting = now?.starting.intersection(remedy.started).union(delayed).min()
         let gap = now.flatMap(proof.gap)
         if let gap, now?.isBroken == false { summary = gap }
         if let starting { summary = "\(starting) is still starting." }

@@ -1,4 +1,5 @@
 @testable import Diagnosis
+import Docker
 import Findings
 @testable import Fixing
 import Remedies
@@ -41,6 +42,18 @@ import Testing
       _ = try site.journal.undo("shop")
       #expect(site.texts == [Site.usersText], "step \(step)")
     }
+  }
+
+  @Test(arguments: [("restarting", 10, true), ("restarting", 30, false), ("exited", 10, false)])
+  func onlyAClientThatWillBeTriedAgainIsWaitedFor(status: String, crash: Int, isAwaited: Bool)
+    throws
+  {
+    var diagnosis = try Site([]).diagnose(isTrial: true)
+    let state = #"{"Status":"\#(status)","FinishedAt":"2026-01-01T10:00:\#(crash)Z"}"#
+    diagnosis.containers = try ContainerInspection.list(
+      json: Array(#"[{"Id":"b","Name":"/worker","Config":{},"State":\#(state)}]"#.utf8))
+    let repaired = try #require(Timestamp(rfc3339: "2026-01-01T10:00:20Z"))
+    #expect(diagnosis.awaitingRestart(since: repaired) == (isAwaited ? ["worker"] : []))
   }
 
   private static func expectTruth(of result: RepairResult, at site: Site, _ step: Comment) {
