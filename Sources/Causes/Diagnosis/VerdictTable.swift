@@ -73,9 +73,13 @@ struct VerdictTable {
     let roots = diagnosis.incidents.prefix(3).compactMap { incident in
       diagnosis.services.first { $0.name == incident.root }
     }
+    // Where a service has the same finding, its bare title would read as the root's.
+    let errors = stackErrors.filter { error in
+      roots.isEmpty || base.findings.all(error.id).allSatisfy { $0.service == nil }
+    }
     let facts =
       roots.map { "\($0.name) \($0.reason)." }
-      + Set(stackErrors.map { $0.title.hasSuffix("?") ? $0.title : $0.title + "." }).sorted()
+      + Set(errors.map { $0.title.hasSuffix("?") ? $0.title : $0.title + "." }).sorted()
       .prefix(2)
     let cause =
       if !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) {

@@ -1,3 +1,4 @@
+import Basics
 import BuiltInPatterns
 package import Findings
 package import Health
@@ -92,6 +93,12 @@ package struct ServiceFailure: Sendable {
     if Self.isName(place.marked), line.messageText.contains(place.marked) {
       let word = line.objects.first { $0.hasSuffix(place.marked) } ?? place.marked
       line.objects = [word] + line.objects.filter { $0 != word }
+    }
+    // A file whose line the program rejects is not missing, although it "cannot be read".
+    if line.failureClass == .fileMissing,
+      line.objects.first?.lastPathPart == place.file.lastPathPart
+    {
+      line.failureClass = .settingInvalid
     }
     // A stack trace has its own place and cause.
     let hasTrace = analysis.traces.contains { $0.error.location == line.evidence.location }

@@ -89,6 +89,22 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
     #expect(report.contains("at line 3") && !report.contains("at line 9"))
   }
 
+  @Test(arguments: [true, false])
+  func aFileWithARejectedLineIsNotMissing(isRejected: Bool) throws {
+    var stack = crashed(
+      "Failed to read config file: /etc/shop/a.conf", keys: "volumes: ['./conf:/etc/shop']")
+    if isRejected {
+      stack.files["conf/a.conf"] = "shelves = 4\nname = \"corner\n"
+      for line in [
+        "Traceback (most recent call last):", #"  File "/etc/shop/a.conf", line 2"#,
+        "SyntaxError: unterminated string literal (detected at line 2)",
+      ] {
+        stack.log("app", at: 1, line)
+      }
+    }
+    #expect(try stack.report().contains("failure/file-missing") != isRejected)
+  }
+
   @Test func aPathIsNoHost() throws {
     let line = "FATAL GET /orders failed: getaddrinfo: nodename nor servname provided, or not known"
     let report = try crashed(line).report()
