@@ -37,6 +37,7 @@ package struct ComposeKeys {
     Row(
       classes: [.deviceMissing],
       keys: ["devices", "gpus", "deploy.resources.reservations.devices", "runtime"], isNeeded: true),
+    Row(classes: [.startCommandBroken], phrases: ["exec format"], keys: ["platform", "image"]),
     Row(classes: [.startCommandBroken], keys: ["entrypoint", "command"]),
     Row(
       classes: [.settingInvalid, .notReadyYet, .engine], phrases: ["unhealthy", "health check"],

@@ -58,6 +58,10 @@ struct AdviceConditions {
       case .outOfMemory where isOfClass && advice.contains("memory limit"): ofMemory
       case .deviceMissing where isGeneral: ofDevice
       case .fileMissing: ofMissingFile
+      case .startCommandBroken where cause.supporting.contains("shell/exec-format"):
+        check(
+          "docker image inspect --format '{{.Architecture}}' {image}; uname -m",
+          "shows whether the image is for another CPU. If it is not, the script lacks its #! line")
       // Without a path, the refusal may as well be that of a login or a system call.
       case .pathNotPermitted where isGeneral && !namesFile:
         .undecided(nil)

@@ -61,7 +61,10 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
     ("exec /app/shop: exec format error", "platform: linux/arm64"),
     ("FATAL could not resize shared memory segment: No space left on device", "shm_size: 8m"),
     ("FATAL RTNETLINK answers: Operation not permitted", "cap_add: [CHOWN]"),
-    ("FATAL proxyconnect tcp: i/o timeout", "environment: {HTTPS_PROXY: 'http://gate.test'}"),
+    (
+      "FATAL proxyconnect tcp: dial tcp 10.0.0.9:3128: i/o timeout",
+      "environment: {HTTPS_PROXY: 'http://gate.test'}"
+    ),
   ])
   func aKeyIsMarkedForItsOwnClassOnly(error: String, key: String) throws {
     #expect(try crashed(error, keys: key).report().contains("compose.yaml:4"))
@@ -102,7 +105,13 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
         stack.log("app", at: 1, line)
       }
     }
-    #expect(try stack.report().contains("failure/file-missing") != isRejected)
+    #expect(try stack.report("--json").contains("file-missing") != isRejected)
+  }
+
+  @Test(arguments: [("exec format error", false), ("no such file or directory", true)])
+  func lineEndingsAreNoAdviceForAnotherCPU(error: String, isAdvised: Bool) throws {
+    let report = try crashed("exec /app/start.sh: \(error)").report()
+    #expect(report.contains("fix:") == isAdvised && (isAdvised || report.contains("uname -m")))
   }
 
   @Test func aPathIsNoHost() throws {
