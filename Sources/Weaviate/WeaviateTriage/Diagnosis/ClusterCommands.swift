@@ -42,8 +42,9 @@ package struct ClusterCommands {
 
   /// The text of each of `names`.
   var texts: [String: String] {
+    let composeOptions = composeOptions
     let texts = Self.verbs.map { verb -> String in
-      switch command(verb) {
+      switch command(verb, composeOptions) {
       // `{cluster:up}` is a whole command, since compose can stand in for it.
       case .line(let line): verb == "up" ? line + " --yes" : line
       case .lacking(let name): verb == "up" ? "{up-all}" : "{\(name)}"
@@ -54,10 +55,14 @@ package struct ClusterCommands {
 
   /// The command line of a verb; without options if it cannot work on this stack.
   func line(_ verb: String) -> String {
-    if case .line(let line) = command(verb) { line } else { "logtriage cluster \(verb)" }
+    if case .line(let line) = command(verb, composeOptions) {
+      line
+    } else {
+      "logtriage cluster \(verb)"
+    }
   }
 
-  private func command(_ verb: String) -> Command {
+  private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
     let services = nodes.compactMap { stack[$0.service] }
     let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)

@@ -28,8 +28,13 @@ package struct EvidenceFile {
     return (Array(bytes.prefix(limit)), bytes.count > limit)
   }
 
-  /// The last bytes of the file; nil if it is longer than `limit`.
+  /// The last bytes of the file; nil if more than `limit` bytes have to be read to reach them.
   func tail(_ count: Int, within limit: Int) throws(LogStreamError) -> [UInt8]? {
+    if let path = entry.plainFile {
+      let file = try DescriptorSource(path: path)
+      try file.seek(to: max(0, entry.size - count))
+      return try file.bytes(limit: count)
+    }
     let source = try tree.open(entry)
     var last: [UInt8] = []
     for _ in 0...(limit / count) {
