@@ -167,7 +167,8 @@ struct ConnectionSurvey {
     let isEarlier = container(service)?.state.started.flatMap { time in
       finding.last.map { $0 < time }
     }
-    let mayBeStale = peer.isAddress && isEarlier != true && hasMoved(peer, for: client)
+    let isOfOther = peer.isAddress && hasMoved(peer, for: client)
+    let mayBeStale = isOfOther && isEarlier != true
     if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
@@ -186,7 +187,7 @@ struct ConnectionSurvey {
     guard isRefused else { return nil }
     let listeners = listening[service] ?? []
     if let port = peer.port, listeners.contains(where: { $0.port != nil }),
-      !listeners.contains(where: { $0.port == port })
+      !listeners.contains(where: { $0.port == port }), !(isOfOther && isEarlier == true)
     {
       return makeFinding(
         "peer-listens-elsewhere", "It connects to a port on which the service does not listen",

@@ -46,6 +46,16 @@ import Testing
     #expect(try stack.report().contains("old IP address") == isStale)
   }
 
+  @Test(arguments: [(0, true), (140, false)])
+  func onlyTheHolderOfAnAddressAtThatTimeHasAWrongPort(started: Int, isWrong: Bool) throws {
+    var stack = proxy(failing: refusal)
+    for (name, address, port) in [("app", 4, 8000), ("mailer", 3, 2525)] {
+      stack.add(name, started: started, address: "172.18.0.\(address)")
+      stack.log(name, at: started + 1, "Listening at: http://0.0.0.0:\(port) (1)")
+    }
+    #expect(try stack.report("--json").contains("upstream-listens-elsewhere") == isWrong)
+  }
+
   @Test(arguments: [false, true])
   func anAddressThatNoContainerHasIsThatOfTheCrashedOne(isAssigned: Bool) throws {
     var stack = proxy(failing: refusal)
