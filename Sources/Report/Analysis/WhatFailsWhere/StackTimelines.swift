@@ -102,6 +102,7 @@ struct StackTimelines {
       timelines.append(timeline)
     }
     for standstill in Standstill.all(in: engine, model) { add(standstill) }
+    for service in ReadService.all(in: engine) { addLeak(of: service, findings) }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
       addIndirectClients(ofFrozen: paused.service)
     }
@@ -154,6 +155,15 @@ struct StackTimelines {
     else { return }
     timelines[index].faults.append(ServiceTimeline.ReportedError(cause.title, since: cause.first))
     addIndirectClients(ofFrozen: name)
+  }
+
+  /// A new worker process ends the errors of a leak, but not the leak.
+  private mutating func addLeak(of service: ReadService, _ findings: FindingSet) {
+    guard let error = UsedUpResources.returningLeak(of: service, findings),
+      !signatures.ignored.covers(error),
+      let index = timelines.firstIndex(where: { $0.name == service.name })
+    else { return }
+    timelines[index].faults.append(ServiceTimeline.ReportedError(error.title, since: error.first))
   }
 
   /// The services between a frozen one and a client hang without an error, which hides the link.

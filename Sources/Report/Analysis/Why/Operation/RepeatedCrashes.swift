@@ -44,7 +44,7 @@ struct RepeatedCrashes {
     else { return nil }
     // The growth may have begun at any time in the first run.
     let lengths = kills.suffix(max(1, min(3, kills.count - 1))).map { run -> Double in
-      guard let start = run.start, let end = run.end else { return 0 }
+      guard let end = run.end, let start = run.start ?? loggedStart(before: end) else { return 0 }
       let work = lines.filter { $0.time >= start && $0.time <= end }.work
       return work.count >= 5 ? end.seconds(since: start) : 0
     }
@@ -61,6 +61,12 @@ struct RepeatedCrashes {
       )
     ])
     return cause
+  }
+
+  /// When a run logged the line with which the next one begins; the engine keeps only 256 events.
+  private func loggedStart(before end: Timestamp) -> Timestamp? {
+    guard let next = lines.firstIndex(where: { $0.time > end }) else { return nil }
+    return lines[..<next].last { $0.kind == lines[next].kind }?.time
   }
 
   private var staleFile: Candidate? {

@@ -18,6 +18,8 @@ struct UsedUpResources {
   /// An ordinary pool or program holds up to so many of one thing.
   private static let ordinary = 10
 
+  private static let outOfFiles = "app/too-many-open-files"
+
   /// The first that applies: requests wait whenever one of the others holds.
   var candidate: Candidate? {
     for rule in [connections, files, tasks, stoppedProcess, processor, waitingRequests] {
@@ -59,7 +61,7 @@ struct UsedUpResources {
 
   private func files(of service: ReadService) -> Candidate? {
     // A supervisor replaces the process that ran out, and the new one is on its way to the limit.
-    let ranOut = stack.findings.finding("app/too-many-open-files", about: .service(service.name))?
+    let ranOut = stack.findings.finding(Self.outOfFiles, about: .service(service.name))?
       .last
       .flatMap { incident.since?.seconds(since: $0) }.map { $0 < 10 }
     let isNamed = incident.members.contains(service.name) && incident.says("too many open files")
@@ -68,20 +70,32 @@ struct UsedUpResources {
     else {
       return nil
     }
-    let many = max(Self.ordinary, min(1000, files.use.used / 3))
-    let what: String
-    if let file = files.commonest, file.count > many {
-      what = "\(file.name) is open \(file.count) times"
-    } else if let count = service.reading.connections?.abandoned, count > many {
-      what = "\(count) connections have ended and are not closed"
-    } else {
-      return nil
-    }
+    guard let what = Self.leak(in: service.reading) else { return nil }
     let cause = Candidate(
       .filesLeak, "\(service.name) leaks file descriptors: \(what)", of: service.name,
       observed:
         "A process has \(files.use.used) of the \(files.use.limit) open files that it may have")
     return freed(cause, by: "Make \(service.name) close what it opens")
+  }
+
+  /// What takes a third of a process's descriptors without being needed that often.
+  private static func leak(in reading: ContainerReading) -> String? {
+    guard let files = reading.files else { return nil }
+    let many = max(ordinary, min(1000, files.use.used / 3))
+    if let file = files.commonest, file.count > many {
+      return "\(file.name) is open \(file.count) times"
+    }
+    guard let count = reading.connections?.abandoned, count > many else { return nil }
+    return "\(count) connections have ended and are not closed"
+  }
+
+  /// The error of a run that ran out of descriptors, works again, and is halfway back to its limit.
+  static func returningLeak(of service: ReadService, _ findings: FindingSet) -> Finding? {
+    guard let finding = findings.finding(outOfFiles, about: .service(service.name)),
+      let last = finding.last, last > service.container.state.started ?? last,
+      service.reading.files?.use.share ?? 0 >= 0.5, leak(in: service.reading) != nil
+    else { return nil }
+    return finding
   }
 
   private func tasks(of service: ReadService) -> Candidate? {

@@ -76,6 +76,32 @@ import Testing
     #expect(try report(log, reading: reading).contains("is open 60 times") == isLeak)
   }
 
+  @Test(arguments: [(80, true), (20, false)])
+  func aNewWorkerEndsALeakUnlessTheFilesPileUpAgain(open: Int, isFault: Bool) throws {
+    var reading = ContainerReading()
+    reading.files = OpenFiles(
+      LimitUse(used: open, limit: 100), targets: repeated("/a", times: open))
+    let log =
+      repeated("ERROR accept: Too many open files", times: 9) + ["Booting worker with pid: 13"]
+      + repeated(#"10.0.0.1 - - "GET /a HTTP/1.1" 200 1"#, times: 40)
+    #expect(try report(log, reading: reading).contains("FAULTY") == isFault)
+  }
+
+  @Test(arguments: [(30, true), (3, false)])
+  func onlyKillsAfterSteadyWorkAreAMemoryLeak(seconds: Int, isLeak: Bool) throws {
+    var stack = MadeStack()
+    stack.add("app", started: 2 * seconds, restart: "always", restarts: 2)
+    for second in 0...(2 * seconds + 1) {
+      stack.log("app", at: second, second.isMultiple(of: seconds) ? "booting" : "resized a picture")
+    }
+    // The engine has dropped the earlier events.
+    stack.event("oom", "app", id: "app", at: 2 * seconds - 1)
+    stack.event("die", "app", id: "app", at: 2 * seconds - 1, exitCode: 137)
+    stack.event("start", "app", id: "app", at: 2 * seconds)
+    let text = try stack.report()
+    #expect(text.contains("oom-killed") && text.contains("memory leak") == isLeak)
+  }
+
   @Test(arguments: [true, false])
   func anItemIsBlamedOnlyIfItEndedAWorkingRun(wasRestarted: Bool) throws {
     let crashes = repeated("booting", "TypeError: size is undefined", times: 4)
