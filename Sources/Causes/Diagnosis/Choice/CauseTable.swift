@@ -96,7 +96,7 @@ enum CauseTable {
       CauseRow(
         yields: { own, lower in
           lower.cause.group == .weaviate
-            || own.link != .named && lower.explainsFailure(without: own)
+            || own.link == .followsChange && lower.explainsFailure(without: own)
             || own.remedy != nil && lower.ground != .lastResort
         },
         inherit: { own, replaced in

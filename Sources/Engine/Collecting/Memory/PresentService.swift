@@ -171,6 +171,9 @@ struct PresentService {
       (change.shown.lines, change.shown.commit) = (hunk.lines, former.commit)
       (change.undo, change.isHidden) = (hunk.undo, hunk.isHidden)
       (change.hold, change.mistake) = (change.hold ?? hunk.hold, hunk.mistake)
+      if settings?.subtracting(present).contains(where: { $0.hasPrefix("volumes") }) == true {
+        change.dropsMount = good.map { !Set($0.mounts).isSubset(of: state.mounts) }
+      }
       if hunk.mistake == .spelling, warns(about: change) { change.mistake = .provenSpelling }
       if let settings, hunk.mistake == nil, change.hold == nil {
         change.hold = Self.hold(

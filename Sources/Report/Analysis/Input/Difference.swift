@@ -53,6 +53,8 @@ package struct Difference: Codable, Equatable, Sendable {
     /// Whether the stack was seen well with it, and the service at work.
     package var isProven: Bool = false
     package var mistake: Mistake?
+    /// Whether the service has lost a mount by it, to which it could write while it worked.
+    package var dropsMount: Bool?
     /// Whether a repair has made it.
     package var isOwn: Bool?
     /// For each service whose log shows which work fails: whether that has succeeded with it.

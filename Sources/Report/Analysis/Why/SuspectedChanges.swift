@@ -121,7 +121,12 @@ struct SuspectedChanges: CauseSource {
         !isNamed && (hasSucceeded || change.isProven && departure(of: root) == nil)
         || shown.hasWorkedSince && delay > Self.maxDelay
       if isRelated, !hasLasted, isNamed || change.hold != .writtenByProgram {
-        suspect.link = isNamed ? .named : isLater ? nil : .followsChange
+        // Tables that are missing after a change of storage are in the former place.
+        let hidesData =
+          decisive?.failureClass == .databaseNotPrepared
+          && (change.dropsMount == true || change.hold == .otherData)
+        suspect.link = isNamed ? .named : isLater ? nil : hidesData ? .sameClass : .followsChange
+        if hidesData { suspect.rank += 8 }
       }
       suspect.change.shown.isCleared = hasSucceeded && change.succeeded != nil
       let hasRetired =

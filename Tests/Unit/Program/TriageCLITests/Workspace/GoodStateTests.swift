@@ -41,6 +41,24 @@ import Testing
     }
   }
 
+  @Test(arguments: [true, false])
+  func aMissingTableFollowsFromADroppedVolumeOnly(isDropped: Bool) throws {
+    let (volume, other) = ("    volumes: [/srv/store]\n", "    cpu_shares: 512\n")
+    let compose = "services:\n  api:\n    image: shop:1\n" + volume + other
+    let mount = #"{"Type":"volume","Name":"v","Destination":"/srv/store","RW":true}"#
+    let project = try MadeProject(compose)
+    project.remembers = true
+    try project.add("api", mount: mount, log: Self.served)
+    _ = project.report()
+    try project.save(
+      "compose.yaml", compose.replacing(isDropped ? volume : other, with: ""), at: 197)
+    project.removeContainers()
+    try project.add(
+      "api", exit: 1, mount: isDropped ? "" : mount, log: "FATAL no such table: orders")
+    let report = project.report()
+    #expect(report.contains(isDropped ? "[compose/changed]" : "database-not-prepared"), "\(report)")
+  }
+
   @Test func theChangedLineIsTheCause() throws {
     try deploy("= 2", "= 0")
     let report = project.report()
