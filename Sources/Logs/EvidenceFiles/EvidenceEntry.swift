@@ -9,6 +9,11 @@ package struct EvidenceEntry: Sendable, Equatable {
   package var size: Int
   var location: Location
 
+  /// Its bytes, if they are in memory already.
+  package var heldBytes: [UInt8]? {
+    if case .memory(let bytes) = location { bytes } else { nil }
+  }
+
   /// The path of the file, if it is stored unencoded and so allows seeking.
   package var plainFile: String? {
     if case .file(let path) = location { path } else { nil }
