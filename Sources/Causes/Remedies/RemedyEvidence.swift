@@ -1,3 +1,4 @@
+package import Basics
 import Diagnosis
 package import Docker
 package import Findings
@@ -5,7 +6,7 @@ package import StackModel
 
 /// The evidence about a stack other than its files.
 package struct RemedyEvidence {
-  package var stack: Deployment
+  @Indirect package var stack: Deployment
   package var findings: FindingSet
   package var containers: [ContainerInspection]
   /// The model of the stack; causes refer to the mismatches of its settings by position.

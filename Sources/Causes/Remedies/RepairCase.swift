@@ -8,7 +8,7 @@ import StackModel
 /// One accepted cause with everything that an editor may consult.
 struct RepairCase {
   let cause: CauseScore
-  let plan: Cause.RemedyPlan?
+  @Indirect private(set) var plan: Cause.RemedyPlan?
   let text: ProjectText
   let evidence: RemedyEvidence
 

@@ -1,5 +1,5 @@
 package import Analysis
-import Basics
+package import Basics
 import Collecting
 package import Diagnosis
 package import Docker
@@ -11,9 +11,9 @@ import StackModel
 /// One analysis, as `fix` needs it.
 package struct FixDiagnosis {
   /// The assessment with its secrets, for the files and the commands.
-  package var assessment: Assessment
+  @Indirect package var assessment: Assessment
   /// The same without secrets, for the screen.
-  package var shown: Assessment
+  @Indirect package var shown: Assessment
   package var redactor: Redactor
   /// The containers of a running stack; none for saved input.
   package var containers: [ContainerInspection] = []

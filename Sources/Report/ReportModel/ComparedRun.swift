@@ -1,3 +1,4 @@
+package import Basics
 package import Findings
 
 /// One side of a comparison: a report with its logs and settings.
@@ -21,7 +22,7 @@ package struct ComparedRun: Sendable {
 
   /// The name that the user gave.
   package var name: String
-  package var report: TriageReport
+  @Indirect package var report: TriageReport
   package var logs: [ServiceLog]
   /// Settings of the compose file; nil without one.
   package var composeSettings: [Setting]?

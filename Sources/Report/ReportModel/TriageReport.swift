@@ -1,3 +1,4 @@
+package import Basics
 package import Diagnosis
 package import Findings
 
@@ -145,9 +146,9 @@ package struct TriageReport: Sendable {
   /// The histograms of the services that logged a warning or an error.
   package var troubles: [Troubles] = []
   /// The filter on log lines; nil if all were analysed.
-  package var selection: Selection?
+  @Indirect package var selection: Selection?
   /// Nil without a baseline.
-  package var novelty: Novelty?
+  @Indirect package var novelty: Novelty?
   package var identity: StackIdentity = StackIdentity()
   package var topology: [ServiceIdentity]
   package var coverage: [Coverage]
@@ -160,9 +161,9 @@ package struct TriageReport: Sendable {
   /// One sentence for each diff that redaction has left out.
   package var diffNotes: [String] = []
   /// The cluster as its nodes describe it; nil without API responses.
-  package var cluster: ClusterMap?
+  @Indirect package var cluster: ClusterMap?
   /// What the containers in and beside the incidents use; nil without readings.
-  package var readings: Effect.Table?
+  @Indirect package var readings: Effect.Table?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.
   package var madeAt: String?
 

@@ -6,7 +6,7 @@ package import Findings
 /// What a stack is set up to do, and what runs: services, settings, connections and accounts.
 ///
 /// It is filled once, and checks, diagnosis and remedies all ask it.
-package struct Stack {
+package final class Stack {
   /// At a site without files, that of `DescribedProject`; else empty without a compose file.
   package let project: ComposeProject
   /// The services that compose would start, in the order of the files.
@@ -71,7 +71,7 @@ package struct Stack {
     mismatches = Mismatch.all(in: self, builds: builds)
   }
 
-  private mutating func fill(_ service: ComposeService, hosts: Set<String>) {
+  private func fill(_ service: ComposeService, hosts: Set<String>) {
     let own = files.contents(mountedBy: service, in: project)
     let all = service.programSettings(
       files: own, running: observations[service.name]?.environment ?? [:], readFile: files.readFile)

@@ -1,3 +1,4 @@
+package import Basics
 package import Findings
 
 /// A known cause, as defined by its file in `Patterns/causes`.
@@ -140,8 +141,8 @@ package struct Cause: Sendable {
   package var explains: [String] = []
   package var confusedWith: [Confusion] = []
   package var missing: [Gap] = []
-  package var nextCheck: Check?
-  package var remedy: RemedyPlan?
+  @Indirect package var nextCheck: Check?
+  @Indirect package var remedy: RemedyPlan?
   /// Whether it comes from a rule with a meaning, and not from a cause file.
   package var isOfRule = false
 }

@@ -1,3 +1,4 @@
+package import Basics
 package import Findings
 
 /// Proposes causes from one kind of fact; `CauseTable` chooses among the proposals of all sources.
@@ -34,11 +35,11 @@ package struct Candidate {
   package var link: Link?
   /// Without an incident of its own, it belongs to that of its service.
   package var cause: CauseScore
-  package var repair: Repair?
+  @Indirect package var repair: Repair?
   /// The finding that a report lists only if the candidate is chosen.
-  package var finding: Finding?
+  @Indirect package var finding: Finding?
   /// What a report lists if the candidate is not chosen.
-  package var risk: Risk?
+  @Indirect package var risk: Risk?
   /// The other service that it is about.
   package var peer: String?
   /// Whether the evidence names the service at fault.
@@ -46,7 +47,7 @@ package struct Candidate {
   /// The ids of the causes that follow from it or only state its class.
   var explains: Set<String> = []
   /// The findings of its incident, where a cause file describes it.
-  var text: PassageText?
+  @Indirect var text: PassageText?
 
   package init(_ ground: CauseGround, link: Link?, _ cause: CauseScore) {
     (self.ground, self.link, self.cause) = (ground, link, cause)

@@ -1,3 +1,4 @@
+package import Basics
 package import StackModel
 /// One thing that a repair does to a service.
 ///
@@ -39,9 +40,9 @@ package struct ContainerOperation: Equatable, Sendable {
   }
 
   package var action: Action
-  package var service: DeployedService
+  @Indirect package var service: DeployedService
   /// Nil for a container that compose did not make.
-  package var invocation: ComposeInvocation?
+  @Indirect package var invocation: ComposeInvocation?
   /// The engine's program in its printed command.
   package var client: String = "docker"
 

@@ -1,3 +1,4 @@
+package import Basics
 import Diagnosis
 import EvidenceFiles
 package import Redaction
@@ -7,7 +8,7 @@ import StackModel
 /// An analysed bundle: its files and the outcome, not yet redacted.
 package struct BundleReading {
   package let intake: EvidenceIntake
-  package var outcome: TriageRun.Outcome
+  @Indirect package var outcome: TriageRun.Outcome
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
 

@@ -1,3 +1,4 @@
+package import Basics
 package import ComposeFile
 package import Docker
 package import Findings
@@ -13,13 +14,13 @@ package struct StackEvidence {
   package var notices: [String] = []
   package var engine = EngineRecords()
   package var engineInfo: EngineInfo?
-  package var project: ComposeProject?
+  @Indirect package var project: ComposeProject?
   /// The project as it was read, also if no service of it could be.
-  package var writtenProject: ComposeProject?
-  var workspace: Workspace?
+  @Indirect package var writtenProject: ComposeProject?
+  @Indirect var workspace: Workspace?
   package var site: Site = Site()
   /// What stands in for the project at a site without files.
-  package var described: DescribedProject?
+  @Indirect package var described: DescribedProject?
   /// The product analyzer, with the API responses that it has read.
   package var product: any ProductAnalyzer
   /// Compose's own output, by file.

@@ -8,7 +8,7 @@ import Rules
 import StackModel
 
 /// All facts about a stack, before anything is judged: its model, services and findings.
-struct ExaminedStack {
+final class ExaminedStack {
   let evidence: StackEvidence
   let pass: LogPass
   let model: Stack

@@ -9,7 +9,7 @@ import Rules
 import StackModel
 
 /// Builds the timeline of each service from its log, its container and its settings.
-struct StackTimelines {
+final class StackTimelines {
   /// Sorted by name.
   private(set) var timelines: [ServiceTimeline] = []
   private(set) var logs: [String: LogAnalysis] = [:]
@@ -112,7 +112,7 @@ struct StackTimelines {
   }
 
   /// Looks the complaints of the present run up in the service's files.
-  private mutating func markRejected(in timeline: inout ServiceTimeline, _ places: ServicePlaces) {
+  private func markRejected(in timeline: inout ServiceTimeline, _ places: ServicePlaces) {
     guard let log = logs[timeline.name], composed[timeline.name] != nil,
       !timeline.hasCrashed(at: now)
     else { return }
@@ -132,7 +132,7 @@ struct StackTimelines {
   }
 
   /// Adds a silent fault; beside a service that fails openly, it is a mere consequence.
-  private mutating func add(_ departure: Difference.Departure) {
+  private func add(_ departure: Difference.Departure) {
     let states = StackHealth(ServiceStates(timelines, now: now)).statuses.map(\.state)
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })
@@ -148,7 +148,7 @@ struct StackTimelines {
   }
 
   /// Adds a fault that a reading shows.
-  private mutating func add(_ standstill: Standstill) {
+  private func add(_ standstill: Standstill) {
     let (cause, name) = (standstill.candidate.cause, standstill.service.name)
     guard !signatures.ignored.covers(cause),
       let index = timelines.firstIndex(where: { $0.name == name })
@@ -158,7 +158,7 @@ struct StackTimelines {
   }
 
   /// A new worker process ends the errors of a leak, but not the leak.
-  private mutating func addLeak(of service: ReadService, _ findings: FindingSet) {
+  private func addLeak(of service: ReadService, _ findings: FindingSet) {
     guard let error = UsedUpResources.returningLeak(of: service, findings),
       !signatures.ignored.covers(error),
       let index = timelines.firstIndex(where: { $0.name == service.name })
@@ -167,14 +167,14 @@ struct StackTimelines {
   }
 
   /// The services between a frozen one and a client hang without an error, which hides the link.
-  private mutating func addIndirectClients(ofFrozen name: String) {
+  private func addIndirectClients(ofFrozen name: String) {
     for (index, timeline) in timelines.enumerated()
     where model.reach(of: timeline.name).dropFirst().contains(name) {
       timelines[index].dependencies.insert(name)
     }
   }
 
-  private mutating func addLog(
+  private func addLog(
     _ analysis: LogAnalysis, _ span: ServiceLog?, to timeline: inout ServiceTimeline
   ) {
     logs[timeline.name] = analysis
@@ -185,7 +185,7 @@ struct StackTimelines {
     timeline.symptoms = analysis.symptoms
   }
 
-  private mutating func add(
+  private func add(
     _ finding: Finding, to timeline: inout ServiceTimeline, _ signatures: FindingSymptoms
   ) {
     guard let log = logs[timeline.name] else { return }

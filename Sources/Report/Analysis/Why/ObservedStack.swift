@@ -8,7 +8,7 @@ import Health
 import StackModel
 
 /// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
-struct ObservedStack {
+final class ObservedStack {
   let evidence: StackEvidence
   let model: Stack
   let known: Deployment

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 
 /// The compose files of one project, resolved the way compose resolves them.
 package struct ComposeProject: Sendable {
@@ -20,7 +20,7 @@ package struct ComposeProject: Sendable {
   package var secrets: [TopLevelResource] = []
   package var configs: [TopLevelResource] = []
   /// The whole resolved tree.
-  package var root: ComposeNode
+  @Indirect package var root: ComposeNode
   /// What was not understood, in the order it was met.
   package var warnings: [ComposeWarning] = []
   /// Every lookup of a variable in a service or a top-level resource.

@@ -1,7 +1,7 @@
 /// A value with its origin.
-package struct Sourced<Value: Sendable>: Sendable {
-  package var value: Value
-  package var origin: SettingOrigin
+package final class Sourced<Value: Sendable>: Sendable {
+  package let value: Value
+  package let origin: SettingOrigin
 
   init(_ value: Value, _ origin: SettingOrigin) {
     self.value = value
@@ -9,4 +9,8 @@ package struct Sourced<Value: Sendable>: Sendable {
   }
 }
 
-extension Sourced: Equatable where Value: Equatable {}
+extension Sourced: Equatable where Value: Equatable {
+  package static func == (left: Sourced, right: Sourced) -> Bool {
+    left.value == right.value && left.origin == right.origin
+  }
+}

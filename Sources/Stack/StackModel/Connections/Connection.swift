@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 
 /// A connection that the settings of a client configure.
 package struct Connection: Sendable {
@@ -10,7 +10,7 @@ package struct Connection: Sendable {
   package var password: SettingValue?
   package var database: SettingValue?
   /// The product that the scheme, the driver or the names of the settings imply.
-  package var product: Product?
+  @Indirect package var product: Product?
   /// The words that its settings have in common: `DB`.
   var family: [String] = []
   /// Whether a login can be written before the host.

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import ComposeFile
 package import Docker
 
@@ -7,8 +7,8 @@ package struct DeployedService: Equatable, Sendable {
   /// The compose service, or the name of its log.
   package var service: String
   /// Its definition in the compose files, and its container as the engine describes it.
-  package var written: ComposeService?
-  package var inspection: ContainerInspection?
+  @Indirect package var written: ComposeService?
+  @Indirect package var inspection: ContainerInspection?
   package var container: String?
   /// Whether a compose file or a label defines the service under this name.
   package var isComposed = false
@@ -19,7 +19,7 @@ package struct DeployedService: Equatable, Sendable {
   /// The image that its container was made from, by name.
   package var runningImage: String?
   /// How compose made its container; nil without one.
-  package var invocation: ComposeInvocation?
+  @Indirect package var invocation: ComposeInvocation?
   /// The services that compose starts before it, directly or not.
   package var dependencies: Set<String> = []
   /// Those of them that are jobs, and have ended with status 0.

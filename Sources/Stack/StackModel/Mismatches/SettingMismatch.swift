@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import ComposeFile
 package import Findings
 import Redaction
@@ -46,7 +46,7 @@ package struct SettingMismatch: Sendable {
   /// What to write beside the wrong value: `db listens on 5432`.
   package var note: String
   package var certainty: Certainty
-  package var connection: Connection?
+  @Indirect package var connection: Connection?
   /// The service that the connection leads to, or is meant to.
   package var server: String?
   /// Whether compose leaves that service out, so that no value is to be corrected.

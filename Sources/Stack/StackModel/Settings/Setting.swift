@@ -1,3 +1,4 @@
+package import Basics
 package import ComposeFile
 package import Findings
 
@@ -76,7 +77,7 @@ package struct Setting: Sendable {
 
 /// A part of a setting's text: the host in a URL, or all of it.
 package struct SettingValue: Sendable {
-  package let setting: Setting
+  @Indirect package private(set) var setting: Setting
   /// The bytes of the setting's text.
   package let range: Range<Int>
   /// What it means: without the percent signs of a URL.

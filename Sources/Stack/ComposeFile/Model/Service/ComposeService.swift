@@ -1,11 +1,13 @@
+package import Basics
+
 /// One service as compose would run it; nil or empty is "not written".
 package struct ComposeService: Sendable {
   package var name: String
   /// The whole resolved service, for settings that have no field here.
-  package var node: ComposeNode
+  @Indirect package var node: ComposeNode
 
   package var image: Sourced<String>?
-  package var build: ComposeBuild?
+  @Indirect package var build: ComposeBuild?
   package var platform: Sourced<String>?
   /// A string is split like a shell does; an empty list clears that of the image.
   package var command: Sourced<[String]>?
@@ -39,12 +41,12 @@ package struct ComposeService: Sendable {
   package var configs: [FileGrant] = []
 
   package var dependencies: [ServiceDependency] = []
-  package var healthcheck: Healthcheck?
+  @Indirect package var healthcheck: Healthcheck?
   /// Services without the profile are inactive; empty: always active.
   package var profiles: [Sourced<String>] = []
   /// Whether no profile is needed or one of them is active.
   package var isActive = true
-  package var logging: ServiceLogging?
+  @Indirect package var logging: ServiceLogging?
 
   /// Bytes; from `mem_limit` or `deploy.resources.limits.memory`.
   package var memoryLimit: Sourced<Int>?

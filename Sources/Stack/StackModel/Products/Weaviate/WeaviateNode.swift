@@ -6,7 +6,7 @@ package import ComposeFile
 ///
 /// This part is what the general checks and remedies need: the ports and the data path.
 /// `WeaviateTriage` adds the rest.
-package struct WeaviateNode {
+package final class WeaviateNode {
   package let service: ComposeService
   /// Nil if the image's tag has no version (`latest`, a build).
   package let version: WeaviateVersion?
