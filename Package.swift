@@ -20,7 +20,7 @@ let strict =
 // a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
 let unoptimized: Set = [
   "Health", "ComposePatch", "Docker", "ComposeChecks", "Remedies", "ReportModel", "Rendering",
-  "Weaviate", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
+  "Weaviate", "WeaviateAdmin", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
 ]
 
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
@@ -138,15 +138,16 @@ let package = Package(
       ]),
 
     module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
+    module("Weaviate/WeaviateCopy", ["Basics", "JSON", "Weaviate"]),
     module(
       "Weaviate/WeaviateAdmin",
-      ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate"]),
+      ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate", "WeaviateCopy"]),
     module(
       "Weaviate/WeaviateTriage",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
         "Findings", "JSON", "Remedies", "Rendering", "ReportModel", "StackModel", "Weaviate",
-        "WeaviateAdmin", "BuiltInPatterns", "YAML",
+        "WeaviateAdmin", "WeaviateCopy", "BuiltInPatterns", "YAML",
       ]),
 
     module("Engine/Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
@@ -185,7 +186,7 @@ let package = Package(
         "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
         "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Weaviate", "WeaviateAdmin",
-        "WeaviateTriage", "YAML",
+        "WeaviateCopy", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",
@@ -224,7 +225,8 @@ let package = Package(
       "Report/ReportTests",
       ["Diagnosis", "Findings", "JSON", "Redaction", "Rendering", "ReportModel"],
       exclude: ["Goldens", "Secrets"]),
-    tests("Weaviate/WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin"]),
+    tests(
+      "Weaviate/WeaviateTests", ["Findings", "JSON", "Weaviate", "WeaviateAdmin", "WeaviateCopy"]),
     tests("Engine/LiveTests", ["Docker", "Findings", "Live", "LogStream"]),
     tests(
       "Engine/FixTests",

@@ -9,7 +9,7 @@ extension Remedy.Edit {
     func text(_ bytes: some Collection<UInt8>) -> String {
       String(decoding: bytes.filter { $0 != 0x0a && $0 != 0x0d }, as: UTF8.self)
     }
-    let lines = before.split(separator: 0x0a, omittingEmptySubsequences: false).map(text)
+    let lines = before.splitAtLineFeeds().map(text)
     var edits: [Remedy.Edit] = []
     for change in LineChange.all(from: before, to: after) {
       let new = change.lines.map(text)

@@ -48,10 +48,9 @@ package struct ProjectText {
 
   /// The lines of a text file without their line ends; empty for any other file.
   package func lines(of path: String) -> [SettingLine] {
-    guard let bytes = readFile(path), bytes.count <= Self.maxBytes, !bytes.contains(0),
-      String(validating: bytes, as: UTF8.self) != nil
+    guard let bytes = readFile(path), bytes.count <= Self.maxBytes, bytes.isUTF8Text
     else { return [] }
-    return bytes.split(separator: 0x0a, omittingEmptySubsequences: false).enumerated().map {
+    return bytes.splitAtLineFeeds().enumerated().map {
       let text = $0.element.last == 0x0d ? $0.element.dropLast() : $0.element
       return SettingLine(
         file: path, number: $0.offset + 1, text: String(decoding: text, as: UTF8.self))
@@ -129,7 +128,7 @@ package struct ProjectText {
   func files(with changed: [SettingLine]) -> [String: [UInt8]] {
     Dictionary(grouping: changed, by: \.file).compactMapValues { changed in
       guard let bytes = readFile(changed[0].file) else { return nil }
-      var lines = bytes.split(separator: 0x0a, omittingEmptySubsequences: false).map(Array.init)
+      var lines = bytes.splitAtLineFeeds().map(Array.init)
       for line in changed where lines.indices.contains(line.number - 1) {
         let end = lines[line.number - 1].last == 0x0d ? "\r" : ""
         lines[line.number - 1] = Array((line.text.replacing("\n", with: end + "\n") + end).utf8)

@@ -65,9 +65,9 @@ package struct ImageCatalog: Sendable {
     guard claims.isEmpty, wanted == .similar else {
       return claims.filter { $0.packaging >= wanted }.map { products[$0.index] }
     }
-    guard !Self.companions.contains(where: { name.contains($0) }) else { return [] }
+    guard !Self.companions.contains(where: { name.containsBytes(of: $0) }) else { return [] }
     return servers.map { products[$0] }.filter { product in
-      (product.imageNames + [product.name]).contains { name.contains($0) }
+      (product.imageNames + [product.name]).contains { name.containsBytes(of: $0) }
     }
   }
 

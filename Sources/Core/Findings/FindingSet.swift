@@ -11,17 +11,22 @@ package struct FindingSet: Equatable, Sendable {
   private var order: [Int] = []
 
   package init(_ findings: some Sequence<Finding> = []) {
-    for finding in findings { insert(finding) }
+    for finding in findings { add(finding) }
+    order = sortedIndices
   }
 
   /// Adds a finding, merging it with one of the same id and subject.
   package mutating func insert(_ finding: Finding) {
+    add(finding)
+    // Sorting whenever an eighth is new keeps the total cost of all insertions at n log n.
+    if findings.count > order.count + order.count / 8 { order = sortedIndices }
+  }
+
+  private mutating func add(_ finding: Finding) {
     let key = Key(id: finding.id, subject: finding.subject)
     if let index = indexByKey[key] { return findings[index].merge(finding) }
     indexByKey[key] = findings.count
     findings.append(finding)
-    // Sorting whenever an eighth is new keeps the total cost of all insertions at n log n.
-    if findings.count > order.count + order.count / 8 { order = sortedIndices }
   }
 
   /// Adds all findings of another set; the order of merging does not matter.

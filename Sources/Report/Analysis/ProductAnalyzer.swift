@@ -2,7 +2,7 @@ package import ComposeChecks
 package import Diagnosis
 package import Findings
 package import ReportModel
-import StackModel
+package import StackModel
 
 /// What a product adds to a diagnosis; none of it changes a cause or the verdict.
 package struct ProductRemarks {
@@ -45,7 +45,8 @@ package protocol ProductAnalyzer {
   var coverage: [Coverage] { get }
 
   /// The facts of schema and settings that belong to logged errors.
-  func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding]
+  func findings(linkedTo findings: [Finding], _ evidence: StackEvidence, _ model: Stack)
+    -> [Finding]
   /// Adds the names that the product's causes and remedies use.
   func complete(_ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence)
   /// A candidate of a cause file with what only the cluster shows, before the table chooses.

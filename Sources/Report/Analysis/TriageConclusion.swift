@@ -71,7 +71,7 @@ package struct TriageConclusion {
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
     }
-    assessed.addDerived { stack.product.findings(linkedTo: $0, evidence) }
+    assessed.addDerived { stack.product.findings(linkedTo: $0, evidence, stack.model) }
     return assessed
   }
 

@@ -88,8 +88,8 @@ extension CauseFile {
   /// and the spelled-out form of `{up-all}`.
   private static func withPlaceholders(_ command: String) -> String {
     if command == "{compose} up -d" { return "{up-all}" }
-    // Few commands have a word in capitals, and the search by characters is slow.
-    guard zip(command.utf8, command.utf8.dropFirst()).contains(where: { $0.isUpper && $1.isUpper })
+    // Few commands have these words, and the search by characters is slow.
+    guard command.containsBytes(of: "CONTAINER") || command.containsBytes(of: "SERVICE")
     else { return command }
     var result = ""
     var word = ""

@@ -1,6 +1,6 @@
 import Platform
 import Weaviate
-import WeaviateAdmin
+import WeaviateCopy
 import WeaviateTriage
 
 /// `logtriage cluster copy`: copies what some nodes hold into a cluster, and compares both sides.

@@ -1,5 +1,5 @@
 import ReportModel
-import WeaviateAdmin
+import WeaviateCopy
 import Synchronization
 
 /// Shows the progress of a copy on standard error; on a terminal it rewrites one line.

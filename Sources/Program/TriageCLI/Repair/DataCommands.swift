@@ -1,3 +1,4 @@
+import WeaviateCopy
 import WeaviateAdmin
 import WeaviateTriage
 

@@ -1,3 +1,4 @@
+import WeaviateCopy
 import Basics
 import JSON
 import Weaviate

@@ -1,3 +1,4 @@
+import WeaviateCopy
 import Weaviate
 
 /// Bringing nodes back whose disk was full.

@@ -1,3 +1,4 @@
+package import WeaviateCopy
 import JSON
 import Weaviate
 

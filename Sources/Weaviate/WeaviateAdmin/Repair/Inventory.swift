@@ -1,3 +1,4 @@
+import WeaviateCopy
 import JSON
 import Weaviate
 

@@ -11,13 +11,12 @@ import Weaviate
 enum ClusterErrors {
   /// The schema facts and the settings that belong to logged errors.
   static func linked(
-    to findings: [Finding], _ cluster: ClusterView, _ evidence: StackEvidence
+    to findings: [Finding], _ cluster: ClusterView, _ evidence: StackEvidence, _ model: Stack
   ) -> [Finding] {
     let needs = CollectionNeeds(cluster, logged: FindingSet(findings))?.findings ?? []
     guard let project = evidence.project, !project.weaviateClusters.isEmpty else { return needs }
     let logged = FindingSet(findings + needs)
-    return needs
-      + WeaviateErrorSettings(project, logged: logged, readFile: evidence.readFile).findings
+    return needs + WeaviateErrorSettings(model, logged: logged).findings
   }
 
   /// The nodes that logged a cut vector index, unless a test has decided.

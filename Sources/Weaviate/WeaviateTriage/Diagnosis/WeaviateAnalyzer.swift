@@ -7,7 +7,7 @@ import Docker
 package import Findings
 import JSON
 package import ReportModel
-import StackModel
+package import StackModel
 package import Weaviate
 
 /// The `ProductAnalyzer` for Weaviate.
@@ -146,8 +146,10 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     }
   }
 
-  package func findings(linkedTo findings: [Finding], _ evidence: StackEvidence) -> [Finding] {
-    ClusterErrors.linked(to: findings, reading.cluster, evidence)
+  package func findings(linkedTo findings: [Finding], _ evidence: StackEvidence, _ model: Stack)
+    -> [Finding]
+  {
+    ClusterErrors.linked(to: findings, reading.cluster, evidence, model)
   }
 
   package func complete(

@@ -1,6 +1,7 @@
+import WeaviateAdmin
 import Rendering
 import ReportModel
-package import WeaviateAdmin
+package import WeaviateCopy
 
 /// The text of a copy's report or plan.
 package struct CopyPage {

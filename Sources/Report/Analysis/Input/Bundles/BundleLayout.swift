@@ -41,7 +41,7 @@ package struct BundleLayout {
   /// The folder that holds a marker; the marker of a folder ends in a slash.
   private static func root(of path: String, _ marker: String) -> String? {
     if path.hasPrefix(marker), marker.hasSuffix("/") || path == marker { return "" }
-    guard let found = path.firstRange(of: "/" + marker),
+    guard path.containsBytes(of: marker), let found = path.firstRange(of: "/" + marker),
       marker.hasSuffix("/") || found.upperBound == path.endIndex
     else { return nil }
     return String(path[...found.lowerBound])

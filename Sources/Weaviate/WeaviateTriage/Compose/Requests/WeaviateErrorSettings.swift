@@ -17,7 +17,11 @@ struct WeaviateErrorSettings {
   init(
     _ project: ComposeProject, logged: FindingSet, readFile: @escaping ComposeProject.FileReader
   ) {
-    stack = Stack(project, files: InputFiles(readFile: readFile))
+    self.init(Stack(project, files: InputFiles(readFile: readFile)), logged: logged)
+  }
+
+  init(_ stack: Stack, logged: FindingSet) {
+    self.stack = stack
     clusters = WeaviateCluster.all(in: stack.services)
     self.logged = logged
   }

@@ -1,5 +1,5 @@
 @testable import Weaviate
-import WeaviateAdmin
+import WeaviateCopy
 import Foundation
 import Synchronization
 import TestSupport

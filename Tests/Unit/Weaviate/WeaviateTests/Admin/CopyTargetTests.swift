@@ -1,4 +1,4 @@
-@testable import WeaviateAdmin
+@testable import WeaviateCopy
 import JSON
 import Weaviate
 import Foundation

@@ -1,4 +1,4 @@
-import WeaviateAdmin
+import WeaviateCopy
 import Foundation
 import Synchronization
 import TestSupport

@@ -1,4 +1,4 @@
-@testable import WeaviateAdmin
+@testable import WeaviateCopy
 import Testing
 
 /// Values found in a JSON text without being read.

@@ -3,6 +3,7 @@ import Testing
 import Weaviate
 
 @testable import WeaviateAdmin
+@testable import WeaviateCopy
 
 private func json(_ text: String) -> JSONValue { JSONValue(text.utf8) ?? .null }
 

@@ -1,5 +1,6 @@
 @testable import Weaviate
 @testable import WeaviateAdmin
+@testable import WeaviateCopy
 import Testing
 
 /// The exact bodies of requests.

@@ -2,7 +2,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-@testable import WeaviateAdmin
+@testable import WeaviateCopy
 
 /// Sources with versions of one object, each copied in a run of its own.
 private final class Rounds: Sendable {

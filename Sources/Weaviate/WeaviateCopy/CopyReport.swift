@@ -26,7 +26,7 @@ package struct CopyReport: Equatable, Sendable {
     /// What differs, could not be seen or cannot be kept, apart from single objects.
     package var gaps: [String] = []
     /// Whether one of the gaps is about tenants that a source does not show.
-    var hasUnseenTenants = false
+    package var hasUnseenTenants = false
     /// Side effects that the user should know of; they are no failure.
     package var notes: [String] = []
     /// What was found and changes no object's meaning, such as another number of shards.
@@ -59,6 +59,10 @@ package struct CopyReport: Equatable, Sendable {
   package var gaps: [String] = []
   /// Why it stopped early; nil if it finished.
   package var stopped: String?
+
+  package init(isPlan: Bool = false, collections: [Collection] = []) {
+    (self.isPlan, self.collections) = (isPlan, collections)
+  }
 
   package var isComplete: Bool {
     stopped == nil && gaps.isEmpty && collections.allSatisfy(\.isComplete)

@@ -209,10 +209,12 @@ struct CopyServer: Sendable {
 
 extension HTTPResponse {
   /// Whether one replica has deleted the object and another has not heard of that.
-  var isDeleteConflict: Bool { status == 500 && message.contains("deleted on another replica") }
+  package var isDeleteConflict: Bool {
+    status == 500 && message.contains("deleted on another replica")
+  }
 
   /// Whether the server is temporarily unavailable, whatever the request was.
-  var isUnavailable: Bool {
+  package var isUnavailable: Bool {
     switch status {
     case 0: failure != .tooLong
     case 429, 502, 503, 504: true

@@ -5,9 +5,9 @@ import Weaviate
 ///
 /// Versions list different defaults, so a setting that is off or empty equals an absent one, and a
 /// setting that only the target lists counts only if it switches something on.
-struct SettingsComparison {
+package struct SettingsComparison {
   /// The differences that change what is stored or found.
-  private(set) var differences: [String] = []
+  package private(set) var differences: [String] = []
   /// The differences in placement, tuning and descriptions.
   private(set) var remarks: [String] = []
   private let skipsAbsentParts: Bool
@@ -24,7 +24,7 @@ struct SettingsComparison {
   ///   - target: The settings that are there.
   ///   - targetNodes: The size of the target, which limits the factor; nil if unknown.
   ///   - skipsAbsentParts: Whether properties and named vectors may be absent on the target.
-  init(
+  package init(
     _ source: CollectionSettings, _ target: CollectionSettings, targetNodes: Int?,
     skipsAbsentParts: Bool
   ) {

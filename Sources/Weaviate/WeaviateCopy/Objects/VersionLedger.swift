@@ -4,7 +4,7 @@ import Synchronization
 /// The original update times of copied objects, for later copies into the same target.
 ///
 /// A server gives a copy the time of its write, so it would look newer than every other source.
-final class VersionLedger: Sendable {
+package final class VersionLedger: Sendable {
   /// The times of one object in milliseconds; 0 stands for none.
   struct Entry: Equatable, Sendable {
     /// The target's version with the time `written` has the content of the time `original`.
@@ -20,7 +20,7 @@ final class VersionLedger: Sendable {
   private static let maxEntries = 3_000_000
 
   /// `parts` are the texts that `store` got; `isPartial` says that copies ran without a ledger.
-  init(
+  package init(
     parts: some Sequence<String>, isPartial: Bool,
     store: @escaping @Sendable (String) throws -> Void
   ) {
@@ -70,7 +70,7 @@ final class VersionLedger: Sendable {
   }
 
   private func add(_ part: String) {
-    for fields in part.lines.map({ $0.split(separator: " ") }) {
+    for fields in part.split(whereSeparator: \.isNewline).map({ $0.split(separator: " ") }) {
       let times: [Int] = fields.dropFirst().compactMap { Int($0) }
       guard times.count == 3, let key = UInt64(fields[0]) else { continue }
       entries.withLock {

@@ -1,13 +1,13 @@
 import Basics
 
 /// Where objects are copied: a collection, or one of its tenants.
-struct CopyPartition: Equatable, Sendable {
+package struct CopyPartition: Equatable, Sendable {
   /// A plain name; see `NodeQuery.isPlain`.
-  var collection: String
+  package var collection: String
   /// Letters, digits, `-` and `_` only.
   var tenant: String?
   /// The reference properties, each with the collections that it may refer to.
-  var references: [String: [String]] = [:]
+  package var references: [String: [String]] = [:]
   /// The vectors that a server computes from references (ref2vec), whatever a write contains.
   var derivedVectors: Set<String> = []
   /// The named vectors whose index was dropped; no server accepts them.
@@ -19,17 +19,21 @@ struct CopyPartition: Equatable, Sendable {
   /// The vectors that only the target's collection has.
   var ownVectors: Set<String> = []
 
+  package init(collection: String, tenant: String? = nil) {
+    (self.collection, self.tenant) = (collection, tenant)
+  }
+
   /// The query parameter for the tenant; empty without one.
-  var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
+  package var tenantQuery: String { tenant.map { "&tenant=\($0)" } ?? "" }
 
   /// The GraphQL argument for the tenant, with a comma after it; empty without one.
-  var tenantArgument: String { tenant.map { "tenant:\"\($0)\"," } ?? "" }
+  package var tenantArgument: String { tenant.map { "tenant:\"\($0)\"," } ?? "" }
 
   /// The name for messages.
-  var displayName: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
+  package var displayName: String { tenant.map { "\(collection), tenant \($0)" } ?? collection }
 
   /// The path of one page of objects in id order, with vectors.
-  func pagePath(after: String, limit: Int) -> String {
+  package func pagePath(after: String, limit: Int) -> String {
     "/v1/objects?class=\(collection)&limit=\(limit)&after=\(after)\(tenantQuery)&include=vector"
   }
 

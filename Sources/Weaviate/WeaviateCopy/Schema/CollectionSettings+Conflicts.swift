@@ -3,7 +3,7 @@ import Weaviate
 
 extension CollectionSettings {
   /// Why no server would store its objects as they are; nil if one would.
-  var blocker: String? {
+  package var blocker: String? {
     properties.first { Self.types($0).contains("blobHash") }.map { property in
       "property \(property["name"]?.string ?? "") is a blobHash, which every write hashes again; "
         + "use a backup, or import the original files"
@@ -11,7 +11,7 @@ extension CollectionSettings {
   }
 
   /// A property whose values another collection of its name would refuse, as a phrase.
-  func typeConflict(with other: CollectionSettings) -> String? {
+  package func typeConflict(with other: CollectionSettings) -> String? {
     // Types with the same form in JSON may take each other's values.
     let forms = ["int": "number", "string": "text", "uuid": "text", "date": "text", "blob": "text"]
     func form(_ type: String) -> String {
@@ -29,7 +29,7 @@ extension CollectionSettings {
   }
 
   /// Why its objects do not fit into another collection of its name; nil if they do.
-  func conflict(with other: CollectionSettings) -> String? {
+  package func conflict(with other: CollectionSettings) -> String? {
     guard schema.hasTenants != other.schema.hasTenants else { return other.blocker }
     return schema.hasTenants
       ? "it has tenants, and the target's collection has none"

@@ -1,11 +1,11 @@
 import JSON
-import Weaviate
+package import Weaviate
 
 /// Counts the objects that a node holds itself.
 ///
 /// The filter matters: from 1.37 on a count without one queries all replicas, so that an empty one
 /// hides behind the others.
-enum OwnCount {
+package enum OwnCount {
   /// The count through one server; nil if it fails.
   ///
   /// GraphQL may be off, and it refuses a key that may not read all collections.
@@ -19,13 +19,13 @@ enum OwnCount {
   }
 
   /// The body of the request to `/v1/graphql`.
-  static func query(_ partition: CopyPartition) -> String {
+  package static func query(_ partition: CopyPartition) -> String {
     let arguments = partition.tenantArgument + HTTPRequest.matchAllFilter
     return HTTPRequest.graphQLBody(
       "{Aggregate{\(partition.collection)(\(arguments)){meta{count}}}}")
   }
 
-  static func read(_ response: HTTPResponse, _ partition: CopyPartition) -> Int? {
+  package static func read(_ response: HTTPResponse, _ partition: CopyPartition) -> Int? {
     let rows = JSONValue(response.body)?["data"]?["Aggregate"]?[partition.collection]
     return rows?.elements.first?["meta"]?["count"]?.integer
   }

@@ -43,7 +43,9 @@ extension CollectionCopy {
   }
 
   /// The nested properties that a target lacks, and whose type auto-schema never chooses.
-  static func unguessable(_ source: CollectionSettings, in target: CollectionSettings) -> [String] {
+  package static func unguessable(_ source: CollectionSettings, in target: CollectionSettings)
+    -> [String]
+  {
     missing(source.properties, in: target.properties, below: [])
       .filter { $0.path.count > 1 && ["int", "int[]", "blob"].contains($0.type) }
       .map { $0.path.joined(separator: ".") }

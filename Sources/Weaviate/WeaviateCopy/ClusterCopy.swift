@@ -18,7 +18,7 @@ package struct ClusterCopy: Sendable {
   /// Seconds for one response.
   package var responseTimeout = 120.0
   /// Orders the versions of sources that are copied in separate runs.
-  var ledger: VersionLedger?
+  package var ledger: VersionLedger?
 
   private let transport: any NodeTransport
   private let sleep: @Sendable (Double) -> Void

@@ -2,7 +2,7 @@ import JSON
 import Weaviate
 
 /// The tenants of a collection on one server, and their states.
-struct TenantStates {
+package struct TenantStates {
   enum State: String {
     case active = "HOT"
     case inactive = "COLD"
@@ -47,7 +47,7 @@ struct TenantStates {
   }
 
   /// Whether a name is valid for a tenant or a shard, and so needs no escaping.
-  static func isPlain(_ name: String) -> Bool {
+  package static func isPlain(_ name: String) -> Bool {
     NodeQuery.isPlain(name.replacing("-", with: "_"))
   }
 

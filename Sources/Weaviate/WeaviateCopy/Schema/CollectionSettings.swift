@@ -1,22 +1,22 @@
-import JSON
-import Weaviate
+package import JSON
+package import Weaviate
 
 /// The settings of one collection as a server states them, for creating it again elsewhere.
-struct CollectionSettings {
-  let schema: CollectionSchema
+package struct CollectionSettings {
+  package let schema: CollectionSchema
   private(set) var members: [String: JSONValue]
 
-  var name: String { schema.name }
+  package var name: String { schema.name }
 
   /// Reads one element of `classes[]`.
-  init?(_ value: JSONValue) {
+  package init?(_ value: JSONValue) {
     guard let schema = CollectionSchema(value) else { return nil }
     self.schema = schema
     members = value.members
   }
 
   /// The collections of a response of `/v1/schema` by name; nil where it is none.
-  static func all(_ body: [UInt8]) -> [String: CollectionSettings]? {
+  package static func all(_ body: [UInt8]) -> [String: CollectionSettings]? {
     JSONValue(body)?["classes"].map { list in
       Dictionary(list.elements.compactMap(CollectionSettings.init).map { ($0.name, $0) }) { $1 }
     }
@@ -51,7 +51,7 @@ struct CollectionSettings {
   }
 
   /// The partition of its objects, without a tenant.
-  var partition: CopyPartition {
+  package var partition: CopyPartition {
     var partition = CopyPartition(collection: name)
     for property in properties where !Self.targets(property).isEmpty {
       guard let name = property["name"]?.string, NodeQuery.isPlain(name) else { continue }
@@ -64,7 +64,7 @@ struct CollectionSettings {
 
   // MARK: Properties
 
-  var properties: [JSONValue] { members["properties"]?.elements ?? [] }
+  package var properties: [JSONValue] { members["properties"]?.elements ?? [] }
 
   /// The data types of a property.
   static func types(_ property: JSONValue) -> [String] {
@@ -117,7 +117,7 @@ struct CollectionSettings {
   // MARK: Requests
 
   /// The body that creates the collection without references and without some named vectors.
-  func creation(without deferred: [String]) -> JSONValue {
+  package func creation(without deferred: [String]) -> JSONValue {
     var members = members
     // With tenants, a server lists `shardingConfig` but refuses it in a request.
     if schema.hasTenants { members["shardingConfig"] = nil }

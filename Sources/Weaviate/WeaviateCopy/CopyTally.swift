@@ -22,7 +22,7 @@ package struct CopyTally: Equatable, Sendable {
   /// Those of `different` that another pass would write.
   var outdated = 0
   /// Those of `different` whose version on the target may be the copy of an older one.
-  var undecided = 0
+  package var undecided = 0
   /// Objects that differ only in a vector that the source's version does not have.
   package var extraVectors = 0
   /// References that were left out because their object exists nowhere.

@@ -2,7 +2,7 @@ import JSON
 import Weaviate
 
 /// One collection during a copy: its sources, its tenants, and its part of the report.
-final class CollectionCopy {
+package final class CollectionCopy {
   /// The settings of all sources together.
   let settings: CollectionSettings
   /// The sources that have the collection.
