@@ -1,8 +1,8 @@
-/// Stores a property on the heap, as `indirect` does for an enum case. It remains a value.
+/// Stores a property on the heap, as `indirect` does for an enum case.
 ///
 /// The compiler writes out the copy of every field of a nested struct wherever it is copied. For
 /// large structs that code costs build time and run time; a wrapped property is one reference.
-/// Each change allocates, so this is for properties that are rarely changed.
+/// It remains a value. Each change allocates, so this is for properties that are rarely changed.
 @propertyWrapper package struct Indirect<Value> {
   fileprivate indirect enum Storage {
     case value(Value)
