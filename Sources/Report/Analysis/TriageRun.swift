@@ -86,7 +86,7 @@ package struct TriageRun {
     outcome.report.notes += missing.notes.prefix(4)
     // A fault that was found keeps its exit status.
     let isFound = outcome.report.assessment.isBroken
-    outcome.report.markIncomplete(by: outcome.problems + missing.problems)
+    outcome.report.markIncomplete(by: outcome.problems.sorted() + missing.problems)
     if !isFound { outcome.problems += missing.problems }
     for (index, input) in outcome.report.inputs.enumerated()
     where input.format == "other" && asked.contains(input.path) {
