@@ -90,6 +90,10 @@ enum LossChecks {
     private let peers: [[String: Int64]]
     /// Whether the node replaces a member of a cluster that already had shards.
     private let isReplacement: Bool
+    /// Whether the node founded the cluster, and no leader had a longer log for it.
+    ///
+    /// The node's own log shows this, so it holds when the clocks of the nodes differ.
+    private let isFounder: Bool
 
     init(of node: String, _ finding: Finding, _ start: Timestamp, _ found: FindingSet) {
       let created = found.all("weaviate/shard/created")
@@ -101,9 +105,16 @@ enum LossChecks {
         found.all("weaviate/api/replica-empty").contains { $0.values["nodes"] == [node] }
         || found.finding("container/recreated", about: finding.subject) != nil
           && others.contains { $0.first.map { $0 < start } ?? false }
+      func loggedSinceStart(_ id: String) -> Bool {
+        found.finding(id, about: finding.subject)?.last.map { $0 >= start } ?? false
+      }
+      isFounder =
+        !isReplacement && loggedSinceStart("weaviate/raft/bootstrapped")
+        && !loggedSinceStart("weaviate/raft/previous-log-missing")
     }
 
     func existedBefore(_ shard: String, in collection: Placement.Collection) -> Bool {
+      guard !isFounder else { return false }
       func key(_ shard: String) -> String { "\(collection.name.lowercased())_\(shard)" }
       // The shards of a collection are assigned together; tenants come one by one.
       let siblings = collection.hasTenants ? [] : collection.shards.map { key($0.name) }

@@ -65,23 +65,37 @@ struct LossAndLagTests {
       losses.map { $0.contains("Notes (1 of 3 shards)") } == (isLost ? [true] : []))
   }
 
-  /// The node b starts without state at second 100.
   @Test(arguments: [(50, 1, true), (150, 1, false), (50, 2, false)] as [(Int64, Int, Bool)])
   func `An empty start loses the single shards of older collections`(
     made: Int64, factor: Int, isLost: Bool
   ) {
+    #expect(hasEmptiedShards(made: made, factor: factor) == isLost)
+  }
+
+  @Test(
+    arguments: [
+      (["bootstrapped": 102], false), (["bootstrapped": 40], true),
+      (["bootstrapped": 102, "previous-log-missing": 103], true),
+    ] as [([String: Int64], Bool)])
+  func `A founder whose clock is ahead has lost nothing`(raft: [String: Int64], isLost: Bool) {
+    #expect(hasEmptiedShards(made: 50, factor: 1, raft: raft) == isLost)
+  }
+
+  /// The node b starts without state at second 100; `raft` has the seconds of its other findings.
+  private func hasEmptiedShards(made: Int64, factor: Int, raft: [String: Int64] = [:]) -> Bool {
     let nodes = [
       Node(name: "a", leader: "a", shards: ["x", "y"]), Node(name: "b", leader: "a", shards: ["z"]),
     ]
-    let start = Finding(
-      id: "weaviate/raft/no-state-on-disk", kind: .log, severity: .info, title: "",
-      subject: .service("b"), last: Timestamp(nanoseconds: 100_000_000_000))
+    let logged = (raft + [("no-state-on-disk", 100)]).map { name, second in
+      Finding(
+        id: "weaviate/raft/" + name, kind: .log, severity: .info, title: "",
+        subject: .service("b"), last: Timestamp(nanoseconds: second * 1_000_000_000))
+    }
     var created = Finding(
       id: "weaviate/shard/created", kind: .log, severity: .info, title: "", subject: .service("a"))
     created.mentions = Mentions()
     created.mentions?.add("notes_x", at: made * 1_000_000_000)
     let view = cluster(nodes, factor: factor)
-    let found = LossChecks.emptied(view, Placement(view), FindingSet([start, created]))
-    #expect(found.isEmpty != isLost)
+    return !LossChecks.emptied(view, Placement(view), FindingSet(logged + [created])).isEmpty
   }
 }
