@@ -7,6 +7,7 @@ evidence:
   - {finding: container/start-exec-format, decisive: true}
   - {finding: container/start-platform-missing, decisive: true}
   - {finding: shell/exec-format, counts: 2}
+  - {finding: check/entrypoint-foreign, counts: 2}
   - compose/platform-differs
   - {finding: node/native-module, counts: 2}
 requires:

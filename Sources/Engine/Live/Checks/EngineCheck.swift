@@ -25,15 +25,12 @@ struct EngineCheck {
 
   private var entrypoint: String? { container.hasFailed ? container.entrypointPath : nil }
 
-  private var isSetToRoot: Bool {
-    ["0", "root"].contains(container.user.split(separator: ":").first ?? "root")
-  }
-
-  private var needsAccounts: Bool { known.user == nil && !isSetToRoot }
+  private var needsAccounts: Bool { known.user == nil && !container.isSetToRoot }
 
   /// Permissions matter only to a process that is not root.
   private var mountsWithoutStatus: [String] {
-    guard known.user.map({ $0.uid != 0 }) ?? (!isSetToRoot || execs.contains(.user)) else {
+    guard known.user.map({ $0.uid != 0 }) ?? (!container.isSetToRoot || execs.contains(.user))
+    else {
       return []
     }
     return container.checkedMounts.map(\.destination).filter { known.paths[$0]?.status == nil }
@@ -47,7 +44,7 @@ struct EngineCheck {
   private var execs: [ExecProbe] {
     guard allowsExec, container.hasProcess, !container.state.isPaused else { return [] }
     return (known.listeners == nil && container.networkMode != "host" ? [.sockets] : [])
-      + (known.user == nil && isSetToRoot ? [.user] : [])
+      + (known.user == nil && container.isSetToRoot ? [.user] : [])
       + (pathsWithoutSpace.isEmpty ? [] : [.space, .inodes])
   }
 
@@ -91,6 +88,7 @@ struct EngineCheck {
         (result.exists, result.status) = (true, head.status)
         let line = head.content.prefix { $0 != UInt8(ascii: "\n") }
         result.hasCRLFShebang = line.starts(with: "#!".utf8) && line.last == UInt8(ascii: "\r")
+        result.isBinary = head.content.starts(with: "\u{7F}ELF".utf8)
         check.paths[entrypoint] = result
       } else if responses[archive(entrypoint)]?.isPathMissing == true {
         check.paths[entrypoint, default: PathCheck()].exists = false

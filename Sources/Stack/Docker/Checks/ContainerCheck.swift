@@ -52,6 +52,8 @@ package struct PathCheck: Codable, Equatable, Sendable {
   package var coversImageFiles: Bool?
   /// For an entrypoint: whether it begins with a `#!` line that ends in CR LF.
   package var hasCRLFShebang: Bool?
+  /// For an entrypoint: whether it is a compiled program for Linux, and so needs no `#!` line.
+  package var isBinary: Bool?
 
   package init() {}
 }

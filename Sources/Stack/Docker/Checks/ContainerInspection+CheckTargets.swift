@@ -43,6 +43,11 @@ extension ContainerInspection {
     state.isRestarting || !state.isRunning && (state.exitCode != 0 || !state.error.isEmpty)
   }
 
+  /// Whether it starts as root.
+  package var isSetToRoot: Bool {
+    ["0", "root"].contains(user.split(separator: ":").first ?? "root")
+  }
+
   /// Whether its main process exists now.
   package var hasProcess: Bool { state.isRunning && !state.isRestarting }
 

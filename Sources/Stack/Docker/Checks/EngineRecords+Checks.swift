@@ -8,7 +8,8 @@ extension EngineRecords {
   /// - Parameter findings: The current findings, including those about connections.
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
-    let list = socketFindings(for: findings) + entrypointFindings() + coveredFileFindings()
+    let list =
+      socketFindings(for: findings) + entrypointFindings(for: findings) + coveredFileFindings()
     return FindingSet(list).all
   }
 

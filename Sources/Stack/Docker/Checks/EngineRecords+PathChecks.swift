@@ -2,7 +2,7 @@ import Findings
 
 extension EngineRecords {
   /// Entrypoints of failed containers that the kernel cannot run.
-  func entrypointFindings() -> [Finding] {
+  func entrypointFindings(for findings: [Finding]) -> [Finding] {
     checked.compactMap { container, check in
       guard container.hasFailed, let path = container.entrypointPath, let file = check.paths[path]
       else { return nil }
@@ -13,6 +13,10 @@ extension EngineRecords {
         fault = ("entrypoint-not-executable", "is not executable")
       } else if file.hasCRLFShebang == true {
         fault = ("entrypoint-crlf", "has Windows line endings")
+      } else if file.isBinary == true,
+        findings.contains(where: { $0.rejectsEntrypoint(of: container) })
+      {
+        fault = ("entrypoint-foreign", "is a compiled program that this machine cannot run")
       } else {
         return nil
       }
@@ -44,5 +48,14 @@ extension EngineRecords {
         "mount-hides-nothing", "Its image has no files in \(container.workingDirectory)",
         service: container.service, values: [:], severity: .neutral)
     }
+  }
+}
+
+extension Finding {
+  /// Whether the kernel rejected the format of the entrypoint itself, and not of a program that it starts.
+  fileprivate func rejectsEntrypoint(of container: ContainerInspection) -> Bool {
+    let program = (container.entrypoint + container.command).first ?? ""
+    return id == "shell/exec-format" && subject?.name == container.service
+      && samples.contains { $0.text.contains("exec \(program): ") }
   }
 }

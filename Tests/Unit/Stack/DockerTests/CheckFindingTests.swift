@@ -187,6 +187,17 @@ import Testing
     #expect(ids() == expected)
   }
 
+  @Test(arguments: [("/server", true, true), ("/server", false, false), ("/job.sh", true, false)])
+  mutating func `Only a rejected binary is for another machine`(
+    rejected: String, isBinary: Bool, isForeign: Bool
+  ) {
+    (api.state.isRunning, api.state.exitCode, api.entrypoint) = (false, 255, ["/server"])
+    check.paths["/server", default: PathCheck()].isBinary = isBinary
+    var error = log("shell/exec-format", "api")
+    error.samples = [Evidence(source: "api", text: "exec \(rejected): exec format error")]
+    #expect(ids(error) == (isForeign ? ["check/entrypoint-foreign"] : []))
+  }
+
   @Test(
     arguments: [(false, ["check/mount-hides-nothing"]), (true, []), (nil, [])]
       as [(Bool?, [String])])
