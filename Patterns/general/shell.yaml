@@ -81,6 +81,7 @@ rules:
       - 'chown: changing ownership of ''{path}'': Permission denied'
       - 'chown: changing ownership of ''{path}'': Read-only file system'
       - 'chown: {path:path}: Operation not permitted'
+      - 'chown: {path:path}: Permission denied'
       - 'chown: {path:path}: Read-only file system'
       - 'chmod: changing permissions of ''{path}'': Operation not permitted'
     source: 'dash, bash, busybox, coreutils'
@@ -90,6 +91,7 @@ rules:
         - 'chown: changing ownership of ''/data'': Permission denied'
         - 'chown: changing ownership of ''/data'': Read-only file system'
         - 'chown: /data: Operation not permitted'
+        - 'chown: /data: Permission denied'
         - 'chown: /data/dump.rdb: Read-only file system'
         - 'chmod: changing permissions of ''/var/lib/postgresql/data'': Operation not permitted'
       no-match:

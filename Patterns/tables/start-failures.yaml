@@ -28,6 +28,11 @@
   match:
     - 'Mounts denied'
     - 'mounts denied'
+- id: start-mount-private
+  title: macOS denies the engine access to a folder that it mounts
+  match:
+    - 'creating mount source path ''/Users/{}: mkdir {}operation not permitted'
+    - 'creating mount source path ''/host_mnt/Users/{}: mkdir {}operation not permitted'
 - id: start-mount-stale
   title: Docker Desktop has lost a file that it mounts from WSL
   match:

@@ -1,19 +1,36 @@
-title: 'A mounted folder is not shared with Docker Desktop'
+title: 'A mounted folder is not shared with the engine'
 explanation: >-
   The engine runs in a virtual machine, which sees only the folders that are shared with it.
 class: engine
 evidence:
   - {finding: container/start-mount-not-shared, decisive: true}
+  - {finding: container/start-mount-private, decisive: true}
+  - {finding: container/mounted-file-not-shared, decisive: true}
+  - container/start-mount-not-directory
+  - app/is-directory
   - container/not-started
-requires: [container/start-mount-not-shared]
+requires:
+  - container/start-mount-not-shared
+  - container/start-mount-private
+  - container/mounted-file-not-shared
 leads-to:
+  - docker/bind-source-missing
   - docker/dependency-down
   - app/unhandled-error
-explains: [a-stopped-service]
+explains: [a-stopped-service, failure/file-missing]
 remedy:
   title: 'Share the folder'
   steps:
     - do: 'Add the folder in Docker Desktop under Settings, Resources, File sharing'
-    - do: 'Start {service}'
-      operation: create
-source: 'messages of Docker Desktop in reports of its users'
+      when: [container/start-mount-not-shared]
+    - do: 'Give the app of the engine access to the folder in the System Settings of macOS, under Privacy & Security, Files and Folders'
+      when: [container/start-mount-private]
+    - do: 'Add the project folder to the mounts of colima start --edit; by default Colima shares the home folder'
+      when: [container/mounted-file-not-shared]
+    - do: 'Recreate {service}'
+      when: [container/mounted-file-not-shared]
+      operation: force-recreate
+      otherwise:
+        - do: 'Start {service}'
+          operation: create
+source: 'docker/compose issue 9752, orbstack/orbstack issue 415, abiosoft/colima issue 844'

@@ -70,6 +70,7 @@ package struct TriageConclusion {
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
+        + stack.model.sharedFolderFindings(for: findings)
     }
     assessed.addDerived { stack.product.findings(linkedTo: $0, evidence, stack.model) }
     return assessed

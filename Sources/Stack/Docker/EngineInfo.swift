@@ -11,6 +11,8 @@ package struct EngineInfo: Equatable, Sendable {
   package var dataFolder: String?
   /// The product in whose virtual machine the engine runs; nil if none is recognised.
   package var virtualMachine: VirtualMachine?
+  /// The release of the kernel, as `uname -r` gives it.
+  package var kernel: String?
   package var isPodman: Bool
   /// The memory of the engine's machine.
   package var memoryBytes: Int?
@@ -29,6 +31,7 @@ package struct EngineInfo: Equatable, Sendable {
     virtualMachine =
       [.desktop, .orbStack].first { system.contains($0.rawValue) }
       ?? (name == "colima" || name.hasPrefix("colima-") ? .colima : nil)
+    kernel = json["KernelVersion"].text ?? json["host"]["kernel"].text
     isPodman = !json["host"].members.isEmpty
     memoryBytes = json["MemTotal"].integer ?? json["host"]["memTotal"].integer
     isRootless =

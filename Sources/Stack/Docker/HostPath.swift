@@ -14,7 +14,7 @@ package enum HostPath {
   /// The source of a bind mount as the user wrote it; Docker Desktop keeps that in labels.
   static func source(of mount: ContainerMount, labels: [String: String]) -> String {
     let key = labels.first { key, value in
-      key.hasPrefix("desktop.docker.io/binds/") && key.hasSuffix("/Target")
+      key.hasPrefix("desktop.docker.io/") && key.hasSuffix("/Target")
         && value == mount.destination
     }?.key
     if let key, let source = labels[key.dropLast("Target".count) + "Source"] {
@@ -23,7 +23,9 @@ package enum HostPath {
     guard let row = prefixes.first(where: { mount.source.hasPrefix($0.inMachine) }) else {
       return ofWindows(mount.source)
     }
-    return row.onHost + mount.source.dropFirst(row.inMachine.count)
+    let rest = mount.source.dropFirst(row.inMachine.count)
+    let isOnDrive = rest.prefix { $0 != "/" }.count == 1
+    return (isOnDrive ? "/mnt/" : row.onHost) + rest
   }
 
   private static let prefixes: [(inMachine: String, onHost: String)] = [

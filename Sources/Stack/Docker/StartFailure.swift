@@ -7,6 +7,7 @@ package enum StartFailure: String, Sendable {
   case portTaken = "start-port-taken"
   case mountNotDirectory = "start-mount-not-directory"
   case mountNotShared = "start-mount-not-shared"
+  case mountPrivate = "start-mount-private"
   case mountStale = "start-mount-stale"
   case bindSourceMissing = "start-bind-source-missing"
   case commandMissing = "start-command-missing"

@@ -16,10 +16,7 @@ package struct SiteAdvice {
 
   package func adapted(_ written: Assessment) -> Assessment {
     var result = written
-    result.remedies = written.remedies.map { remedy in
-      let cause = written.causes.first { written.remedy(of: $0) == remedy }
-      return cause.flatMap { ofSharedFolder(remedy, $0) } ?? adapted(remedy)
-    }
+    result.remedies = written.remedies.map(adapted)
     for (index, cause) in written.causes.enumerated() {
       result.causes[index].facts += [limit(behind: cause)].compactMap { $0 }
     }
@@ -61,50 +58,30 @@ package struct SiteAdvice {
     return remedy
   }
 
-  // MARK: Virtual machines
-
-  /// The advice that replaces a remedy where the fault lies in the sharing of a folder.
-  private func ofSharedFolder(_ remedy: Remedy, _ cause: CauseScore) -> Remedy? {
-    guard site.virtualMachine != nil, let service = stack[cause.service ?? cause.incident ?? ""]
-    else { return nil }
-    func advice(_ text: String) -> Remedy {
-      Remedy(cause: remedy.cause, title: text, steps: [Remedy.Step(text)])
-    }
-    for operation in remedy.operations where cause.supporting.contains("shell/chown-failed") {
-      guard case .changeOwner(_, let path) = operation.action,
-        ["", "0", "root"].contains(service.inspection?.user),
-        let mount = service.mount(holding: path), mount.isOfHost
-      else { continue }
-      return advice(
-        "Copy the files of \(mount.source) into a named volume, and mount that at \(mount.target). "
-          + "In a folder that is shared with the virtual machine, even root cannot change owners")
-    }
-    let error = service.inspection?.state.error ?? ""
-    guard StartFailure(error) == .mountNotDirectory, site.virtualMachine == .colima,
-      let file = service.written.map(model.mountedFiles)?.first(where: {
-        error.contains("\"\($0.target)\"") && $0.target.lastPathPart?.contains(".") == true
-      })
-    else { return nil }
-    return advice(
-      "\(file.path) is a file here, and Colima does not see it. Add its folder to the mounts of "
-        + "colima start --edit, or move the project into your home folder; then recreate \(service.service)"
-    )
-  }
-
   /// The limit of the engine's machine that a cause may have met.
   private func limit(behind cause: CauseScore) -> String? {
-    guard let machine = site.virtualMachine else {
+    guard let machine = machineSettings else {
       return site.isRemote && cause.failureClass == .diskFull
         ? "The disk is that of the server." : nil
     }
-    let setting = machine == .colima ? "colima start --edit" : "its settings"
-    let owner = "the virtual machine of \(machine.rawValue)"
+    let owner = "the virtual machine of \(machine.name)"
     if cause.failureClass == .diskFull {
-      return "Volumes and images are on the disk of \(owner), whose size is limited in \(setting)."
+      return
+        "Volumes and images are on the disk of \(owner), whose size is limited \(machine.disk)."
     }
     guard cause.failureClass == .outOfMemory, let bytes = site.memoryBytes,
       stack[cause.service ?? cause.incident ?? ""]?.inspection?.limits.memory ?? bytes > bytes / 2
     else { return nil }
-    return "All containers share the \(bytes >> 20) MiB of \(owner); raise that in \(setting)."
+    return
+      "All containers share the \(bytes >> 20) MiB of \(owner); raise that in \(machine.memory)."
+  }
+
+  /// The product that provides the engine's virtual machine, and what sets its limits.
+  private var machineSettings: (name: String, memory: String, disk: String)? {
+    if site.isWSL == true {
+      return ("WSL", "the .wslconfig of your Windows user", "by the drive of Windows")
+    }
+    let setting = site.virtualMachine == .colima ? "colima start --edit" : "its settings"
+    return site.virtualMachine.map { ($0.rawValue, setting, "in " + setting) }
   }
 }

@@ -32,14 +32,10 @@ struct SiteObstacles {
   }
 
   private func unsharedFolder(_ remedy: Remedy) -> Remedy.Obstacle? {
-    // Colima shares the home folder only.
-    let isInHome = ["/Users/", "/home/"].contains { site.deployedFolder?.hasPrefix($0) != false }
     let mountsFolder =
       remedy.operations.contains { $0.action == .useVolumes }
       || remedy.steps.contains { $0.appliesEdits && $0.operations.contains(where: \.savesData) }
-    guard mountsFolder, site.isRemote || site.virtualMachine == .colima && !isInHome else {
-      return nil
-    }
+    guard mountsFolder, !site.sharesProjectFolder else { return nil }
     return Remedy.Obstacle(
       .site, service: "",
       "The steps keep data in a folder of this machine, in whose place the engine would mount an "

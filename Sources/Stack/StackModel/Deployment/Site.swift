@@ -18,6 +18,8 @@ package struct Site: Codable, Equatable, Sendable {
   package var virtualMachine: VirtualMachine?
   /// The memory of the engine's machine.
   package var memoryBytes: Int?
+  /// Whether WSL provides the engine's machine, with or without Desktop; nil if that is unknown.
+  package var isWSL: Bool?
   /// Whether the user's commands run on macOS.
   package var isMac: Bool = false
 
@@ -46,6 +48,13 @@ package struct Site: Codable, Equatable, Sendable {
     }
     isPodman = engine?.isPodman == true || deployer == .podmanCompose
     (virtualMachine, memoryBytes) = (engine?.virtualMachine, engine?.memoryBytes)
+    isWSL = engine?.kernel?.contains("microsoft-standard")
+  }
+
+  /// Whether the engine sees the project folder of this machine; Colima shares the home folder only.
+  package var sharesProjectFolder: Bool {
+    let isInHome = ["/Users/", "/home/"].contains { deployedFolder?.hasPrefix($0) != false }
+    return !isRemote && (virtualMachine != .colima || isInHome)
   }
 
   /// The engine's program, as the user types it.

@@ -106,7 +106,7 @@ final class MadeProject {
       "Labels":{\(labels.map { "\"\($0)\":\"\($1)\"" }.joined(separator: ","))}},"Mounts":[\(mount)],
       "NetworkSettings":{"Networks":{},"Ports":{\(status == "running" ? bound : "")}},
       "State":{"Status":"\(status)","Running":\(status == "running"),"ExitCode":\(exit ?? 0),
-      "Error":"\(error)","StartedAt":"\(time(201))"\(exit == nil ? "" : ",\"FinishedAt\":\"\(time(210))\"")}}
+      "Error":\(String(decoding: try JSONEncoder().encode(error), as: UTF8.self)),"StartedAt":"\(time(201))"\(exit == nil ? "" : ",\"FinishedAt\":\"\(time(210))\"")}}
       """)
     try answer("inspect", "[\(inspected.joined(separator: ","))]")
     let lines = log.isEmpty ? [] : log.split(separator: "\n", omittingEmptySubsequences: false)

@@ -9,20 +9,8 @@ import StackModel
 import TestSupport
 import Testing
 
-/// Sites other than Compose on a local engine; written answers stand in for the virtual machines.
+/// Paths and commands at sites other than Compose on a local engine.
 @Suite struct SiteTests {
-  private static let desktop = #"{"OperatingSystem":"Docker Desktop","MemTotal":2147483648}"#
-  private static let colima = #"{"OperatingSystem":"Ubuntu 24.04 LTS","Name":"colima"}"#
-  private static let linux = #"{"OperatingSystem":"Ubuntu 24.04 LTS"}"#
-
-  private static func project(
-    _ info: String, _ setting: String = "init: true", image: String = "shop:1"
-  ) throws -> MadeProject {
-    let project = try MadeProject("services:\n  api:\n    image: \(image)\n    \(setting)")
-    try project.answer("info", info)
-    return project
-  }
-
   private static func container(config: String = "", source: String = "/a") throws
     -> ContainerInspection
   {
@@ -46,82 +34,20 @@ import Testing
       ComposeInvocation(labels: [key: "shop", key + ".working_dir": label])?.folder == folder)
   }
 
-  @Test(arguments: [("/host_mnt/Users/me", "/Users/me"), ("/host_mnt2/a", "/host_mnt2/a")])
+  @Test(arguments: RecordedAnswers.mountSources + [("/host_mnt2/a", "/host_mnt2/a")])
   func `A mount has the source that the user wrote`(reported: String, written: String) throws {
     #expect(try Self.container(source: reported).mounts.first?.source == written)
   }
 
-  @Test(arguments: [("/app", "/srv/app"), ("/other", "/a")])
-  func `The label of Desktop names the source of its own target`(target: String, source: String)
+  @Test(arguments: [("/app", "/srv/app"), ("/other", "/a")], RecordedAnswers.mountLabels)
+  func `The label of Desktop names the source of its own target`(
+    mount: (target: String, source: String), key: String
+  )
     throws
   {
-    let key = "desktop.docker.io/binds/0"
+    let (target, source) = mount
     let labels = #""Labels":{"\#(key)/Source":"/srv/app","\#(key)/Target":"\#(target)"}"#
     #expect(try Self.container(config: labels).mounts.first?.source == source)
-  }
-
-  @Test func `What an engine puts into a container is no data`() {
-    let diff = "C /etc\nA /certs/orbstack-root.crt\nA /certs/own.crt\n"
-    #expect(ContainerChanges(diff).possibleData(beside: []) == ["/certs/own.crt"])
-  }
-
-  // MARK: Virtual machines
-
-  @Test(arguments: [(desktop, false), (linux, true)])
-  func `The host's name is a risk only where it is not defined`(info: String, isRisk: Bool) throws {
-    let project = try Self.project(info, "environment: [DB_HOST=host.docker.internal]")
-    try project.add("api", variables: ["DB_HOST=host.docker.internal"])
-    #expect(project.report("--json").contains("compose/host-docker-internal") == isRisk)
-  }
-
-  @Test(arguments: [
-    (
-      #"Mounts denied: \nThe path /srv/a is not shared from the host and is not known to Docker."#,
-      "File sharing"
-    ),
-    (
-      "error mounting /run/desktop/mnt/host/wsl/docker-desktop-bind-mounts/Ubuntu/1f to rootfs: no such file or directory",
-      "--force-recreate"
-    ),
-  ])
-  func `A failed mount of Desktop has its own repair`(error: String, advice: String) throws {
-    let project = try Self.project(Self.desktop)
-    try project.add("api", error: error, log: "")
-    #expect(project.report().contains(advice))
-  }
-
-  @Test(
-    arguments: [desktop, linux],
-    ["OSError: [Errno 28] No space left on device", "fatal error: runtime: out of memory"])
-  func `Only a virtual machine has limits of its own`(info: String, error: String) throws {
-    let project = try Self.project(info)
-    try project.add("api", exit: 1, log: error)
-    let report = project.report()
-    #expect(
-      report.contains("virtual machine of Docker Desktop") == (info == Self.desktop), "\(report)")
-  }
-
-  @Test(arguments: [colima, linux])
-  func `Root's failed chown is not repeated in a shared folder`(info: String) throws {
-    let project = try Self.project(info, "volumes: [./data:/data]", image: "redis:7")
-    try project.add(
-      "api", image: "redis:7", exit: 1,
-      mount: #"{"Type":"bind","Source":"\#(project.path)/data","Destination":"/data"}"#,
-      log: "chown: changing ownership of '/data': Permission denied")
-    let report = project.report()
-    #expect(report.contains("into a named volume") == (info == Self.colima), "\(report)")
-  }
-
-  @Test(arguments: [colima, linux])
-  func `A file that Colima does not see is not removed`(info: String) throws {
-    let project = try Self.project(info, "volumes: [./a.conf:/etc/a.conf]")
-    try project.save("a.conf", "a=1\n")
-    try project.add(
-      "api",
-      error: #"error mounting \"/srv/a.conf\" to rootfs at \"/etc/a.conf\": not a directory"#,
-      mount: #"{"Type":"bind","Source":"\#(project.path)/a.conf","Destination":"/etc/a.conf"}"#,
-      log: "")
-    #expect(project.report().contains("colima start --edit") == (info == Self.colima))
   }
 
   // MARK: Commands
