@@ -12,6 +12,13 @@ extension [UInt8] {
 }
 
 extension String {
+  /// The two sides of `NAME=value`; nil without an equals sign.
+  package var assignment: (name: String, value: String)? {
+    utf8.firstIndex(of: UInt8(ascii: "=")).map { sign in
+      (String(self[..<sign]), String(self[utf8.index(after: sign)...]))
+    }
+  }
+
   /// Whether the bytes of `part` occur in the text; unlike `contains`, it normalises no characters.
   package func containsBytes(of part: String) -> Bool {
     let (text, wanted) = (Array(utf8), Array(part.utf8))

@@ -56,7 +56,7 @@ package struct TriageConclusion {
     let rules = library.endings.merging(stack.evidence.product.resolutionRules, uniquingKeysWith: +)
     let signatures = FindingSymptoms(
       stack.findings, rules: rules, causes: knowledge.causes, ignored: stack.ignored)
-    return StackTimelines(stack, analyzer: LogAnalyzer(library), signatures: signatures)
+    return StackTimelines(stack, analyzer: knowledge.logAnalyzer, signatures: signatures)
   }
 
   /// The findings that still count, with what the stack model and the product say about them.

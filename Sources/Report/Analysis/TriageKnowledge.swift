@@ -1,5 +1,7 @@
+import BuiltInPatterns
 package import Diagnosis
 import Failures
+import Platform
 package import Rules
 import YAML
 
@@ -8,6 +10,7 @@ import YAML
 package struct TriageKnowledge: Sendable {
   package let library: RuleLibrary
   package let causes: CauseLibrary
+  let logAnalyzer: LogAnalyzer
   /// One message for each mistake in a pattern file, whatever the input.
   package let problems: [String]
   /// The `.logtriage` folders that were loaded.
@@ -18,6 +21,15 @@ package struct TriageKnowledge: Sendable {
   private static let builtIn = TriageKnowledge(RuleLibrary([.builtIn]))
 
   package var index: RuleIndex { library.index }
+
+  /// Starts to build the tables of an analysis on another thread, while the caller opens the input.
+  package func prepareInBackground() {
+    Threads.detach {
+      index.prepare()
+      _ = ImageCatalog.builtIn
+      logAnalyzer.prepare()
+    }
+  }
 
   /// The problems as lines for standard error.
   package var warnings: String { problems.map { "warning: \($0)\n" }.joined() }
@@ -49,6 +61,7 @@ package struct TriageKnowledge: Sendable {
 
   package init(_ library: RuleLibrary) {
     self.library = library
+    logAnalyzer = LogAnalyzer(library)
     var problems = library.problems.map(\.description)
     var causes: [Cause] = []
     for file in library.causeFiles {

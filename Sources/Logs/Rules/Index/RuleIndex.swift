@@ -25,6 +25,9 @@ package final class RuleIndex: Sendable {
     table = Lazy { LiteralTable(signatures: signatures, messageRules: messageRules) }
   }
 
+  /// Builds the search table now, instead of at the first line.
+  package func prepare() { _ = table.value }
+
   subscript(number: Int) -> CompiledSignature { signatures[number] }
 
   var numbers: Range<Int> { signatures.indices }

@@ -112,6 +112,7 @@ struct AnalyzeCommand: Command {
     loading = Background {
       var knowledge = TriageKnowledge(sources)
       knowledge.ignored = ignored
+      knowledge.prepareInBackground()
       return knowledge
     }
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }

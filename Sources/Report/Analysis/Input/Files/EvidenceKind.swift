@@ -205,7 +205,8 @@ package enum EvidenceKind: Equatable, Sendable {
   ///
   /// `2026-11-22T20:22:58.5Z container die abc (exitCode=3, image=bb:2, name=e1)`
   private static func areEvents(_ text: Substring) -> Bool {
-    let lines = text.prefix(16 << 10).split(whereSeparator: \.isNewline).prefix(20)
+    let lines = text.utf8.prefix(16 << 10).split { $0 == 0x0a || $0 == 0x0d }.prefix(20)
+      .map { String(decoding: $0, as: UTF8.self) }
     let kinds: Set<Substring> = ["container", "image", "network", "volume", "pod"]
     // Podman's time is four words.
     return lines.allSatisfy { line in
