@@ -35,6 +35,23 @@ rules:
       - 'exec user process caused: operation not permitted'
       - 'client is newer than server'
       - 'readlink /var/lib/docker/overlay2{}: no such file or directory'
+  # A single message of the engine is read as a log, which the table start-failures does not see.
+  - class: engine
+    match:
+      - 'Mounts denied:'
+      - 'The path {path} is not shared from the host and is not known to Docker'
+    meaning: 'A mounted folder is not shared with the engine'
+    fix: 'Add the folder in Docker Desktop under Settings, Resources, File sharing'
+  - class: engine
+    match:
+      - 'error while creating mount source path ''/Users/{}: mkdir {path}: operation not permitted'
+      - 'error while creating mount source path ''/host_mnt/Users/{}: mkdir {path}: operation not permitted'
+    meaning: 'The privacy settings of macOS keep the engine from a mounted folder'
+    fix: 'Give the app of the engine access to the folder in the System Settings of macOS, under Privacy & Security, Files and Folders'
+  - class: engine
+    match: 'error mounting "{}/docker-desktop-bind-mounts/{}" to rootfs at "{path}": {}no such file or directory'
+    meaning: 'The container has lost a mounted file'
+    fix: 'Recreate the container, which mounts the file again'
   - role: hint
     class: engine
     match:

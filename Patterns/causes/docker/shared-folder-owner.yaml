@@ -1,4 +1,4 @@
-title: 'Owners cannot be changed in a shared folder'
+title: 'The owner of a shared folder cannot be changed'
 explanation: >-
   The engine runs in a virtual machine. In a folder that is shared with that machine, even root may be
   unable to change owners, so another chown does not help.

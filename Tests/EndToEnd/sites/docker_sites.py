@@ -81,6 +81,25 @@ def remote_mount_is_not_edited() -> None:
         assert (stack.folder / "nginx.conf").read_text() == wrong
 
 
+def lost_file_in_virtual_machine() -> None:
+    """The engine has made a folder for a mounted file, as Desktop does when it starts before WSL."""
+    with Project("machine", FILES) as stack:
+        docker = stack.root / "desktop"
+        docker.write_text(
+            '#!/bin/sh\n[ "$1" = info ] || exec docker "$@"\n'
+            """docker "$@" | sed 's/"OperatingSystem":"[^"]*"/"OperatingSystem":"Docker Desktop"/'\n"""
+        )
+        docker.chmod(0o755)
+        program = f"LOGTRIAGE_DOCKER={docker} $LT"
+        stack.run("docker compose up -d && docker compose stop web && mv nginx.conf ..")
+        stack.run("! docker compose start web")
+        expect(stack.run(program, status=1), "docker/bind-source-missing")
+        stack.run("rmdir nginx.conf && mv ../nginx.conf .")
+        for command in (program, f"{program} collect -o ../b.tar && $LT ../b.tar"):
+            expect(stack.run(command, status=1), "docker/mount-stale", without=("rmdir",))
+        expect(stack.run(f"{program} fix --apply --yes", timeout=240), "REPAIRED")
+
+
 def missing_rights() -> None:
     files = {"compose.yaml": COMPOSE.replace(f"D: {PASSWORD}", "D: ${WORD}"), ".env": f"WORD={PASSWORD}\n"}
     with Project("rights", FILES | files) as stack, socket.socket(socket.AF_UNIX) as closed:
@@ -101,6 +120,7 @@ CASES = [
     plain_containers,
     remote_at_another_path,
     remote_mount_is_not_edited,
+    lost_file_in_virtual_machine,
     missing_rights,
 ]
 

@@ -32,6 +32,10 @@ enum StatusLine {
     "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
     "external volume \"", "failed to resolve reference \"",
   ]
+  /// Parts of the further lines of an engine's message.
+  private static let continuations: [String] = [
+    " not known to Docker.", "You can configure shared paths", "See https://docs.docker.com/",
+  ]
   private static let layerStates: [String] = [
     "Already exists", "Download", "Extracting", "Pull complete", "Pulling fs layer",
     "Verifying Checksum", "Waiting",
@@ -89,6 +93,7 @@ enum StatusLine {
 
   /// Forms that a program may print, too: `Step 1/4 : FROM python:3.11-slim`, `0a1b2c3d4e5f Pull complete`.
   private static func likely(_ text: Substring, _ words: [Substring]) -> StatusLine? {
+    if continuations.contains(where: text.contains) { return .message }
     guard let first = words.first else { return nil }
     if first == "canceled" { return .progress }
     guard words.count >= 2 else { return nil }

@@ -85,14 +85,18 @@ import Testing
     #expect(Self.advice.filter(report.contains) == advice, "\(report)")
   }
 
-  @Test(arguments: failedStarts)
-  func `The output of compose up gives the same repair`(_: Engine, error: String, advice: [String])
+  @Test(arguments: failedStarts, [" Container shop-api-1  Starting\n", "docker: "])
+  func `The output of a failed start gives that repair once`(
+    start: (Engine, String, [String]), before: String
+  )
     throws
   {
+    let (_, error, advice) = start
     var stack = MadeStack()
     stack.files["up.txt"] =
-      " Container shop-api-1  Starting\nError response from daemon: \(error)\n"
+      "\(before)Error response from daemon: \(error)\n"
     let report = try stack.report()
+    #expect(report.ranges(of: "FAULTY").count == 1, "\(report)")
     #expect(Self.advice.filter(report.contains) == advice, "\(report)")
   }
 
