@@ -30,26 +30,26 @@ enum RecordedAnswers {
 
   // MARK: Errors at the start
 
-  /// docker/compose#9752
+  /// From docker/compose#9752.
   static let notShared =
     "Mounts denied: \nThe path /opt/shop is not shared from the host and is not known to Docker."
 
-  /// docker/for-mac#7248
+  /// From docker/for-mac#7248.
   static let privacyOnDesktop =
     "error while creating mount source path '/host_mnt/Users/me/Documents/shop/data': "
     + "mkdir /host_mnt/Users/me/Documents: operation not permitted"
 
-  /// orbstack/orbstack#415
+  /// From orbstack/orbstack#415.
   static let privacyOnOrbStack =
     "error while creating mount source path '/Users/me/Downloads': "
     + "mkdir /Users/me/Downloads: operation not permitted"
 
-  /// spurin/diveintoansible-lab#53
+  /// From spurin/diveintoansible-lab#53.
   static let deniedOnWindows =
     "error while creating mount source path '/host_mnt/c/users/me/shop/shared': "
     + "mkdir /host_mnt/c/users: operation not permitted"
 
-  /// docker/desktop-feedback#176
+  /// From docker/desktop-feedback#176.
   static let stagedSource =
     "/run/desktop/mnt/host/wsl/docker-desktop-bind-mounts/archlinux/"
     + "386c142e388ecac489870aa2e224ef3a51cbe6853c51d4d29de67e1d40ba547a"

@@ -119,7 +119,7 @@ import Testing
     #expect(try Self.causes(project).first == site.cause ?? missing, "\(project.report())")
   }
 
-  /// moby/moby#41824
+  /// From moby/moby#41824.
   @Test func `A file over a folder of the image is no fault of the machine`() throws {
     let target = "/usr/local/apache2/htdocs"
     let project = try Self.failed(
