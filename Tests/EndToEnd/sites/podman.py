@@ -16,7 +16,7 @@ import sys
 from harness import BASE, IMAGES, require_images, run_cases, shell
 from shop import COMPOSE, FILES, PASSWORD, TYPO, WRONG_HOST, WRONG_PASSWORD, expect
 
-PACKAGES = "podman podman-compose netavark aardvark-dns slirp4netns uidmap catatonit runc"
+PACKAGES = "podman podman-compose netavark aardvark-dns slirp4netns uidmap catatonit runc procps"
 USER = "logtriage-podman"
 HOME = pathlib.Path("/var/tmp") / USER
 FOLDER = HOME / "shop"
@@ -47,6 +47,15 @@ def run(command: str, status: int = 0) -> str:
     return done.stdout
 
 
+def reset_runtime() -> None:
+    """Ends the test user's processes and empties its runtime folder, as a reboot does.
+
+    After a killed run, Podman would otherwise list dead containers as running, and refuse every command.
+    """
+    shell(f"pkill -KILL --uid {USER}")
+    shell(f"find {HOME}/run -mindepth 1 -delete")
+
+
 def prepare() -> str | None:
     """Sets Podman up, or returns why it cannot run here."""
     if os.getuid():
@@ -60,6 +69,7 @@ def prepare() -> str | None:
     for name, text in SETTINGS.items():
         (HOME / ".config/containers" / name).write_text(text)
     shell("ln -sf /usr/bin/* . && rm -f docker* logtriage", cwd=HOME / "bin")
+    reset_runtime()
     shutil.copy(sys.argv[1], HOME / "bin/logtriage")
     shell(f"{as_user(f'podman image exists {BASE}')} || docker save {BASE} | {as_user('podman load')}")
     trial = shell(as_user(f"podman run --rm --pull never --network bridge {BASE} true"))
@@ -106,5 +116,5 @@ if __name__ == "__main__":
         print(f"skipped  podman.py: {reason}")
         sys.exit(0)
     result = run_cases({name: functools.partial(heals, *fault) for name, fault in FAULTS.items()}, sys.argv[2:])
-    run("podman system migrate")  # ends the process that holds the user's namespaces
+    reset_runtime()
     sys.exit(result)
