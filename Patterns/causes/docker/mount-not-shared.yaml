@@ -8,6 +8,7 @@ evidence:
   - {finding: container/mounted-file-not-shared, decisive: true}
   - container/start-mount-not-directory
   - app/is-directory
+  - container/missing-in-mount
   - container/not-started
 requires:
   - container/start-mount-not-shared
@@ -15,6 +16,8 @@ requires:
   - container/mounted-file-not-shared
 leads-to:
   - docker/bind-source-missing
+  - docker/mounted-file-missing
+  - docker/mount-hides-files
   - docker/dependency-down
   - app/unhandled-error
 explains: [a-stopped-service, failure/file-missing]

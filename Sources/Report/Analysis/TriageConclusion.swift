@@ -65,12 +65,14 @@ package struct TriageConclusion {
   {
     let (evidence, engine) = (stack.evidence, stack.evidence.engine)
     var assessed = AssessedFindings(stack.findings, timelines, health, stack.places)
+    let files = (evidence.workspace?.services ?? [:]).values.flatMap(\.files)
+    let saved = Dictionary(files.map { ($0.path, $0.saved) }, uniquingKeysWith: max)
     assessed.addDerived { findings in
       let matched = findings.filter { !FailureID.all.contains($0.id) }
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
-        + stack.model.sharedFolderFindings(for: findings)
+        + stack.model.sharedFolderFindings(for: findings + related, saved: saved)
     }
     assessed.addDerived { stack.product.findings(linkedTo: $0, evidence, stack.model) }
     return assessed

@@ -58,14 +58,17 @@ struct WorkspaceSurvey {
     var known = Workspace.Service()
     known.missingBuildFile = files.missingBuildFile
     guard let container = container(of: service.name) else { return known }
-    known.files = files.byRole.flatMap { $0.sorted { $0.saved > $1.saved }.prefix(Self.maxFiles) }
-      .sorted { $0.saved > $1.saved }
     let log = (logs[container.id] ?? []).suffix(Self.logTailBytes)
+    let named = container.isInTrouble ? self.files(namedIn: log) : []
+    for ofRole in files.byRole {
+      let newestFirst = ofRole.sorted { $0.saved > $1.saved }
+      known.files += newestFirst.prefix(Self.maxFiles)
+      known.files += newestFirst.dropFirst(Self.maxFiles).filter { named.contains($0.path) }
+    }
+    known.files.sort { $0.saved > $1.saved }
     known.sources = files.sourceLines(in: log)
     if container.isInTrouble, service.build == nil {
-      (known.imageHistory, known.namedFiles) = (
-        imageHistory(of: container), self.files(namedIn: log)
-      )
+      (known.imageHistory, known.namedFiles) = (imageHistory(of: container), named)
     }
     return known
   }

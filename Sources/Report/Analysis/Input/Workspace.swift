@@ -52,7 +52,7 @@ package struct Workspace: Codable, Equatable, Sendable {
   }
 
   package struct Service: Codable, Equatable, Sendable {
-    /// The files that were saved last, the newest first.
+    /// The files that were saved last or that its log names, the newest first.
     package var files: [File] = []
     package var sources: [SourceLine] = []
     /// When the image of its container was last built, pulled or tagged.

@@ -1,7 +1,7 @@
 import StackModel
 import Health
 import Basics
-package import ComposeFile
+import ComposeFile
 import Diagnosis
 import Failures
 import Findings
@@ -105,15 +105,5 @@ extension ObservedStack {
   /// The place in source code where the error of a line was raised.
   func code(of line: DecisiveLine) -> CodeLocation? {
     trace(of: line).map { OwnCode(stack: self).location(of: $0, in: line.service) }
-  }
-}
-
-extension ComposeService {
-  /// The project file that a bind mount puts at a path of the container.
-  package func projectFile(mountedAt path: String) -> String? {
-    guard let mount = mount(holding: path), mount.kind == .bind, let source = mount.source,
-      !source.hasPrefix("/"), !source.hasPrefix("~")
-    else { return nil }
-    return ProjectPath.joined("", source + "/" + path.dropFirst(mount.target.count))
   }
 }

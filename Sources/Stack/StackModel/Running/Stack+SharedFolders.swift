@@ -6,13 +6,34 @@ package import Findings
 extension Stack {
   /// Finds the errors that come from how a virtual machine shares the user's files with the engine.
   ///
-  /// - Parameter findings: The current findings of the logs and the engine.
+  /// - Parameters:
+  ///   - findings: The current findings of the logs and the engine.
+  ///   - saved: When files of the project were saved, by path.
   /// - Returns: `container/mounted-file-stale`, `mounted-file-not-shared` and `chown-in-shared-folder`.
-  package func sharedFolderFindings(for findings: [Finding]) -> [Finding] {
+  package func sharedFolderFindings(for findings: [Finding], saved: [String: Timestamp])
+    -> [Finding]
+  {
     guard site.virtualMachine != nil, !site.isRemote else { return [] }
     let all = FindingSet(findings)
     let errors = findings.filter { $0.severity >= .warning }
-    return FindingSet(errors.compactMap { fileSeenAsFolder($0) ?? failedChown($0, all) }).all
+    let found = errors.compactMap {
+      fileSeenAsFolder($0) ?? unseenFile($0, saved) ?? failedChown($0, all)
+    }
+    return FindingSet(found).all
+  }
+
+  /// The engine mounts a folder that it cannot see as an empty one.
+  ///
+  /// A file that was saved after the error may really have been missing.
+  private func unseenFile(_ error: Finding, _ saved: [String: Timestamp]) -> Finding? {
+    guard !site.sharesProjectFolder, error.id == "container/missing-in-mount",
+      let service = error.subject.flatMap({ service(named: $0.name) }),
+      let target = error.paths.first, let file = service.projectFile(mountedAt: target),
+      let saved = saved[file], let failed = error.last, saved < failed
+    else { return nil }
+    return finding(
+      "mounted-file-not-shared", "\(file) exists here, and is missing in the container",
+      mount: target, error)
   }
 
   /// The engine mounts an empty folder in place of a file that it cannot see.

@@ -90,4 +90,12 @@ package struct ComposeService: Sendable {
       return path == target || target == "/" || path.hasPrefix(target + "/")
     }.max { $0.target.count < $1.target.count }
   }
+
+  /// The project file that a bind mount puts at a path of the container.
+  package func projectFile(mountedAt path: String) -> String? {
+    guard let mount = mount(holding: path), mount.kind == .bind, let source = mount.source,
+      !source.hasPrefix("/"), !source.hasPrefix("~")
+    else { return nil }
+    return ProjectPath.joined("", source + "/" + path.dropFirst(mount.target.count))
+  }
 }

@@ -119,6 +119,27 @@ import Testing
     #expect(try Self.causes(project).first == site.cause ?? missing, "\(project.report())")
   }
 
+  @Test(
+    arguments: [
+      (.colima, "main.py", 0, true), (.colima, "other.py", 0, false),
+      (.colima, "main.py", 300, false), (.desktop, "main.py", 0, false),
+      (.linux, "main.py", 0, false),
+    ] as [(Engine, String, Int, Bool)],
+    [("/code", "docker/mounted-file-missing"), ("/app", "docker/mount-hides-files")])
+  func `A folder is not shared if the program missed a file that was in it`(
+    site: (Engine, String, Int, Bool), mount: (target: String, causeIfShared: String)
+  ) throws {
+    let (engine, file, saved, isUnshared) = site
+    let project = try Self.failed(
+      on: engine, target: mount.target, isFile: false,
+      log: "python3: can't open file '\(mount.target)/main.py': [Errno 2] No such file or directory"
+    )
+    try project.save("source/" + file, "print(1)\n", at: saved)
+    for number in 1...10 { try project.save("source/newer\(number).py", "pass\n", at: 50) }
+    let cause = isUnshared ? "docker/mount-not-shared" : mount.causeIfShared
+    #expect(try Self.causes(project).first == cause, "\(project.report())")
+  }
+
   /// From moby/moby#41824.
   @Test func `A file over a folder of the image is no fault of the machine`() throws {
     let target = "/usr/local/apache2/htdocs"
