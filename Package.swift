@@ -115,12 +115,27 @@ let package = Package(
       "Stack/ComposeChecks",
       ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
 
+    module(
+      "Input/Intake",
+      [
+        "Basics", "BuiltInPatterns", "ComposeFile", "Docker", "EvidenceFiles", "Failures",
+        "Findings", "Health", "JSON", "LogImport", "LogStream", "Matching", "Platform", "Redaction",
+        "Rules", "StackModel", "Templates", "YAML",
+      ]),
+
     module("Causes/Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
     module(
       "Causes/Remedies",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
         "Docker", "Findings", "Health", "StackModel",
+      ]),
+    module(
+      "Causes/CauseSources",
+      [
+        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "Failures", "Findings", "Health", "Intake", "LogStream", "Places", "Redaction", "Remedies",
+        "Rules", "StackModel", "YAML",
       ]),
 
     module("Report/ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
@@ -131,9 +146,9 @@ let package = Package(
     module(
       "Report/Analysis",
       [
-        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles", "Places",
-        "Failures", "Findings", "Health", "JSON", "LogImport", "LogStream", "Matching", "Platform",
+        "Basics", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
+        "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "JSON", "LogImport",
+        "LogStream", "Matching", "Places", "Platform",
         "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
       ]),
 
@@ -145,9 +160,9 @@ let package = Package(
     module(
       "Weaviate/WeaviateTriage",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker",
-        "Findings", "JSON", "Remedies", "Rendering", "ReportModel", "StackModel", "Weaviate",
-        "WeaviateAdmin", "WeaviateCopy", "BuiltInPatterns", "YAML",
+        "Analysis", "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch",
+        "Diagnosis", "Docker", "Findings", "Intake", "JSON", "Remedies", "Rendering", "ReportModel",
+        "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "YAML",
       ]),
 
     module("Engine/Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
@@ -155,38 +170,37 @@ let package = Package(
       "Engine/Collecting",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures", "Findings", "Live", "LogStream", "Platform", "Redaction",
-        "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
+        "EvidenceFiles", "Failures", "Findings", "Intake", "Live", "LogStream", "Platform",
+        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
       ]),
     module(
       "Engine/Monitoring",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures",
-        "Findings", "Health", "Live", "LogImport", "LogStream", "Platform", "Redaction",
-        "Rendering", "ReportModel", "Rules", "WeaviateTriage",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
+        "Failures", "Findings", "Health", "Intake", "Live", "LogImport", "LogStream", "Platform",
+        "Redaction", "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
       "Engine/Fixing",
       [
         "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
-        "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
+        "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
       ]),
 
     module(
       "Program/TriageKit",
       [
-        "Analysis", "Basics", "Diagnosis", "Findings", "Platform", "Rendering", "ReportModel",
-        "Rules", "WeaviateTriage",
+        "Analysis", "Basics", "Diagnosis", "Findings", "Intake", "Platform", "Rendering",
+        "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
       "Program/TriageCLI",
       [
         "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
         "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
-        "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction", "Remedies",
-        "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Weaviate", "WeaviateAdmin",
-        "WeaviateCopy", "WeaviateTriage", "YAML",
+        "Intake", "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction",
+        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Weaviate",
+        "WeaviateAdmin", "WeaviateCopy", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",
@@ -232,16 +246,17 @@ let package = Package(
       "Engine/FixTests",
       [
         "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings", "Fixing",
-        "Monitoring", "Redaction", "Remedies", "StackModel", "TriageCLI", "WeaviateTriage",
+        "Intake", "Monitoring", "Redaction", "Remedies", "StackModel", "TriageCLI",
+        "WeaviateTriage",
       ]),
     tests("Program/TriageKitTests", ["TriageKit"]),
     tests(
       "Program/TriageCLITests",
       [
         "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
-        "Findings", "Fixing", "JSON", "Live", "LogStream", "Monitoring", "Platform", "Redaction",
-        "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "TriageCLI", "Weaviate",
-        "WeaviateTriage", "YAML",
+        "Findings", "Fixing", "Intake", "JSON", "Live", "LogStream", "Monitoring", "Platform",
+        "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "TriageCLI",
+        "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -3,9 +3,10 @@ package import Basics
 import Collecting
 package import Diagnosis
 package import Docker
-import Findings
+package import Findings
+import Intake
 package import Redaction
-package import ReportModel
+import ReportModel
 import StackModel
 
 /// One analysis, as `fix` needs it.

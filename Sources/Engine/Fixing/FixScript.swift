@@ -1,6 +1,7 @@
 import Analysis
 import Basics
 import Diagnosis
+import Findings
 import Redaction
 import ReportModel
 import StackModel

@@ -1,4 +1,5 @@
-package import Analysis
+import Analysis
+package import Intake
 package import Platform
 
 extension String {

@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 import LogStream
 import Collecting
 import Platform

@@ -1,6 +1,7 @@
 package import ComposeChecks
 package import Diagnosis
 package import Findings
+package import Intake
 package import ReportModel
 package import StackModel
 
@@ -17,7 +18,7 @@ package struct ProductRemarks {
 ///
 /// The analysis calls the requirements in the order in which they stand here, on a copy of its own.
 /// `WeaviateAnalyzer` is the only implementation.
-package protocol ProductAnalyzer {
+package protocol ProductAnalyzer: ResponseReader {
   /// The product's name in the ids of findings.
   var name: String { get }
   /// The checks to run on the compose file: the product's and the general ones.
@@ -25,11 +26,6 @@ package protocol ProductAnalyzer {
   /// For each finding of the API, the ids of the log findings that it resolves.
   var resolutionRules: [String: [String]] { get }
 
-  /// Parses saved responses; `service` resolves a name found in a path.
-  mutating func read(
-    responses: [(path: String, bytes: [UInt8])],
-    service: (_ name: String, _ path: String) -> String?
-  ) -> (inputs: [TriageReport.Input], problems: [String])
   /// The services whose readiness request succeeded.
   var readyServices: [String] { get }
 

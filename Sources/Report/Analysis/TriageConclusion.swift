@@ -1,9 +1,11 @@
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
 import Failures
 import Findings
 import Health
+package import Intake
 import Remedies
 import ReportModel
 import Rules
@@ -27,9 +29,10 @@ package struct TriageConclusion {
   ///
   /// The novelty is the difference from a baseline, if there is one.
   package func outcome(
-    of evidence: StackEvidence, _ pass: LogPass, _ novelty: LogNovelty? = nil
+    of evidence: StackEvidence, _ pass: LogPass, product: any ProductAnalyzer,
+    novelty: LogNovelty? = nil
   ) -> TriageRun.Outcome {
-    let stack = ExaminedStack(evidence, pass, knowledge)
+    let stack = ExaminedStack(evidence, pass, product, knowledge)
     let timelines = timelines(of: stack)
     // 1: What is failing now?
     let states = ServiceStates(timelines.timelines, now: timelines.now)
@@ -38,7 +41,10 @@ package struct TriageConclusion {
     // 3: Why?
     let assessed = findings(of: stack, timelines, health)
     let base = evidenceBase(of: stack, assessed, novelty)
-    let observed = ObservedStack(stack, base.stack, assessed)
+    let observed = ObservedStack(
+      stack.evidence, model: stack.model, known: base.stack, findings: assessed.all,
+      incidents: health.incidents, decisive: assessed.decisive, traces: assessed.traces,
+      logs: pass.logs, clusterNodes: stack.clusterNodes)
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
     var advice = remedies(for: causes, of: stack)
@@ -53,7 +59,7 @@ package struct TriageConclusion {
 
   /// The runs and symptoms of each service.
   private func timelines(of stack: ExaminedStack) -> StackTimelines {
-    let rules = library.endings.merging(stack.evidence.product.resolutionRules, uniquingKeysWith: +)
+    let rules = library.endings.merging(stack.product.resolutionRules, uniquingKeysWith: +)
     let signatures = FindingSymptoms(
       stack.findings, rules: rules, causes: knowledge.causes, ignored: stack.ignored)
     return StackTimelines(stack, analyzer: knowledge.logAnalyzer, signatures: signatures)

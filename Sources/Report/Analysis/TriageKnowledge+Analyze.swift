@@ -1,3 +1,5 @@
+import Findings
+package import Intake
 import ReportModel
 import Diagnosis
 import EvidenceFiles
@@ -45,7 +47,12 @@ extension TriageKnowledge {
       reading.formerTexts += stack.formerTexts
       // A part of the logs does not show that a state is good.
       guard options.selection == nil, outcome.problems.isEmpty else { continue }
-      reading.outcome.notices += stack.remember(outcome.report.assessment)
+      let assessment = outcome.report.assessment
+      let working = assessment.services.filter {
+        [.healthy, .recovered, .completed].contains($0.state)
+      }
+      let isWell = [.healthy, .recovered].contains(assessment.verdict)
+      reading.outcome.notices += stack.remember(working.map(\.name), isWell)
     }
     return reading
   }

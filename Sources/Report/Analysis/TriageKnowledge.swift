@@ -1,6 +1,7 @@
 import BuiltInPatterns
 package import Diagnosis
 import Failures
+import Intake
 import Platform
 package import Rules
 import YAML

@@ -5,6 +5,7 @@ package import Docker
 import EvidenceFiles
 import Failures
 package import Findings
+package import Intake
 import LogStream
 package import ReportModel
 import Rules
@@ -60,7 +61,8 @@ package struct TriageRun {
 
   /// Reads the logs and diagnoses; if `parts` are given, they replace the logs of the intake.
   package func run(_ parts: [LogPart]? = nil) -> Outcome {
-    var (evidence, folders) = EvidenceReader(intake).evidence(product: product)
+    var product = product
+    var (evidence, folders) = EvidenceReader(intake).evidence(for: &product)
     let missing = MissingAnswers(in: evidence)
     // A file of no known kind is used once the analysis asks for it, as for a mounted one.
     var asked: Set<String> = []
@@ -79,7 +81,7 @@ package struct TriageRun {
     evidence.selection = chosen?.selection(in: pass)
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(knowledge, explained: options.explained)
-      .outcome(of: evidence, pass, novelty)
+      .outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems

@@ -4,50 +4,6 @@ package import Findings
 
 /// The result of one run, independent of the output format.
 package struct TriageReport: Sendable {
-  /// One input file with its statistics.
-  package struct Input: Equatable, Sendable {
-    /// A byte range of an input that was skipped or damaged.
-    package struct Region: Equatable, Sendable {
-      /// 0-based byte offset.
-      package var offset: Int
-      package var bytes: Int
-      package var why: String
-
-      package init(offset: Int, bytes: Int, why: String) {
-        self.offset = offset
-        self.bytes = bytes
-        self.why = why
-      }
-    }
-
-    /// Relative to what the user named.
-    package var path: String
-    /// Its kind, such as `docker-logs-timestamps`, `json-file`, `compose-file` or `inspect`.
-    package var format: String
-    package var bytes: Int
-    package var lines: Int
-    package var records: Int
-    package var skipped: [Region] = []
-    package var damaged: [Region]
-    package var used: Bool
-    /// Why it was not used, or what else is worth knowing about it.
-    package var note: String?
-
-    package init(
-      path: String, format: String, bytes: Int, lines: Int = 0, records: Int = 0,
-      damaged: [Region] = [], used: Bool = true, note: String? = nil
-    ) {
-      self.path = path
-      self.format = format
-      self.bytes = bytes
-      self.lines = lines
-      self.records = records
-      self.damaged = damaged
-      self.used = used
-      self.note = note
-    }
-  }
-
   /// The template of an error or warning that no signature matches.
   package struct Unexplained: Equatable, Sendable {
     package var template: String
@@ -146,13 +102,13 @@ package struct TriageReport: Sendable {
   /// The histograms of the services that logged a warning or an error.
   package var troubles: [Troubles] = []
   /// The filter on log lines; nil if all were analysed.
-  @Indirect package var selection: Selection?
+  @Indirect package var selection: SelectionSummary?
   /// Nil without a baseline.
   @Indirect package var novelty: Novelty?
   package var identity: StackIdentity = StackIdentity()
   package var topology: [ServiceIdentity]
   package var coverage: [Coverage]
-  package var inputs: [Input]
+  package var inputs: [InputSummary]
   /// How many secrets of each kind were hidden; empty when redaction was off.
   package var redacted: [String: Int]
   package var isRedacted: Bool
@@ -177,7 +133,7 @@ package struct TriageReport: Sendable {
     toolVersion: String, patternsDigest: @autoclosure @escaping @Sendable () -> String,
     assessment: Assessment, findings: [Finding],
     unexplained: [Unexplained] = [], topology: [ServiceIdentity] = [], coverage: [Coverage] = [],
-    inputs: [Input] = [], redacted: [String: Int] = [:], isRedacted: Bool = false,
+    inputs: [InputSummary] = [], redacted: [String: Int] = [:], isRedacted: Bool = false,
     cluster: ClusterMap? = nil
   ) {
     self.cluster = cluster

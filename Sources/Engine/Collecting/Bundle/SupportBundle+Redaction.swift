@@ -1,5 +1,6 @@
-package import Analysis
+import Analysis
 import Basics
+package import Intake
 import Redaction
 
 extension SupportBundle {

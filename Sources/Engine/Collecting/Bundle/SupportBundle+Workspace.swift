@@ -1,6 +1,7 @@
 import Analysis
 import ComposeFile
 import Docker
+import Intake
 import Live
 import StackModel
 

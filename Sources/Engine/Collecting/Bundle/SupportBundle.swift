@@ -3,6 +3,7 @@ import Basics
 import Diagnosis
 import Docker
 import Findings
+import Intake
 package import Live
 import Redaction
 import StackModel

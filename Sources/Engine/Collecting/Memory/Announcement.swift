@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 import ReportModel
 
 /// The refusals that a change asks for in its own words, while the service serves other requests.

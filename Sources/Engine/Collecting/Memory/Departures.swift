@@ -1,3 +1,4 @@
+import Intake
 import ReportModel
 import Analysis
 import Findings

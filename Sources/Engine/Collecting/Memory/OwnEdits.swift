@@ -2,6 +2,7 @@ import Analysis
 import Basics
 package import Diagnosis
 import Findings
+import Intake
 import LogStream
 import Platform
 

@@ -3,6 +3,7 @@ import Basics
 import ComposeFile
 import Docker
 import Findings
+import Intake
 import Platform
 import Redaction
 import ReportModel

@@ -4,6 +4,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import ReportModel
 
 /// Compares a running project with its good states, and keeps the present ones once they are judged.
@@ -190,16 +191,14 @@ struct StackMemory: Sendable {
   }
 
   /// Stores the states of the services that work, and returns notes on the store.
-  func remember(_ assessment: Assessment) -> [String] {
-    let isWell = [.healthy, .recovered].contains(assessment.verdict)
+  func remember(_ working: [String], isWell: Bool) -> [String] {
     var new = memory
-    for status in assessment.services
-    where [.healthy, .recovered, .completed].contains(status.state) {
+    for name in working {
       // Beside a fault, a changed service may be its cause.
-      guard let state = present[status.name],
-        isWell || state.isProven && memory.services[status.name] == nil
+      guard let state = present[name],
+        isWell || state.isProven && memory.services[name] == nil
       else { continue }
-      new.add(state, of: status.name)
+      new.add(state, of: name)
     }
     guard let store, new.services != memory.services else { return notes }
     new.keepTexts(adding: texts)

@@ -1,5 +1,6 @@
 import Analysis
 import Docker
+import Intake
 import Live
 import Platform
 import Rules

@@ -1,5 +1,6 @@
 import Analysis
 import Docker
+import Intake
 import Live
 
 /// The members of a bundle that describe the engine and its events; they are read in the background.

@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import ComposeFile
 import Docker
+import Intake
 import Live
 import Platform
 import StackModel

@@ -1,9 +1,10 @@
 import Diagnosis
-package import Analysis
+import Analysis
 import Basics
 import ComposeChecks
 import ComposeFile
 package import Docker
+package import Intake
 package import Live
 import StackModel
 package import Weaviate
@@ -66,7 +67,7 @@ package struct LiveEvidence {
 
   /// Combines a reading with the local compose files.
   package func evidence(of reading: Reading) -> StackEvidence {
-    var evidence = StackEvidence(product: WeaviateAnalyzer(responses: reading.responses))
+    var evidence = StackEvidence()
     evidence.engine.inspections = .init(reading.inspections, source: "docker inspect")
     evidence.problems = reading.problems
     evidence.site = Site(reading.inspections)
@@ -117,7 +118,7 @@ package struct LiveEvidence {
   /// They are the containers of a known image, and the services that the compose file has as
   /// Weaviate, whatever their image is called.
   func nodes(_ inspections: [ContainerInspection]) -> [(service: String, endpoint: NodeEndpoint?)] {
-    var evidence = StackEvidence(product: WeaviateAnalyzer())
+    var evidence = StackEvidence()
     readCompose(inspections, into: &evidence)
     let members = evidence.project?.weaviateClusters.flatMap { $0 } ?? []
     let containers = inspections.filter { container in

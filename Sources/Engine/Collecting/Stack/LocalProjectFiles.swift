@@ -1,5 +1,6 @@
+package import Intake
 package import StackModel
-package import Analysis
+import Analysis
 import Basics
 import Diagnosis
 import EvidenceFiles

@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import Docker
 import Findings
+import Intake
 import Platform
 import ReportModel
 

@@ -1,6 +1,7 @@
 import Analysis
 import Basics
 import ComposeFile
+import Intake
 import LogStream
 import Redaction
 import StackModel

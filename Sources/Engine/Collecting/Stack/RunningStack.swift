@@ -1,5 +1,6 @@
 package import Analysis
 import Docker
+package import Intake
 package import Live
 import WeaviateTriage
 
@@ -100,7 +101,7 @@ package struct RunningStack {
     var stack = CollectedStack(name: title, members: members, problems: collection.problems)
     if let memory = collection.memory {
       stack.formerTexts = memory.formerTexts
-      stack.remember = { memory.remember($0) }
+      stack.remember = { memory.remember($0, isWell: $1) }
     }
     return stack
   }

@@ -1,6 +1,7 @@
 package import Analysis
 import Diagnosis
 import Findings
+import Intake
 import Platform
 import ReportModel
 import WeaviateTriage

@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import ComposeFile
 import Failures
+import Intake
 import Remedies
 import StackModel
 

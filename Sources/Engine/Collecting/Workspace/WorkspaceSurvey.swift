@@ -1,9 +1,11 @@
 import Analysis
 import Basics
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import Live
 import Remedies
 import StackModel

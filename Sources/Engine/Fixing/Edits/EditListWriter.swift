@@ -1,6 +1,8 @@
 import Analysis
 import Basics
 import Diagnosis
+import Findings
+import Intake
 import Redaction
 import ReportModel
 

@@ -1,5 +1,6 @@
 import Collecting
 import ComposeFile
+import Findings
 import Platform
 import Redaction
 import ReportModel

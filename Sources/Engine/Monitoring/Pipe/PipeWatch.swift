@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 package import EvidenceFiles
 import Findings
+import Intake
 package import Live
 import ReportModel
 import Synchronization

@@ -1,7 +1,9 @@
 import Analysis
+import CauseSources
 import Collecting
 import Diagnosis
 import Docker
+import Findings
 import Redaction
 import ReportModel
 

@@ -2,6 +2,7 @@ import Collecting
 import Analysis
 import Failures
 import Findings
+import Intake
 import LogImport
 import LogStream
 import ReportModel
@@ -53,9 +54,9 @@ struct LiveLogs {
   }
 
   /// What was read, one input for each service.
-  var inputs: [TriageReport.Input] {
+  var inputs: [InputSummary] {
     part.spans.map { span in
-      TriageReport.Input(
+      InputSummary(
         path: "logs/\(span.service).log", format: "docker logs", bytes: bytes[span.service] ?? 0,
         lines: span.records, records: span.records)
     }

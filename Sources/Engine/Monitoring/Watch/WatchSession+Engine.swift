@@ -5,6 +5,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import Live
 import Redaction
 import Rendering
@@ -62,7 +63,7 @@ extension WatchSession {
       take(read.reading, requestedAt: read.requestedAt)
     }
     if let read = nodeQuery.take() {
-      evidence.product = WeaviateAnalyzer(responses: read.responses)
+      product = WeaviateAnalyzer(responses: read.responses)
       markStale()
     }
     if let list = measuring.take() {
@@ -112,9 +113,7 @@ extension WatchSession {
       evidence.problems = reading.problems
       return
     }
-    let product = evidence.product
     evidence = source.evidence(of: reading)
-    evidence.product = product
     learnSecrets(reading.inspections)
     for container in reading.inspections {
       logs.note(container.id, service: container.service, image: container.image)

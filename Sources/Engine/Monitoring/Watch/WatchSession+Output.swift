@@ -4,6 +4,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Intake
 import Live
 import Redaction
 import Rendering

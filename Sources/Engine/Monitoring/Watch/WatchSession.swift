@@ -3,6 +3,7 @@ package import Collecting
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import Live
 import Platform
 package import Redaction
@@ -27,7 +28,9 @@ package final class WatchSession {
   var logs: LiveLogs
   var stack = WatchedStack()
   var clock = EngineClock()
-  var evidence = StackEvidence(product: WeaviateAnalyzer())
+  var evidence = StackEvidence()
+  /// The analyzer with the latest responses of the nodes.
+  var product = WeaviateAnalyzer()
   var events: [ContainerEvent] = []
   /// The record counts of services that compose reported as exited and that have not written since.
   var recordsAtExit: [String: Int] = [:]
@@ -243,7 +246,8 @@ package final class WatchSession {
     evidence.isStopExpected = true
     evidence.inputs = logs.inputs
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
-    let diagnosis = PresentDiagnosis(outcome: conclusion.outcome(of: evidence, logs.pass))
+    let diagnosis = PresentDiagnosis(
+      outcome: conclusion.outcome(of: evidence, logs.pass, product: product))
     reportRecoveries(diagnosis)
     present = diagnosis
     notify(diagnosis.outcome.report.findings)

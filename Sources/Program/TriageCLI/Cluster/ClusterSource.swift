@@ -6,6 +6,7 @@ import Diagnosis
 import Docker
 import EvidenceFiles
 import Findings
+import Intake
 import Live
 import Collecting
 import Rules

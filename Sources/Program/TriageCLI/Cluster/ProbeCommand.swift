@@ -1,3 +1,4 @@
+import Findings
 import Platform
 import ReportModel
 import Weaviate

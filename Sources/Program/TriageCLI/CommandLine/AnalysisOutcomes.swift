@@ -1,6 +1,7 @@
 import Analysis
 import Diagnosis
 import EvidenceFiles
+import Intake
 import ReportModel
 import Templates
 import WeaviateTriage

@@ -1,6 +1,7 @@
 import Collecting
 import Analysis
 import EvidenceFiles
+import Intake
 import Live
 import Fixing
 import Platform

@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 
 /// An invalid command line, with a message that suggests a correction.
 struct UsageError: Error, CustomStringConvertible {

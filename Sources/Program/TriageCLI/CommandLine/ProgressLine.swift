@@ -1,4 +1,6 @@
 import Analysis
+import Findings
+import Intake
 import ReportModel
 import Synchronization
 

@@ -3,6 +3,7 @@ import Collecting
 import Diagnosis
 import Findings
 import Fixing
+import Intake
 import Live
 import ReportModel
 import Rules

@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 import Templates
 
 /// `logtriage baseline`: saves the templates of a healthy run, to compare later runs with.

@@ -1,5 +1,6 @@
 import Analysis
 import Diagnosis
+import Intake
 import ReportModel
 import EvidenceFiles
 import Live

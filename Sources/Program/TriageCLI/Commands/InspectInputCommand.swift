@@ -1,5 +1,6 @@
 import Analysis
 import EvidenceFiles
+import Intake
 import LogStream
 
 /// `logtriage inspect-input PATH [--format text|json]`: shows how each input file is read.

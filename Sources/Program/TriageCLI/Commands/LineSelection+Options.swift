@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 
 extension LineSelection {
   static let syntax: [OptionSyntax] = [

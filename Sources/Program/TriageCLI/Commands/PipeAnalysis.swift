@@ -4,6 +4,7 @@ import Diagnosis
 import EvidenceFiles
 import Findings
 import Fixing
+import Intake
 import Monitoring
 import Platform
 import Rendering

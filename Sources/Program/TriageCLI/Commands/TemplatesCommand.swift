@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 import Templates
 
 /// `logtriage templates`: lists the message templates of some logs.

@@ -1,5 +1,6 @@
 import Diagnosis
 import Collecting
+import Findings
 import Fixing
 import Redaction
 import ReportModel

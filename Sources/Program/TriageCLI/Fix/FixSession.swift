@@ -1,6 +1,8 @@
 import Analysis
 import Diagnosis
+import Findings
 import Fixing
+import Intake
 import Redaction
 import Rendering
 import ReportModel

@@ -1,6 +1,7 @@
 import Analysis
 import Diagnosis
 import Docker
+import Intake
 import Live
 import Collecting
 import Fixing
@@ -83,7 +84,7 @@ struct FixSource {
         return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)
       }
       // A restart silences many faults, so what a repair sees while it waits is no good state.
-      if !isReviewed { collected.remember = { _ in [] } }
+      if !isReviewed { collected.remember = { _, _ in [] } }
       let diagnosis = try diagnose([.collected(collected)], isRunning: true, isReviewed: isReviewed)
       // Without the engine's description of the containers, no repair can be planned.
       guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {

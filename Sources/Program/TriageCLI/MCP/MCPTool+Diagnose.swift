@@ -3,6 +3,7 @@ import Basics
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import Redaction
 import Rendering
 import ReportModel
@@ -109,7 +110,7 @@ extension MCPTool {
   private static func setUp(of service: String, _ reading: inout ToolTarget.Reading) -> [ToolAnswer
     .Section]
   {
-    let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
+    let outline = StackOutline(reading.bundle.intake)
     let assessment = reading.report.assessment
     let error = reading.report.decisive.first { $0.service == service }?.evidence.text ?? ""
     let words = Set(error.split { !$0.isAlphanumeric(or: "_-") }.map(String.init))
@@ -148,7 +149,7 @@ extension MCPTool {
     var place = ServiceLines.Place()
     (place.line, place.path) = (decisive?.line, decisive?.line == nil ? nil : decisive?.source)
     if place.line == nil { place.end = reading.endOfFailedRun(of: service) }
-    let excerpt = ServiceLines(reading.bundle, product: WeaviateAnalyzer())
+    let excerpt = ServiceLines(reading.bundle.intake)
       .excerpt(of: service, at: place, &reading.redactor)
     return ToolAnswer.Section(
       title: "The log of \(service) where it fails (\(FoldedRecords.legend))",

@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 import JSON
 import Redaction
 import WeaviateTriage
@@ -18,7 +19,7 @@ extension MCPTool {
     ]
   ) { call in
     try ToolTarget(call["target"], call).read { reading in
-      let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
+      let outline = StackOutline(reading.bundle.intake)
       let path = try MountedPath(call["path"] ?? "", of: call["service"], outline, reading)
       let first = max(1, call.arguments["line"]?.integer ?? 1)
       let lines = numberedLines(of: path, &reading).dropFirst(first - 1)

@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import Diagnosis
 import Findings
+import Intake
 import JSON
 import WeaviateTriage
 
@@ -35,7 +36,7 @@ extension MCPTool {
       throw ToolCall.Failure("`time` must be like 14:30:05, 2026-01-02T14:30:05Z or 10m")
     }
     return try ToolTarget(call["target"], call).read { reading in
-      let logs = ServiceLines(reading.bundle, product: WeaviateAnalyzer())
+      let logs = ServiceLines(reading.bundle.intake)
       let known = reading.bundle.outcome.logs.map(\.service)
       let named = call["service"].map { known.contains($0) ? $0 : logs.service(named: $0) }
       guard let service = named ?? (known.count == 1 ? known[0] : nil), known.contains(service)

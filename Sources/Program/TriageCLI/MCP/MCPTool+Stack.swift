@@ -18,7 +18,7 @@ extension MCPTool {
     ]
   ) { call in
     try ToolTarget(call["target"], call).read { reading in
-      let outline = StackOutline(reading.bundle, product: WeaviateAnalyzer())
+      let outline = StackOutline(reading.bundle.intake)
       let statuses = reading.bundle.outcome.report.assessment.services
       // Beside a compose file, any other text in the folder may have been read as a log.
       let logged = statuses.filter {

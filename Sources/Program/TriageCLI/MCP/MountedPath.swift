@@ -3,6 +3,7 @@ import Basics
 import ComposeFile
 import Docker
 import Failures
+import Intake
 import LogStream
 import Platform
 import Redaction

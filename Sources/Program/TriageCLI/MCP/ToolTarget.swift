@@ -1,6 +1,7 @@
 import Fixing
 import Analysis
 import Basics
+import Intake
 import Live
 import Collecting
 import Platform

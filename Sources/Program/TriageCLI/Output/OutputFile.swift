@@ -1,5 +1,6 @@
 import Analysis
 import Diagnosis
+import Intake
 import Monitoring
 import Platform
 

@@ -1,6 +1,7 @@
 import Analysis
 import Collecting
 import Diagnosis
+import Findings
 import Live
 import Monitoring
 import Platform

@@ -1,6 +1,7 @@
 import Analysis
 import Diagnosis
 import Findings
+import Intake
 import Live
 import Collecting
 import Monitoring

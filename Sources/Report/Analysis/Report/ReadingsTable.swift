@@ -1,7 +1,9 @@
 import Basics
+import CauseSources
 import Diagnosis
 import Docker
 import Findings
+import Intake
 
 /// The readings of the services in an incident and of their neighbours, as a ticket shows them.
 enum ReadingsTable {

@@ -1,7 +1,9 @@
 import Basics
+import CauseSources
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import ReportModel
 
 /// Selects the changes that a report shows: for each incident, or the last ones of a working stack.

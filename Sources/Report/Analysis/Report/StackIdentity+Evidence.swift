@@ -1,5 +1,6 @@
 import Docker
 import Findings
+import Intake
 import ReportModel
 
 extension StackIdentity {

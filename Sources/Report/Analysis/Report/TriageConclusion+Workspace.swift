@@ -1,7 +1,9 @@
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import ReportModel
 import StackModel
 

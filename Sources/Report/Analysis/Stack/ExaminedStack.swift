@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import ReportModel
 import Rules
 import StackModel
@@ -21,15 +22,18 @@ final class ExaminedStack {
   /// The causes that the user does not ignore.
   let causes: CauseLibrary
 
-  init(_ given: StackEvidence, _ pass: LogPass, _ knowledge: TriageKnowledge) {
-    var (evidence, product) = (given, given.product)
+  init(
+    _ given: StackEvidence, _ pass: LogPass, _ analyzer: any ProductAnalyzer,
+    _ knowledge: TriageKnowledge
+  ) {
+    var (evidence, product) = (given, analyzer)
     let logged = pass.matcher.findings
     evidence.engine.lastLogTime = (pass.logs.map(\.last) + [evidence.now]).compactMap { $0 }.max()
     model = evidence.model(logged: logged, logs: pass.logs)
     places = ServicePlaces(model, evidence)
     findings = product.examine(
       evidence, logs: pass.logs, logged: logged,
-      stated: Self.stateFindings(evidence, model, knowledge.library))
+      stated: Self.stateFindings(evidence, model, analyzer.composeChecks, knowledge.library))
     let facts = StackFacts(
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
@@ -40,7 +44,7 @@ final class ExaminedStack {
   }
 
   /// All files that were given, sorted by path.
-  var inputs: [TriageReport.Input] { (evidence.inputs + pass.inputs).sorted { $0.path < $1.path } }
+  var inputs: [InputSummary] { (evidence.inputs + pass.inputs).sorted { $0.path < $1.path } }
 
   /// The services that are the nodes of the stack's cluster.
   var clusterNodes: Set<String> { Set(product.nodes.map(\.service)) }
@@ -52,7 +56,7 @@ final class ExaminedStack {
 
   /// The findings from engine data and the compose file.
   private static func stateFindings(
-    _ evidence: StackEvidence, _ model: Stack, _ library: RuleLibrary
+    _ evidence: StackEvidence, _ model: Stack, _ checks: CheckList, _ library: RuleLibrary
   ) -> FindingSet {
     let engine = evidence.engine
     var findings = FindingSet(engine.findings())
@@ -60,7 +64,7 @@ final class ExaminedStack {
       findings.merge(CheckList.mismatches.findings(in: model))
       return findings
     }
-    let checked = evidence.product.composeChecks.findings(in: model)
+    let checked = checks.findings(in: model)
     findings.merge(FindingSet(checked.all.filter { !TriageConclusion.isSetByShell($0, evidence) }))
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(

@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import Places
 import Remedies
 import StackModel

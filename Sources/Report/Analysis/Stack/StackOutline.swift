@@ -2,6 +2,7 @@ import Basics
 import ComposeFile
 package import Docker
 import Findings
+package import Intake
 import StackModel
 
 /// How a stack is set up, as one line for each fact; the lines are not redacted yet.
@@ -33,8 +34,8 @@ package struct StackOutline {
   package let hasProject: Bool
 
   /// Reads the settings of a bundle; those of a container count before those of the file.
-  package init(_ reading: BundleReading, product: any ProductAnalyzer) {
-    let evidence = EvidenceReader(reading.intake).evidence(product: product).0
+  package init(_ intake: EvidenceIntake) {
+    let evidence = EvidenceReader(intake).evidence().0
     hasProject = evidence.project != nil
     files = evidence.writtenProject.map { ProjectFile.all(of: $0, paths: evidence.paths) } ?? []
     for container in evidence.engine.inspections.values where services[container.service] == nil {

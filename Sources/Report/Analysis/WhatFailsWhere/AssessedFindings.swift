@@ -4,6 +4,7 @@ import Docker
 import Failures
 import Findings
 import Health
+import Intake
 import Places
 
 /// The findings of a stack, grouped by their status in the health table.

@@ -1,9 +1,11 @@
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
 import Failures
 import Findings
 import Health
+import Intake
 import Places
 import Rules
 import StackModel
@@ -46,7 +48,7 @@ final class StackTimelines {
     var tallies = Self.withExits(pass.failures)
     // The lines of a combined log that name no container are compose's own.
     if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
-    let ready = Set(evidence.product.readyServices)
+    let ready = Set(stack.product.readyServices)
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
     // Compose's output is resolved once the containers exist, and belongs to the service it names.
     let started = reported.min() ?? ServiceTimeline.composeName
@@ -63,7 +65,7 @@ final class StackTimelines {
       let own = byService[name] ?? []
       timeline.container = containers[name]
       timeline.isAPIReady = ready.contains(name)
-      timeline.cluster = clusterNodes.contains(name) ? evidence.product.name : nil
+      timeline.cluster = clusterNodes.contains(name) ? stack.product.name : nil
       timeline.isAccepted = signatures.ignored.acceptsState(of: timeline, at: now)
       timeline.faults = own.filter {
         Self.isFault($0, containers) && !signatures.ignored.covers($0)

@@ -1,4 +1,5 @@
 import Basics
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Findings

@@ -1,3 +1,4 @@
+import CauseSources
 import ComposeFile
 import Diagnosis
 import Findings
@@ -21,7 +22,7 @@ extension TriageConclusion {
     _ base: EvidenceBase
   ) -> ExplainedStack {
     var diagnosis = Diagnostician(stack.causes).diagnose(
-      base, sources: Self.sources(observed, stack.inputs), isIgnored: stack.ignored.covers,
+      base, sources: observed.causeSources(inputs: stack.inputs), isIgnored: stack.ignored.covers,
       refined: stack.product.refined)
     let remarks = stack.product.remarks(on: diagnosis)
     diagnosis.effects += remarks.effects
@@ -44,21 +45,5 @@ extension TriageConclusion {
       findings: findings.all)
     explained.addDetails(of: observed, stack.places)
     return explained
-  }
-
-  /// The sources of causes beside the cause files and the mismatches; their order does not matter.
-  private static func sources(_ stack: ObservedStack, _ inputs: [TriageReport.Input])
-    -> [any CauseSource]
-  {
-    let refused = RefusedFiles(stack: stack, inputs: inputs)
-    var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
-    sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
-    sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
-    sources.append(OperatingCauses(stack: stack))
-    guard let project = stack.project else { return sources }
-    sources.append(AbsentPeer(stack: stack, project: project))
-    sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }
-    guard let workspace = stack.workspace else { return sources }
-    return sources + [StartObstacles(stack: stack, project: project, workspace: workspace)]
   }
 }

@@ -1,3 +1,4 @@
+import Findings
 import ReportModel
 
 /// The cluster as a drawing (who leads whom) and a table (which shard where).

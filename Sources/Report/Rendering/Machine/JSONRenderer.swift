@@ -226,7 +226,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func selection(_ selection: TriageReport.Selection) -> JSONOutput {
+  private func selection(_ selection: SelectionSummary) -> JSONOutput {
     .members([
       "since": .time(selection.since), "until": .time(selection.until),
       "services": .strings(selection.services), "words": .strings(selection.words),
@@ -328,7 +328,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func input(_ input: TriageReport.Input) -> JSONOutput {
+  private func input(_ input: InputSummary) -> JSONOutput {
     .members([
       "path": .string(input.path), "format": .string(input.format), "bytes": .integer(input.bytes),
       "lines": .integer(input.lines), "records": .integer(input.records),
@@ -337,7 +337,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func region(_ region: TriageReport.Input.Region) -> JSONOutput {
+  private func region(_ region: InputSummary.Region) -> JSONOutput {
     .members([
       "offset": .integer(region.offset), "bytes": .integer(region.bytes),
       "why": .string(region.why),

@@ -137,7 +137,7 @@ extension ReportPage {
   }
 }
 
-extension TriageReport.Input {
+extension InputSummary {
   /// `json-file, 94 lines, 9,120 bytes; not used; the log of api is read from logs/api.log`.
   fileprivate var summary: String {
     let size = (records > 0 ? [Phrase.count(lines, "line")] : []) + [Phrase.count(bytes, "byte")]

@@ -1,4 +1,5 @@
 import Diagnosis
+import Findings
 package import ReportModel
 
 extension TriageReport {

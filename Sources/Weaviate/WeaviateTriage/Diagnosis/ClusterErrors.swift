@@ -4,6 +4,7 @@ import ComposeChecks
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import StackModel
 import Weaviate
 

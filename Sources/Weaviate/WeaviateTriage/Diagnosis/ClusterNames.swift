@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Intake
 import StackModel
 import Weaviate
 

@@ -5,6 +5,7 @@ import ComposeFile
 package import Diagnosis
 import Docker
 package import Findings
+package import Intake
 import JSON
 package import ReportModel
 package import StackModel
@@ -36,7 +37,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package mutating func read(
     responses files: [(path: String, bytes: [UInt8])], service: (String, String) -> String?
-  ) -> (inputs: [TriageReport.Input], problems: [String]) {
+  ) -> (inputs: [InputSummary], problems: [String]) {
     let (read, unknown) = SavedResponse.read(files)
     responses = read.map { response in
       var response = response
@@ -52,7 +53,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       if isBroken {
         problems.append("\(file.path): this is not JSON, so the answer is not used; the rest is")
       }
-      return TriageReport.Input(
+      return InputSummary(
         path: file.path, format: EvidenceKind.apiResponse.format, bytes: file.bytes.count,
         used: !isUnknown && !isBroken,
         note: isUnknown ? "a response to an unknown request" : isBroken ? "no JSON" : nil)

@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 package import Weaviate
 
 /// A cluster survey as JSON; the property names are its keys.

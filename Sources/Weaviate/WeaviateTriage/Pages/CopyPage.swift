@@ -1,3 +1,4 @@
+import Findings
 import WeaviateAdmin
 import Rendering
 import ReportModel

@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 import Rendering
 package import WeaviateAdmin
 

@@ -1,3 +1,4 @@
+@testable import Intake
 @testable import WeaviateTriage
 @testable import Analysis
 import ComposeFile
@@ -16,7 +17,7 @@ import Testing
       "compose.yaml", "services: {app: {image: app, volumes: ['\(volume)']\(more)}}\n")
     for (path, text) in files { try folder.write(path, text) }
     let url = folder.url
-    var evidence = StackEvidence(product: WeaviateAnalyzer())
+    var evidence = StackEvidence()
     evidence.readFile = { (try? Data(contentsOf: url.appending(path: $0))).map(Array.init) }
     evidence.writtenProject = ComposeProject(readFile: evidence.readFile)
     return ProjectMembers.all(of: evidence, folder: url.appending(path: "").path(), logs: [])

@@ -1,3 +1,4 @@
+import Intake
 import StackModel
 import Analysis
 @testable import Diagnosis

@@ -1,6 +1,7 @@
 import Analysis
 import Diagnosis
 import Foundation
+import Intake
 import ReportModel
 import Testing
 import TestSupport

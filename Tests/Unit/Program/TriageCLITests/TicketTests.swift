@@ -3,6 +3,7 @@
 @testable import TriageCLI
 import Findings
 import Foundation
+@testable import Intake
 import Rendering
 import ReportModel
 import TestSupport

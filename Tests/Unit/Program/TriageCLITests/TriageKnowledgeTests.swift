@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import Rules
 import TestSupport
 import Testing

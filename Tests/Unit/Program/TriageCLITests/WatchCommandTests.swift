@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 @testable import TriageCLI
 import Foundation
 import TestSupport

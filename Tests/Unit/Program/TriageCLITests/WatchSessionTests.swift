@@ -1,5 +1,6 @@
 @testable import Analysis
 @testable import Collecting
+@testable import Intake
 @testable import Monitoring
 import Diagnosis
 import Docker

@@ -2,6 +2,7 @@ import Basics
 @testable import Redaction
 @testable import Rendering
 @testable import ReportModel
+import Findings
 import Testing
 
 /// Texts made of the pieces that the readers of this module look for, in any order.

@@ -65,15 +65,16 @@ extension TriageReport {
       Coverage("events", .notObservable(why: "no docker events were saved"))
     ],
     inputs: [
-      Input(
+      InputSummary(
         path: "logs/weaviate-node1.log", format: "docker-logs-timestamps", bytes: 26047, lines: 94,
         records: 94),
-      Input(
+      InputSummary(
         path: "logs/weaviate-node2.log", format: "docker-logs-timestamps", bytes: 250_000,
         lines: 2312, records: 2312,
-        damaged: [Input.Region(offset: 1024, bytes: 16, why: "NUL bytes")]),
-      Input(path: "docker-compose.yaml", format: "compose-file", bytes: 2100),
-      Input(path: "notes.txt", format: "text", bytes: 12, used: false, note: "no log line in it"),
+        damaged: [InputSummary.Region(offset: 1024, bytes: 16, why: "NUL bytes")]),
+      InputSummary(path: "docker-compose.yaml", format: "compose-file", bytes: 2100),
+      InputSummary(
+        path: "notes.txt", format: "text", bytes: 12, used: false, note: "no log line in it"),
     ],
     redacted: ["api-key": 2], isRedacted: true,
     cluster: ClusterMap(
@@ -112,7 +113,7 @@ extension TriageReport {
     ],
     coverage: [Coverage("api/weaviate-node1/nodes", .present)],
     inputs: [
-      Input(path: "node1.log", format: "compose-v1", bytes: 900, lines: 1, records: 1)
+      InputSummary(path: "node1.log", format: "compose-v1", bytes: 900, lines: 1, records: 1)
     ])
 
   /// The report of an input whose author wants to break the terminal, the page or the ticket.
@@ -163,7 +164,8 @@ extension TriageReport {
           sample: Evidence(source: name, line: 2, text: text))
       ],
       inputs: [
-        Input(path: name, format: name, bytes: 1, lines: 1, records: 1, used: false, note: text)
+        InputSummary(
+          path: name, format: name, bytes: 1, lines: 1, records: 1, used: false, note: text)
       ])
   }()
 

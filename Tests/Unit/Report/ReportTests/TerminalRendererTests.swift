@@ -1,6 +1,7 @@
 import Diagnosis
 @testable import Rendering
 @testable import ReportModel
+import Findings
 import Testing
 import TestSupport
 

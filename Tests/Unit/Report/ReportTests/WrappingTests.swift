@@ -1,5 +1,6 @@
 @testable import Rendering
 @testable import ReportModel
+import Findings
 import Testing
 
 @Suite struct WrappingTests {

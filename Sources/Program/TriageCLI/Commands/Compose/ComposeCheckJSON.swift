@@ -1,6 +1,7 @@
 import Analysis
 import ComposeFile
 import Findings
+import Intake
 
 /// The findings of `compose check` for programs.
 enum ComposeCheckJSON {

@@ -4,6 +4,7 @@ import ComposeFile
 import ComposePatch
 import EvidenceFiles
 import Findings
+import Intake
 import Redaction
 import ReportModel
 

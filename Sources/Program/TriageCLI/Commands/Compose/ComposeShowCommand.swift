@@ -1,5 +1,7 @@
 import Analysis
 import ComposeFile
+import Findings
+import Intake
 import ReportModel
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.

@@ -1,3 +1,4 @@
+import CauseSources
 import WeaviateTriage
 import Analysis
 import ComposeChecks

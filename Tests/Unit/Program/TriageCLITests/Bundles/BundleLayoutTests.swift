@@ -1,6 +1,8 @@
 @testable import Analysis
 import Docker
+import Findings
 import ReportModel
+@testable import Intake
 @testable import TriageCLI
 import Foundation
 import TestSupport

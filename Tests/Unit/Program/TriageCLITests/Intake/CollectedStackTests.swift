@@ -1,8 +1,10 @@
 import Analysis
 import Diagnosis
 import Docker
+import Findings
 import Foundation
 import Collecting
+import Intake
 import ReportModel
 import TestSupport
 import Testing

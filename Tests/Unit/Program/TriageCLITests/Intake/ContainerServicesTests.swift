@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import Testing
 
 /// Logs that are named as compose names containers belong to the services of the compose file.

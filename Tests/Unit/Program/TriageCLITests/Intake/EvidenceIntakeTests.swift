@@ -2,6 +2,7 @@ import Diagnosis
 import Docker
 import EvidenceFiles
 import Findings
+@testable import Intake
 @testable import Platform
 import ReportModel
 import TestSupport

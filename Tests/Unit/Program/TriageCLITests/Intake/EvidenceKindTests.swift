@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import Testing
 
 /// Answers of the engine are known under any name.

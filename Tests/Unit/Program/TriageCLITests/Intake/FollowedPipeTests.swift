@@ -7,6 +7,7 @@
 import Diagnosis
 import Findings
 import Foundation
+@testable import Intake
 import Platform
 import ReportModel
 import Testing

@@ -2,6 +2,7 @@ import StackModel
 @testable import Analysis
 import Docker
 import Findings
+@testable import Intake
 @testable import TriageCLI
 import TestSupport
 import Testing

@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import Testing
 
 /// Files of the same name under different paths.

@@ -1,5 +1,6 @@
 @testable import TriageCLI
 import Analysis
+import Intake
 import JSON
 import TestSupport
 import Testing

@@ -4,6 +4,7 @@
 import Docker
 import Findings
 import Foundation
+@testable import Intake
 import Redaction
 import TestSupport
 import Testing

@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import Testing
 
 /// Texts of a JSON document that are changed one by one.

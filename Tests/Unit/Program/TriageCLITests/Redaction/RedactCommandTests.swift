@@ -1,5 +1,6 @@
 @testable import Analysis
 import LogStream
+@testable import Intake
 @testable import TriageCLI
 import TestSupport
 import Testing

@@ -1,5 +1,6 @@
 @testable import Analysis
 @testable import Collecting
+@testable import Intake
 @testable import TriageCLI
 import Diagnosis
 import Foundation

@@ -1,4 +1,5 @@
 import Analysis
+import Intake
 import Templates
 @testable import TriageCLI
 import Foundation

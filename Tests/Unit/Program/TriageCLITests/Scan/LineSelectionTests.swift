@@ -1,5 +1,6 @@
 @testable import Analysis
 import Findings
+@testable import Intake
 @testable import TriageCLI
 import Foundation
 import TestSupport

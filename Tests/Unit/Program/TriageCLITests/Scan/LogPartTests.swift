@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import EvidenceFiles
 import Findings
 import LogStream

@@ -1,3 +1,4 @@
+@testable import Intake
 @testable import WeaviateTriage
 @testable import Analysis
 import Diagnosis

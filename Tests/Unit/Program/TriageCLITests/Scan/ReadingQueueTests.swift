@@ -1,4 +1,5 @@
 @testable import Analysis
+@testable import Intake
 import LogStream
 import Foundation
 import TestSupport

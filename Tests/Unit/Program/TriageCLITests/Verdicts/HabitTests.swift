@@ -2,6 +2,7 @@ import YAML
 @testable import Analysis
 import Diagnosis
 import Rendering
+@testable import Intake
 @testable import TriageCLI
 import Foundation
 import TestSupport

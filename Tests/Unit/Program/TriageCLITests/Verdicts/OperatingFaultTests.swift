@@ -1,5 +1,6 @@
 import Analysis
 import Findings
+import Intake
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import Analysis
 import ComposeFile
 import Findings
 import Foundation
+import Intake
 import ReportModel
 import TestSupport
 import Testing

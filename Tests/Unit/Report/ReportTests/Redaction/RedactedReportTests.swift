@@ -57,7 +57,7 @@ import Testing
       ],
       coverage: [Coverage("x", .notObservable(why: text))],
       inputs: [
-        TriageReport.Input(path: "a.log", format: "plain", bytes: 1, used: false, note: text)
+        InputSummary(path: "a.log", format: "plain", bytes: 1, used: false, note: text)
       ])
   }
 

@@ -1,0 +1,64 @@
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Intake
+import StackModel
+
+/// Finds a service without a container that a failing client needs.
+struct AbsentPeer: CauseSource {
+  let stack: ObservedStack
+  let project: ComposeProject
+
+  /// The services that were not started; a bundle may also just leave out an active one.
+  private var absent: [ComposeService] {
+    project.services.filter { service in
+      stack.container(of: service.name) == nil && stack.workspace?.isWhole ?? !service.isActive
+    }
+  }
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    let absent = absent
+    return incidents.map(\.root).compactMap { client in
+      guard let (peer, link) = needed(by: client, among: absent) else { return nil }
+      let profile = peer.isActive ? nil : peer.profiles.first
+      let state = profile.map { "whose profile \($0.value) is not active" }
+      var cause = Candidate(
+        profile == nil ? .notStarted : .profileInactive,
+        "\(client) needs \(peer.name), \(state ?? "which was not started")", link: link,
+        service: client,
+        confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
+      if let profile {
+        cause.mark(
+          profile.value, in: stack.line(profile.origin.line, of: profile.origin.file),
+          "compose starts \(peer.name) only with this profile")
+      }
+      let options = profile.map { ["--profile", $0.value] } ?? []
+      let start = Remedy.Step(
+        "Start \(peer.name)" + (profile.map { " with the profile \($0.value)" } ?? ""),
+        command: stack.compose(options + ["up", "-d", "--no-recreate", peer.name, client]))
+      cause.advise([start])
+      (cause.ground, cause.peer) = (.absentPeer, peer.name)
+      return cause
+    }
+  }
+
+  /// The service that the client's error names, or else its settings unless the error points
+  /// elsewhere.
+  private func needed(by client: String, among absent: [ComposeService]) -> (
+    ComposeService, Candidate.Link
+  )? {
+    guard !absent.isEmpty, stack.container(of: client) != nil else { return nil }
+    let model = stack.model
+    let line = stack.decisive[client]
+    let isAbsence = line?.failureClass?.followsFromAbsentPeer == true
+    let logged = model.directory.services(in: line?.evidence.text ?? "", acceptsBareNames: true)
+    if isAbsence, let named = absent.first(where: { logged.contains($0.name) }) {
+      return (named, .named)
+    }
+    // An error that names another host speaks against the setting.
+    guard line?.objects.isEmpty != false else { return nil }
+    let configured = model.servers(of: client)
+    return absent.first { configured.contains($0.name) }.map { ($0, .brokenConnection) }
+  }
+}

@@ -1,0 +1,108 @@
+import Diagnosis
+package import Findings
+
+/// A state between the files of a compose project and its running containers.
+///
+/// Facts show such a state directly, so it is not scored. The raw value is the id of its cause or
+/// risk, and of its finding.
+package enum ComposeState: String, CaseIterable, Sendable {
+  case fileRefused = "compose/file-refused"
+  case notStarted = "compose/not-started"
+  case profileInactive = "compose/profile-inactive"
+  case imageMissing = "compose/image-missing"
+  case externalMissing = "compose/external-missing"
+  case nameTaken = "compose/name-taken"
+  case buildFailed = "compose/build-failed"
+  case notRecreated = "compose/not-recreated"
+  case imageOutdated = "compose/image-outdated"
+  case orphan = "compose/orphan"
+  case jobFailed = "compose/job-failed"
+  case changed = "compose/changed"
+  case upgraded = "compose/image-upgraded"
+
+  /// What the state means, for `logtriage explain`.
+  package var summary: String {
+    switch self {
+    case .fileRefused: "Compose refuses the project's files, so it starts and changes nothing"
+    case .notStarted: "The project, or a service of it, has no container"
+    case .profileInactive: "A service is started only with a profile that is not active"
+    case .imageMissing: "The engine does not have an image and cannot pull it"
+    case .externalMissing: "A network or volume that the file declares external does not exist"
+    case .nameTaken: "Another container has the name that container_name asks for"
+    case .buildFailed: "A step of a Dockerfile failed, or the build lacks its files"
+    case .notRecreated: "The files were edited, and the container still has the old settings"
+    case .imageOutdated: "A container runs an image that is older than its source files"
+    case .orphan: "A container belongs to a service that the files no longer have"
+    case .changed: "A file or an image differs from the last state in which the service worked"
+    case .upgraded: "The failure began when the service got another version of its image"
+    case .jobFailed: "A service that others wait for ended with an error"
+    }
+  }
+
+  /// The row of the table in which the state competes with other causes.
+  fileprivate var ground: CauseGround {
+    switch self {
+    case .fileRefused: .refusedFiles
+    case .notRecreated: .pendingEdit
+    case .imageOutdated: .oldImage
+    case .orphan: .portHolder
+    case .changed: .change
+    case .upgraded: .upgrade
+    case .jobFailed: .failedJob
+    default: .noContainer
+    }
+  }
+}
+
+extension Candidate {
+  /// A cause that facts show, with a finding of the same id.
+  init(
+    _ ground: CauseGround, link: Link?, _ id: String, _ title: String, service: String? = nil,
+    confidence: Confidence = .confirmed, failureClass: FailureClass? = nil
+  ) {
+    self.init(
+      ground, link: link,
+      CauseScore(
+        observed: id, title, service: service, confidence: confidence, failureClass: failureClass))
+    cause.supporting = [id]
+    finding = Finding(
+      id: id, kind: .compose, severity: .error, title: title, subject: service.map(Subject.service))
+  }
+
+  /// A state of compose, which is no cause until it has a link.
+  init(
+    _ state: ComposeState, _ title: String, link: Link? = nil, service: String? = nil,
+    confidence: Confidence = .confirmed, failureClass: FailureClass? = nil
+  ) {
+    self.init(
+      state.ground, link: link, state.rawValue, title, service: service, confidence: confidence,
+      failureClass: failureClass)
+    cause.explanation = state.summary + "."
+    // An upgrade is inferred, so a report shows the lines that speak for it.
+    cause.isComposeState = state != .upgraded
+  }
+
+  /// A state that causes no failure, with the command that ends it.
+  init(risk state: ComposeState, of service: String?, _ text: String, command: String? = nil) {
+    self.init(state, text, service: service)
+    risk = Risk(pending: state.rawValue, text, command: command)
+  }
+
+  /// Marks a part of a line of a project file, with a note on it.
+  package mutating func mark(_ part: String, in line: Evidence, _ note: String) {
+    finding?.samples = [line]
+    finding?.title = note
+    finding?.values["marked"] = [part]
+  }
+
+  /// Rests the cause on a line of a log or of compose's output.
+  mutating func quote(_ line: Evidence?) {
+    finding?.kind = .log
+    finding?.samples = [line].compactMap { $0 }
+  }
+
+  /// Sets steps that a person takes; the first one is the remedy's title.
+  mutating func advise(_ steps: [Remedy.Step], danger: String? = nil) {
+    remedy = Remedy(cause: cause.id, title: steps.first?.action ?? "", danger: danger, steps: steps)
+  }
+}

@@ -1,0 +1,33 @@
+import ComposeFile
+import Findings
+import Intake
+package import Remedies
+package import StackModel
+
+extension Difference {
+  /// The services that run to an end, by their good states or by the files.
+  func jobs(in model: Stack) -> Set<String> {
+    // Earlier releases did not note the jobs, so only what is set up like a server is none.
+    let possible = model.services.filter {
+      $0.likelyPorts.isEmpty && !["always", "unless-stopped"].contains($0.restart?.value)
+    }
+    return model.awaitedToEnd.union(
+      model.services.filter(\.looksOneShot).map(\.name) + (jobs ?? possible.map(\.name)))
+  }
+
+  /// The changes as the planner of remedies needs them, so that no editor undoes one unnoticed.
+  package func userChanges(in model: Stack) -> UserChanges {
+    var result = UserChanges(jobs: jobs(in: model))
+    for change in changes where change.shown.workedUntil != nil && change.isOwn != true {
+      let isOfJob = result.jobs.contains(change.shown.service)
+      guard change.mistake == nil || isOfJob else { continue }
+      for line in change.shown.lines where line.isAdded {
+        let place = "\(change.shown.name):\(line.number)"
+        result.lines.insert(place)
+        if isOfJob { result.ofJobs.insert(place) }
+        if change.hold == .secret || change.hold == .otherData { result.ofLogins.insert(place) }
+      }
+    }
+    return result
+  }
+}

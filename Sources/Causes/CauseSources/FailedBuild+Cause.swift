@@ -1,0 +1,34 @@
+package import Diagnosis
+package import Findings
+import Intake
+
+extension FailedBuild {
+  private static let maxInstruction = 100
+
+  /// The cause; `decisive` is quoted if the step printed it, and else the step's last error.
+  package func cause(decisive: DecisiveLine?) -> Candidate {
+    let words = instruction.split(separator: " ")
+    var length = 0
+    let kept = words.prefix { word in
+      length += word.count + 1
+      return length <= Self.maxInstruction
+    }
+    let step = kept.joined(separator: " ") + (kept.count < words.count ? " …" : "")
+    let ofService = service.map { " of \($0)" } ?? ""
+    // The program that a step lacks is not the container's start command.
+    let failureClass = decisive?.failureClass
+    var cause = Candidate(
+      .buildFailed, "Build step \(position)\(ofService) failed: \(step)",
+      failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
+    let error =
+      output.first { $0.line == decisive?.evidence.line }
+      ?? output.last { $0.text.lowercased().contains("error") } ?? output.last
+    cause.quote(error)
+    cause.advise([
+      Remedy.Step(
+        "Correct that step of the Dockerfile, or provide what it lacks in a step before it. Until "
+          + "the build succeeds, containers keep the old image")
+    ])
+    return cause
+  }
+}

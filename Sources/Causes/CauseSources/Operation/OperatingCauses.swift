@@ -1,0 +1,145 @@
+import Basics
+package import Diagnosis
+import Docker
+import Failures
+import Findings
+import Health
+import Intake
+import Remedies
+import StackModel
+
+/// Proposes for each incident the one fault in operation that explains it best.
+package struct OperatingCauses: CauseSource {
+  let stack: ObservedStack
+
+  package init(stack: ObservedStack) { self.stack = stack }
+
+  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    let standstills = Standstill.all(in: stack.evidence.engine, stack.model)
+    return incidents.compactMap { symptoms in
+      let incident = ReadIncident(root: symptoms.root, stack)
+      let standstill = standstills.first {
+        $0.service.name == incident.root
+          || !$0.mayFollow && incident.members.contains($0.service.name)
+      }
+      var proven = standstill?.advised(in: stack.known)
+      if standstill?.mayFollow == false { proven?.link = .proof }
+      var cause = proven ?? inferred(in: incident)
+      cause?.cause.incident = incident.root
+      return cause
+    }
+  }
+
+  private func inferred(in incident: ReadIncident) -> Candidate? {
+    // The nodes of a cluster have causes of their own, whose repairs keep an order.
+    guard !stack.clusterNodes.contains(incident.root) else { return nil }
+    return RepeatedCrashes(incident)?.candidate ?? UsedUpResources(incident: incident).candidate
+      ?? endedTimeouts(in: incident)
+  }
+
+  /// Replaces the advice to raise a timeout, where each request that met it has succeeded since.
+  private func endedTimeouts(in incident: ReadIncident) -> Candidate? {
+    let root = incident.root
+    guard stack.findings.finding("nginx/upstream-timeout", about: .service(root)) != nil else {
+      return nil
+    }
+    let requests = stack.lastLines(of: root).filter { $0.status != nil }
+    guard let last = requests.lastIndex(where: \.isTrouble), requests[last].status == 504,
+      Set(requests.filter { $0.status == 504 }.map(\.kind))
+        .isSubset(of: requests[last...].filter(\.isWork).map(\.kind))
+    else { return nil }
+    var cause = Candidate(
+      .timeoutsOver, "The upstream did not answer for a while", of: root,
+      observed: "Each kind of request that timed out has succeeded since", confidence: .likely)
+    cause.advise([
+      Remedy.Step("Keep the timeout, and find out what held the upstream up at that time")
+    ])
+    return cause
+  }
+
+  /// The question to a database that `--exec` would have asked, where clients wait for no known reason.
+  package func openQuestion(in diagnosis: StackDiagnosis) -> NextCheck? {
+    let cause = diagnosis.causes.first
+    guard let root = diagnosis.incidents.first?.root, cause?.confidence != .confirmed,
+      [nil, .peerUnreachable, .dataLocked].contains(cause?.failureClass)
+    else { return nil }
+    let incident = ReadIncident(root: root, stack)
+    for server in incident.services where incident.waits && server.reading.answer == nil {
+      guard let query = ProductQuery(image: server.container.ownImage),
+        let command = stack.known.sqlCommand(query.check, in: server.name)
+      else { continue }
+      return NextCheck(
+        command, separates: [cause?.id, OperatingFault.lockHeld.rawValue].compactMap { $0 },
+        why: "shows whether a lock in \(server.name) blocks them; logtriage --exec asks this itself"
+      )
+    }
+    return nil
+  }
+
+  /// Says of a stopped service that it stayed down while those with a restart policy came back.
+  package func facts(on cause: CauseScore) -> [String] {
+    let all = stack.evidence.engine.inspections.values
+    guard cause.failureClass?.isAboutPeer == true, let own = cause.service.flatMap(stack.container),
+      !own.state.isRunning, ["", "no"].contains(own.restartPolicy), let end = own.state.finished,
+      all.contains(where: { other in
+        ["always", "unless-stopped"].contains(other.restartPolicy) && other.restartCount == 0
+          && other.state.started ?? end > end
+      })
+    else { return [] }
+    return [
+      "\(own.service) has no restart policy, so it stays down after a reboot; "
+        + "\"restart: unless-stopped\" changes that"
+    ]
+  }
+}
+
+/// An incident with the readings of its root and of all that the root needs.
+struct ReadIncident {
+  let stack: ObservedStack
+  let root: String
+  let members: [String]
+  let since: Timestamp?
+  /// The farthest from the root first, since a server's trouble passes on to its clients.
+  let services: [ReadService]
+  /// The decisive lines of its members, in lower case.
+  private let errors: String
+
+  init(root: String, _ stack: ObservedStack) {
+    let incident = stack.incidents.first { $0.root == root }
+    let read = ReadService.all(in: stack.evidence.engine)
+    (self.stack, self.root, since) = (stack, root, incident?.since)
+    members = [root] + (incident?.affected ?? [])
+    services = (read.isEmpty ? [] : stack.model.reach(of: root)).reversed()
+      .filter { !stack.clusterNodes.contains($0) }.flatMap { name in read.filter { $0.name == name }
+      }
+    errors = members.compactMap { stack.decisive[$0] }.flatMap { [$0.evidence] + $0.also }
+      .map(\.text).joined(separator: "\n").lowercased()
+  }
+
+  func says(_ phrases: String...) -> Bool { phrases.contains { errors.contains($0) } }
+
+  /// Whether its errors are those of a client that gets no answer in time.
+  var waits: Bool {
+    says("timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 ")
+      || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
+  }
+
+  /// Whether the present run of a container worked before the incident began.
+  func hadWorked(_ service: ReadService) -> Bool {
+    guard let since, let started = service.container.state.started else { return false }
+    return [service.name, root].distinct().contains { name in
+      stack.lastLines(of: name, until: since).filter { $0.time > started }.work.count >= 5
+    }
+  }
+}
+
+extension ObservedStack {
+  /// The last lines of a service's log; empty if it has no file of its own with timestamps.
+  func lastLines(of service: String, until time: Timestamp? = nil) -> [StampedLog.Line] {
+    guard evidence.selection == nil,
+      let source = logs.first(where: { $0.service == service })?.sources.last,
+      let bytes = evidence.readLog(source, EvidenceReader.maxFileBytes)
+    else { return [] }
+    return StampedLog(bytes).last(5000, until: time)
+  }
+}

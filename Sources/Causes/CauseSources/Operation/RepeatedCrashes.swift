@@ -1,0 +1,135 @@
+import Basics
+import BuiltInPatterns
+import Diagnosis
+import Docker
+import Failures
+import Findings
+import Health
+import Intake
+import StackModel
+
+/// Compares the runs of a crashed program, which together say more than the last one.
+struct RepeatedCrashes {
+  private let stack: ObservedStack
+  private let container: ContainerInspection
+  private let timeline: ContainerTimeline
+  private let lines: [StampedLog.Line]
+
+  private var name: String { container.service }
+
+  /// Returns nil for a server that stores data: its memory grows with them, and its locks guard them.
+  init?(_ incident: ReadIncident) {
+    stack = incident.stack
+    guard let container = stack.container(of: incident.root),
+      container.hasFailed || container.restartCount > 0,
+      !ImageCatalog.builtIn.products(in: container.ownImage, atLeast: .similar).flatMap(\.data)
+        .contains(where: \.isStore),
+      let timeline = stack.evidence.engine.timelines[incident.root]
+    else { return nil }
+    (self.container, self.timeline) = (container, timeline)
+    lines = stack.lastLines(of: incident.root)
+  }
+
+  var candidate: Candidate? { growingMemory ?? staleFile ?? sameInput }
+
+  private func has(_ finding: String) -> Bool {
+    stack.findings.finding(finding, about: .service(name)) != nil
+  }
+
+  /// A limit that is too low ends a run at its start or at one large item, not after steady work.
+  private var growingMemory: Candidate? {
+    let kills = timeline.crashes.filter { $0.exitCode == 137 }
+    guard has("container/oom-killed"), !has(LimitMismatch.heapID), container.restartCount > 0,
+      max(kills.count, container.restartCount) >= 2
+    else { return nil }
+    // The growth may have begun at any time in the first run.
+    let lengths = kills.suffix(max(1, min(3, kills.count - 1))).map { run -> Double in
+      guard let end = run.end, let start = run.start ?? loggedStart(before: end) else { return 0 }
+      let work = lines.filter { $0.time >= start && $0.time <= end }.work
+      return work.count >= 5 ? end.seconds(since: start) : 0
+    }
+    guard let shortest = lengths.min(), shortest >= 10, lengths.allSatisfy({ $0 <= 2 * shortest })
+    else { return nil }
+    var cause = Candidate(
+      .memoryGrows, "A memory leak: it grows until it is killed", of: name,
+      observed:
+        "\(name) works for about \(Int(shortest).duration) after each start, and then reaches its memory limit",
+      confidence: .likely)
+    cause.advise([
+      Remedy.Step(
+        "Find what \(name) keeps of each item, such as a cache without a bound. A higher limit helps only if the growth ends"
+      )
+    ])
+    return cause
+  }
+
+  /// When a run logged the line with which the next one begins; the engine keeps only 256 events.
+  private func loggedStart(before end: Timestamp) -> Timestamp? {
+    guard let next = lines.firstIndex(where: { $0.time > end }) else { return nil }
+    return lines[..<next].last { $0.kind == lines[next].kind }?.time
+  }
+
+  private var staleFile: Candidate? {
+    let text = stack.decisive[name]?.evidence.text ?? ""
+    let words = text.split { !$0.isAlphanumeric(or: "/._-") }.map { $0.trimming { $0 == "." } }
+    guard has("container/crashes"), text.contains("already") || text.contains(" exists"),
+      let path = words.first(where: {
+        $0.hasPrefix("/") && ($0.hasSuffix(".pid") || $0.hasSuffix(".lock"))
+      })
+    else { return nil }
+    let mount = container.mount(holding: String(path))
+    let isShared = stack.evidence.engine.inspections.values.contains { other in
+      other.id != container.id && other.hasProcess
+        && other.mounts.contains { $0.isWritable && $0.identity == mount?.identity }
+    }
+    guard !isShared else { return nil }
+    var cause = Candidate(
+      .staleFile, "A stale \(path) blocks the start", of: name,
+      observed:
+        "A run that is killed leaves it behind. No other container of the stack can write there",
+      confidence: .likely)
+    let removal = stack.compose(
+      "run", "--rm", "--no-deps", "--entrypoint", "rm", name, String(path))
+    cause.advise(
+      [
+        Remedy.Step("Remove the file", command: mount == nil ? nil : removal),
+        stack.known.restarting(name, "Restart \(name)"),
+      ], danger: "If a program outside this stack uses the same data, the file protects them.")
+    return cause
+  }
+
+  /// A bug or a wrong setting shows from the start of a run; a bad item first ends a working one.
+  private var sameInput: Candidate? {
+    guard has("container/crashes"), container.restartCount >= 2,
+      let decisive = stack.decisive[name],
+      [nil, .programBug].contains(decisive.failureClass) || stack.trace(of: decisive) != nil,
+      decisive.failureClass?.isAboutPeer != true,
+      let error = lines.last(where: {
+        $0.text.count > 8 && decisive.evidence.text.contains($0.text.suffix(40))
+      })
+    else { return nil }
+    let crashes = lines.indices.filter { lines[$0].kind == error.kind }
+    guard crashes.count >= 3 else { return nil }
+    let lastRun = lines[(crashes[crashes.count - 2] + 1)...crashes[crashes.count - 1]]
+    let work = lines[..<crashes[0]].suffix(200).work
+    guard work.count >= 3, let last = work.last, lastRun.count(where: { $0.kind == last.kind }) <= 1
+    else { return nil }
+    let wasRestarted =
+      lines[..<crashes[0]].contains { $0.time > last.time && $0.kind == lines[0].kind }
+      || timeline.runs.compactMap(\.end).contains { $0 > last.time && $0 < lines[crashes[0]].time }
+    guard !wasRestarted else { return nil }
+    let servers = stack.model.dependencies(of: name).sorted()
+    var cause = Candidate(
+      .sameInput, "The same message or item crashes each run", of: name,
+      observed:
+        "\(name) worked until this error, and has met it at each start since, before any other work",
+      confidence: .likely)
+    let place = stack.code(of: decisive)?.location ?? name
+    let source = servers.isEmpty ? "" : " in \(servers.listed(max: 3))"
+    cause.advise(
+      [Remedy.Step("Move the first waiting item\(source) aside, or make \(place) handle it")],
+      danger: "An item that is deleted is never processed. Keep a copy, and do not empty the queue."
+    )
+    return cause
+  }
+}

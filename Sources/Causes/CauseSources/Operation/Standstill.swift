@@ -1,0 +1,152 @@
+import Basics
+import ComposeFile
+package import Diagnosis
+package import Docker
+import Findings
+import Remedies
+package import StackModel
+
+/// A reading that is a failure by itself, even if no log has an error.
+package struct Standstill {
+  private enum Kind {
+    case stopped(process: String)
+    case lock(waiting: [QueryAnswer.Session], holder: QueryAnswer.Session?)
+    case silent(Silence, Silence.Input?)
+  }
+
+  package let service: ReadService
+  private let kind: Kind
+
+  /// A working database grants its locks sooner.
+  private static let minLockSeconds = 10
+
+  package static func all(in engine: EngineRecords, _ model: Stack) -> [Standstill] {
+    let services = ReadService.all(in: engine)
+    return services.compactMap { service in
+      // Another replica may have taken the work over.
+      let isAllSilent = {
+        services.allSatisfy { $0.name != service.name || $0.reading.silence != nil }
+      }
+      let kind =
+        stopped(service.reading) ?? lock(service.reading)
+        ?? silent(service, model).flatMap { isAllSilent() ? $0 : nil }
+      return kind.map { Standstill(service: service, kind: $0) }
+    }.distinct(by: \.service.name)
+  }
+
+  /// The one stopped process among working ones, which is a fault only beside a symptom.
+  static func partial(_ service: ReadService) -> Standstill? {
+    service.reading.processes?.stopped.map {
+      Standstill(service: service, kind: .stopped(process: $0))
+    }
+  }
+
+  private static func stopped(_ reading: ContainerReading) -> Kind? {
+    guard let all = reading.processes, all.isMainStopped || all.areWorkersStopped else {
+      return nil
+    }
+    return all.stopped.map(Kind.stopped)
+  }
+
+  private static func lock(_ reading: ContainerReading) -> Kind? {
+    let waiting = (reading.answer?.sessions ?? []).filter { $0.state == .waiting }
+      .sorted { $0.seconds > $1.seconds }
+    guard let first = waiting.first else { return nil }
+    let holder = reading.answer?.holder(blocking: first)
+    // Clients with a timeout never wait for long, however old the lock is.
+    let idle = holder?.state == .active ? 0 : holder?.seconds ?? 0
+    return max(first.seconds, idle) >= minLockSeconds
+      ? .lock(waiting: waiting, holder: holder) : nil
+  }
+
+  private static func silent(_ service: ReadService, _ model: Stack) -> Kind? {
+    guard let silence = service.reading.silence else { return nil }
+    // Work arrives through a queue or a folder that both use. A caller would see an error itself.
+    func channels(_ name: String) -> Set<String> {
+      let volumes = model.service(named: name)?.volumes.filter { $0.kind == .volume } ?? []
+      return Set(model.reach(of: name).dropFirst() + volumes.compactMap(\.source))
+    }
+    let own = channels(service.name)
+    let input = silence.inputs.sorted { $0.service < $1.service }.first { input in
+      let other = channels(input.service)
+      let isItsProxy = own.contains(input.service) && !service.container.publishedPorts.isEmpty
+      return !other.contains(service.name) && !isItsProxy && !own.isDisjoint(with: other)
+    }
+    return input != nil || service.reading.processes?.waitsForLock == true
+      ? .silent(silence, input) : nil
+  }
+
+  /// Whether it may only wait for another service that fails.
+  var mayFollow: Bool { if case .silent = kind { true } else { false } }
+
+  /// The cause, without its remedy.
+  package var candidate: Candidate {
+    let name = service.name
+    switch kind {
+    case .stopped(let process):
+      return Candidate(
+        .processStopped, "\(name) is frozen: its process \(process) is stopped", of: name,
+        observed:
+          "\(process) is in state T, as after SIGSTOP; the container still counts as running")
+    case .lock(let waiting, let holder):
+      let clients = waiting.compactMap(\.client).distinct()
+      let waits =
+        waiting.count.counting("session") + (clients.isEmpty ? "" : " of \(clients.listed(max: 3))")
+      let held = holder.map { holder in
+        "Session \(holder.id) of \(holder.client ?? "a local or outside client") holds the lock, "
+          + "and has been \(holder.state.rawValue) for \(holder.seconds.duration). "
+      }
+      let what = holder?.state == .idleInTransaction ? "An open transaction" : "A lock"
+      return Candidate(
+        .lockHeld, "\(what) blocks \(waits)", of: name,
+        observed: (held ?? "") + "The longest wait has lasted \(waiting[0].seconds.duration)")
+    case .silent(let silence, let input):
+      let isLocked = service.reading.processes?.waitsForLock == true
+      let facts = [
+        input.map { input in
+          "\(name) used to log after each \(input.request.map { "request to \($0)" } ?? "item") of "
+            + "\(input.service); \(input.unanswered) more have come since"
+        }, isLocked ? "A process of \(name) waits for a lock, without a timeout" : nil,
+      ].compactMap { $0 }
+      var cause = Candidate(
+        .silent, "The work is stuck: silent for \(silence.seconds.duration)", of: name,
+        observed: facts.joined(separator: ". "), confidence: facts.count > 1 ? .confirmed : .likely)
+      cause.cause.first = silence.since
+      return cause
+    }
+  }
+
+  /// The cause with steps for a person: somebody may have meant the stop or the lock.
+  func advised(in stack: Deployment) -> Candidate {
+    var cause = candidate
+    let (name, container) = (service.name, service.container.name)
+    switch kind {
+    case .stopped:
+      let words =
+        service.reading.processes?.isMainStopped == true
+        ? ["kill", "--signal", "CONT", container]
+        : ["exec", container, "sh", "-c", "kill -CONT -1"]
+      let command = ShellWord.isSafe(container) ? ShellWord.line(["docker"] + words) : nil
+      cause.advise([
+        Remedy.Step("Resume it with SIGCONT, unless it was stopped on purpose", command: command)
+      ])
+    case .lock(_, let holder):
+      let query = ProductQuery(image: service.container.ownImage)
+      let arguments = holder.map { query?.arguments(ending: $0.id) } ?? query?.check
+      let task =
+        holder.map { "Have the owner of session \($0.id) commit or roll back, or else end it" }
+        ?? "Find the session that holds the lock, and have its owner release it"
+      cause.advise(
+        [Remedy.Step(task, command: stack.sqlCommand(arguments ?? [], in: name))],
+        danger: "Ending a session rolls back all that it has not committed.")
+    case .silent:
+      cause.advise(
+        [
+          Remedy.Step(
+            "Check the item that follows the last line of \(name), at which it may hang again"),
+          stack.restarting(name, "Restart \(name)"),
+        ], danger: "A restart loses the item in progress, unless its queue delivers it again.")
+    }
+    return cause
+  }
+}

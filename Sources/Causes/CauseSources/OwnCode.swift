@@ -1,0 +1,111 @@
+import Intake
+import StackModel
+import Health
+import Basics
+import ComposeFile
+package import Diagnosis
+import Failures
+package import Findings
+import Remedies
+
+/// Leads from the stack trace of a failing service to the project's source file.
+package struct OwnCode: CauseSource {
+  let stack: ObservedStack
+
+  package init(stack: ObservedStack) { self.stack = stack }
+
+  private static let causeID: String = "app/unhandled-error"
+
+  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    incidents.compactMap { incident in
+      stack.decisive[incident.root].flatMap(stack.trace).flatMap { candidate($0, in: incident) }
+    }
+  }
+
+  /// The places of the decisive lines' errors, and of the single errors of working services.
+  package func locations(of lines: [DecisiveLine], _ services: [ServiceStatus]) -> [CodeLocation] {
+    let decisive = lines.compactMap(stack.code)
+    let noted = services.compactMap { service -> CodeLocation? in
+      guard !decisive.contains(where: { $0.service == service.name }) else { return nil }
+      let trace = traces(of: service).first { Self.note(on: $0, in: service) != nil }
+      return trace.map { location(of: $0, in: service.name) }
+    }
+    return decisive + noted
+  }
+
+  /// A service as a report shows it: its notes name places in the project, not in the container.
+  package func withProjectPaths(_ service: ServiceStatus) -> ServiceStatus {
+    var shown = service
+    for trace in traces(of: service) {
+      guard let note = Self.note(on: trace, in: shown) else { continue }
+      let code = location(of: trace, in: service.name)
+      shown.notes[note].replace("(\(trace.place))", with: "(\(code.location))")
+    }
+    return shown
+  }
+
+  private func traces(of service: ServiceStatus) -> [StackTrace] {
+    (stack.traces[service.name] ?? []).map(\.trace)
+  }
+
+  /// The position of the note on a single error, which ends with the place in the container.
+  private static func note(on trace: StackTrace, in service: ServiceStatus) -> Int? {
+    service.notes.firstIndex { $0.contains("(\(trace.place))") }
+  }
+
+  /// The innermost frame that lies in a project file, or else the innermost one.
+  fileprivate func location(of trace: StackTrace, in service: String) -> CodeLocation {
+    let known = stack.workspace?.services[service]
+    func source(_ frame: StackFrame) -> Workspace.SourceLine? {
+      known?.sources.first { $0.path == frame.path && $0.line == frame.line }
+    }
+    let frame = trace.frames.first { source($0) != nil } ?? trace.frames[0]
+    var code = CodeLocation(
+      service: service, error: trace.error, path: frame.path, line: frame.line)
+    code.text = frame.text
+    guard let source = source(frame) else {
+      code.file = stack.project?[service: service]?.projectFile(mountedAt: frame.path)
+      return code
+    }
+    code.file = source.file.path
+    let read = source.file.role == .built ? known?.imageTime : stack.lastError(of: service)
+    code.isEditedSince = read.map { source.file.saved > $0 } ?? false
+    if !code.isEditedSince { code.text = frame.text ?? source.text }
+    return code
+  }
+
+  /// Replaces the advice for somebody else's program, unless the code is known to be that.
+  private func candidate(_ trace: StackTrace, in incident: IncidentSymptoms) -> Candidate? {
+    let service = incident.root
+    let code = location(of: trace, in: service)
+    let written = stack.project?[service: service]
+    let isOwn = code.file != nil || written?.build != nil
+    let hasCrashed = stack.findings.finding("container/crashes", about: .service(service)) != nil
+    guard hasCrashed || incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
+      isOwn || written == nil && stack.known[service]?.product == nil
+    else { return nil }
+    let cause = CauseScore(
+      observed: Self.causeID, code.error, service: service, failureClass: .programBug)
+    var candidate = Candidate(.ownCode, link: .named, cause)
+    let advice = CodeRemedy(stack: stack.known, service: service, cause: cause.id)
+    let isMounted = written?.projectFile(mountedAt: code.path) != nil
+    // An error such as a refused connection is raised in code that may be right.
+    let isMistake =
+      trace.isMistakeInCode
+      || stack.findings.finding(FailureID.of(.programBug), about: .service(service)) != nil
+    candidate.remedy =
+      isOwn
+      ? advice.remedy(
+        at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
+        isBuilt: !isMounted && written?.build != nil)
+      : isMistake ? advice.remedy(ofUnknownAuthorAt: code.location) : nil
+    return candidate
+  }
+}
+
+extension ObservedStack {
+  /// The place in source code where the error of a line was raised.
+  package func code(of line: DecisiveLine) -> CodeLocation? {
+    trace(of: line).map { OwnCode(stack: self).location(of: $0, in: line.service) }
+  }
+}

@@ -1,0 +1,223 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Intake
+import Redaction
+import Remedies
+import StackModel
+
+/// Finds the edits of settings and source files that a service's container has not got yet.
+struct PendingEdits: CauseSource {
+  private let stack: ObservedStack
+  private let service: ComposeService
+  private let container: ContainerInspection
+  private let known: Workspace.Service?
+  /// The settings in which the container differs from the files.
+  private var changes: [PendingChanges.Change] = []
+  /// The files of the build that were saved after the container's image was built.
+  private var newerSources: [String] = []
+
+  private var name: String { service.name }
+
+  /// Nil unless the service has a container that was made from the files.
+  init?(of service: ComposeService, in project: ComposeProject, _ stack: ObservedStack) {
+    guard let container = stack.container(of: service.name), stack.isOfTheseFiles(container) else {
+      return nil
+    }
+    (self.stack, self.service, self.container) = (stack, service, container)
+    known = stack.workspace?.services[service.name]
+    var edited: [PendingChanges.Change] = []
+    for mismatch in stack.model.mismatches.ofRunning
+    where mismatch.container.name == container.name {
+      switch mismatch.kind {
+      case .edited(let changes): edited = changes
+      case .olderImage(let sources): newerSources = sources
+      case .orphan: break
+      }
+    }
+    guard known == nil || isEdited else { return }
+    // The shell that started the container may have set what the files leave open.
+    let open = service.settings.filter { $0.written != nil }.filter { setting in
+      let uses = service[environment: String(setting.path.trimmingPrefix("environment."))]?
+        .variables
+      return !(uses ?? project.variables.filter { $0.origin == setting.origin }).allSatisfy {
+        if case .set = $0.outcome { true } else { false }
+      }
+    }
+    let unknown = open.map(\.path) + service.unsetPassThroughs.map { "environment." + $0.value }
+    changes = edited.filter { change in
+      !unknown.contains { $0 == Self.path(change) || $0.hasPrefix(Self.path(change) + ".") }
+    }
+  }
+
+  /// Whether a settings file was saved after the container was made, and compose sees a difference.
+  private var isEdited: Bool {
+    guard let known, let created = container.created else { return false }
+    return known.hasOtherSettings != false
+      && known.files.contains { $0.role == .settings && $0.saved > created }
+  }
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    let incident = incidents.first { $0.services.contains(name) }
+    let line = incident.flatMap { stack.decisive[name] ?? stack.decisive[$0.root] }
+    let own = incident?.root == name ? incident : nil
+    var all = [
+      settings(incident, line), own.flatMap { _ in unread(named: line) }, image(own, line),
+    ]
+    for index in all.indices { all[index]?.cause.incident = incident?.root }
+    return all.compactMap { $0 }
+  }
+
+  /// The edit that the failure concerns, or else all edits as a risk.
+  private func settings(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
+    if let incident, let change = changes.first(where: { concerns($0, line, incident) }) {
+      var cause = notRecreated(change)
+      cause.cause.failureClass = incident.classes.first ?? line?.failureClass
+      return cause
+    }
+    guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
+    let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
+    let older = remedy("", "", .recreate(.named))?.obstacles.first { $0.kind == .olderImage }
+    return Candidate(
+      risk: .notRecreated, of: name,
+      "\(name) was not recreated after your edit of \(list)"
+        + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it."),
+      command: safeCommand(.recreate(.named)))
+  }
+
+  private func image(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
+    guard !newerSources.isEmpty || known?.hasNewerImage == true && service.build != nil else {
+      return nil
+    }
+    let what = newerSources.isEmpty ? "image" : newerSources.listed(max: 2)
+    let title = "\(name) still runs the old \(what)"
+    // The class of an unknown line may be a guess, which a stack trace outweighs.
+    let isRaised = line.flatMap(stack.code)?.isEditedSince == true
+    let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
+    let isLinked = incident != nil && failureClass?.mayLieInSource != false
+    var cause = Candidate(
+      .imageOutdated, title, link: isLinked ? .sameClass : nil, service: name,
+      failureClass: failureClass)
+    cause.cause.facts = [
+      newerSources.isEmpty
+        ? "The image was built again after the container was created."
+        : "The image was built before that was saved, and neither restart nor up builds it again."
+    ]
+    cause.remedy = remedy(cause.cause.id, "Build and recreate \(name)", .recreate(.built))
+    cause.risk = Risk(pending: cause.cause.id, title + ".", command: safeCommand(.recreate(.built)))
+    return cause
+  }
+
+  /// A mounted file that the error names, and that was saved after the last failure.
+  private func unread(named line: DecisiveLine?) -> Candidate? {
+    guard let failed = stack.lastError(of: name), let started = container.state.started,
+      line.flatMap(stack.code)?.isEditedSince != true
+    else { return nil }
+    let paths = (line?.evidence.text ?? "").split { " \"':,()".contains($0) }
+    let named = paths.compactMap { service.projectFile(mountedAt: String($0)) }
+    let saved = known?.files.first { named.contains($0.path) && $0.saved > max(failed, started) }
+    guard let saved else { return nil }
+    return Candidate(
+      risk: .notRecreated, of: name,
+      "\(saved.path) was saved after that error, and \(name) has not started since.",
+      command: stack.compose("restart", name))
+  }
+
+  /// Whether the failure names the old value or the setting, or is of the setting's kind.
+  private func concerns(
+    _ change: PendingChanges.Change, _ line: DecisiveLine?, _ incident: IncidentSymptoms
+  ) -> Bool {
+    let text = ([line?.evidence.text ?? "", container.state.error] + incident.objects)
+      .joined(separator: " ")
+    let words = Set(Self.words(text))
+    let gone = Self.words(of: change.old ?? "", notIn: change.new ?? "")
+    let classes = incident.classes + [line?.failureClass].compactMap { $0 }
+    let isVariable = change.path.hasPrefix("environment.")
+    if isVariable, words.contains(change.setting) { return true }
+    if gone.contains(where: { $0.count > 1 && words.contains($0) }) {
+      return true
+    }
+    guard isVariable else {
+      return ["command", "entrypoint"].contains(change.setting)
+        && classes.contains(.startCommandBroken)
+    }
+    // A server keeps the password of its first start, so a new container would not help.
+    return classes.contains(.wrongCredentials) && stack.known[name]?.dataFolder == nil
+      && Self.shown(change) == nil
+  }
+
+  private func notRecreated(_ change: PendingChanges.Change) -> Candidate {
+    let title =
+      change.old == nil
+      ? "\(name) was created without the new \(change.setting)"
+      : "\(name) still has the old \(change.setting)"
+    var cause = Candidate(.notRecreated, title, link: .named, service: name)
+    let path = Self.path(change)
+    let setting = service.settings.first { $0.path == path || $0.path.hasPrefix(path + ".") }
+    let uses = service[environment: change.setting]?.variables ?? []
+    let origins = uses.compactMap { if case .set(let origin) = $0.outcome { origin } else { nil } }
+    if let origin = origins.count == 1 ? origins.first : setting?.origin, origin.line > 0 {
+      let shown = Self.shown(change)
+      let note = change.old == nil ? "lacks this" : "has \(shown?.old ?? "another value")"
+      cause.mark(
+        shown?.new ?? "", in: stack.line(origin.line, of: origin.file), "the container \(note)")
+    }
+    cause.remedy = remedy(
+      cause.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
+      intended: change)
+    return cause
+  }
+
+  private func remedy(
+    _ cause: String, _ title: String, _ action: ContainerOperation.Action,
+    intended: PendingChanges.Change? = nil
+  ) -> Remedy? {
+    stack.project.map { project in
+      RenewalRemedy(of: container, in: project, stack.known)
+        .remedy(cause, title, action, intended: intended)
+    }
+  }
+
+  /// The command for a risk, which has no room for a danger; nil if data could be lost by it.
+  private func safeCommand(_ action: ContainerOperation.Action) -> String? {
+    guard let remedy = remedy("", "", action), !changes.contains(where: \.isOfVolume),
+      !remedy.isDestructive
+    else { return nil }
+    return remedy.steps.first?.command
+  }
+
+  /// The path of a change among the resolved settings, which number the mounts.
+  private static func path(_ change: PendingChanges.Change) -> String {
+    change.path.hasPrefix("volumes.") ? "volumes" : change.path
+  }
+
+  /// The parts in which the two values differ; nil if they differ only in a secret.
+  private static func shown(_ change: PendingChanges.Change) -> (old: String, new: String)? {
+    var redactor = Redactor(isNumbered: false)
+    let mark = change.setting + "="
+    let values = [change.old, change.new].map { value in
+      String(redactor.redact(mark + (value ?? "")).trimmingPrefix(mark))
+    }
+    guard values[0] != values[1], !values[0].hasPrefix("<") else { return nil }
+    let gone = words(of: values[0], notIn: values[1])
+    let added = words(of: values[1], notIn: values[0])
+    if gone.count == 1, added.count == 1 { return (gone[0], added[0]) }
+    return (values[0].count > 60 || values[0].isEmpty ? "another value" : values[0], values[1])
+  }
+
+  /// The words that one text has more often: in `postgres://postgres/shop` the host repeats the scheme.
+  private static func words(of text: String, notIn other: String) -> [String] {
+    var counts = Dictionary(words(other).map { ($0, 1) }, uniquingKeysWith: +)
+    return words(text).filter { word in
+      counts[word, default: 0] -= 1
+      return counts[word, default: 0] < 0
+    }
+  }
+
+  private static func words(_ text: String) -> [String] {
+    text.split { !$0.isLetter && !$0.isNumber && !"_-.".contains($0) }
+      .map { String($0.trimming { $0 == "." }) }
+  }
+}

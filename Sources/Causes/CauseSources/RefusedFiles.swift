@@ -1,0 +1,125 @@
+import Basics
+package import ComposeFile
+import Diagnosis
+import Docker
+import Findings
+import Intake
+
+/// Finds the line for which compose refuses a project's files.
+struct RefusedFiles: CauseSource {
+  private struct Mistake {
+    var origin: (file: String, line: Int)
+    /// The part of the line that is wrong; empty for its start.
+    var marked: String
+    var message: String
+    var correction: String
+  }
+
+  let stack: ObservedStack
+  let inputs: [InputSummary]
+
+  /// The findings of the compose checks that make compose refuse the files.
+  private static let refusing: Set<String> = [
+    "compose/volume-undeclared", "compose/network-undeclared", "compose/secret-undeclared",
+    "compose/depends-on-unknown", "compose/depends-on-inactive", "compose/depends-on-cycle",
+    "compose/image-unset", "compose/container-name-twice",
+  ]
+
+  /// The refusal is the failure where it left no container, and else a risk.
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    guard var refusal = cause else { return [] }
+    let reason = refusal.finding.flatMap { finding in
+      finding.samples.first.map { "\($0.location): \(finding.title)" }
+    }
+    refusal.link = stack.evidence.engine.inspections.isEmpty ? .proof : nil
+    refusal.risk = Risk(
+      pending: refusal.cause.id,
+      "Compose refuses the files, so no edit takes effect: \(reason ?? refusal.cause.facts.joined())",
+      command: nil)
+    return [refusal]
+  }
+
+  /// The cause; nil if compose accepts the files, or nothing shows that it does not.
+  var cause: Candidate? {
+    let workspace = stack.workspace
+    // Beside saved logs, or in a paste, a compose file may be an excerpt.
+    let isFileAlone = inputs.filter(\.used).allSatisfy { input in
+      ["compose-file", "env-file"].contains(input.format) && !input.path.contains("#")
+    }
+    guard workspace != nil || isFileAlone, workspace?.isAccepted != true,
+      let project = stack.evidence.writtenProject ?? stack.project
+    else { return workspace?.refusal.map(Self.unlocated) }
+    // Only the project's own machine has the variables of the shell and all files.
+    let mistake = parserMistake(project) ?? (workspace == nil ? nil : otherMistake(project))
+    guard let mistake else { return workspace?.refusal.map(Self.unlocated) }
+    var cause = Candidate(.fileRefused, "Compose refuses \(mistake.origin.file)")
+    let line = stack.line(mistake.origin.line, of: mistake.origin.file)
+    cause.mark(mistake.marked, in: line, mistake.message)
+    cause.advise([Remedy.Step(String(mistake.correction.trimming { $0 == "." }))])
+    return cause
+  }
+
+  private static func unlocated(_ refusal: String) -> Candidate {
+    var cause = Candidate(.fileRefused, "Compose refuses the project's files")
+    cause.cause.facts = [refusal]
+    return cause
+  }
+
+  private func parserMistake(_ project: ComposeProject) -> Mistake? {
+    let tolerated: [ComposeWarning.Kind] = [.notRead, .variable, .fileMissing]
+    let refused = project.warnings.first { warning in
+      !tolerated.contains(warning.kind) && !warning.isOfRemoteFile
+        && (stack.workspace != nil || warning.kind != .reference)
+    }
+    guard let warning = refused else { return nil }
+    let parts = warning.message.split(separator: "; ", maxSplits: 1).map(String.init)
+    let advice = parts.dropFirst().first.map { $0.prefix(1).uppercased() + $0.dropFirst() }
+    let text = stack.line(warning.line, of: warning.file).text
+    let marked = text.trimmingBlanks.trimmingPrefix("- ").prefix { $0 != ":" }
+    return Mistake(
+      origin: (warning.file, warning.line), marked: warning.kind == .unreadable ? "" : "\(marked)",
+      message: parts.first ?? "",
+      correction: warning.wanted.map { "Write \($0) there" }
+        ?? (warning.remedy.isEmpty ? advice : warning.remedy)
+        ?? "Correct line \(warning.line) of \(warning.file)")
+  }
+
+  private func otherMistake(_ project: ComposeProject) -> Mistake? {
+    let refusal = stack.workspace?.refusal
+    for use in project.variables {
+      guard case .required(let reason) = use.outcome, refusal?.contains(use.name) == true else {
+        continue
+      }
+      return Mistake(
+        origin: (use.origin.file, use.origin.line), marked: "${" + use.name,
+        message: "\(use.name) is required and has no value" + (reason.isEmpty ? "" : ": \(reason)"),
+        correction: "Set \(use.name) in \(project.environmentFiles.first ?? ".env") or in the shell"
+      )
+    }
+    let files = project.services.filter(\.isActive).flatMap(\.environmentFiles)
+    let missing = files.first { file in
+      file.isRequired && !file.exists && refusal?.contains(file.path.lastPathPart ?? "") == true
+    }
+    if let file = missing {
+      return Mistake(
+        origin: (file.origin.file, file.origin.line), marked: file.path,
+        message: "this file does not exist",
+        correction: "Create \(file.path), or correct its name under env_file")
+    }
+    guard refusal != nil,
+      let finding = stack.findings.all.first(where: { Self.refusing.contains($0.id) }),
+      let sample = finding.samples.first, let line = sample.line
+    else { return nil }
+    let advice = finding.proves.split(separator: ". ").dropFirst().last.map(String.init)
+    return Mistake(
+      origin: (sample.source, line), marked: "", message: finding.title,
+      correction: advice ?? "Correct line \(line) of \(sample.source)")
+  }
+}
+
+extension ComposeWarning {
+  /// Whether it is about an included file of a registry or a repository, which only compose reads.
+  package var isOfRemoteFile: Bool {
+    kind == .reference && [":/", "git@"].contains { message.contains($0) }
+  }
+}

@@ -1,0 +1,132 @@
+import Basics
+import ComposeFile
+package import Diagnosis
+import Docker
+import Findings
+import Intake
+import Remedies
+import StackModel
+
+/// Names the container or program that holds the host port of a service.
+package struct TakenPort: CauseSource {
+  package let stack: ObservedStack
+
+  private static let causeID = "docker/host-port-taken"
+
+  /// The running containers of services that the compose files no longer have.
+  var orphans: [ContainerInspection] {
+    stack.model.mismatches.ofRunning.compactMap { mismatch in
+      if case .orphan = mismatch.kind { mismatch.container } else { nil }
+    }.filter(stack.isOfTheseFiles)
+  }
+
+  /// The holder of each port at which a start failed, and the other orphans as risks.
+  package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    var holders: Set<String> = []
+    let causes = stack.findings.all(StartFailure.portTaken.id).compactMap { failure -> Candidate? in
+      guard let name = failure.service,
+        incidents.contains(where: { $0.services.contains(name) && $0.classes.contains(.portTaken) }
+        ),
+        let port = failure.values["port"]?.first,
+        let holder = holder(of: port), stack.project?[service: serviceName(holder)] == nil
+      else { return nil }
+      holders.insert(holder.name)
+      var cause = observed(port, of: name, holder)
+      guard !isOrphan(holder) else { return cause }
+      let then = needsNewContainer(name) ? ", and start \(name) with --force-recreate" : ""
+      // Another port harms no other project, so the remedy of the cause file stays.
+      (cause.repair, cause.cause.facts) = (
+        nil, ["To keep \(port), stop \(holder.name) instead\(then)."]
+      )
+      return cause
+    }
+    return causes
+      + orphans.filter { stack.workspace != nil && !holders.contains($0.name) }.map { orphan in
+        Candidate(
+          risk: .orphan, of: orphan.service,
+          "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
+          command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" })
+      }
+  }
+
+  /// What a remedy does that removes the host port, where the cause offers to stop its holder.
+  package static func remark(on remedy: Remedy?, of cause: CauseScore) -> String? {
+    guard cause.id == causeID, !cause.facts.isEmpty,
+      remedy?.edits.contains(where: \.new.isEmpty) == true
+    else { return nil }
+    return "Without a host port, Docker chooses a free one."
+  }
+
+  /// The cause for a service without a container, whose start would fail at a port.
+  func expected(for service: ComposeService) -> Candidate? {
+    service.ports.compactMap { $0.published.map { "\($0.lowerBound)" } }.lazy.compactMap { port in
+      stack.workspace?.portHolders[port].map { observed(port, of: service.name, $0) }
+    }.first
+  }
+
+  private func holder(of port: String) -> Workspace.Holder? {
+    let container = stack.evidence.engine.inspections.values.first { container in
+      container.state.isRunning && container.reachablePorts.contains { $0.hostPort == port }
+    }
+    return stack.workspace?.portHolders[port]
+      ?? container.map { Workspace.Holder(name: $0.name, isContainer: true, project: $0.project) }
+  }
+
+  /// Whether a failed start has taken a container's networks, as Engine 29 does, or may have.
+  ///
+  /// Compose would start it again without them. One that never ran has no files to lose.
+  private func needsNewContainer(_ service: String) -> Bool {
+    stack.container(of: service).map { $0.networks.isEmpty || $0.state.started == nil } ?? false
+  }
+
+  private func serviceName(_ holder: Workspace.Holder) -> String {
+    stack.evidence.engine.inspections.values.first { $0.name == holder.name }?.service ?? ""
+  }
+
+  private func isOrphan(_ holder: Workspace.Holder) -> Bool {
+    orphans.contains { $0.name == holder.name }
+  }
+
+  private func observed(_ port: String, of service: String, _ holder: Workspace.Holder)
+    -> Candidate
+  {
+    let who =
+      isOrphan(holder)
+      ? "the orphan \(holder.name)"
+      : holder.isContainer
+        ? "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
+        : holder.name
+    var cause = Candidate(
+      .portHolder, link: .named, Self.causeID, "\(service) cannot start: \(who) holds port \(port)",
+      service: service,
+      failureClass: .portTaken)
+    let mapping = stack.project?[service: service]?.ports.first {
+      $0.published.map { "\($0.lowerBound)" } == port
+    }
+    if let origin = mapping?.origin {
+      cause.mark(port, in: stack.line(origin.line, of: origin.file), "in use")
+    }
+    guard isOrphan(holder) else {
+      cause.advise([
+        Remedy.Step("Write another host port there, or stop \(holder.name)"),
+        Remedy.Step("Start \(service)", command: stack.compose(stack.starting(service))),
+      ])
+      return cause
+    }
+    cause.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
+    let isNew = needsNewContainer(service)
+    let options = isNew ? ["--force-recreate", "--no-deps"] : ["--no-recreate"]
+    let command = stack.compose(["up", "-d", "--remove-orphans"] + options + [service])
+    cause.advise([Remedy.Step("Remove the orphan and start \(service)", command: command)])
+    let warning =
+      "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with the files "
+      + "that they hold outside of volumes."
+    cause.remedy?.obstacles = [Remedy.Obstacle(.unsavedData, service: serviceName(holder), warning)]
+    if isNew, let project = stack.project, let container = stack.container(of: service) {
+      cause.remedy?.obstacles +=
+        RenewalRemedy(of: container, in: project, stack.known)
+        .remedy("", "", .recreate(.named), intended: nil).obstacles
+    }
+    return cause
+  }
+}

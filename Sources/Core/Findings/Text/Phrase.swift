@@ -1,0 +1,57 @@
+/// Phrases and number formats that all renderers share.
+package enum Phrase {
+  /// `98 %`; never `100 %`, because evidence does not give that.
+  package static func percent(_ probability: Double) -> String {
+    guard probability.isFinite else { return "?" }
+    return "\(Int((min(0.99, max(0, probability)) * 100).rounded())) %"
+  }
+
+  /// The names joined as in a sentence.
+  package static func list(_ names: [String]) -> String {
+    guard let last = names.last, names.count > 1 else { return names.first ?? "" }
+    return names.dropLast().joined(separator: ", ") + " and " + last
+  }
+
+  /// `a, b and 3 more`: at most `max` names, and the number of the others.
+  package static func list(_ names: [String], max: Int) -> String {
+    list(names.count > max ? names.prefix(max) + ["\(names.count - max) more"] : names)
+  }
+
+  /// `node1, node2, node3 +2`.
+  package static func names(_ subjects: [Subject], maxCount: Int = 4) -> String {
+    let names = subjects.map(\.name)
+    let shown = names.prefix(maxCount).joined(separator: ", ")
+    return names.count > maxCount ? shown + " +\(names.count - maxCount)" : shown
+  }
+
+  /// `2026-11-23 01:00:30 to 01:00:41 UTC`, to the second; nil without a time.
+  package static func period(_ first: Timestamp?, _ last: Timestamp?) -> String? {
+    guard let first = first ?? last else { return nil }
+    let start = clock(first)
+    guard let last, last > first, clock(last) != start else { return start + " UTC" }
+    let end = clock(last)
+    let sameDay = start.prefix(10) == end.prefix(10)
+    return "\(start) to \(sameDay ? String(end.dropFirst(11)) : end) UTC"
+  }
+
+  /// `2026-11-23 01:00:30`.
+  package static func clock(_ time: Timestamp) -> String {
+    String(time.description.prefix(19)).replacing("T", with: " ")
+  }
+
+  /// `2,406`.
+  package static func number(_ value: Int) -> String {
+    let digits = String(value.magnitude)
+    var result = ""
+    for (index, digit) in digits.enumerated() {
+      if index > 0, (digits.count - index).isMultiple(of: 3) { result.append(",") }
+      result.append(digit)
+    }
+    return value < 0 ? "-" + result : result
+  }
+
+  /// `1 log`, `3 logs`.
+  package static func count(_ value: Int, _ noun: String) -> String {
+    "\(number(value)) \(value == 1 ? noun : noun + "s")"
+  }
+}

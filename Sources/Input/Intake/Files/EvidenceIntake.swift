@@ -1,0 +1,284 @@
+import Basics
+package import Docker
+package import EvidenceFiles
+package import Findings
+import LogImport
+import LogStream
+
+/// The listed and classified inputs, before analysis.
+package struct EvidenceIntake {
+  package private(set) var files: [EvidenceFile] = []
+  /// Unused inputs, with the reason.
+  package private(set) var refused: [InputSummary] = []
+  /// Error messages for standard error.
+  package private(set) var problems: [String] = []
+  /// The bytes of each paste that are in none of its pieces, by path.
+  private(set) var skippedBytes: [String: Int] = [:]
+  /// The logs that were analysed while they arrived; they are not read again.
+  package private(set) var streamedLogs: [LogPart] = []
+  private let input: EvidenceTree?
+  private let takesPastesApart: Bool
+  private var limits = EvidenceTree.Limits()
+
+  /// Lists and classifies the files at each path; `-` is standard input.
+  package init(paths: [String], root: String? = nil) {
+    self.init(paths.map(EvidenceSource.path), root: root)
+  }
+
+  /// Lists and classifies the files of each source.
+  ///
+  /// Names are relative to `root`; without one each path is its own. `input` stands for `-`.
+  package init(
+    _ sources: [EvidenceSource], root: String? = nil, input: EvidenceTree? = nil,
+    temporaryFolder: String? = nil, takesPastesApart: Bool = true
+  ) {
+    self.input = input
+    self.takesPastesApart = takesPastesApart
+    if let temporaryFolder { limits.temporaryFolder = temporaryFolder }
+    var found: [Found] = []
+    for source in sources {
+      guard let tree = list(source) else { continue }
+      let contents = source.contents
+      let isNamed = tree.entries.count == 1 && tree.entries.first?.path.contains("/") == false
+      let layout = BundleLayout(paths: tree.entries.map(\.path))
+      let containers = EngineContainers(tree)
+      found += tree.entries.map { entry in
+        Found(
+          root: source.name, tree: tree, entry: entry, isNamed: isNamed,
+          content: contents[entry.path] ?? .unknown,
+          role: layout.role(of: entry.path).map { role in
+            guard case .log(let id) = role else { return role }
+            return .log(container: containers.names[id] ?? id)
+          })
+      }
+    }
+    // Two folders may hold files of the same name; evidence needs unique names.
+    let names =
+      root.map { root in found.map { UniqueFileNames.below(root, $0.root, $0.entry.path) } }
+      ?? UniqueFileNames.of(found.map { ($0.root, $0.entry.path) })
+    // A single log of a bundle is identified by its path below the bundle's root.
+    let layout = root.map { _ in BundleLayout(paths: names) }
+    for (file, name) in zip(found, names) {
+      var file = file
+      file.entry.path = name
+      file.role = file.role ?? layout?.role(of: name)
+      if !file.isNamed, name.split(separator: "/").contains(where: Self.codeFolders.contains) {
+        file.role = .foreign("a part of a repository or of installed packages")
+      }
+      add(file)
+    }
+    parseInspectOutput()
+    placeEnvironmentFiles(among: zip(found, names).filter(\.0.isNamed).map(\.1))
+    files.sort { $0.path < $1.path }
+    markProjectFiles()
+    let empty = files(.empty)
+    if !hasEvidence, problems.isEmpty, !empty.isEmpty {
+      problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
+    }
+  }
+
+  /// Folders whose files may have no ending, like a log, and never are one.
+  private static let codeFolders: Set<Substring> = [".git", "node_modules", "site-packages"]
+
+  /// Parses the saved output of `docker inspect`, once for all who need its containers.
+  private mutating func parseInspectOutput() {
+    for (index, file) in files.enumerated() where file.kind == .inspect && file.inspected == nil {
+      guard let (bytes, isCut) = try? file.contents(limit: EvidenceReader.maxFileBytes), !isCut
+      else { continue }
+      files[index].inspected = InspectOutput.parse(bytes)
+    }
+  }
+
+  /// Puts env files that the user named beside a bundle where compose had them.
+  private mutating func placeEnvironmentFiles(among named: [String]) {
+    let places = ProjectEnvironmentFiles.places(of: named, in: self)
+    for (index, file) in files.enumerated() {
+      if let place = places[file.path] { files[index].entry.path = place }
+    }
+  }
+
+  /// Classifies the env files and the mounted files of the project, whose names prove nothing.
+  private mutating func markProjectFiles() {
+    // Of a mounted folder, `collect` takes nothing but configuration.
+    let isCollected = !files(.workspace).isEmpty
+    let own = EvidenceReader(self).projectFiles.filter { file in
+      let isEvidence =
+        !file.name.contains("/") || ["logs", "api"].contains(where: file.name.isWithin)
+      return file.isConfiguration || isCollected && file.role == .inMountedFolder && !isEvidence
+    }
+    let byPath = Dictionary(own.map { ($0.path, $0) }) { first, _ in first }
+    for (index, file) in files.enumerated() {
+      guard let known = byPath[file.path] else { continue }
+      files[index].projectFile = known
+      switch (known.role, file.kind) {
+      case (.environment, .other), (.environment, .empty), (.environment, .log):
+        files[index].kind = .environmentFile
+        refused.removeAll { $0.path == file.path }
+      case (_, .log) where file.container == nil && file.piece == nil:
+        files[index].kind = .other(why: EvidenceKind.mounted)
+        refused.append(
+          Self.unused(file.path, "other", EvidenceKind.mounted, bytes: file.entry.size))
+      default: break
+      }
+    }
+  }
+
+  /// The compose files, env files and mounted configuration files, with their bytes.
+  package var projectTexts: [(file: ProjectFile, bytes: [UInt8])] {
+    files.compactMap { file in
+      guard let known = file.projectFile, let (bytes, isCut) = try? file.contents(limit: 256 << 10),
+        !isCut, !bytes.contains(0)
+      else { return nil }
+      return (known, bytes)
+    }
+  }
+
+  private mutating func list(_ source: EvidenceSource) -> EvidenceTree? {
+    let path = source.name
+    let tree: EvidenceTree
+    do {
+      if path == "-", let kept = input {
+        tree = kept
+      } else {
+        tree = try source.tree(limits: limits)
+      }
+    } catch {
+      problems.append("\(path): \(error.reason); name a folder, a log, a bundle or -")
+      refused.append(Self.unused(path, "missing", error.reason))
+      return nil
+    }
+    for skipped in tree.skipped {
+      refused.append(Self.unused(skipped.path, "refused", skipped.reason))
+    }
+    problems += LeftOut(tree).problems
+    if tree.entries.isEmpty, tree.skipped.isEmpty {
+      problems.append("\(path): the folder is empty; name a folder with logs, or a log file")
+    }
+    return tree
+  }
+
+  /// An entry of one of the paths that the user named.
+  private struct Found {
+    var root: String
+    var tree: EvidenceTree
+    var entry: EvidenceEntry
+    var isNamed: Bool
+    var content: CollectedStack.Content
+    var role: BundleLayout.Role?
+  }
+
+  private mutating func add(_ found: Found) {
+    do {
+      if case .foreign(let why) = found.role {
+        return add(found.entry, .other(why: why), found, isNamed: false)
+      }
+      if let kind = found.content.kind { return add(found.entry, kind, found, isNamed: false) }
+      guard let known = try recognise(found) else { return }
+      add(known.entry, known.kind, found, isNamed: found.isNamed)
+    } catch {
+      let (entry, why) = (found.entry, error.reason)
+      problems.append("\(entry.path): \(why); the rest is analysed without it")
+      refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
+    }
+  }
+
+  /// Classifies a file; nil for a paste, whose pieces are added instead.
+  private mutating func recognise(
+    _ found: Found
+  ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
+    var start = try EvidenceStart(found.entry, of: found.tree)
+    var known = RecognisedFile(start, isNamed: found.isNamed, found.role)
+    let mayBePaste =
+      takesPastesApart && found.role == nil
+      && (known.kind.isLog || known.kind.isEngineResponse || known.kind == .composeOutput)
+    let style = mayBePaste ? PasteStyle(head: start.text, path: found.entry.path) : nil
+    // Anything but a log is read more than once, which a pipe allows only from memory.
+    if !start.isComplete, style != nil || found.entry.isPipe && !known.kind.isLog {
+      start = try start.extended(to: Paste.maxBytes, of: found.tree)
+      known = RecognisedFile(start, isNamed: found.isNamed, found.role)
+    }
+    if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
+      guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
+      files += paste.files
+      skippedBytes[found.entry.path] = paste.skippedBytes
+      if let failure = start.failure {
+        problems.append(Self.damaged(found.entry.path, failure.reason))
+      }
+      return nil
+    }
+    // A truncated log is usable; a truncated document is not.
+    if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
+    // Standard input has no file name, and its reader reports why it is not a log.
+    let isBuild = known.kind == .composeOutput && FailedBuild(start.text, source: "-") != nil
+    let isKnown = known.kind.isLog || (known.kind.isEngineResponse || isBuild) && start.isComplete
+    return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
+  }
+
+  private mutating func add(
+    _ entry: EvidenceEntry, _ kind: EvidenceKind, _ found: Found, isNamed: Bool
+  ) {
+    var file = EvidenceFile(tree: found.tree, entry: entry, kind: kind)
+    switch kind {
+    case .empty: refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
+    case .other(let why):
+      refused.append(Self.unused(entry.path, "other", why, bytes: entry.size))
+      if isNamed { problems.append("\(entry.path): \(why); nothing in it can be analysed") }
+    default: if case .log(let container) = found.role { file.container = container }
+    }
+    switch found.content {
+    case .containers(let list): file.inspected = .success(InspectOutput(containers: list))
+    case .checks(let checks): file.checks = checks
+    case .log(let streamed?): streamedLogs.append(streamed)
+    default: break
+    }
+    files.append(file)
+  }
+
+  private static let prose = "text without a log: put the log between two lines of ```"
+
+  /// The message for a file that is read up to its damage.
+  package static func damaged(_ path: String, _ reason: String) -> String {
+    "\(path): \(reason); what was read before is analysed"
+  }
+
+  /// Why a log may be empty; most programs write what goes wrong to standard error.
+  static let empty =
+    "empty: the container printed nothing, or only its standard output was saved; "
+    + "`docker logs CONTAINER > FILE 2>&1` saves both"
+
+  /// The files of one kind, in the order of their paths.
+  package func files(_ kind: EvidenceKind) -> [EvidenceFile] { files.filter { $0.kind == kind } }
+
+  /// The containers of all saved output of `docker inspect`.
+  package var containers: [ContainerInspection] {
+    files.flatMap { (try? $0.inspected?.get().containers) ?? [] }
+  }
+
+  /// Whether anything can be analysed.
+  package var hasEvidence: Bool {
+    files.contains { file in
+      switch file.kind {
+      case .other, .empty, .environmentFile: false
+      default: true
+      }
+    }
+  }
+
+  /// Accounts for the text between the pieces of each paste, in the first input with its path.
+  package func noteSkippedText(in inputs: inout [InputSummary]) {
+    var rest = skippedBytes
+    for index in inputs.indices {
+      guard let bytes = rest.removeValue(forKey: inputs[index].path), bytes > 0 else { continue }
+      inputs[index].bytes += bytes
+      inputs[index].skipped.append(
+        InputSummary.Region(offset: 0, bytes: bytes, why: "prompts, prose or progress"))
+    }
+  }
+
+  /// An input that is listed and not used.
+  package static func unused(
+    _ path: String, _ format: String, _ note: String, bytes: Int = 0
+  ) -> InputSummary {
+    InputSummary(path: path, format: format, bytes: bytes, used: false, note: note)
+  }
+}

@@ -1,0 +1,91 @@
+package import Docker
+package import EvidenceFiles
+package import LogStream
+
+/// Where the evidence of an analysis comes from.
+package enum EvidenceSource: Sendable {
+  /// A file, a folder or a bundle; `-` is standard input.
+  case path(String)
+  case collected(CollectedStack)
+
+  /// What messages call it.
+  package var name: String {
+    switch self {
+    case .path(let path): path
+    case .collected(let stack): stack.name
+    }
+  }
+
+  /// Lists its files.
+  package func tree(limits: EvidenceTree.Limits = .init()) throws(LogStreamError) -> EvidenceTree {
+    switch self {
+    case .path(let path): try EvidenceTree(path: path, limits: limits)
+    case .collected(let stack):
+      EvidenceTree(members: stack.members.map { ($0.path, $0.bytes) }, limits: limits)
+    }
+  }
+}
+
+/// The evidence of a running stack, in memory: the members of its bundle, and what is parsed of them.
+package struct CollectedStack: Sendable {
+  /// What a member holds, as far as the collection knows.
+  package enum Content: Sendable {
+    /// A file of the project or a response of a node, which is recognised as in a saved bundle.
+    case unknown
+    case kind(EvidenceKind)
+    case containers([ContainerInspection])
+    case checks([ContainerCheck])
+    /// The log of one container, with its analysis if that was made while the log arrived.
+    case log(LogPart?)
+  }
+
+  /// One file of the bundle.
+  package struct Member: Sendable {
+    package let path: String
+    package let bytes: [UInt8]
+    let content: Content
+
+    package init(path: String, bytes: [UInt8], content: Content) {
+      (self.path, self.bytes, self.content) = (path, bytes, content)
+    }
+  }
+
+  /// What messages call the stack.
+  package let name: String
+  package let members: [Member]
+  /// One message for each member that could not be read.
+  package let problems: [String]
+  /// The earlier texts of changed files; a log may still hold their secrets.
+  package var formerTexts: [String] = []
+  /// Tells the collector which services work, so that it can keep their state; returns its notes.
+  package var remember: @Sendable (_ working: [String], _ isStackWell: Bool) -> [String] = { _, _ in
+    []
+  }
+
+  package init(name: String, members: [Member], problems: [String]) {
+    (self.name, self.members, self.problems) = (name, members, problems)
+  }
+}
+
+extension CollectedStack.Content {
+  /// Nil if the member has to be recognised.
+  package var kind: EvidenceKind? {
+    switch self {
+    case .unknown: nil
+    case .kind(let kind): kind
+    case .containers: .inspect
+    case .checks: .checks
+    case .log: .log
+    }
+  }
+}
+
+extension EvidenceSource {
+  /// What is known of each file, by its path; as in an archive, the last of one path counts.
+  package var contents: [String: CollectedStack.Content] {
+    guard case .collected(let stack) = self else { return [:] }
+    return Dictionary(stack.members.map { ($0.path, $0.bytes.isEmpty ? .unknown : $0.content) }) {
+      $1
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package import EvidenceFiles
+import LogImport
+package import LogStream
+
+/// The first bytes of an input, read so that it can still be opened at its start, even a pipe.
+package struct EvidenceStart {
+  /// The first bytes as UTF-8 with line feeds.
+  package let text: [UInt8]
+  /// Whether the input ends within them.
+  let isComplete: Bool
+  /// Why the input ends early, if it is damaged within them.
+  let failure: LogStreamError?
+  private let stored: EvidenceEntry
+  private let encoding: SavedForm?
+
+  /// Reads up to `limit` bytes.
+  ///
+  /// - Throws: Why not a single byte can be read.
+  package init(
+    _ entry: EvidenceEntry, of tree: EvidenceTree, limit: Int = EvidenceKind.headBytes
+  ) throws(LogStreamError) {
+    let (bytes, failure) = try tree.open(entry).readableBytes(limit: limit)
+    if let failure, bytes.isEmpty { throw failure }
+    self.failure = failure
+    isComplete = bytes.count < limit
+    stored =
+      entry.isPipe && isComplete && failure == nil
+      ? EvidenceEntry(path: entry.path, bytes: bytes) : entry.continuing(bytes)
+    encoding = SavedForm(encodingOf: Array(bytes.prefix(EvidenceKind.headBytes)))
+    text = encoding?.lines(of: MemorySource(bytes)).readableBytes(limit: .max).bytes ?? bytes
+  }
+
+  /// Opens the whole input as UTF-8 with line feeds.
+  package var entry: EvidenceEntry { encoding.map(stored.saved(as:)) ?? stored }
+
+  /// The same input, read up to a higher limit.
+  func extended(to limit: Int, of tree: EvidenceTree) throws(LogStreamError) -> EvidenceStart {
+    isComplete ? self : try EvidenceStart(stored, of: tree, limit: limit)
+  }
+}

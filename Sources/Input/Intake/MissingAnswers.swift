@@ -1,0 +1,40 @@
+import Docker
+import JSON
+
+/// The questions that the engine did not answer during a collection, from the bundle's manifest.
+package struct MissingAnswers {
+  /// Those without which a failing service may look well; one message each.
+  package private(set) var problems: [String] = []
+  package private(set) var notes: [String] = []
+
+  package init(in evidence: StackEvidence) {
+    guard let manifest = evidence.readFile("manifest.json").flatMap({ JSONValue($0) })?.members,
+      manifest["schema"]?.string?.hasPrefix("logtriage.collection/") == true
+    else { return }
+    // Only events tell whether the restarts of a running container are a loop.
+    let hasRestarts = evidence.engine.inspections.values.contains { $0.restartCount > 0 }
+    for file in (manifest["files"]?.elements ?? []).map(\.members) {
+      guard let name = file["name"]?.string, let reason = file["problem"]?.string?.prefix(300)
+      else { continue }
+      if name.hasPrefix("logs/") {
+        // A log that the engine does not keep is a setting, and old lines do not decide the present.
+        let isKnown =
+          reason.contains("does not support reading") || reason.hasPrefix("only its newest")
+        if isKnown {
+          notes.append("\(name): \(reason).")
+        } else {
+          problems.append("\(name): \(reason)")
+        }
+      } else if name == "inspect.json" {
+        problems.append("Docker did not describe the containers (\(reason))")
+      } else if name == "events.jsonl" {
+        let text = "Docker did not list its events (\(reason))"
+        if hasRestarts {
+          problems.append(text)
+        } else {
+          notes.append(text + ", so earlier runs are unknown.")
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import Basics
+import JSON
+import Redaction
+
+/// Redacts every string in a part file's JSON, except the names and paths used for merging.
+///
+/// Pseudonyms are unnumbered (`<password>`), because each part would number them differently.
+package struct PartRedaction {
+  private var redactor = Redactor(isNumbered: false)
+
+  package init(_ intake: EvidenceIntake? = nil) {
+    intake?.learn(into: &redactor)
+  }
+
+  /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.
+  package mutating func redacted(_ json: [UInt8]) -> [UInt8] {
+    let texts = Self.texts(in: json).filter { !Self.kept.contains($0.key) }
+    for text in texts { _ = redactor.redact(text.value, named: text.name) }
+    return json.replacing(
+      ranges: texts.compactMap { text in
+        let shown = redactor.redact(text.value, named: text.name)
+        guard shown != text.value else { return nil }
+        let value: JSONValue =
+          text.isBytes ? .array(shown.utf8.map { .number(Double($0)) }) : .string(shown)
+        return (text.range, value.line)
+      })
+  }
+
+  /// Keys whose values are names, paths and words of the program.
+  private static let kept: Set<String> = [
+    "path", "paths", "source", "sources", "service", "container", "name", "id", "ids", "signatures",
+    "products", "stated", "severity", "patterns", "format", "formats", "level", "levels",
+    "versions",
+  ]
+
+  /// Keys of texts that are stored as bytes (`[99,97,110]`), because a cut may split a character.
+  private static let keysOfBytes: Set<String> = ["text", "sample"]
+
+  /// A stored text.
+  private struct Text {
+    let range: Range<Int>
+    let value: String
+    /// The key of the text, or of its list.
+    let key: String
+    /// What may mark it as a secret: the key, or the `name` before a `value`.
+    let name: String
+    var isBytes = false
+  }
+
+  /// The texts of a compact document, in order.
+  private static func texts(in json: [UInt8]) -> [Text] {
+    var (texts, key): ([Text], String) = ([], "")
+    for range in JSONTexts.literals(in: json) {
+      let string = JSONValue(json[range])?.string ?? ""
+      guard json.has(":", at: range.upperBound) else {
+        let label = key == "value" && texts.last?.key == "name" ? texts.last?.value : nil
+        texts.append(Text(range: range, value: string, key: key, name: label ?? key))
+        continue
+      }
+      key = string
+      guard keysOfBytes.contains(key), json.has(":[", at: range.upperBound) else { continue }
+      let end = json.run(from: range.upperBound + 2) { $0.isDigit || $0 == UInt8(ascii: ",") }
+      let list = (range.upperBound + 1)..<min(end + 1, json.count)
+      guard let numbers = JSONValue(json[list])?.elements.compactMap(\.integer) else { continue }
+      let value = String(decoding: numbers.map { UInt8(clamping: $0) }, as: UTF8.self)
+      texts.append(Text(range: list, value: value, key: key, name: key, isBytes: true))
+    }
+    return texts
+  }
+}

@@ -1,0 +1,202 @@
+import EvidenceFiles
+package import Failures
+package import Findings
+import LogStream
+package import Rules
+package import Templates
+
+/// The merged parts of all logs of a stack, by service.
+package struct LogPass {
+  package private(set) var matcher: SignatureMatcher
+  package private(set) var inputs: [InputSummary] = []
+  package private(set) var problems: [String] = []
+  package private(set) var unmatched = UnmatchedLines()
+  /// The templates of all records by service; empty unless the logs were mined.
+  package private(set) var mined: [String: MinedLines] = [:]
+  private var spans: [String: ServiceLog] = [:]
+  /// The candidate failure lines, by service.
+  package private(set) var failures: [String: FailureTally] = [:]
+  /// The last record of the earlier run of each service that has a log of one.
+  package private(set) var earlierRunEnds: [String: Int] = [:]
+  /// All services that have a log, wanted or not.
+  package private(set) var services: Set<String> = []
+  /// The numbers of records that a selection chose and left out, in the wanted services.
+  private(set) var chosen = 0
+  private(set) var leftOut = 0
+
+  /// The names and images of services, from sources other than logs.
+  package struct Names {
+    /// The service for each alias of a container.
+    package var services: [String: String] = [:]
+    /// The images that a service runs.
+    package var images: [(service: String, image: String)] = []
+    package var projects = ProjectFolders()
+
+    package init(
+      services: [String: String] = [:], images: [(service: String, image: String)] = [],
+      projects: ProjectFolders = ProjectFolders()
+    ) {
+      self.services = services
+      self.images = images
+      self.projects = projects
+    }
+  }
+
+  /// Merges parts; the result does not depend on their order or on how a log was split.
+  ///
+  /// The ranges of one log must cover it from its start, without a gap. `doubled` are compressed
+  /// files that were skipped for an unpacked copy. A selection keeps only the logs of its services.
+  package init(
+    _ parts: [LogPart], _ index: RuleIndex, names: Names = Names(),
+    doubled: [EvidenceFile] = [], selection: ChosenLogs? = nil
+  ) {
+    matcher = SignatureMatcher(index)
+    for (service, image) in names.images { matcher.setImage(image, of: service) }
+    let whole = Self.joined(parts)
+    let choice = LogChoice(whole.map(\.name), projects: names.projects) { names.services[$0] }
+    let byName = Dictionary(whole.map { ($0.name, $0) }) { first, _ in first }
+    var restricted: [(service: String, LogPart.Restricted)] = []
+    for (log, service) in choice.singles {
+      services.insert(service)
+      guard let part = byName[log] else { continue }
+      if selection?.isWanted(service) == false {
+        inputs += part.files.map { file in
+          EvidenceIntake.unused(
+            file.path, "log", "left out by --service", bytes: file.statistics.bytes)
+        }
+      } else {
+        let earlier = part.files.prefix(RotatedSet.earlierRuns(in: log.paths))
+        if !earlier.isEmpty {
+          let before = failures[service]?.records ?? 0
+          earlierRunEnds[service] = earlier.reduce(before) { $0 + $1.statistics.records }
+        }
+        add(part, &restricted) { _ in service }
+      }
+    }
+    let covered = choice.covered
+    for log in choice.combined {
+      guard let part = byName[log] else { continue }
+      func service(_ container: String) -> String {
+        let plain = ContainerName.service(from: container)
+        let known = { names.projects.service($0, in: log.first) { names.services[$0] } }
+        return known(container) ?? known(plain) ?? plain
+      }
+      services.formUnion(part.spans.map { service($0.service) })
+      services.formUnion(part.leftOut.keys.map(service))
+      add(part, covered: covered, &restricted) { container in
+        let name = service(container)
+        return covered.contains(name) || selection?.isWanted(name) == false ? nil : name
+      }
+    }
+    // With a word filter, an expected line may be missing only because it was filtered out.
+    if selection?.selection.words.isEmpty ?? true { matcher.finish() }
+    // An error is unexplained if its only signatures do not apply to the service.
+    for (service, errors) in restricted
+    where !matcher.isExplained(by: errors.signatures, in: service) {
+      unmatched.merge(errors.lines)
+    }
+    let sizes = Dictionary(
+      whole.flatMap(\.files).map { ($0.path, $0.statistics.bytes) }
+    ) { first, _ in first }
+    for (path, why) in choice.left {
+      inputs.append(EvidenceIntake.unused(path, "log", why, bytes: sizes[path] ?? 0))
+    }
+    inputs += doubled.map { file in
+      EvidenceIntake.unused(
+        file.path, "log", "the same part of the log lies there unpacked", bytes: file.entry.size)
+    }
+  }
+
+  /// The ranges of each log as one part, in the order of their names.
+  private static func joined(_ parts: [LogPart]) -> [LogPart] {
+    var byName: [LogName: LogPart] = [:]
+    let sorted = parts.sorted { $0.offset < $1.offset }
+    for part in sorted where byName[part.name]?.append(part) == nil { byName[part.name] = part }
+    return byName.values.sorted { $0.name < $1.name }
+  }
+
+  /// The time span of each service's logs, sorted by service.
+  package var logs: [ServiceLog] {
+    spans.values.map { span in
+      var span = span
+      span.versions = matcher.statedVersions(of: span.service)
+      return span
+    }.sorted { $0.service < $1.service }
+  }
+
+  /// The mined records of all services together.
+  package var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }
+
+  private mutating func add(
+    _ part: LogPart, covered: Set<String> = [],
+    _ restricted: inout [(service: String, LogPart.Restricted)], service: (String) -> String?
+  ) {
+    matcher.merge(part.matcher.renamed(service))
+    for errors in part.restricted {
+      if let name = service(errors.container) { restricted.append((name, errors)) }
+    }
+    // A crashed replica goes last, or the lines of the others would look like its next run.
+    let tallies = FailureTally.markingStops(in: part.failures).sorted { $0.key < $1.key }
+    for (container, tally) in tallies.filter({ !$1.endsWithCrash })
+      + tallies.filter(\.value.endsWithCrash)
+    {
+      if let name = service(container) { failures[name, default: FailureTally()].append(tally) }
+    }
+    for (container, records) in part.leftOut where service(container) != nil { leftOut += records }
+    var used = 0
+    for span in part.spans {
+      guard let name = service(span.service) else { continue }
+      used += span.records
+      chosen +=
+        part.leftOut[span.service] == nil ? span.records : part.chosen[span.service] ?? 0
+      spans[name, default: ServiceLog(service: name)].append(span)
+    }
+    for (container, lines) in part.mined ?? [:] {
+      if let name = service(container) { mined[name, default: MinedLines()].merge(lines) }
+    }
+    for (container, lines) in part.unmatched where service(container) != nil {
+      unmatched.merge(lines)
+    }
+    for file in part.files { addInput(file, isUsed: used > 0, covered: covered) }
+  }
+
+  private mutating func addInput(_ file: LogPart.File, isUsed: Bool, covered: Set<String>) {
+    let statistics = file.statistics
+    let format = statistics.formatNames.joined(separator: "+")
+    var input = InputSummary(
+      path: file.path, format: format.isEmpty ? "plain" : format, bytes: statistics.bytes,
+      lines: statistics.lines, records: statistics.records,
+      damaged: statistics.damage.map { damage in
+        InputSummary.Region(offset: damage.offset, bytes: damage.length, why: damage.reason)
+      }, used: isUsed)
+    if let refusal = statistics.refusal {
+      input.note = refusal
+      input.skipped = [InputSummary.Region(offset: 0, bytes: statistics.bytes, why: refusal)]
+      problems.append("\(file.path): \(refusal), so it is no log; the rest is analysed without it")
+    } else if statistics.records == 0, statistics.bytes == 0 {
+      input.note = EvidenceIntake.empty
+      problems.append("\(file.path): \(EvidenceIntake.empty)")
+    } else if !isUsed, leftOut > 0 {
+      input.note = "none of its lines was chosen"
+    } else if !isUsed, !covered.isEmpty {
+      input.note = "the logs of its services are read from files of their own"
+    } else if !isUsed {
+      input.note = "no record in it"
+    }
+    if statistics.cutLines > 0 {
+      input.skipped.append(
+        InputSummary.Region(
+          offset: 0, bytes: statistics.cutBytes, why: "\(statistics.cutLines) over-long lines cut"))
+    }
+    if statistics.cutRecordBytes > 0 {
+      input.skipped.append(
+        InputSummary.Region(
+          offset: 0, bytes: statistics.cutRecordBytes, why: "the middle of over-long records"))
+    }
+    if let failure = file.failure {
+      input.note = failure
+      problems.append(EvidenceIntake.damaged(file.path, failure))
+    }
+    inputs.append(input)
+  }
+}

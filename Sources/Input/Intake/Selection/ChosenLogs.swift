@@ -1,0 +1,96 @@
+package import Findings
+import LogStream
+
+/// A line selection applied to the available logs.
+package struct ChosenLogs {
+  package let selection: LineSelection
+  package private(set) var since: Timestamp?
+  private(set) var until: Timestamp?
+  /// The first and the last time of all logs.
+  package private(set) var first: Timestamp?
+  package private(set) var last: Timestamp?
+  private var starts: [LogName: Timestamp] = [:]
+  private let logs: [LogName]
+  /// Each requested service with all its aliases.
+  private let services: [(requested: String, names: Set<String>)]
+
+  /// Creates the selection; `names` maps containers to services.
+  package init(_ selection: LineSelection, _ sets: [LogSet], names: [String: String]) {
+    self.selection = selection
+    logs = sets.map(\.name)
+    services = selection.services.map { name in
+      let plain = ContainerName.service(from: name)
+      return (name, Set([name, names[name], plain, names[plain]].compactMap { $0 }))
+    }
+    guard selection.hasTimes else { return }
+    for set in sets {
+      let times = LogTimes(set)
+      starts[set.name] = times.first
+      first = [first, times.first].compactMap { $0 }.min()
+      last = [last, times.last].compactMap { $0 }.max()
+    }
+    guard let end = selection.now ?? last else { return }
+    since = selection.since?.time(end: end)
+    until = selection.until?.time(end: end)
+  }
+
+  /// Whether `--service` selects the log of a service.
+  package func isWanted(_ service: String) -> Bool {
+    services.isEmpty || services.contains { $0.names.contains(service) }
+  }
+
+  /// The record filter for a log; nil for all records.
+  package func records(of log: LogName) -> RecordChoice? {
+    guard selection.hasTimes || !selection.words.isEmpty else { return nil }
+    return RecordChoice(
+      since: since, until: until, words: selection.words, start: starts[log])
+  }
+
+  /// The selection as shown in the report; nil if nothing was filtered out.
+  package func selection(in pass: LogPass) -> SelectionSummary? {
+    let summary = summary(of: pass)
+    return summary.otherRecords == 0 && summary.otherServices.isEmpty ? nil : summary
+  }
+
+  private func summary(of pass: LogPass) -> SelectionSummary {
+    SelectionSummary(
+      since: since, until: until, services: selection.services, words: selection.words,
+      records: pass.chosen, otherRecords: pass.leftOut,
+      otherServices: pass.services.filter { !isWanted($0) }.sorted())
+  }
+
+  /// Logs that are analysed whole because their lines have no time.
+  package var notices: [String] {
+    guard selection.hasTimes, first != nil else { return [] }
+    return logs.filter { starts[$0] == nil }.map {
+      "\($0.first): its lines have no timestamps, so all of them are analysed"
+    }
+  }
+
+  /// The error for a selection that leaves nothing to analyse; nil otherwise.
+  package func error(_ pass: LogPass) -> AnalysisError? {
+    let known = pass.services.sorted()
+    guard !known.isEmpty else {
+      return .noEvidence(["there are no logs to filter"])
+    }
+    // Names in a log are untrusted.
+    let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
+    let more = known.count > 20 ? " and \(known.count - 20) more" : ""
+    if let missing = services.first(where: { $0.names.isDisjoint(with: pass.services) }) {
+      let hint = Spelling.hint(missing.requested, among: known)
+      return .invalidSelection(
+        "--service \(missing.requested): no such log\(hint); available: \(names)\(more)")
+    }
+    guard pass.chosen == 0 else { return nil }
+    if selection.hasTimes, first == nil {
+      return .noEvidence(["no log line has a timestamp; use docker logs -t to add them"])
+    }
+    if let since, let until, since > until {
+      return .invalidSelection("--since \(since) is later than --until \(until)")
+    }
+    let times = first.flatMap { first in last.map { "; the logs go from \(first) to \($0)" } } ?? ""
+    return .noEvidence([
+      "no log line \(summary(of: pass).condition); \(pass.leftOut) lines were filtered out\(times)"
+    ])
+  }
+}

@@ -1,0 +1,27 @@
+package import Basics
+import Diagnosis
+import EvidenceFiles
+package import Intake
+package import Redaction
+import ReportModel
+import StackModel
+
+/// An analysed bundle: its files and the outcome, not yet redacted.
+package struct BundleReading {
+  package let intake: EvidenceIntake
+  @Indirect package var outcome: TriageRun.Outcome
+  /// The earlier texts of changed files.
+  var formerTexts: [String] = []
+
+  package init(intake: EvidenceIntake, outcome: TriageRun.Outcome) {
+    self.intake = intake
+    self.outcome = outcome
+  }
+
+  /// Adds the secrets of the bundle's settings to a redactor, since a log may print them
+  /// unlabelled.
+  package func learn(into redactor: inout Redactor) {
+    intake.learn(into: &redactor)
+    for text in formerTexts { redactor.learn(text) }
+  }
+}
