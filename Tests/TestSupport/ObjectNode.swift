@@ -2,8 +2,8 @@ import Foundation
 
 /// One Weaviate node in memory that has a schema, tenants and objects.
 ///
-/// It answers as `../shared/probe-transcripts/copy@…` shows of real servers, which a test holds it
-/// against, and as `../shared/copy-transcripts` does; the limit of tenants is as their source says.
+/// It answers as `probe-transcripts/copy@…` shows of real servers, which a test holds it
+/// against, and as `copy-transcripts` does; the limit of tenants is as their source says.
 package final class ObjectNode: @unchecked Sendable {
   package typealias Fields = [String: Any]
   /// Takes a request before the node does; nil lets it.

@@ -2,7 +2,7 @@ package import Foundation
 
 /// The nodes of a recording as live servers, with objects in memory that behave as recorded.
 ///
-/// What it does with a test record is what `../shared/probe-transcripts` shows of real servers;
+/// What it does with a test record is what `probe-transcripts` shows of real servers;
 /// a test holds it against each of them. `pace` shortens the recorded seconds.
 package final class ReplayCluster: @unchecked Sendable {
   /// What state the cluster is in.

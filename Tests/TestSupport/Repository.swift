@@ -12,7 +12,18 @@ package enum Repository {
   /// The folder with the trimmed recordings that every clone has.
   package static let samples = root.appending(path: "samples")
 
-  /// `../shared` beside the checkout, or nil on a user's clone.
+  /// The project's own recordings, unpacked from `Tests/Recorded`; a test fails on the missing files if that failed.
+  package static let recorded: URL = {
+    let process = Process()
+    let output = Pipe()
+    process.executableURL = root.appending(path: "Tests/Recorded/unpack")
+    process.standardOutput = output
+    guard (try? process.run()) != nil else { return root.appending(path: ".build/recorded") }
+    let path = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+    return URL(filePath: String(path.dropLast()))
+  }()
+
+  /// `../shared` beside the checkout, with outside suites and public files; nil on a user's clone.
   ///
   /// `LOGTRIAGE_SHARED` names another place for it (work trees that lie elsewhere).
   package static let shared: URL? = {

@@ -11,9 +11,9 @@ struct ChunkTests {
   ]
 
   @Test(
-    "real shapes", .enabled(if: Repository.shared != nil, "needs ../shared"), arguments: shapes)
+    "real shapes", arguments: shapes)
   func realShapes(_ shape: String) throws {
-    let url = try #require(Repository.shared).appending(path: "formats/\(shape)")
+    let url = Repository.recorded.appending(path: "formats/\(shape)")
     let bytes = RecordingShapeTests.bytes(url)
     let whole = records(bytes)
     for chunk in [1000, 4096, 65_537] {

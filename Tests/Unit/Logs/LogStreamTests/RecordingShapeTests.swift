@@ -25,10 +25,9 @@ struct RecordingShapeTests {
   }
 
   @Test(
-    "stamped logs, json-file and compose logs of each recording",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "stamped logs, json-file and compose logs of each recording")
   func recordings() throws {
-    let root = try #require(Repository.shared).appending(path: "recordings")
+    let root = Repository.recorded.appending(path: "recordings")
     var compared = 0
     for recording in Self.list(root) {
       let combined = Self.bytes(recording.appending(path: "compose-logs.txt"))

@@ -12,7 +12,7 @@ struct ShapeTests {
 
   private func shape(_ name: String) throws -> (records: [ReadRecord], statistics: SourceStatistics)
   {
-    let url = try #require(Repository.shared).appending(path: "formats/\(name)")
+    let url = Repository.recorded.appending(path: "formats/\(name)")
     let bytes = RecordingShapeTests.bytes(url)
     try #require(!bytes.isEmpty)
     return records(bytes)
@@ -20,7 +20,7 @@ struct ShapeTests {
 
   @Test(
     "docker logs, docker logs -t, json-file and compose give the same texts",
-    .enabled(if: Repository.shared != nil, "needs ../shared"), arguments: containers)
+    arguments: containers)
   func sameTexts(_ container: String) throws {
     let json = try shape("compose-v2/json-\(container).log")
     let stamped = try shape("compose-v2/stamped-\(container).log")
@@ -46,8 +46,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "a 45,000-byte line is one record with one time in every shape",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "a 45,000-byte line is one record with one time in every shape")
   func longLine() throws {
     for name in ["json-shapes-long-1.log", "stamped-shapes-long-1.log", "logs-timestamps.txt"] {
       let found = try shape("compose-v2/" + name)
@@ -60,8 +59,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "the attributes of --details are no part of the text",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "the attributes of --details are no part of the text")
   func details() throws {
     let stamped = try shape("engine/details-timestamps.txt")
     let plain = try shape("engine/details.txt")
@@ -72,8 +70,7 @@ struct ShapeTests {
   }
 
   @Test(
-    "a terminal's colours and carriage returns are no part of the text",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "a terminal's colours and carriage returns are no part of the text")
   func terminal() throws {
     #expect(try shape("engine/tty.txt").records.map(\.text) == ["green line", "second"])
     #expect(try shape("engine/tty-timestamps.txt").records.map(\.text) == ["green line", "second"])

@@ -7,7 +7,7 @@ import Testing
 @Suite("Formats beside docker logs and compose")
 struct WrappedFormatTests {
   private func engineFile(_ name: String) throws -> (URL, [UInt8]) {
-    let url = try #require(Repository.shared).appending(path: "formats/engine/\(name)")
+    let url = Repository.recorded.appending(path: "formats/engine/\(name)")
     return (url, RecordingShapeTests.bytes(url))
   }
 
@@ -29,8 +29,7 @@ struct WrappedFormatTests {
   }
 
   @Test(
-    "the local driver's rotated files give what docker logs -t gave",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "the local driver's rotated files give what docker logs -t gave")
   func localDriver() throws {
     let (found, files) = try readSet([
       "local-driver-container.log", "local-driver-container.log.1.gz",
@@ -44,8 +43,7 @@ struct WrappedFormatTests {
   }
 
   @Test(
-    "a rotated json-file set is read oldest first, a line across files joined",
-    .enabled(if: Repository.shared != nil, "needs ../shared"))
+    "a rotated json-file set is read oldest first, a line across files joined")
   func rotated() throws {
     let (found, files) = try readSet([
       "rotated-json.log", "rotated-json.log.1.gz", "rotated-json.log.2.gz",

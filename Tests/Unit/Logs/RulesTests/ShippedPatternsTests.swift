@@ -43,8 +43,7 @@ import Testing
 
   /// The services of the recordings in which nothing was wrong.
   private static let healthyLogs: [URL] = {
-    guard let shared = Repository.shared else { return [] }
-    let folder = shared.appending(path: "recordings")
+    let folder = Repository.recorded.appending(path: "recordings")
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path())) ?? []
     return names.filter { $0.hasPrefix("healthy-") && !$0.contains("beside") }.sorted()
       .flatMap { name in
@@ -54,8 +53,7 @@ import Testing
       }
   }()
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func nothingFiresOnHealthyLogs() throws {
+  @Test func nothingFiresOnHealthyLogs() throws {
     #expect(Self.healthyLogs.count > 10)
     for url in Self.healthyLogs {
       var matcher = SignatureMatcher(Self.shipped)

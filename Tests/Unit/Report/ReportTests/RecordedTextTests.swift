@@ -3,12 +3,11 @@ import Foundation
 import Testing
 import TestSupport
 
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
-struct RecordedTextTests {
+@Suite struct RecordedTextTests {
   /// Log lines of real stacks hold no secret but addresses of people and passwords in words of
   /// their own, so that nothing else may be hidden in them.
   @Test func recordedLogLinesAreNotHarmed() throws {
-    let root = try #require(Repository.shared).appending(path: "recordings")
+    let root = Repository.recorded.appending(path: "recordings")
     let files = FileManager.default.enumerator(at: root, includingPropertiesForKeys: nil)
     var lines = 0
     var redactor = Redactor()

@@ -12,8 +12,7 @@ import Testing
   }
 
   static let recordings: [URL] = {
-    guard let shared = Repository.shared else { return [] }
-    let folder = shared.appending(path: "recordings")
+    let folder = Repository.recorded.appending(path: "recordings")
     let all = try? FileManager.default.contentsOfDirectory(
       at: folder, includingPropertiesForKeys: nil)
     return (all ?? []).filter { (try? wanted($0))?.isEmpty == false }
@@ -25,17 +24,14 @@ import Testing
     return try JSONDecoder().decode(Truth.self, from: data).patched ?? []
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func thereAreRecordings() {
+  @Test func thereAreRecordings() {
     #expect(Self.recordings.count >= 15)
   }
 
   @Test(
-    .enabled(if: Repository.shared != nil, "needs ../shared"),
     .enabled(if: PatchJudge.isAvailable, "needs python3 with PyYAML, patch and git"),
     arguments: RecordedPatchTests.recordings)
   func wantedSettingsBecomeAPatch(recording: URL) throws {
-    let shared = try #require(Repository.shared)
     let wanted = try Self.wanted(recording)
     let changes = wanted.map {
       SettingChange.environment($0[0], $0[1], $0[2] == "*" ? "node1" : $0[2])
@@ -44,7 +40,8 @@ import Testing
       (try? Data(contentsOf: recording.appending(path: path))).map { Array($0) }
     }
     let problems = try PatchJudge.problems(
-      recording: recording, scorer: shared.appending(path: "tools/score.py"), diff: patch.diff.text,
+      recording: recording, scorer: Repository.recorded.appending(path: "tools/score.py"),
+      diff: patch.diff.text,
       wanted: String(decoding: JSONEncoder().encode(wanted), as: UTF8.self))
     #expect(problems == "", "\(patch.diff.text)")
   }

@@ -167,9 +167,8 @@ import Testing
     #expect(found.isSuperset(of: ["unhealthy", expected]))
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func noHealthyRecordingShowsAnError() throws {
-    let folder = try #require(Repository.shared).appending(path: "recordings")
+  @Test func noHealthyRecordingShowsAnError() throws {
+    let folder = Repository.recorded.appending(path: "recordings")
     for recording in try FileManager.default.contentsOfDirectory(atPath: folder.path())
     where recording.hasPrefix("healthy") && !recording.contains("beside-broken") {
       let recordingFolder = folder.appending(path: recording)

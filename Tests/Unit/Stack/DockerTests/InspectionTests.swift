@@ -66,9 +66,8 @@ import Testing
     #expect(try ContainerInspection.list(json: Array(text.utf8)).isEmpty)
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func everyRecordedInspectionNamesItsServices() throws {
-    let folder = try #require(Repository.shared).appending(path: "recordings")
+  @Test func everyRecordedInspectionNamesItsServices() throws {
+    let folder = Repository.recorded.appending(path: "recordings")
     var containers = 0
     for recording in try FileManager.default.contentsOfDirectory(atPath: folder.path()) {
       let file = folder.appending(path: recording).appending(path: "inspect.json")

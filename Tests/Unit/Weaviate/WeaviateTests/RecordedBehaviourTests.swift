@@ -7,11 +7,10 @@ import Testing
 /// The replay server answers test records as real servers did: every exchange of the transcripts.
 ///
 /// The transcripts of a copy (`copy@…`) are for `RecordedCopyTests`.
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
-struct RecordedBehaviourTests {
+@Suite struct RecordedBehaviourTests {
   static let files: [String] =
     (try? FileManager.default.contentsOfDirectory(
-      atPath: Repository.shared?.appending(path: "probe-transcripts").path() ?? ""))?
+      atPath: Repository.recorded.appending(path: "probe-transcripts").path()))?
     .filter { $0.hasSuffix(".json") }.sorted() ?? []
   static let transcripts = files.filter { !$0.hasPrefix("copy@") }
 
@@ -24,8 +23,8 @@ struct RecordedBehaviourTests {
 
   @Test(arguments: transcripts)
   func `The replay server answers with the recorded status`(file: String) throws {
-    let shared = try #require(Repository.shared)
-    let data = try Data(contentsOf: shared.appending(path: "probe-transcripts/\(file)"))
+    let data = try Data(
+      contentsOf: Repository.recorded.appending(path: "probe-transcripts/\(file)"))
     let exchanges = try #require(JSONValue(Array(data))?["exchanges"]?.elements)
     let cluster = try ReplayCluster(
       api: Repository.samples.appending(path: "healthy-cluster/api"),

@@ -29,10 +29,13 @@ import Testing
       .sorted().map { root.appending(path: $0).deletingLastPathComponent().path }
     }
     let step = ProcessInfo.processInfo.environment["LOGTRIAGE_ALL_STACKS"] == nil ? 12 : 1
-    let recorded = [
-      "stacks", "applications", "spoiled", "recordings", "weaviate-stacks", "weaviate-stacks-2",
-    ]
-    .compactMap { Repository.shared?.appending(path: $0) }.flatMap(folders)
+    let own = ["stacks", "recordings", "weaviate-stacks"].map {
+      Repository.recorded.appending(path: $0)
+    }
+    let others = ["applications", "spoiled", "weaviate-stacks-2"].compactMap {
+      Repository.shared?.appending(path: $0)
+    }
+    let recorded = (own + others).flatMap(folders)
     return folders(Repository.samples)
       + stride(from: 0, to: recorded.count, by: step).map { recorded[$0] }
   }()

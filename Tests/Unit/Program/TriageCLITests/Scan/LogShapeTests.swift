@@ -12,9 +12,8 @@ import Testing
 /// The three shapes in which a recording holds its logs give the same findings.
 @Suite struct LogShapeTests {
   static let recordings: [String] = {
-    guard let shared = Repository.shared else { return ["none"] }
     let all = try? FileManager.default.contentsOfDirectory(
-      atPath: shared.appending(path: "recordings").path())
+      atPath: Repository.recorded.appending(path: "recordings").path())
     let folders = (all ?? []).filter { !$0.hasSuffix(".md") }.sorted()
     return folders.isEmpty ? ["none"] : folders
   }()
@@ -35,9 +34,9 @@ import Testing
     earlier.filter { id, count in (later[id] ?? 0) < count }.keys.sorted()
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"), arguments: recordings)
+  @Test(arguments: recordings)
   func theEnginesFilesAndComposeShowWhatStampedLogsShow(name: String) throws {
-    let folder = try #require(Repository.shared).appending(path: "recordings/\(name)")
+    let folder = Repository.recorded.appending(path: "recordings/\(name)")
     let stamped = try Self.counts(folder.appending(path: "logs"))
     let files = try Self.counts(folder.appending(path: "json-file"))
     let compose = try Self.counts(folder.appending(path: "compose-logs.txt"))

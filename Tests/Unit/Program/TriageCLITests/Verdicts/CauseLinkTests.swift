@@ -80,7 +80,7 @@ import Testing
   // MARK: All recordings
 
   private static let recordings: [URL] =
-    [Repository.samples, Repository.shared?.appending(path: "recordings")].compactMap { $0 }
+    [Repository.samples, Repository.recorded.appending(path: "recordings")]
     .flatMap {
       ((try? FileManager.default.contentsOfDirectory(at: $0, includingPropertiesForKeys: nil)) ?? [])
         .sorted { $0.path < $1.path }

@@ -39,10 +39,11 @@ struct ClusterCommandTests {
   ]
 
   @Test(
-    .enabled(if: Repository.shared != nil, "needs ../shared"), arguments: recordings)
+    arguments: recordings)
   func `The table of a recording`(recording: String, status: Int32) throws {
-    let shared = try #require(Repository.shared)
-    let outcome = run(["--saved", shared.appending(path: "recordings/\(recording)").path()])
+    let outcome = run([
+      "--saved", Repository.recorded.appending(path: "recordings/\(recording)").path(),
+    ])
     #expect(outcome.status == status)
     #expect(outcome.output.split(separator: "\n").allSatisfy { $0.count <= 80 })
     try expectGolden(

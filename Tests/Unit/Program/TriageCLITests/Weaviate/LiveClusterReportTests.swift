@@ -4,10 +4,9 @@ import TestSupport
 import Testing
 
 /// The reports on bundles of live clusters, and on the same bundles with one thing changed.
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
-struct LiveClusterReportTests {
+@Suite struct LiveClusterReportTests {
   private func path(_ name: String) throws -> URL {
-    try #require(Repository.shared).appending(path: "faults/weaviate-clusters/\(name)")
+    Repository.recorded.appending(path: "faults/weaviate-clusters/\(name)")
   }
 
   private func report(_ bundle: URL) -> String {

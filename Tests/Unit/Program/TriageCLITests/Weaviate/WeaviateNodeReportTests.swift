@@ -59,17 +59,15 @@ import Testing
     #expect(rows.count { $0.contains("Leader") } == leaders)
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func theCheckLooksAtTheFullNodeNotAtThePeerThatReportsIt() throws {
-    let folder = try #require(Repository.shared).appending(path: "faults/weaviate")
+  @Test func theCheckLooksAtTheFullNodeNotAtThePeerThatReportsIt() throws {
+    let folder = Repository.recorded.appending(path: "faults/weaviate")
     let json = AnalyzeCommand.run(arguments: [folder.path() + "/disk-full-on-node2", "--json"])
     #expect(json.output.contains("exec -T weaviate-node2 df -h"))
     #expect(!json.output.contains("exec -T weaviate-node1 df -h"))
   }
 
-  @Test(.enabled(if: Repository.shared != nil, "needs ../shared"))
-  func savedResponsesOfOneOffContainersAreNoNodes() throws {
-    let folder = try #require(Repository.shared).appending(path: "faults/weaviate")
+  @Test func savedResponsesOfOneOffContainersAreNoNodes() throws {
+    let folder = Repository.recorded.appending(path: "faults/weaviate")
     let table = ClusterCommand.run(arguments: ["--saved", folder.path() + "/temporary-containers"])
     #expect(table.output.hasPrefix("one cluster of 3 nodes"))
   }

@@ -6,8 +6,7 @@ import Findings
 import TestSupport
 import Testing
 
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
-struct RecordedStackTests {
+@Suite struct RecordedStackTests {
   @Test(arguments: RecordedStack.all.filter { $0.truth.patched != nil })
   func fixesGiveThePatchedSettings(_ stack: RecordedStack) {
     let fixes = CheckList.all.findings(in: stack.project, readFile: stack.read).all

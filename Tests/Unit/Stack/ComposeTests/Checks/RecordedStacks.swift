@@ -20,7 +20,7 @@ struct RecordedStack: CustomStringConvertible {
 
   /// Every recording beside the checkout; empty on a user's clone.
   static let all: [RecordedStack] = {
-    guard let folder = Repository.shared?.appending(path: "recordings") else { return [] }
+    let folder = Repository.recorded.appending(path: "recordings")
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path())) ?? []
     return names.sorted().compactMap { RecordedStack(folder.appending(path: $0)) }
   }()

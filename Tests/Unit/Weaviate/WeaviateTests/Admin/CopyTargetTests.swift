@@ -50,14 +50,13 @@ struct CopyTargetTests {
   }
 
   @Test(
-    .enabled(if: Repository.shared != nil, "needs ../shared"),
     arguments: [("ttl-dropped-by-older-target", 1), ("no-vector-to-1.27", 0)])
   func `Of the schemas of two real versions only a dropped setting differs`(
     name: String, count: Int
   )
     throws
   {
-    let file = try #require(Repository.shared).appending(
+    let file = Repository.recorded.appending(
       path: "repair-transcripts/copy/\(name).json")
     let exchanges = JSONValue(try Data(contentsOf: file))?["exchanges"]?.elements ?? []
     let sides = try ["source", "target"].map { side in

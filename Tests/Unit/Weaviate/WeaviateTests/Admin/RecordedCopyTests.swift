@@ -5,8 +5,7 @@ import TestSupport
 import Testing
 
 /// The node of the copy's tests answers as real servers did while collections were copied.
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
-struct RecordedCopyTests {
+@Suite struct RecordedCopyTests {
   static let transcripts = RecordedBehaviourTests.files.filter { $0.hasPrefix("copy@") }
 
   /// The status, and of the response what a copy goes by.
@@ -50,9 +49,8 @@ struct RecordedCopyTests {
 
   @Test(arguments: ["reference-routes", "reference-routes-tenants"], ["1.32.5", "1.39.0"])
   func `A node changes references as recorded`(name: String, version: String) throws {
-    let shared = try #require(Repository.shared)
     let data = try Data(
-      contentsOf: shared.appending(path: "copy-transcripts/\(name)@\(version).json"))
+      contentsOf: Repository.recorded.appending(path: "copy-transcripts/\(name)@\(version).json"))
     let node = try ObjectNode(version: version)
     let tenant = name.hasSuffix("tenants") ? "a" : nil
     for (collection, numbers) in [("Article", [1]), ("Author", [2, 3, 4])] {
@@ -84,8 +82,8 @@ struct RecordedCopyTests {
 
   @Test(arguments: transcripts)
   func `A node answers a copy as recorded`(file: String) throws {
-    let shared = try #require(Repository.shared)
-    let data = try Data(contentsOf: shared.appending(path: "probe-transcripts/\(file)"))
+    let data = try Data(
+      contentsOf: Repository.recorded.appending(path: "probe-transcripts/\(file)"))
     let transcript = try #require(JSONValue(Array(data)))
     let exchanges = transcript["exchanges"]?.elements ?? []
     let version = transcript["version"]?.string ?? ""
