@@ -105,10 +105,13 @@ struct OptionSyntax: Sendable {
   var isRepeatable: Bool
   /// The value of a number option that is given without one; nil where the value is required.
   var impliedValue: String?
+  /// The name that other commands have for it, which is accepted too.
+  var otherName: String?
 
   init(
     _ name: String, short: Character? = nil, _ value: ValueSyntax? = nil,
-    isRepeatable: Bool = false, impliedValue: String? = nil, summary: String
+    isRepeatable: Bool = false, impliedValue: String? = nil, otherName: String? = nil,
+    summary: String
   ) {
     self.name = name
     self.short = short
@@ -116,6 +119,7 @@ struct OptionSyntax: Sendable {
     self.summary = summary
     self.isRepeatable = isRepeatable
     self.impliedValue = impliedValue
+    self.otherName = otherName
   }
 }
 

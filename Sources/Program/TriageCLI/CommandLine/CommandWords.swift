@@ -23,6 +23,9 @@ package struct CommandWords: Sendable {
   /// Whether `--help` was given; the other arguments are then not validated.
   private(set) var wantsHelp = false
 
+  /// The names of the format for people; every command accepts each of them.
+  private static let plainFormats = ["terminal", "text", "table"]
+
   /// Parses the arguments after the command's name.
   ///
   /// `--name VALUE`, `--name=VALUE`, `-n VALUE`; what follows `--` is no option, nor is a single
@@ -57,7 +60,8 @@ package struct CommandWords: Sendable {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
     let known = syntax.allOptions.first { option in
-      option.name == name || option.short.map { "-\($0)" == name } == true
+      option.name == name || option.otherName == name
+        || option.short.map { "-\($0)" == name } == true
     }
     guard let option = known else {
       if let reason = syntax.refused[name] { throw UsageError("\(name): \(reason)") }
@@ -77,6 +81,9 @@ package struct CommandWords: Sendable {
     }
     if case .seconds = kind, value.last?.isLetter == true {
       value = WaitTime.seconds(value)?.description ?? value
+    }
+    if option.name == "--format", Self.plainFormats.contains(value) {
+      value = syntax.formats.first(where: Self.plainFormats.contains) ?? value
     }
     if let problem = kind.problem(of: value, for: name) { throw UsageError(problem) }
     options.append((option.name, value))

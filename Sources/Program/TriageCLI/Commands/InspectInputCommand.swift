@@ -12,7 +12,7 @@ struct InspectInputCommand: Command {
     "inspect-input", summary: "show which parts of logs and archives can be read",
     operands: .paths("PATH", 1...Int.max), wanted: "a folder, a file, an archive, or -",
     options: [
-      OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
       OptionSyntax(
         "--lines", summary: "only count lines by format"),
     ],

@@ -13,7 +13,8 @@ enum TemplatesCommand: Command {
     options: [
       OptionSyntax("--limit", .integer("N", 1...Int.max), summary: "show at most N templates"),
       OptionSyntax(
-        "--format", .choice("FORMAT", ["table", "json"]), summary: "output format (default table)"),
+        "--format", .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal)"),
     ],
     discussion: ["<*> marks a variable part, such as a number, ID, address, path or name."],
     examples: ["logtriage templates samples/healthy-cluster --limit 20"],

@@ -64,8 +64,10 @@ enum RepairOptions {
       OptionSyntax("--profile", .text("NAME"), isRepeatable: true, summary: "a compose profile"),
       OptionSyntax("--compatibility", summary: "name containers as compose 1 does"),
       OptionSyntax(
-        "--services", .text("A,B"),
-        summary: "the services of the cluster (default: all with an image named weaviate)"),
+        "--services", .text("A,B"), isRepeatable: true, otherName: "--service",
+        summary:
+          "the services of the cluster, also as --service (default: all with an image named weaviate)"
+      ),
       OptionSyntax(
         "--containers", .text("A,B"), summary: "the containers of a cluster without compose"),
       OptionSyntax("--timeout", .seconds(1...86_400), summary: "the longest wait (default: 600)"),

@@ -92,11 +92,11 @@ extension WatchOptions {
       "--exit-on", .choice("CONFIDENCE", ["possible", "likely", "confirmed"]),
       summary: "stop when a cause reaches this confidence"),
     OptionSyntax(
-      "--report", short: "o", .file,
+      "--report", short: "o", .file, otherName: "--output",
       summary: "write the report to FILE on exit and on SIGUSR1; the extension (.md, .html or "
-        + ".json) selects the format"),
+        + ".json) selects the format; also --output"),
     OptionSyntax(
-      "--format", .choice("FORM", ["text", "jsonl"]),
+      "--format", .choice("FORM", ["terminal", "jsonl"]),
       summary: "output format (jsonl prints one JSON line per finding, diagnosis and state)"),
     OptionSyntax("--plain", summary: "print lines instead of the interactive screen"),
     OptionSyntax(

@@ -12,7 +12,7 @@ struct ComposeCheckCommand: Command {
     "compose", "check", summary: "find errors and risks in a compose file and suggest fixes",
     operands: .paths("FILE", 0...1),
     options: [
-      OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
       OptionSyntax(
         "--file", short: "f", .file, isRepeatable: true,
         summary: "a compose file; later ones override earlier ones"),

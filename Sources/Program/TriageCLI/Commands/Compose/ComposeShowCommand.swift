@@ -12,7 +12,7 @@ struct ComposeShowCommand: Command {
     options: [
       OptionSyntax("--service", .text("NAME"), isRepeatable: true, summary: "only this service"),
       ComposeFiles.environmentOption,
-      OptionSyntax("--format", .choice("FORMAT", ["text", "json"]), summary: "output format"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
       OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
     ],
     discussion: [
