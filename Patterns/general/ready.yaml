@@ -12,6 +12,7 @@ rules:
       - 'hit Ctrl-C to stop'
       - 'Daemon has completed initialization'
       - 'Serving weaviate at'
+      - 'Serving {} on http'
       - 'Started {} in {} seconds ('
       - 'Running {} with cowboy'
       - 'Running {} with Bandit'

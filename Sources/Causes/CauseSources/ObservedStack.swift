@@ -20,6 +20,8 @@ package final class ObservedStack {
   package let incidents: [Incident]
   package let clusterNodes: Set<String>
   package let logs: [ServiceLog]
+  /// The errors of each service that are not about a peer, each with the time of its last occurrence.
+  package var errors: [String: [Evidence]] = [:]
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]

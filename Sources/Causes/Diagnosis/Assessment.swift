@@ -15,6 +15,8 @@ package struct Assessment: Equatable, Sendable {
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
   package var recovered: [RecoveredEpisode] = []
+  /// The moments of failure around deployments and first starts, which are no faults.
+  package var interruptions: [Outage] = []
   /// One per accepted cause at most, in the order of the causes.
   package var remedies: [Remedy] = []
   package var nextCheck: NextCheck?
@@ -156,6 +158,10 @@ package struct RecoveredEpisode: Equatable, Sendable {
   package var first: Timestamp?
   package var last: Timestamp?
   package var evidence: [String] = []
+  /// The service in which it began, where that is known.
+  package var root: String?
+  /// The failures by which its period and its size are known.
+  package var outage: Outage?
 }
 
 /// The read-only command that best separates the undecided causes.

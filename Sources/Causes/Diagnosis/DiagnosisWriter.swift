@@ -31,7 +31,8 @@ struct DiagnosisWriter {
     let accepted = result.causes.filter(\.isAccepted)
     let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
-    result.recovered = episodes(of: past.withStopsLast, result.services)
+    let story = PastOutages(outages: base.outages, causes: past, library: library)
+    result.recovered = story.joined(with: episodes(of: past.withStopsLast, result.services))
     // During a repair, settings and nodes are not yet as they will be.
     if choice.chosen.first?.ground != .openRepair {
       result.risks =
@@ -121,7 +122,8 @@ struct DiagnosisWriter {
   private func episode(_ cause: CauseScore) -> RecoveredEpisode {
     RecoveredEpisode(
       id: cause.id, explanation: cause.title, first: cause.first, last: cause.last,
-      evidence: cause.supporting)
+      evidence: cause.supporting,
+      root: cause.service ?? cause.subjects.first { $0.kind == .service }?.name)
   }
 
   /// The episode of a service that recovered from a fault without a known cause.
@@ -130,7 +132,8 @@ struct DiagnosisWriter {
     else { return nil }
     return RecoveredEpisode(
       id: trouble.wasCrash ? "container/crashes" : FailureID.unexplained,
-      explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last)
+      explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last,
+      root: service.name)
   }
 
   private func risk(after episode: CauseScore) -> Risk? {

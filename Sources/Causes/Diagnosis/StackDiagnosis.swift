@@ -86,8 +86,11 @@ extension Assessment {
     let (verdict, summary, isFaultSeen) = VerdictTable(diagnosis).decision
     self.init(
       verdict: verdict, summary: summary, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
-      risks: diagnosis.risks, recovered: diagnosis.recovered, effects: diagnosis.effects,
+      risks: diagnosis.risks, recovered: diagnosis.recovered,
+      interruptions: diagnosis.base.outages.filter { $0.status == .interruption },
+      effects: diagnosis.effects,
       timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
-      services: diagnosis.services, incidents: diagnosis.incidents, guesses: diagnosis.guesses)
+      services: diagnosis.services,
+      incidents: diagnosis.incidents.sized(by: diagnosis.base.outages), guesses: diagnosis.guesses)
   }
 }

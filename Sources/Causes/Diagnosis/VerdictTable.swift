@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import Health
 
@@ -38,8 +39,9 @@ struct VerdictTable {
     if has(.stopped) { return (.unknown, sentences(about: .stopped), isFaultSeen: false) }
     if has(.starting) { return (.unknown, sentences(about: .starting), isFaultSeen: false) }
     if !diagnosis.recovered.isEmpty {
-      let titles = diagnosis.recovered.prefix(2).map(\.explanation).joined(separator: "; ")
-      return (.recovered, "Nothing is broken now. Earlier: \(titles).", isFaultSeen: false)
+      return (
+        .recovered, "Nothing is broken now. \(diagnosis.recovered.summary)", isFaultSeen: false
+      )
     }
     if has(.healthy, .completed) { return (.healthy, healthySummary, isFaultSeen: false) }
     return (.unknown, noEvidenceSummary, isFaultSeen: false)
@@ -137,5 +139,21 @@ extension Assessment {
         + ". Whether the stack works does not show in a part of its logs."
     }
     verdict = .unknown
+  }
+}
+
+extension [RecoveredEpisode] {
+  /// One sentence: the number of outages with their days, or else the latest faults.
+  fileprivate var summary: String {
+    let outages = compactMap(\.outage).filter(\.countsRequests)
+    guard !outages.isEmpty else {
+      return "Earlier: \(map(\.explanation).distinct().prefix(2).joined(separator: "; "))."
+    }
+    let days = outages.compactMap(\.first).sorted().map { Phrase.clock($0).prefix(10) }.distinct()
+    let when = days.isEmpty ? "" : days.count == 1 ? " on \(days[0])" : " since \(days[0])"
+    let others =
+      count > outages.count ? ", and \(Phrase.count(count - outages.count, "other fault"))" : ""
+    return
+      "There \(outages.count == 1 ? "was" : "were") \(Phrase.count(outages.count, "outage"))\(when)\(others)."
   }
 }

@@ -5,6 +5,8 @@ package struct Incident: Equatable, Sendable {
   /// The services that the root blocks, sorted by name.
   package var affected: [String]
   package var since: Timestamp?
+  /// The failed requests that belong to it.
+  package var outage: Outage?
 
   package init(root: String, affected: [String] = [], since: Timestamp? = nil) {
     self.root = root

@@ -11,9 +11,6 @@ package struct ServiceLog: Equatable, Sendable, Codable {
   package var versions: [String] = []
   /// Records per level name (`debug`, `info`, `warning`, `error`, `fatal`); unknown ones left out.
   package var levels: [String: Int]
-  /// Its warnings and errors over time; nil without any, and in parts of older releases.
-  package var troubles: TroubleHistogram?
-
   package init(
     service: String, records: Int = 0,
     first: Timestamp? = nil, last: Timestamp? = nil,

@@ -45,6 +45,7 @@ package struct TriageConclusion {
       stack.evidence, model: stack.model, known: base.stack, findings: assessed.all,
       incidents: health.incidents, decisive: assessed.decisive, traces: assessed.traces,
       logs: pass.logs, clusterNodes: stack.clusterNodes)
+    observed.errors = assessed.ownErrors
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
     var advice = remedies(for: causes, of: stack)
@@ -103,9 +104,7 @@ package struct TriageConclusion {
       inputs: stack.inputs)
     (report.decisive, report.code) = (explained.decisive, explained.code)
     Self.addFolder(of: observed, to: &report)
-    report.troubles = stack.pass.logs.compactMap { log in
-      log.troubles.map { TriageReport.Troubles(service: log.service, histogram: $0) }
-    }
+    report.activity = assessed.activity
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
     report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)

@@ -79,6 +79,7 @@ package struct TriageRun {
     let (pass, chosen) = logs(parts, inspections, evidence.project, folders)
     let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
     evidence.selection = chosen?.selection(in: pass)
+    if let until = evidence.selection?.until { evidence.dropWhatFollows(until) }
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(knowledge, explained: options.explained)
       .outcome(of: evidence, pass, product: product, novelty: novelty)

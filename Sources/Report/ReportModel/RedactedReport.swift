@@ -72,6 +72,10 @@ private final class ReportRedaction {
       hide(&line.sample)
     }
     update(&report.selection) { hide(&$0.words) }
+    update(&report.activity.rows) { row in
+      hide(&row.summary)
+      hide(&row.line)
+    }
     hide(&report.notes)
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
@@ -186,7 +190,12 @@ private final class ReportRedaction {
       hide(&risk.explanation)
       if holdsHiddenValue(risk.command) { risk.command = nil }
     }
-    update(&assessment.recovered) { hide(&$0.explanation) }
+    update(&assessment.recovered) { episode in
+      hide(&episode.explanation)
+      update(&episode.outage, redact)
+    }
+    update(&assessment.interruptions, redact)
+    update(&assessment.incidents) { update(&$0.outage, redact) }
     update(&assessment.remedies, redact)
     update(&assessment.timeline) { entry in
       hide(&entry.title)
@@ -202,6 +211,11 @@ private final class ReportRedaction {
         update(&table.rows, hide)
       }
     }
+  }
+
+  private func redact(_ outage: inout Outage) {
+    hide(&outage.route)
+    update(&outage.line) { hide(&$0.evidence) }
   }
 
   private func redact(_ cause: inout CauseScore) {

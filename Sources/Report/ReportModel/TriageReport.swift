@@ -70,17 +70,6 @@ package struct TriageReport: Sendable {
     }
   }
 
-  /// The warnings and errors of one service over time.
-  package struct Troubles: Equatable, Sendable {
-    package var service: String
-    package var histogram: TroubleHistogram
-
-    package init(service: String, histogram: TroubleHistogram) {
-      self.service = service
-      self.histogram = histogram
-    }
-  }
-
   package var toolVersion: String
   /// A digest of the patterns that were used.
   package var patternsDigest: String { digest() }
@@ -99,8 +88,7 @@ package struct TriageReport: Sendable {
   /// The project folder, to which paths and commands are relative; nil if it is not known.
   package var folder: String?
   package var unexplained: [Unexplained]
-  /// The histograms of the services that logged a warning or an error.
-  package var troubles: [Troubles] = []
+  package var activity: ActivityTable = ActivityTable()
   /// The filter on log lines; nil if all were analysed.
   @Indirect package var selection: SelectionSummary?
   /// Nil without a baseline.

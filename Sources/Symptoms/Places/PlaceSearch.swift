@@ -101,6 +101,8 @@ package struct PlaceSearch {
 
   /// The one value of another service that the error quotes, as a server quotes its clients.
   private func ofOtherService(_ complaint: Complaint, _ terms: [Term]) -> [Place] {
+    // A module is in the image, whatever a host or a database is called.
+    guard complaint.failureClass != .moduleMissing else { return [] }
     for term in terms where term.isQuoted && !term.isPath && !term.isOffered {
       let hits = index.hits(of: term.text).filter { !$0.line.isComment && $0.isWholeName }
       guard hits.count == 1, let hit = hits.first, hit.line.owner != .service,
@@ -134,6 +136,7 @@ package struct PlaceSearch {
             ? hit.isWholePath || word == term.text && hit.isFolderOfPath : hit.endsName)
           && (!word.hasPrefix("/") || hit.line.text.contains(word))
           && (!hit.isInSecret || hit.followsURLMark)
+          && !(complaint.failureClass == .moduleMissing && hit.followsURLMark)
       }
       let whole = hits.filter(\.isWholeName)
       let verbatim = whole.filter { word.contains($0.text) }

@@ -29,6 +29,14 @@ struct TailLine {
   var text: String { String(decoding: bytes, as: UTF8.self) }
   var isSuccess: Bool { status.map { $0 < 400 } ?? false }
 
+  /// A hash of its request's path with its ids, which `kind` leaves out; nil for a path without one.
+  var exactPath: UInt64? {
+    guard status != nil, let path = bytes.withUnsafeBytes(LineKind.path),
+      path.contains(where: \.isDigit)
+    else { return nil }
+    return path.reduce(FNV.offsetBasis) { FNV.combine($0, UInt64($1)) }
+  }
+
   /// Whether its words report trouble; a debug line, or a counter such as `failed=0`, does not.
   var isComplaint: Bool {
     guard status == nil else { return false }
@@ -70,6 +78,8 @@ struct Behaviour: Codable, Equatable, Sendable {
   private(set) var lines: [UInt64] = []
   private(set) var served: [UInt64] = []
   private(set) var refused: [UInt64] = []
+  /// The paths with an id that it has served; nil in a state of an earlier release.
+  private(set) var servedPaths: [UInt64]?
   /// The ordinary lines that recur after the start; nil in a state of an earlier release.
   private(set) var work: [UInt64]?
   /// The seconds between two lines of work that it logs by the clock; nil without such work.
@@ -87,6 +97,8 @@ struct Behaviour: Codable, Equatable, Sendable {
     }
     lines = kinds { $0.status == nil }
     served = kinds(\.isSuccess)
+    servedPaths = Array(
+      log.reversed().filter(\.isSuccess).compactMap(\.exactPath).distinct().prefix(Self.maxKinds))
     refused = kinds { $0.status != nil && !$0.isSuccess }
     let counts = Dictionary(log.map { ($0.kind, 1) }, uniquingKeysWith: +)
     let late = log.reversed().filter { $0.time.seconds(since: log[0].time) > Self.startSeconds }
@@ -107,6 +119,8 @@ struct Behaviour: Codable, Equatable, Sendable {
 
   mutating func add(_ earlier: Behaviour) {
     work = Array(((work ?? []) + (earlier.work ?? [])).distinct().prefix(Self.maxKinds))
+    servedPaths = Array(
+      ((servedPaths ?? []) + (earlier.servedPaths ?? [])).distinct().prefix(Self.maxKinds))
     for list in [\Behaviour.lines, \.served, \.refused] {
       self[keyPath: list] = Array(
         (self[keyPath: list] + earlier[keyPath: list]).distinct().prefix(Self.maxKinds))

@@ -44,10 +44,18 @@ struct Departures {
       // Where some clients were always refused, a few refusals say nothing.
       let needed = good.behaviour.refused.contains(same[0].kind) ? 2 * Self.minRepeats : 2
       return good.behaviour.served.contains(same[0].kind) && !same.contains(where: \.isSuccess)
-        && same.count { !Self.ofGateways.contains($0.status ?? 0) } >= needed
+        && same.count(where: isNewRefusal) >= needed
     }
     return departure(
       "answers \(lines?.last?.status ?? 0) to a request that it served before", lines)
+  }
+
+  /// A 404 for an id that was never served is the right answer to another request.
+  private func isNewRefusal(_ line: TailLine) -> Bool {
+    guard line.status == 404, let path = line.exactPath else {
+      return !Self.ofGateways.contains(line.status ?? 0)
+    }
+    return good.behaviour.servedPaths?.contains(path) == true
   }
 
   /// A complaint with a changed word counts even once: `unknown key "timout" (ignored)`.

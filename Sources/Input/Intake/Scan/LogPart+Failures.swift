@@ -7,13 +7,15 @@ extension LogPart {
   /// Passes a record to its container's `FailureTally`.
   mutating func keepFailure(_ record: Record, path: String, container: String) {
     let isOneOfMany = failureTallies.count >= Self.manyContainers
+    let trouble = troubleSeverity(of: record)
     record.text.withBytes { text in
       record.message.withBytes { message in
-        let input = FailureTally.Input(
+        var input = FailureTally.Input(
           text: text, message: message, level: Self.lineLevel(record.level),
           reasons: Self.reasons(of: record), isHarmless: matcher.isKnownHarmless, source: path,
           line: record.line, lineOffsets: record.lineOffsets,
           time: record.time.map(Timestamp.init(nanoseconds:)))
+        input.trouble = trouble
         let mark = matcher.mark(of: record, isMessageOnly: input.isMarkedByMessage)
         failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) {
           $0.take(input, mark: mark, signatures: matcher.matchedIDs())

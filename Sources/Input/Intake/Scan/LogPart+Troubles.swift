@@ -6,8 +6,10 @@ extension LogPart {
   /// The severity of a warning or error, by its level, its signatures or its shape; nil for other
   /// records.
   func troubleSeverity(of record: Record) -> Severity? {
+    // A report counts errors as the log names them, even those that a rule calls harmless.
+    if let level = record.level, level >= .error { return .error }
     if matcher.isKnownHarmless { return nil }
-    if let level = record.level, level >= .warning { return level >= .error ? .error : .warning }
+    if record.level == .warning { return .warning }
     if let known = matcher.severity, known >= .warning { return known }
     return record.level == nil && Self.isTrace(record.text) ? .error : nil
   }

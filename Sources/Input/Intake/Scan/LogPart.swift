@@ -159,15 +159,11 @@ package struct LogPart {
   }
 
   private mutating func count(_ record: Record, _ path: String, _ container: String) {
-    let trouble = troubleSeverity(of: record)
     withCoverage(container, path) { coverage in
       coverage.log.records += 1
       if let level = record.level { coverage.levels[level.rank] += 1 }
       guard let time = record.time.map(Timestamp.init(nanoseconds:)) else { return }
       coverage.log.extend(from: time, to: time)
-      guard let trouble else { return }
-      if coverage.log.troubles == nil { coverage.log.troubles = TroubleHistogram() }
-      coverage.log.troubles?.add(trouble, at: time)
     }
   }
 
@@ -240,6 +236,5 @@ extension ServiceLog {
     levels.merge(next.levels, uniquingKeysWith: +)
     first = [first, next.first].compactMap { $0 }.min()
     last = [last, next.last].compactMap { $0 }.max()
-    if let more = next.troubles { troubles = troubles?.merged(with: more) ?? more }
   }
 }

@@ -140,7 +140,10 @@ package struct LogPass {
     for (container, tally) in tallies.filter({ !$1.endsWithCrash })
       + tallies.filter(\.value.endsWithCrash)
     {
-      if let name = service(container) { failures[name, default: FailureTally()].append(tally) }
+      guard let name = service(container) else { continue }
+      let hasOtherRequests = failures[name]?.activity.requests ?? 0 > 0
+      failures[name, default: FailureTally()].append(tally)
+      if hasOtherRequests { failures[name]?.activity.hasReplicas = true }
     }
     for (container, records) in part.leftOut where service(container) != nil { leftOut += records }
     var used = 0

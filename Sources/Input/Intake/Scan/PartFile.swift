@@ -21,13 +21,33 @@ package struct PartFile: Codable {
     var name: LogName
     var offset: Int
     var files: [LogPart.File]
-    var spans: [ServiceLog]
+    var spans: [Span]
     var matcher: MatcherPart
     /// The unmatched lines; the key's name is kept for compatibility.
     var loose: [String: UnmatchedLines]
     var restricted: [Restricted]
     /// Nil in files of earlier releases.
     var failures: [String: FailureTally]?
+  }
+
+  /// Earlier releases stored the counts by interval here, and not with the failures.
+  private struct Span: Codable {
+    var log: ServiceLog
+    var troubles: IntervalCounts?
+
+    private enum CodingKeys: CodingKey {
+      case troubles
+    }
+
+    init(log: ServiceLog) { self.log = log }
+
+    init(from decoder: any Decoder) throws {
+      log = try ServiceLog(from: decoder)
+      troubles = try decoder.container(keyedBy: CodingKeys.self)
+        .decodeIfPresent(IntervalCounts.self, forKey: .troubles)
+    }
+
+    func encode(to encoder: any Encoder) throws { try log.encode(to: encoder) }
   }
 
   private struct Restricted: Codable {
@@ -68,7 +88,8 @@ package struct PartFile: Codable {
     let ids = index.ids
     self.parts = parts.map { part in
       Part(
-        name: part.name, offset: part.offset, files: part.files, spans: part.spans,
+        name: part.name, offset: part.offset, files: part.files,
+        spans: part.spans.map { Span(log: $0) },
         matcher: MatcherPart(part.matcher), loose: part.unmatched,
         restricted: part.restricted.map { errors in
           Restricted(
@@ -87,7 +108,11 @@ package struct PartFile: Codable {
       part.matcher = coded.matcher.matcher(index)
       part.unmatched = coded.loose
       part.failures = coded.failures ?? [:]
-      part.add(coded.spans)
+      part.add(coded.spans.map(\.log))
+      for span in coded.spans {
+        guard let troubles = span.troubles else { continue }
+        part.failures[span.log.service]?.activity = Activity(intervals: troubles)
+      }
       part.restricted = coded.restricted.map { errors in
         LogPart.Restricted(
           container: errors.container, signatures: errors.signatures.compactMap { numbers[$0] },

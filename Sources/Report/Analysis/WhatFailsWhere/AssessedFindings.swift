@@ -6,6 +6,7 @@ import Findings
 import Health
 import Intake
 import Places
+import ReportModel
 
 /// The findings of a stack, grouped by their status in the health table.
 struct AssessedFindings {
@@ -21,6 +22,9 @@ struct AssessedFindings {
   /// The settings that running programs warn about, and go on without.
   private(set) var ignoredSettings: [Risk] = []
 
+  /// The periods in which work failed, past and present.
+  let outages: StackOutages?
+
   private let ignored: IgnoreList
   private let timelines: StackTimelines
 
@@ -29,6 +33,7 @@ struct AssessedFindings {
     _ places: ServicePlaces
   ) {
     (self.timelines, self.health) = (timelines, health)
+    outages = timelines.outages?.concluded(timelines.timelines, health)
     let signatures = timelines.signatures
     ignored = signatures.ignored
     let revised = timelines.evidence.engine.revised(findings.all, by: timelines.timelines)
@@ -57,6 +62,23 @@ struct AssessedFindings {
   /// The stack traces in the log of each service.
   var traces: [String: [(error: Evidence, trace: StackTrace)]] {
     timelines.logs.mapValues(\.traces)
+  }
+
+  /// The errors of each service that are not about a peer, each with the time of its last occurrence.
+  var ownErrors: [String: [Evidence]] {
+    timelines.timelines.reduce(into: [:]) { errors, timeline in
+      let own = timeline.symptoms.filter {
+        $0.level >= .warning && $0.kind == .line && $0.failureClass?.isAboutPeer != true
+      }
+      errors[timeline.name] = own.map {
+        Evidence(source: timeline.name, time: $0.last.time, text: $0.text)
+      }
+    }
+  }
+
+  /// What each service's log holds over time and lately.
+  var activity: ActivityTable {
+    RecentActivity(timelines.timelines, now: timelines.now, outages: outages).table
   }
 
   /// The findings that are not resolved.

@@ -23,6 +23,8 @@ final class StackTimelines {
   private(set) var accepted: Set<String> = []
   /// The line of its files that each service complains of, and goes on without.
   private(set) var rejected: [String: Place] = [:]
+  /// The periods in which requests failed.
+  private(set) var outages: StackOutages?
   let now: Timestamp?
 
   let evidence: StackEvidence
@@ -85,6 +87,8 @@ final class StackTimelines {
         if timeline.log.loopStarts == nil, service(timeline) != byEngine {
           addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
         }
+        timeline.activity = tally.activity
+        timeline.isProxy = logs[name]?.isProxy ?? false
         // If the current run has no output, use the earlier run.
         if let end = pass.earlierRunEnds[name], end < tally.records {
           timeline.log.earlierRunEnd = end
@@ -105,6 +109,11 @@ final class StackTimelines {
     }
     for standstill in Standstill.all(in: engine, model) { add(standstill) }
     for service in ReadService.all(in: engine) { addLeak(of: service, findings) }
+    // Successes may be among the lines that `--grep` leaves out.
+    if evidence.selection?.words.isEmpty ?? true {
+      outages = StackOutages(timelines, rules: StackLines(logs: logs, addresses: addresses))
+      timelines = outages?.applied(to: timelines, now: now) ?? timelines
+    }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
       addIndirectClients(ofFrozen: paused.service)
     }

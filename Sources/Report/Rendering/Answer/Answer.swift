@@ -76,16 +76,12 @@ struct Answer {
     let risks = assessment.risks.map {
       remark($0)
     }
-    let episodes = assessment.recovered.prefix(1).compactMap { episode in
-      Phrase.period(episode.first, episode.last).map { "last seen \($0) [\(episode.id)]" }
-    }
     let unjudged = assessment.services.filter { $0.basis == .noSign }.map(\.name)
     let verb = unjudged.count == 1 ? "works" : "work"
     let gaps =
       unjudged.isEmpty || assessment.services.count == 1
       ? [] : ["cannot tell whether \(Phrase.list(unjudged, max: 5)) \(verb)"]
-    let past = assessment.verdict == .recovered ? episodes : []
-    let notes = (unsettled + past + background.working + gaps + background.unjudged)
+    let notes = (unsettled + background.working + gaps + background.unjudged)
       .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
     let changed = report.changes.prefix(1).map { change in
       let others = report.changes.dropFirst().map(\.place)

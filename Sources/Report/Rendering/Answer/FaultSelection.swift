@@ -128,7 +128,7 @@ struct FaultSelection {
         let facts = IncidentFacts(incident, name: name, statuses: statuses)
         return [
           facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil),
-          facts.spread,
+          facts.spread, facts.size,
         ]
         .compactMap { $0 }
       } ?? state(of: name, in: supporting, besides: fault.quotes)
@@ -230,7 +230,9 @@ struct FaultSelection {
       services: [incident.root] + incident.affected)
     let lines = (decisive[incident.root] ?? []).prefix(1)
     fault.quotes = lines.isEmpty ? firstError(of: incident.root) : quotes(of: Array(lines))
-    fault.facts = [IncidentFacts(incident, name: nil, statuses: statuses).spread].compactMap { $0 }
+    if let line = incident.outage?.line, line.service == incident.root { fault.quote(line) }
+    let facts = IncidentFacts(incident, name: nil, statuses: statuses)
+    fault.facts = [facts.spread, facts.size].compactMap { $0 }
     addGuess(among: assessment.causes.filter { Self.explains($0, incident) }, to: &fault)
     return fault
   }

@@ -33,11 +33,21 @@ struct IncidentFacts {
     // The reason of a failed start is the engine's message, which the quote has.
     let isQuote = status.basis == .startFailed && isQuoted
     let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
-    guard let time = status.since ?? incident.since, !sentence.contains("since ") else {
+    // An outage has one start, which its size states.
+    let hasOwnTime = incident.outage == nil || Self.eventRules.contains(status.basis)
+    guard hasOwnTime, let time = status.since ?? incident.since, !sentence.contains("since ") else {
       return sentence
     }
     let word = Self.eventRules.contains(status.basis) ? "at" : "since"
     return "\(sentence) (\(word) \(Phrase.clock(time).dropFirst(11)) UTC)"
+  }
+
+  /// How many requests have failed, and since when.
+  var size: String? {
+    incident.outage.map { outage in
+      outage.first.map { "Since \(Phrase.clock($0).dropFirst(11)) UTC, \(outage.size)" }
+        ?? outage.size
+    }
   }
 
   /// The other services of the incident.

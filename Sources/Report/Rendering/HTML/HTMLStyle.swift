@@ -61,6 +61,8 @@ enum HTMLStyle {
     .lane{display:grid;grid-template:"name bars counts"/minmax(0,11rem) minmax(0,1fr) 13rem;\
     gap:.1rem 1rem;align-items:end;margin:.5rem 0}
     .lane svg{grid-area:bars;width:100%;height:2.6rem;border-bottom:1px solid var(--muted)}
+    .lane .outage{fill:var(--bad);opacity:.14}
+    .lane .start{stroke:var(--link);stroke-dasharray:3 3;vector-effect:non-scaling-stroke}
     .lane rect{stroke:none}.lane i{font-style:normal}
     .lane span{grid-area:name;overflow-wrap:anywhere}.lane .faint{grid-area:counts}
     .lane div{grid-area:bars;display:flex;justify-content:space-between;color:var(--muted)}

@@ -24,7 +24,7 @@ package struct JSONRenderer: Sendable {
       "verdict": .string(assessment.verdict.rawValue),
       "summary": .string(assessment.summary),
       "services": .array(assessment.services.map(service)),
-      "incidents": .array(assessment.incidents.map(incident)),
+      "incidents": .array(assessment.incidents.map(JSONOutages.incident)),
       "causes": .array(
         assessment.causes.map { cause($0, isGuess: false) }
           + assessment.guesses.map { cause($0, isGuess: true) }),
@@ -33,7 +33,8 @@ package struct JSONRenderer: Sendable {
       "changes": .array(report.changes.map(JSONWorkspace.change)),
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
-      "recovered": .array(assessment.recovered.map(recovered)),
+      "recovered": .array(assessment.recovered.map(JSONOutages.recovered)),
+      "interruptions": .array(assessment.interruptions.map(JSONOutages.interruption)),
       "remedies": .array(assessment.remedies.map(remedy)),
       "nextCheck": assessment.nextCheck.map(nextCheck) ?? .null,
       "readings": report.readings.map(table) ?? .null,
@@ -42,7 +43,9 @@ package struct JSONRenderer: Sendable {
       "timeline": .array(assessment.timeline.map(step)),
       "findings": .array(report.groups.map(finding)),
       "unexplained": .array(report.unexplained.map(unexplained)),
-      "troubles": .array(report.troubles.map(troubles)),
+      "troubles": .array(report.activity.rows.compactMap(JSONOutages.troubles)),
+      "activity": .array(
+        report.activity.rows.map { JSONOutages.activity($0, since: report.activity.since) }),
       "selection": report.selection.map(selection) ?? .null,
       "novelty": report.novelty.map(novelty) ?? .null,
       "cluster": report.cluster.map(JSONClusterMap.value) ?? .null,
@@ -74,13 +77,6 @@ extension JSONRenderer {
       "reason": .string(service.reason), "since": .time(service.since),
       "rule": .string(service.rule), "dependsOn": .strings(service.dependsOn),
       "notes": .strings(service.notes),
-    ])
-  }
-
-  private func incident(_ incident: Incident) -> JSONOutput {
-    .members([
-      "root": .string(incident.root), "affected": .strings(incident.affected),
-      "since": .time(incident.since),
     ])
   }
 
@@ -150,13 +146,6 @@ extension JSONRenderer {
     ])
   }
 
-  private func recovered(_ episode: RecoveredEpisode) -> JSONOutput {
-    .members([
-      "id": .string(episode.id), "first": .time(episode.first), "last": .time(episode.last),
-      "explanation": .string(episode.explanation), "evidence": .strings(episode.evidence),
-    ])
-  }
-
   private func remedy(_ remedy: Remedy) -> JSONOutput {
     .members([
       "cause": .string(remedy.cause),
@@ -209,20 +198,6 @@ extension JSONRenderer {
       "title": .string(entry.title), "subject": .subject(entry.subject),
       "severity": .string(entry.severity.rawValue), "count": .integer(entry.count),
       "role": .string(entry.role.rawValue),
-    ])
-  }
-
-  private func troubles(_ troubles: TriageReport.Troubles) -> JSONOutput {
-    let histogram = troubles.histogram
-    return .members([
-      "service": .string(troubles.service), "seconds": .integer(Int(histogram.length)),
-      "bars": .array(
-        histogram.bars.map { bar in
-          .members([
-            "start": .time(histogram.start(of: bar)), "warnings": .integer(bar.warnings),
-            "errors": .integer(bar.errors),
-          ])
-        }),
     ])
   }
 

@@ -57,36 +57,24 @@ extension ReportPage {
     return Section("Ruled out", rank: .folded, anchor: "ruled-out", [.list(.bullets, items)])
   }
 
-  var pastFaults: Section {
+  /// The outages in the order of time, above the chart of all services.
+  var story: Section {
     var quoted = quotedLocations
-    let items = assessment.recovered.map { episode in
-      let when = Inline(Phrase.period(episode.first, episode.last) ?? "")
+    let events = Story(assessment).events
+    let items = events.enumerated().map { index, event in
+      let line = event.kind == .present ? nil : event.line?.evidence
+      let quote = line.map { [Block.quote($0.text, of: $0)] } ?? []
+      let cited = line == nil || isWhole ? findings.groups(event.evidence) : []
+      let number = events[...index].count { $0.kind != .interruption }
       return Item(
-        Inline([when, Inline(episode.explanation)], separator: ": "), at: [Inline(id: episode.id)],
-        [
-          .list(
-            .bullets,
-            findings.groups(episode.evidence).map { findings.citation($0, quoted: &quoted) })
-        ])
+        Inline([Inline(event.period, .strong), Inline(event.headline)], separator: "  "),
+        at: event.id.map { [Inline(id: $0)] } ?? [],
+        anchor: event.kind == .interruption ? nil : "lines-\(number)",
+        [.paragraph(Inline(event.facts.joined(separator: ". ")))] + quote
+          + [.list(.bullets, cited.map { findings.citation($0, quoted: &quoted) })])
     }
-    return Section("Past faults", rank: .folded, anchor: "recovered", [.list(.bullets, items)])
-  }
-
-  var troubles: Section {
-    let chart = TroubleFigure(troubles: report.troubles)
-    return Section("Errors over time", rank: .folded, anchor: "troubles", [.figure(chart)])
-  }
-
-  /// The steps of the incident; a browser also draws all dated findings.
-  var timeline: Section {
-    let all = IncidentSteps(assessment.timeline).steps
-    let steps = assessment.verdict != .healthy && all.count > 1 ? all : []
-    return Section(
-      "Timeline (UTC)", rank: .folded, anchor: "timeline",
-      [
-        .figure(HTMLTimeline(findings: findings)),
-        .bullets(steps.map { "\(Phrase.clock($0.first)) \($0.sentence)" }),
-      ])
+    let figure = ActivityFigure(table: report.activity, events: events, isWhole: true)
+    return Section("What happened", anchor: "story", [.list(.bullets, items), .figure(figure)])
   }
 
   /// The warnings and errors that no signature matches.

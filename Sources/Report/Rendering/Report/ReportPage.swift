@@ -28,14 +28,14 @@ struct ReportPage {
   var document: Document {
     var sections =
       fixes + [
-        nextCheck, services, readings, cluster, effects, risks, causes, ruledOut, pastFaults,
+        nextCheck, story, services, readings, cluster, effects, risks, causes, ruledOut,
       ]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
     // Beside known causes, the reader has no further lines to judge.
     let isSettled =
       !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause != nil }
     if isWhole || answer.faults.isEmpty { sections.append(otherChanges) }
-    if isWhole { sections += [decisiveLines, troubles, timeline] }
+    if isWhole { sections.append(decisiveLines) }
     if isWhole || !isSettled { sections += [unexplained, findingList] }
     if isWhole { sections.append(inputs) }
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "

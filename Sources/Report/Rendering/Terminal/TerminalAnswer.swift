@@ -15,7 +15,8 @@ struct TerminalAnswer {
   private static let maxFaults = 5
   private static let maxTableRows = 4
 
-  func write(on page: inout TerminalPage) {
+  /// Writes the answer; `story` has the past outages, which stand before the remarks.
+  func write(on page: inout TerminalPage, story: TerminalStory) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
     for caveat in answer.caveats { page.remark("note", .caution, caveat) }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
@@ -32,6 +33,7 @@ struct TerminalAnswer {
       let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
       page.remark("note", .note, "--verbose has more faults, of \(Phrase.list(rest, max: 8))")
     }
+    story.writeOutages(on: &page)
     for remark in answer.remarks {
       page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
       page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
@@ -61,7 +63,15 @@ struct TerminalAnswer {
     }
     for fact in fault.facts { page.prose(fact) }
     for effect in fault.effects { page.effect(effect, maxRows: Self.maxTableRows) }
-    for change in fault.changes { page.change(change) }
+    // Where several changes are suspects, each is shown; beside any other answer, only the likeliest.
+    let areSuspects = fault.cause?.isComposeState == true && fault.cause?.confidence != .confirmed
+    let shown = areSuspects ? fault.changes : Array(fault.changes.prefix(1))
+    for change in shown { page.change(change) }
+    let others = fault.changes.dropFirst(shown.count).map(\.place)
+    if !others.isEmpty {
+      page.prose(
+        "\(Phrase.count(others.count, "other change")): \(Phrase.list(others))", style: .faint)
+    }
   }
 
   private func advice(for fault: Fault, on page: inout TerminalPage) {

@@ -22,6 +22,8 @@ package struct TerminalRenderer: Sendable {
   package var fixCommand: String?
   /// Whether the input is a running stack, to which that command can apply a fix.
   package var canApply = false
+  /// The command that prints the lines of the input; nil where it cannot be read again.
+  package var viewCommand: String?
   /// The URL of each input that the terminal can open, by its path in the report.
   package var links: [String: String] = [:]
 
@@ -39,12 +41,15 @@ package struct TerminalRenderer: Sendable {
     case .brief:
       TerminalBrief(answer: Answer(report)).write(on: &page)
     case .normal:
+      let story = TerminalStory(report: report, answer: Answer(report))
       TerminalAnswer(
-        answer: Answer(report), fixCommand: fixCommand, canApply: canApply, links: links
-      ).write(on: &page)
+        answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links
+      ).write(on: &page, story: story)
+      story.writeActivity(on: &page)
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }
+      if let viewCommand { story.writeCommand(viewCommand, on: &page) }
     case .verbose:
       return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }

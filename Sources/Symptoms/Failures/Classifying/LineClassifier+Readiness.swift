@@ -23,12 +23,14 @@ extension LineClassifier {
 
   /// The last line that shows the program to be ready.
   func lastReady(of tally: FailureTally) -> CandidateLine? {
-    tally.readyLines.filter { line in
-      let rules = library.index.messageRules(matching: line.messageText)
-      let isSidePort = rules.contains { $0.role == .sidePort }
-      return rules.contains {
-        $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)
-      }
-    }.max { $0.last < $1.last }
+    tally.readyLines.filter { isReady($0.messageText) }.max { $0.last < $1.last }
+  }
+
+  func isReady(_ message: String) -> Bool {
+    let rules = library.index.messageRules(matching: message)
+    let isSidePort = rules.contains { $0.role == .sidePort }
+    return rules.contains {
+      $0.role == .ready && (products.contains($0.product) || $0.isGeneral && !isSidePort)
+    }
   }
 }

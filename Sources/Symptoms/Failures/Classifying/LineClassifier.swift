@@ -166,9 +166,12 @@ struct LineClassifier {
     case .unknown: break
     }
     var score = 0.0
-    // `E20260102 03:04:05.000000`, as glog writes it.
-    if text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
-      switch text.first {
+    // `E20260102 03:04:05.000000`, as glog writes it, or Tornado's `[E 260102 03:04:05`.
+    let isTornado =
+      text.first == "[" && text.dropFirst(2).first == " "
+      && text.dropFirst(3).prefix(6).allSatisfy(\.isNumber)
+    if isTornado || text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
+      switch text.dropFirst(isTornado ? 1 : 0).first {
       case "F": return 5
       case "E": return 3
       case "W": return 1
@@ -179,7 +182,7 @@ struct LineClassifier {
     // `hs_err_pid7.log` is no error.
     let words = text.prefix(120).split { !$0.isLetter && !$0.isNumber && !"_./-".contains($0) }
     if words.first?.lowercased() == "exception" { score = 3 }
-    for word in words.prefix(20) {
+    for word in words.prefix(20).dropFirst(LineForm.beginsAsProse(text) ? 1 : 0) {
       switch word.lowercased() {
       case "fatal", "panic", "emerg", "critical", "crit", "ftl", "crt", "alert": return 5
       case "error", "err", "severe": score = max(score, 3)

@@ -1,3 +1,5 @@
+import Rules
+
 /// The shape of a line, independent of any rule.
 struct LineForm {
   /// Whether it is a stack frame: `at shop.open(fatal.js:7)`.
@@ -64,5 +66,16 @@ struct LineForm {
     // Source lines that a trace quotes: a call, and nothing else.
     let call = rest.prefix { !$0.isWhitespace }
     return rest.last == ")" && call.holds("(") && !rest.holds(": ")
+  }
+
+  /// Whether a word that is also a level only begins a sentence: `Alert rules loaded`.
+  ///
+  /// A level is written in capitals, or a mark follows it. `Error` and `Fatal` begin real errors too.
+  static func beginsAsProse(_ text: Substring) -> Bool {
+    let words = text.prefix(200).split(separator: " ", maxSplits: 1)
+    guard words.count == 2, ["Alert", "Critical", "Panic", "Severe", "Warning"].contains(words[0]),
+      words[1].first?.isLowercase == true
+    else { return false }
+    return Array(words[1].utf8).withUnsafeBytes(Keywords.mark) != .failure
   }
 }

@@ -23,6 +23,8 @@ package struct FailureTally: Codable, Sendable {
     /// For each line of `text`, its distance from `line`; by default they follow each other.
     let lineOffsets: [Int]
     let time: Timestamp?
+    /// The severity of a warning or an error, by its level, its signatures or its shape.
+    package var trouble: Severity?
 
     /// Whether only the message is searched for keywords.
     ///
@@ -72,8 +74,10 @@ package struct FailureTally: Codable, Sendable {
   private var failures = KeptLines()
   private var latest = LatestFailures()
   private var ready = LastLines()
-  /// Apart from `ready`, from which they would soon push the line of the start.
-  private var activity = LastLines()
+  /// Lines that may tell of a start, apart from `ready`, from which they would soon push the real one.
+  private var starts = LastLines()
+  /// The counts over the whole log.
+  package var activity: Activity = Activity()
   private var tail = LastLines()
   package internal(set) var ends: [End] = []
   private(set) var requests = RequestTally()
@@ -115,7 +119,7 @@ package struct FailureTally: Codable, Sendable {
 
   /// The kinds of lines that may say that the program serves.
   package var readyLines: [CandidateLine] {
-    (ready.lines(maxCount: Self.maxReady) + activity.lines(maxCount: Self.maxReady))
+    (ready.lines(maxCount: Self.maxReady) + starts.lines(maxCount: Self.maxReady))
       .sorted { $0.first < $1.first }
   }
 
@@ -144,27 +148,32 @@ package struct FailureTally: Codable, Sendable {
     if let end = ends.last, record.line < end.line, [record.source, "-"].contains(end.source) {
       ends[ends.count - 1].record = records
     }
-    if !isOneOfMany { requests.take(record, number: records) }
+    let request = isOneOfMany ? nil : LoggedRequest(record.firstLine)
+    if let request { requests.take(request, in: record, number: records) }
+    activity.take(record, request, number: records)
     if Self.isAddition(ByteText(record.message)),
       failures.add(to: records - 1, { record.message.bounded(500) })
     {
       return
     }
-    switch record.level >= .warning ? .failure : mark {
-    case .failure: return keepFailure(record, signatures())
-    case .ready:
-      ready.add(
-        record, number: records, kind: Self.shape(of: record.message), maxCount: Self.maxReady)
-    case .activity:
-      activity.add(
-        record, number: records, kind: Self.shape(of: record.message), maxCount: Self.maxReady)
+    let mark = record.level >= .warning ? .failure : mark
+    // An access line is counted as a request, whatever words its path has.
+    let isAccessLine = request != nil && record.level < .warning && record.reasons.isEmpty
+    if isAccessLine, mark == nil, !record.message.isEmpty {
+      return tail.add(record, number: records, maxCount: maxLast)
+    }
+    let kind = mark == .failure ? Self.kind(ofFailure: record) : Self.shape(of: record.message)
+    if !isOneOfMany, !isAccessLine { activity.addLine(record, mark, kind: kind, number: records) }
+    switch mark {
+    case .failure: return keepFailure(record, kind: kind, signatures())
+    case .ready: ready.add(record, number: records, kind: kind, maxCount: Self.maxReady)
+    case .activity: starts.add(record, number: records, kind: kind, maxCount: Self.maxReady)
     case nil: break
     }
     if !record.message.isEmpty { tail.add(record, number: records, maxCount: maxLast) }
   }
 
-  private mutating func keepFailure(_ record: Input, _ signatures: [String]) {
-    let kind = Self.kind(ofFailure: record.message)
+  private mutating func keepFailure(_ record: Input, kind: UInt64, _ signatures: [String]) {
     if isOneOfMany {
       tail.add(record, number: records, maxCount: maxLast)
     } else {
@@ -189,8 +198,15 @@ package struct FailureTally: Codable, Sendable {
       || message.hasPrefix("HINT:") && message.count > 5
   }
 
+  /// A structured log has one message, such as `request failed`, for any number of reasons.
+  private static func kind(ofFailure record: Input) -> UInt64 {
+    let ofMessage = kind(ofMessage: record.message)
+    guard var reason = record.reasons.first else { return ofMessage }
+    return ofMessage &* 31 &+ reason.withUTF8 { shape(of: UnsafeRawBufferPointer($0)) }
+  }
+
   /// All of Python's traces begin alike; the last line without an indent tells them apart.
-  private static func kind(ofFailure message: UnsafeRawBufferPointer) -> UInt64 {
+  private static func kind(ofMessage message: UnsafeRawBufferPointer) -> UInt64 {
     let first = shape(of: message)
     let last = (message.firstLine.count..<message.count).dropLast().last {
       message[$0] == 0x0A && message[$0 + 1] > 0x20
@@ -237,7 +253,7 @@ package struct FailureTally: Codable, Sendable {
         kind: { Array($0.messageText.utf8).withUnsafeBytes(Self.shape) }, maxCount: Self.maxReady)
     }
     ready = joined(ready, next.ready)
-    activity = joined(activity, next.activity)
+    starts = joined(starts, next.starts)
     tail = LastLines.joined(
       tail.lines(maxCount: maxLast), next.tail.lines(maxCount: maxLast).map(moved),
       maxCount: maxLast)
@@ -253,6 +269,7 @@ package struct FailureTally: Codable, Sendable {
       occurrence.record += records
       occurrences.append(occurrence)
     }
+    activity.append(next.activity, records: records, lines: lines)
     records += next.records
   }
 }
@@ -260,7 +277,9 @@ package struct FailureTally: Codable, Sendable {
 extension FailureTally {
   /// Kinds of lines are written in the order of their numbers, so that equal tallies are equal bytes.
   private enum CodingKeys: String, CodingKey {
-    case records, failures, latest, ready, activity, tail, ends, requests, occurrences, isOneOfMany
+    case records, failures, latest, ready, tail, ends, requests, occurrences, isOneOfMany
+    case starts = "activity"
+    case activity = "counts"
   }
 
   private struct KindOfLine: Codable {
@@ -280,7 +299,12 @@ extension FailureTally {
     failures = KeptLines(try kinds(.failures))
     if values.contains(.latest) { latest = LatestFailures(try kinds(.latest)) }
     ready = LastLines(try values.decode([CandidateLine].self, forKey: .ready))
-    activity = LastLines(try values.decodeIfPresent([CandidateLine].self, forKey: .activity) ?? [])
+    starts = LastLines(try values.decodeIfPresent([CandidateLine].self, forKey: .starts) ?? [])
+    activity = try values.decodeIfPresent(Activity.self, forKey: .activity) ?? Activity()
+    guard activity.isPlausible, (0..<1 << 40).contains(records) else {
+      throw DecodingError.dataCorruptedError(
+        forKey: .activity, in: values, debugDescription: "counts that no log has")
+    }
     tail = LastLines(try values.decode([CandidateLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
     requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
@@ -299,7 +323,8 @@ extension FailureTally {
     try values.encode(kinds(failures.lines), forKey: .failures)
     try values.encode(kinds(latest.lines(maxCount: maxKinds)), forKey: .latest)
     try values.encode(ready.lines(maxCount: Self.maxReady), forKey: .ready)
-    try values.encode(activity.lines(maxCount: Self.maxReady), forKey: .activity)
+    try values.encode(starts.lines(maxCount: Self.maxReady), forKey: .starts)
+    try values.encode(activity, forKey: .activity)
     try values.encode(tail.lines(maxCount: maxLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
     if requests != RequestTally() { try values.encode(requests, forKey: .requests) }

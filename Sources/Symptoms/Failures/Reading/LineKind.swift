@@ -9,4 +9,9 @@ package struct LineKind {
     let request = LoggedRequest(line)
     (id, status) = (request?.kind ?? FailureTally.shape(of: line), request?.status)
   }
+
+  /// The path of the request that a line reports, without its query.
+  package static func path(in line: UnsafeRawBufferPointer) -> [UInt8]? {
+    LoggedRequest(line)?.path.map { Array(line[$0]) }
+  }
 }

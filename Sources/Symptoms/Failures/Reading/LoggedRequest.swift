@@ -18,6 +18,9 @@ struct LoggedRequest: Equatable {
   /// Words with a digit do not count, so ids make no new kind.
   let kind: UInt64
   let status: Int
+  /// Where the line has the method, and the path without its query.
+  private let method: Range<Int>?
+  let path: Range<Int>?
 
   /// Caddy writes the status after the request's headers.
   private static let maxBytes = 2048
@@ -39,13 +42,37 @@ struct LoggedRequest: Equatable {
       ?? method.flatMap { Self.statusAfterTimers(in: line, before: $0.lowerBound) }
     guard let status else { return nil }
     func shape(_ range: Range<Int>?) -> UInt64 {
-      guard let range else { return 0 }
-      let text = line[range].prefix { $0 != UInt8(ascii: "?") }
-      return FailureTally.shape(of: UnsafeRawBufferPointer(rebasing: text))
+      range.map { FailureTally.shape(of: UnsafeRawBufferPointer(rebasing: line[$0])) } ?? 0
     }
     self.status = status
-    kind = shape(method) &* 31 &+ shape(path)
+    self.method = method
+    self.path = path.map { line[$0].prefix { $0 != UInt8(ascii: "?") }.indices }
+    kind = shape(method) &* 31 &+ shape(self.path)
   }
+
+  /// The number of slashes in its path.
+  func segments(in line: UnsafeRawBufferPointer) -> Int {
+    path.map { line[$0].count { $0 == UInt8(ascii: "/") } } ?? 0
+  }
+
+  /// `GET /items/*`: the method and the path, with a star for each word that has a digit.
+  func route(in line: UnsafeRawBufferPointer) -> String {
+    guard let method, let path else { return "" }
+    var route = Array(line[method]) + [0x20]
+    var rest = line[path].prefix(Self.maxRouteBytes)
+    while let first = rest.first {
+      let word = rest.prefix { $0.isAlphanumeric }
+      if word.isEmpty {
+        route.append(first)
+      } else {
+        route += word.contains { $0.isDigit } ? [UInt8(ascii: "*")] : Array(word)
+      }
+      rest = rest.dropFirst(max(1, word.count))
+    }
+    return String(decoding: route, as: UTF8.self)
+  }
+
+  private static let maxRouteBytes = 120
 
   private static let pathKeys: [StaticString] = [
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",

@@ -1,6 +1,8 @@
 import Findings
 
-/// The last requests of an access log or of a client's log.
+/// The last requests of an access log or of a client's log, which show their present rate and order.
+///
+/// `Activity` has the counts.
 struct RequestTally: Equatable, Sendable {
   struct Request: Codable, Equatable, Sendable {
     /// See `LoggedRequest.kind`.
@@ -19,20 +21,17 @@ struct RequestTally: Equatable, Sendable {
   ///
   /// `--grep` skips lines, and earlier releases did in the parts of long logs.
   private(set) var requests = RecentItems<Request>()
-  private var hasGaps = false
+  private(set) var hasGaps = false
   /// The last line with a server error, and the last with any other error.
   private(set) var lastFailure: Evidence?
   private(set) var lastRefusal: Evidence?
 
-  /// Takes a record; one that reports no request is ignored.
-  mutating func take(_ record: FailureTally.Input, number: Int) {
-    guard let logged = LoggedRequest(record.firstLine) else { return }
+  mutating func take(_ logged: LoggedRequest, in record: FailureTally.Input, number: Int) {
     let request = Request(
       kind: logged.kind, status: logged.status, record: number, time: record.time)
     requests.append(request)
     guard !request.isSuccess else { return }
-    let text = record.firstLine.bounded(CandidateLine.maxWrittenLength, joint: " … ")
-    let line = Evidence(source: record.source, line: record.line, time: record.time, text: text)
+    let line = record.evidence
     if request.isServerError { lastFailure = line } else { lastRefusal = line }
   }
 

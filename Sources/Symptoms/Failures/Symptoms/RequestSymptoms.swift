@@ -3,7 +3,7 @@ import Health
 
 /// The requests of a log that have not succeeded since they failed.
 struct RequestSymptoms {
-  /// At most one for server errors and one for client errors, each with its last line.
+  /// At most one each for server errors, client errors and a refused route, each with its last line.
   private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
   let successes: [Moment]
   /// The last request with a server error, whatever came after it.
@@ -14,7 +14,7 @@ struct RequestSymptoms {
   /// The success follows within so many requests and seconds; a client may send several at once.
   private static let maxStep = (requests: 12, seconds: 5.0)
 
-  init(_ tally: RequestTally) {
+  init(_ tally: RequestTally, _ activity: Activity = Activity()) {
     let all = tally.requests.items
     successes = all.filter(\.isSuccess).map(\.moment)
     if let request = all.last(where: \.isServerError), let line = tally.lastFailure {
@@ -41,6 +41,27 @@ struct RequestSymptoms {
     let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
     add(.refusedRequests, refused, tally.lastRefusal)
+    // The successes may be among the lines that a filter has skipped.
+    guard !tally.hasGaps else { return }
+    countFailures(of: activity, lastRecords: Set(repeated.compactMap(\.last?.record)))
+    let isFailing = symptoms.contains {
+      $0.symptom.count >= HealthPolicy.minRepeats && $0.symptom.kind == .failedRequests
+    }
+    if !isFailing, let route = RefusedRoutes(activity: activity).latest { symptoms.append(route) }
+  }
+
+  /// Gives the failing requests their count and start in the whole log, of which the tally has the end.
+  private mutating func countFailures(of activity: Activity, lastRecords: Set<Int>) {
+    let runs = activity.routes.compactMap(\.openFailures).filter {
+      lastRecords.contains($0.last.record)
+    }
+    let count = runs.reduce(0) { $0 + $1.count }
+    guard let index = symptoms.firstIndex(where: { $0.symptom.kind == .failedRequests }),
+      count > symptoms[index].symptom.count,
+      let first = runs.map(\.first).min(by: { $0.record < $1.record })
+    else { return }
+    symptoms[index].symptom.count = count
+    symptoms[index].symptom.first = Moment(first)
   }
 
   /// Whether it is a 404 before an upload, or a 401 before a login.

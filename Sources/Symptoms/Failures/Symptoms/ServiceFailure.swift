@@ -252,11 +252,13 @@ extension LogAnalysis {
       return Finding(
         id: isRefused ? "http/requests-refused" : "http/requests-failing", kind: .log,
         severity: .error,
-        title: isRefused
-          ? "Nearly all requests are refused" : "A request keeps failing with a server error",
+        title: entry.symptom.refusedRoute.map { "It " + $0 }
+          ?? (isRefused
+            ? "Nearly all requests are refused" : "A request keeps failing with a server error"),
         subject: subject, count: entry.symptom.count, first: entry.symptom.first.time,
         last: entry.symptom.last.time, samples: [entry.request].compactMap { $0 },
-        values: ["failing": ["yes"]])
+        values: entry.symptom.refusedRoute == nil
+          ? ["failing": ["yes"]] : ["failing": ["yes"], "one-route": ["yes"]])
     }
     return [restarts].compactMap { $0 } + requests
   }

@@ -93,7 +93,8 @@ struct Reason {
     let text =
       switch symptom.kind {
       case .failedRequests: "logs \(symptom.count.counting("failed request"))"
-      case .refusedRequests: "logs \(symptom.count.counting("refused request"))"
+      case .refusedRequests:
+        symptom.refusedRoute ?? "logs \(symptom.count.counting("refused request"))"
       case .departure: symptom.text
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
@@ -113,6 +114,10 @@ struct Reason {
 
   static func starting(_ facts: ServiceFacts) -> Reason {
     Reason("has not passed its health check yet", since: facts.container?.started)
+  }
+
+  static func preparing(_ facts: ServiceFacts) -> Reason {
+    Reason("is still starting: its log ends with migrations", since: facts.container?.started)
   }
 
   static func justRestarted(_ facts: ServiceFacts) -> Reason {

@@ -10,7 +10,8 @@ struct ServiceNotes {
   /// Fresh failures first, then the errors that the service works in spite of.
   var all: [String] {
     let errors = zip(facts.symptomFacts, facts.decisions).filter { symptom, decision in
-      symptom.symptom.level >= .error && [.minor, .background].contains(decision.status)
+      symptom.symptom.level >= .error && !symptom.symptom.endedWithOutage
+        && [.minor, .background].contains(decision.status)
     }
     let lines = errors.filter {
       $0.symptom.kind == .line && $1.rule != SymptomTable.healthCheckRule
@@ -41,8 +42,8 @@ struct ServiceNotes {
 
   /// A fresh server error among successes, unless a start came with it or after it.
   private var loneRequest: [SymptomFacts] {
-    guard let request = facts.timeline.log.lastServerError, !facts.hasCrashed,
-      !facts.has(.current)
+    guard let request = facts.timeline.log.lastServerError, !request.endedWithOutage,
+      !facts.hasCrashed, !facts.has(.current)
     else { return [] }
     let lone = SymptomFacts(request, of: facts.timeline, in: facts.stack, hasCrashed: false)
     let sinceStart = lone.seconds(from: facts.stack.lastStart, to: request.last.time)
@@ -73,7 +74,7 @@ struct ServiceNotes {
         "has logged an error \(symptom.count) times"
       } else if let gap = facts.cadence?.meanGap {
         facts.hasStopped
-          ? "logged an error \(symptom.count) times, and has stopped"
+          ? "logged an error \(symptom.count) times, and no longer logs it"
           : "logs an error about every \(duration(gap))"
       } else {
         "has logged an error lately"

@@ -38,6 +38,8 @@ enum ServiceTable {
     Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
     // A program died 30 seconds after each start, and was recreated 10 seconds ago.
     Row("just-restarted", (.starting, Reason.justRestarted)) { $0.runs.isOnTrial },
+    // An application applies its migrations, and does not listen yet.
+    Row("still-starting", (.starting, Reason.preparing)) { $0.isBusyStarting },
     // A database logged 16 refused logins, and none since the repair.
     Row("works-again", (.recovered, Reason.recovered)) { $0.works && $0.pastTrouble != nil },
     // The container runs, or the log has `Ready to accept connections`.
@@ -118,6 +120,15 @@ struct ServiceFacts {
   /// Whether a symptom has been silent for longer than its own gaps explain.
   func hasStopped(_ symptom: Symptom) -> Bool {
     symptomFacts.first { $0.symptom == symptom }?.hasStopped ?? false
+  }
+
+  /// Whether it still prepares itself, and no request of the stack has succeeded since its start.
+  var isBusyStarting: Bool {
+    guard timeline.isPreparing, container?.probe == nil, let started = container?.started,
+      let age = stack.now?.seconds(since: started)
+    else { return false }
+    let isServedSince = stack.lastSuccess.map { $0 > started } ?? false
+    return !isServedSince && age < OutagePolicy.maxFirstStart
   }
 
   var works: Bool {

@@ -14,6 +14,8 @@ struct StackActivity {
   /// The successful requests of the service that has the most.
   let successes: [Timestamp]
   let lastSuccess: Timestamp?
+  /// For each server, the successful requests of a client that needs it and fails none.
+  let successesOfClients: [String: [Timestamp]]
   /// The time of the last ready line, by service.
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
@@ -45,6 +47,14 @@ struct StackActivity {
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
+    let content = working.filter { client in
+      !client.symptoms.contains { $0.kind == .failedRequests }
+    }
+    successesOfClients = Dictionary(
+      content.flatMap { client in
+        client.dependencies.map { ($0, client.log.successes.compactMap(\.time)) }
+      },
+      uniquingKeysWith: +)
     atWork = Set(working.filter(\.endsWithWork).map(\.name))
     loggingRefusals = Set(
       timelines.filter { $0.lastErrors.contains { $0.failureClass?.isAboutClient == true } }

@@ -85,6 +85,27 @@ extension SymptomFacts {
     return isOfStart && symptom.isAboutPeer && !isLong
   }
 
+  /// Whether it ended with an outage, and is neither damage nor the state of a server that is down.
+  ///
+  /// A full disk may lead to damage, but is none.
+  var isEndedByWork: Bool {
+    guard symptom.endedWithOutage else { return false }
+    guard let known = symptom.failureClass, !known.isAboutPeer else { return !isStored }
+    return known.persistence != .stored
+  }
+
+  /// Whether it is a complaint of the start, since which the service's clients have been served.
+  var isStartBeforeServedClients: Bool {
+    let sinceReady = log.ready.flatMap(symptom.last.seconds(since:)) ?? .infinity
+    guard abs(sinceReady) <= HealthPolicy.minQuiet, service.isRunning, cadence == nil,
+      symptom.level < .fatal,
+      !symptom.isKnownFault, !symptom.isException, symptom.failureClass != .diskFull
+    else { return false }
+    let served = stack.successesOfClients[service.name] ?? []
+    return served.count { seconds(from: symptom.last.time, to: $0) ?? 0 > 0 }
+      >= HealthPolicy.longSeries
+  }
+
   /// Whether a persistent fault was repaired; silence alone does not show that.
   var isShownRepaired: Bool {
     seconds(from: symptom.first.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.startPeriod

@@ -46,6 +46,10 @@ enum SymptomTable {
     Row("rejects-setting", .current) { $0.symptom.rejectsSetting && $0.isWithoutSuccessSince },
     // `FATAL: role "root" does not exist` at each health check of a running PostgreSQL.
     Row(healthCheckRule, .background) { $0.isCausedByHealthCheck },
+    // `the tariff table is not loaded` comes with each 500 of the proxy, among many ordinary lines.
+    Row("began-with-outage", .current) {
+      $0.symptom.beganWithOutage && !$0.isOfEarlierRun && !$0.hasCrashed
+    },
     // An hourly error, with an ordinary line every five minutes.
     Row("rare", .background) { $0.isOccasional },
     // A stranger's login is refused every two minutes.
@@ -60,8 +64,13 @@ enum SymptomTable {
     // `exec /app/entrypoint.sh: no such file or directory`, then exit status 1.
     Row("before-crash", .current) { $0.hasCrashed || $0.hasComeBackAsAnother },
 
+    // `No space left on device` for twenty minutes, and then five hours of good orders.
+    Row("work-succeeds-again", .over) { $0.isEndedByWork },
+
     // MARK: Requests that have not succeeded since they failed
 
+    // Each `POST /login` gets 403, while the page of its form is served.
+    Row("route-refused", .current) { $0.isRouteStillRefused },
     // `"POST /items HTTP/1.1" 502`, only twice.
     Row("few-requests", .background) { $0.isRequests && !$0.failsEnoughRequests },
     // A proxy returns 502 in its first seconds, then serves other requests.
@@ -128,6 +137,8 @@ enum SymptomTable {
 
     // MARK: Single lines
 
+    // `Control server error: Permission denied` at the start; its proxy has served pages since.
+    Row("start-then-served", .startup) { $0.isStartBeforeServedClients },
     // Logs alone: one unknown error or exception, then ordinary work until the log ends.
     Row("once-then-work", .background) { $0.isBeforeOwnWork },
     // `curl: (7) Failed to connect to web port 80`, before `web` got ready.

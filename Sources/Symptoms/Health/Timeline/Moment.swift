@@ -12,6 +12,10 @@ package struct Moment: Equatable, Sendable {
     self.time = time
   }
 
+  package init(_ occurrence: Occurrence) {
+    self.init(record: occurrence.record, time: occurrence.time)
+  }
+
   /// The seconds from an earlier moment to this one; nil if either has no time.
   func seconds(since earlier: Moment) -> Double? {
     guard let time, let before = earlier.time else { return nil }

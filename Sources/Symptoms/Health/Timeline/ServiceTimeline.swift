@@ -1,3 +1,4 @@
+package import Basics
 package import Findings
 
 /// Everything that decides the health of one service.
@@ -58,6 +59,10 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// Nil without engine data.
   package var container: ContainerTimeline?
   package var log = Log()
+  /// The counts over its whole log.
+  @Indirect package var activity: Activity = Activity()
+  /// Whether it mostly passes requests on, so that its failures may be those of another service.
+  package var isProxy = false
   package var symptoms: [Symptom] = []
   package var faults: [ReportedError] = []
   /// Whether its API reports that it is ready.
@@ -90,6 +95,15 @@ package struct ServiceTimeline: Equatable, Sendable {
   var endsWithWork: Bool {
     log.work != nil
       || successes(after: log.end.record - HealthPolicy.longSeries) >= HealthPolicy.minRepeats
+  }
+
+  /// Whether it runs, has not served yet, and its log ends with migrations that have not finished.
+  package var isPreparing: Bool {
+    guard container?.phase == .running, !isAPIReady, !hasServed,
+      let line = log.lastLine?.lowercased()
+    else { return false }
+    return line.contains("migrat")
+      && ["running", "applying", "migrating"].contains { line.contains($0) }
   }
 
   /// Whether it exited with status 0 and is not a server.

@@ -72,6 +72,12 @@ package struct Symptom: Equatable, Sendable {
   package var betterCheck: String?
   /// A later line or the state of an API ends it, by a rule.
   package var isEnded = false
+  /// It ended together with an outage, whose requests succeed again.
+  package var endedWithOutage = false
+  /// It began with the requests that fail now, and best explains them.
+  package var beganWithOutage = false
+  /// For one route on which a real client is turned away: a phrase that says how.
+  package var refusedRoute: String?
 
   package init(
     _ level: Level, _ text: String, count: Int = 1, first: Moment, last: Moment? = nil,

@@ -135,6 +135,13 @@ import Testing
     #expect(status?.reason == row.testDescription)
   }
 
+  @Test(arguments: [("Running migrations:", true), ("No migrations to apply.", false)])
+  func aServiceThatStillMigratesIsStarting(lastLine: String, isStarting: Bool) {
+    let service = MadeTimeline.running().logs(.work, at: [5]).with { $0.log.lastLine = lastLine }
+    let state = MadeTimeline.health([service], at: 100).services["api"]?.status.state
+    #expect(state == (isStarting ? .starting : .healthy))
+  }
+
   @Test(arguments: [true, false])
   func aBackgroundErrorIsANote(hasErrors: Bool) {
     let service = MadeTimeline.running().logs(.work, every: 1, 0...100)

@@ -32,6 +32,10 @@ import Testing
   private static let ended = MadeTimeline.Entry.bad("no leader") { $0.isEnded = true }
   private static let crashed = MadeTimeline.container("api", .exited) { $0.exitCode = 1 }
 
+  private static let denied = server.logs(
+    .bad("no control socket", .error, .pathNotPermitted), at: [1])
+  private static let proxy = MadeTimeline.running("proxy").needs("api")
+
   private static let slow = server.logs(.refused(by: "db"), every: 30, 100...400)
   private static let readyServer = MadeTimeline.running("db", since: 410).logs(.ready, at: [411])
   private static let down = MadeTimeline.Entry.bad("server is DOWN") { $0.persistence = .state }
@@ -48,6 +52,29 @@ import Testing
   }
 
   static let time: [Case] = [
+    Case(
+      "a complaint of the start, after which its proxy is served", denied,
+      proxy.logs(.success, every: 1, 10...40),
+      at: 50, .startup, "start-then-served"),
+    Case(
+      "the same complaint, while nobody has been served", denied, proxy, at: 50, .unconfirmed,
+      "error-at-end"),
+    Case(
+      "a line that began with the failing requests",
+      server.logs(.bad("no tariffs") { $0.beganWithOutage = true }, every: 100, 100...400).logs(
+        .work, every: 1, 1...400),
+      at: 400, .current, "began-with-outage"),
+    Case(
+      "a full disk after which the requests succeed again",
+      server.logs(
+        .bad("no space", .error, .diskFull) { $0.endedWithOutage = true }, every: 1, 100...130),
+      at: 900, .past, "work-succeeds-again"),
+    Case(
+      "a route that is always refused",
+      server.logs(
+        .bad("POST /login") { ($0.kind, $0.refusedRoute) = (.refusedRequests, "refuses it") },
+        at: [100, 110]),
+      at: 120, .current, "route-refused"),
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
     Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "cannot-go-on"),
     Case(

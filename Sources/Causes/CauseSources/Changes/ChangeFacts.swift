@@ -1,0 +1,165 @@
+import Basics
+import Findings
+import Health
+import Intake
+
+/// The conditions of the change table, for one change and one failure.
+struct ChangeFacts {
+  /// Whose change it is, seen from the failing service; the nearest last.
+  enum Distance: Int {
+    case other, server, own
+  }
+
+  let change: Difference.Change
+  private let failure: FailureContext
+  private let errorWords: Set<String>
+
+  init(_ change: Difference.Change, _ failure: FailureContext) {
+    self.change = change
+    self.failure = failure
+    errorWords = Difference.words(in: failure.error)
+  }
+
+  private var shown: RecentChange { change.shown }
+
+  /// The change with the greater list is shown and reverted first; the first difference decides.
+  var precedence: [Int64] {
+    let shared = change.words(isAdded: true).intersection(errorWords).count
+    let signs = [isNamed, mayBeCause && hidesData, isFileNamed].map { $0 ? 1 : 0 }
+    let counts = signs + [distance.rawValue, min(ChangePolicy.maxSharedWords, shared)]
+    return counts.map(Int64.init) + [shown.time.nanoseconds]
+  }
+
+  // MARK: Whose change it is
+
+  var distance: Distance {
+    if shown.service == failure.root { return .own }
+    return failure.servers.contains(shown.service) ? .server : .other
+  }
+
+  var isOfClient: Bool { failure.clients.contains(shown.service) }
+  var isOfGit: Bool { shown.workedUntil == nil }
+
+  /// Whether the change can reach the failing service; a running server also reports what its
+  /// clients do wrong.
+  var isRelated: Bool {
+    if distance != .other || failure.isDeparture { return true }
+    let mayBeAboutClient = failure.decisive?.failureClass?.isAboutClient != false
+    let isInvolved =
+      failure.affected.contains(shown.service) || errorWords.contains(shown.service)
+      || mayBeAboutClient && failure.directClients.contains(shown.service)
+    return failure.isServing && (isNamed || isInvolved)
+  }
+
+  // MARK: What the error says
+
+  /// Whether the error has a changed word or the number of a changed line, or names the file whose
+  /// syntax was changed.
+  var isNamed: Bool {
+    !namedWords.isEmpty || shown.lines.contains { namedNumbers.contains($0.number) }
+      || change.mistake == .syntax && isFileNamed
+  }
+
+  /// The line of the file that the error is about.
+  var namedLine: Int? {
+    let withWord = shown.lines.filter { line in
+      line.isAdded && !Difference.words(in: line.text).isDisjoint(with: namedWords)
+    }
+    return namedNumbers.first ?? (withWord.count == 1 ? withWord[0].number : nil)
+  }
+
+  /// Whether the former text is what the user meant.
+  ///
+  /// A misspelling that the project proves needs no error, but is not the reason of an error that
+  /// is about something else.
+  var isTypingError: Bool {
+    guard let mistake = change.mistake else { return false }
+    let known = failure.decisive?.failureClass
+    let isAboutOther = known?.isAboutPeer == false && failure.decisive?.objects.isEmpty == false
+    return isNamed || mistake == .provenSpelling && !isAboutOther
+  }
+
+  /// Tables that are missing after a change of storage are in the former place.
+  var hidesData: Bool {
+    failure.decisive?.failureClass == .databaseNotPrepared
+      && (change.dropsMount == true || change.hold == .otherData)
+  }
+
+  private var fileName: String { shown.name.lastPathPart ?? shown.name }
+  private var isFileNamed: Bool { failure.error.contains(fileName) }
+
+  /// Beside work that has succeeded, a plain word that both have is a coincidence.
+  private var namedWords: Set<String> {
+    let common = change.changedWords.intersection(errorWords)
+    return hasSucceeded ? common.filter { $0.contains("_") } : common
+  }
+
+  /// The lines of the file that the error names, as `a.conf:9` or `line 9`, or that its words mark.
+  private var namedNumbers: [Int] {
+    let words = isFileNamed ? failure.error.split { " :,;()[]\"'=".contains($0) } : []
+    let written = zip(words, words.dropFirst()).compactMap { before, number -> Int? in
+      guard before.hasSuffix(fileName) || before.lowercased().hasPrefix("line") else { return nil }
+      return Int(number.prefix(while: \.isNumber).prefix(9))
+    }
+    let marked = (failure.decisive?.places ?? []).filter { $0.isWrong && $0.file == shown.name }
+    return written + marked.map(\.line)
+  }
+
+  // MARK: What has happened since
+
+  /// Whether nothing speaks against it: it is near, has not lasted, and is the user's own.
+  var mayBeCause: Bool {
+    isRelated && !hasLasted && (isNamed || change.hold != .writtenByProgram)
+  }
+
+  /// Whether the work that now fails, at the root or else at its clients, has succeeded with it.
+  var hasSucceeded: Bool {
+    // Earlier releases noted only whether the changed service had worked at all.
+    guard let succeeded = change.succeeded else { return shown.hasWorkedSince }
+    if let own = succeeded[failure.root] { return own }
+    let ofClients = succeeded.filter { failure.clients.contains($0.key) }.values
+    return !ofClients.isEmpty && !ofClients.contains(false)
+  }
+
+  /// Whether an error between the good state and the change quotes a word that the change removed.
+  var hasEndedAnError: Bool {
+    guard let worked = shown.workedUntil else { return false }
+    func words(isAdded: Bool) -> Set<Substring> {
+      let lines = shown.lines.filter { $0.isAdded == isAdded }
+      return Set(lines.flatMap { $0.text.split { !$0.isAlphanumeric(or: "_") } })
+    }
+    let removed = words(isAdded: false).subtracting(words(isAdded: true))
+    let quoted = removed.filter { $0.count >= ChangePolicy.minFailedWordLength }.map { "'\($0)'" }
+    return failure.errors.contains { earlier in
+      guard let time = earlier.time, worked < time, time < shown.time else { return false }
+      return quoted.contains { earlier.text.contains($0) && !failure.error.contains($0) }
+    }
+  }
+
+  var hasRetired: Bool {
+    change.isProven || (shown.hasWorkedSince || hasSucceeded) && delay > ChangePolicy.maxHintDelay
+  }
+
+  /// Whether it was saved when the failure, which began after the good state, was already there.
+  var isAfterOnset: Bool {
+    guard let onset = failure.onset, let worked = shown.workedUntil else { return false }
+    return onset > worked && shown.time.seconds(since: onset) > ChangePolicy.clockSlack
+  }
+
+  var isAfterFirstRefusal: Bool { failure.refusedSince.map { $0 < shown.time } ?? false }
+
+  var isAfterLastError: Bool {
+    [failure.onset, failure.lastError].compactMap { $0 }.max().map { shown.time > $0 } ?? false
+  }
+
+  private var hasLasted: Bool {
+    let isProven = change.isProven && !failure.isDeparture
+    return !isNamed && (hasSucceeded || isProven)
+      || shown.hasWorkedSince && delay > ChangePolicy.maxDelay
+  }
+
+  /// The seconds from when the service got the change until it failed.
+  private var delay: Double {
+    (failure.onset ?? failure.lastError)?.seconds(since: change.effective) ?? 0
+  }
+}

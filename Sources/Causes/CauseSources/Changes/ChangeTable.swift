@@ -1,0 +1,84 @@
+import Diagnosis
+import Findings
+import Intake
+
+/// Decides how a change relates to a failure. The first row that holds decides.
+///
+/// The comment above each row gives a case that it is for.
+enum ChangeTable {
+  enum Relation: Equatable {
+    /// The report does not show it.
+    case unrelated
+    /// The report shows it, and blames nothing on it.
+    case hint
+    case linked(Candidate.Link)
+  }
+
+  struct Row {
+    let name: String
+    let relation: Relation
+    let holds: (ChangeFacts) -> Bool
+
+    init(_ name: String, _ relation: Relation, when holds: @escaping (ChangeFacts) -> Bool) {
+      self.name = name
+      self.relation = relation
+      self.holds = holds
+    }
+  }
+
+  static var rows: [Row] {
+    [
+      // `fix --apply` corrected a port.
+      Row("own-repair", .unrelated) { $0.change.isOwn == true },
+      // The application was edited, and its database crashes.
+      Row("of-a-client", .unrelated) { !$0.isRelated && $0.isOfClient },
+
+      // MARK: Only git knows the former lines, and not that they worked
+
+      // A file of a service that the failing one does not need, or one saved after the failure.
+      Row("git-elsewhere", .unrelated) {
+        $0.isOfGit && ($0.distance == .other || $0.isAfterLastError)
+      },
+      // The error names a word of a line that is not committed.
+      Row("git-named", .linked(.named)) {
+        $0.isOfGit && $0.isNamed && $0.distance == .own && $0.change.shown.commit == nil
+      },
+      Row("git", .hint) { $0.isOfGit },
+
+      // MARK: The service has worked with the former lines
+
+      // `unknown variable 'max_alowed_packet'`.
+      Row("named", .linked(.named)) { $0.mayBeCause && $0.isNamed },
+      // The program crashed on a keyword, the user corrected it, and now a module is missing.
+      Row("ended-an-error", .unrelated) { $0.hasEndedAnError },
+      // Uploads got 413, the user raised the limit, and they still get it.
+      Row("attempted-repair", .hint) { $0.isAfterFirstRefusal },
+      // A volume was dropped, and tables are missing.
+      Row("hides-data", .linked(.sameClass)) { $0.mayBeCause && !$0.isAfterOnset && $0.hidesData },
+      // A line of haproxy.cfg was deleted, and every request gets 503.
+      Row("precedes-failure", .linked(.followsChange)) { $0.mayBeCause && !$0.isAfterOnset },
+      // A label was added yesterday, and the stack has served requests since.
+      Row("has-worked", .unrelated) { $0.hasRetired },
+    ]
+  }
+
+  /// Any other change: one that was saved after the failure had begun.
+  static var otherwise: Row { Row("other", .hint) { _ in true } }
+
+  static func row(for facts: ChangeFacts) -> Row { rows.first { $0.holds(facts) } ?? otherwise }
+
+  /// Nil for a change that the report does not show.
+  static func suspect(_ facts: ChangeFacts) -> SuspectedChanges.Suspect? {
+    let relation = row(for: facts).relation
+    guard relation != .unrelated else { return nil }
+    var suspect = SuspectedChanges.Suspect(
+      change: facts.change, line: facts.namedLine, isMistake: facts.isTypingError)
+    if case .linked(let link) = relation { suspect.link = link }
+    if !facts.isOfGit {
+      suspect.change.shown.isCleared = facts.hasSucceeded && facts.change.succeeded != nil
+    }
+    // Text that has failed is never restored.
+    if facts.hasEndedAnError { suspect.change.undo = nil }
+    return suspect
+  }
+}

@@ -1,0 +1,60 @@
+import Basics
+import Docker
+import Findings
+import Health
+import Intake
+import StackModel
+
+/// What is known of the failure of one service, for a comparison with the changes of the stack.
+struct FailureContext {
+  var root: String
+  /// The decisive line, the line of a departure from the good state, and the engine's message.
+  var error: String = ""
+  var decisive: DecisiveLine?
+  /// When the failure began, and when it was seen last.
+  var onset: Timestamp?
+  var lastError: Timestamp?
+  /// Whether the service only behaves otherwise than in its good state.
+  var isDeparture: Bool = false
+  /// Whether it runs and has never crashed, so that its errors may be about its clients.
+  var isServing: Bool = false
+  /// The services that it needs, those that fail with it, and those that need it directly or at all.
+  var servers: Set<String> = []
+  var affected: Set<String> = []
+  var directClients: Set<String> = []
+  var clients: Set<String> = []
+  /// The errors in its log that are not about a peer, each with the time of its last occurrence.
+  var errors: [Evidence] = []
+  /// When it first refused the route that it keeps refusing.
+  var refusedSince: Timestamp?
+}
+
+extension FailureContext {
+  /// Nil for a service that somebody has stopped or paused, or that has no container.
+  init?(of root: String, in stack: ObservedStack, servers: (String) -> Set<String>) {
+    guard let container = stack.evidence.engine.timelines[root], !container.wasStopped,
+      container.phase != .paused
+    else { return nil }
+    self.init(root: root)
+    let incident = stack.incidents.first { $0.root == root }
+    let departure = stack.difference.departure.flatMap { $0.service == root ? $0 : nil }
+    decisive = stack.decisive[root]
+    let texts = [
+      decisive?.evidence.text, departure?.line.text, stack.container(of: root)?.state.error,
+    ]
+    error = texts.compactMap { $0 }.joined(separator: " ")
+    onset = departure?.first ?? incident?.since
+    lastError = stack.lastError(of: root)
+    isDeparture = departure != nil
+    isServing = container.phase == .running && container.restarts == 0
+    self.servers = servers(root)
+    affected = Set(incident?.affected ?? [])
+    let changes = stack.difference.changes
+    let names = Set(changes.flatMap { [$0.shown.service] + ($0.succeeded ?? [:]).keys })
+    directClients = names.filter { stack.model.dependencies(of: $0).contains(root) }
+    clients = names.filter { servers($0).contains(root) }
+    errors = stack.errors[root] ?? []
+    refusedSince =
+      stack.findings.all.first { $0.service == root && $0.values["one-route"] != nil }?.first
+  }
+}

@@ -1,0 +1,92 @@
+import Basics
+package import Diagnosis
+import Docker
+package import Findings
+import Health
+import Intake
+import StackModel
+
+/// Proposes the changes since the last good state as the cause of an incident.
+package struct SuspectedChanges: CauseSource {
+  /// A change, and how it relates to one incident.
+  package struct Suspect {
+    var change: Difference.Change
+    var link: Candidate.Link?
+    /// The line of its file that the error names.
+    var line: Int?
+    /// Whether it is a typing error, so that the former text is what the user meant.
+    var isMistake: Bool = false
+  }
+
+  let stack: ObservedStack
+
+  package init(stack: ObservedStack) { self.stack = stack }
+
+  private var difference: Difference { stack.difference }
+
+  package func candidates(for symptoms: [IncidentSymptoms]) -> [Candidate] {
+    symptoms.compactMap { symptoms in
+      let root = symptoms.root
+      let linked = suspects(of: root).filter { $0.link != nil }
+      guard let first = linked.first else { return nil }
+      let title =
+        linked.count == 1 || first.link == .named
+        ? "The change of \(first.shown.place) broke it"
+        : "One of \(linked.count) changes broke it"
+      let isConfirmed = first.link == .named && first.change.shown.workedUntil != nil
+      var candidate = Candidate(
+        .changed, title, link: first.link, service: root,
+        confidence: isConfirmed ? .confirmed : .likely, failureClass: symptoms.classes.first)
+      let line = departure(of: root)?.line ?? stack.decisive[root]?.evidence
+      candidate.cause.incident = root
+      candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
+      candidate.quote(line?.text.isEmpty == false ? line : nil)
+      let reverts = Reverts(stack: stack, symptoms: symptoms)
+      let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
+      candidate.peer = first.change.shown.service
+      if trials.isEmpty || held != nil && first.link == .named || held == .adoptedPassword {
+        candidate.advise([Remedy.Step("Check the change of \(first.change.shown.place)")])
+        candidate.cause.facts = [held?.reason].compactMap { $0 }
+      } else {
+        candidate.repair = .reversed(trials, forward: nil)
+      }
+      return candidate
+    }
+  }
+
+  private func departure(of service: String) -> Difference.Departure? {
+    difference.departure.flatMap { $0.service == service ? $0 : nil }
+  }
+
+  /// The changes that may concern the incident of a root, the likeliest first.
+  package func suspects(of root: String) -> [Suspect] {
+    guard !difference.changes.isEmpty,
+      let failure = FailureContext(of: root, in: stack, servers: servers(of:))
+    else { return [] }
+    let all = difference.changes.prefix(ChangePolicy.maxChanges).map { ChangeFacts($0, failure) }
+    let ranked = all.sorted { $1.precedence.lexicographicallyPrecedes($0.precedence) }
+      .compactMap(ChangeTable.suspect)
+    let linked = ranked.filter { $0.link != nil }
+    return (linked.isEmpty ? ranked : linked).distinct(by: \.change.shown.place)
+  }
+
+  /// The services that one needs, directly or not.
+  package func servers(of client: String) -> Set<String> {
+    var (found, waiting): (Set<String>, [String]) = ([], [client])
+    while let next = waiting.popLast() {
+      waiting += stack.model.dependencies(of: next).filter { found.insert($0).inserted }
+    }
+    return found
+  }
+}
+
+extension SuspectedChanges.Suspect {
+  /// What a report shows; a new block is cited at the line that the error names.
+  package var shown: RecentChange {
+    var shown = change.shown
+    if shown.lines.allSatisfy(\.isAdded), shown.lines.contains(where: { $0.number == line }) {
+      shown.namedLine = line
+    }
+    return shown
+  }
+}

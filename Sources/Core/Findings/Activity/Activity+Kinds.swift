@@ -1,0 +1,139 @@
+extension Activity {
+  /// What a line is, as far as its level and keywords tell while the log is read.
+  package enum LineRole: Int, Comparable, Sendable, Codable {
+    case error
+    case warning
+    /// It has no such level, but a word of failure.
+    case suspicious
+    /// It may say that the program is ready.
+    case ready
+    case ordinary
+
+    package var isTrouble: Bool { self <= .suspicious }
+
+    package static func < (left: LineRole, right: LineRole) -> Bool {
+      left.rawValue < right.rawValue
+    }
+  }
+
+  /// The lines of a service that differ only in numbers and ids.
+  package struct Kind: Equatable, Sendable, Codable {
+    package var role: LineRole
+    /// The message of its first record, bounded and not yet redacted.
+    package var text: String
+    /// The file of that record.
+    package var source: String
+    /// Whether a rule knows that record, and not as trouble.
+    package var isHarmless: Bool
+    package internal(set) var bursts = Bursts()
+
+    package init(_ role: LineRole, text: String, source: String, isHarmless: Bool = false) {
+      self.role = role
+      self.text = text
+      self.source = source
+      self.isHarmless = isHarmless
+    }
+
+    /// Only trouble and starts tell the story of an outage; of ordinary lines the ends are enough.
+    var maxBursts: Int { role == .ordinary ? 2 : 16 }
+  }
+
+  /// The requests of one method and path, whatever ids the path has.
+  package struct Route: Equatable, Sendable, Codable {
+    /// The responses of one status.
+    package struct Responses: Equatable, Sendable, Codable {
+      package var status: Int
+      package var count: Int
+      package var first: Timestamp?
+      package var last: Timestamp?
+      /// The line of the first of them.
+      package var sample: Evidence
+    }
+
+    /// `POST /orders/*`; empty for a client that logs only the status.
+    package var text: String
+    /// Sorted by status.
+    package private(set) var responses: [Responses] = []
+    /// The responses with a status below 400, and those of them that are no redirect.
+    package private(set) var successes: Int = 0
+    package private(set) var pages: Int = 0
+    /// The server errors, the other errors, and the redirects.
+    package private(set) var failures = Bursts()
+    package private(set) var refusals = Bursts()
+    package private(set) var redirects = Bursts()
+
+    private static let maxBursts = 8
+    /// A route that has more statuses than this answers at random.
+    private static let maxStatuses = 12
+
+    init(_ text: String) { self.text = text }
+
+    /// The server errors and the refusals since its last success, and the redirects since its last page.
+    package var openFailures: Burst? { failures.last(after: successes) }
+    package var openRefusals: Burst? { refusals.last(after: successes) }
+    package var openRedirects: Burst? { redirects.last(after: pages) }
+
+    /// The responses to which a burst's last request belongs.
+    package func responses(ending burst: Burst, among statuses: Range<Int>) -> Responses? {
+      let candidates = responses.filter {
+        statuses.contains($0.status) && $0.last == burst.last.time
+      }
+      return candidates.max { $0.count < $1.count }
+    }
+
+    mutating func add(status: Int, at place: Occurrence, sample: () -> Evidence) {
+      var place = place
+      place.successes = successes
+      switch status {
+      case 500...: failures.add(place, pause: .success, limit: Self.maxBursts)
+      case 400...: refusals.add(place, pause: .success, limit: 2)
+      case 301...303, 307, 308:
+        place.successes = pages
+        redirects.add(place, pause: .pageOrSecond, limit: 2)
+        successes += 1
+      default:
+        successes += 1
+        pages += 1
+      }
+      if let index = responses.firstIndex(where: { $0.status == status }) {
+        responses[index].count += 1
+        responses[index].last = place.time
+      } else if responses.count < Self.maxStatuses || responses.last?.status ?? 0 > status {
+        insert(
+          Responses(status: status, count: 1, first: place.time, last: place.time, sample: sample())
+        )
+      }
+    }
+
+    mutating func append(_ later: Route, after earlier: Occurrence) {
+      var earlier = earlier
+      earlier.successes = successes
+      failures.append(later.failures, after: earlier, pause: .success, limit: Self.maxBursts)
+      refusals.append(later.refusals, after: earlier, pause: .success, limit: 2)
+      earlier.successes = pages
+      redirects.append(later.redirects, after: earlier, pause: .pageOrSecond, limit: 2)
+      successes += later.successes
+      pages += later.pages
+      for var more in later.responses {
+        if let index = responses.firstIndex(where: { $0.status == more.status }) {
+          responses[index].count += more.count
+          responses[index].last = more.last
+        } else {
+          more.sample.line = more.sample.line.map { $0 + earlier.line }
+          insert(more)
+        }
+      }
+    }
+
+    private mutating func insert(_ new: Responses) {
+      responses.insert(new, at: responses.firstIndex { $0.status > new.status } ?? responses.count)
+      if responses.count > Self.maxStatuses { responses.removeLast() }
+    }
+
+    var isPlausible: Bool {
+      let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
+      return counts.allSatisfy(\.isPlausibleCount)
+        && [failures, refusals, redirects].allSatisfy(\.isPlausible)
+    }
+  }
+}

@@ -1,0 +1,137 @@
+import Findings
+import Health
+import ReportModel
+
+/// Sums up what each service has done lately, so that a wrong verdict still leaves the facts.
+struct RecentActivity {
+  private let services: [ServiceTimeline]
+  private let outages: StackOutages?
+  /// Nil for logs without times, which are summed up whole.
+  private let since: Timestamp?
+  private let end: Timestamp?
+
+  /// What people mean by "just now", in seconds.
+  private static let period: Int64 = 300
+  /// A line repeats if it came so often without a pause.
+  private static let minRepeats = 8
+  /// A line that has not come for so many seconds no longer repeats.
+  private static let maxPause = 30.0
+  /// The services whose starts are looked for; a chart has fewer rows.
+  private static let maxCharted = 64
+
+  init(_ services: [ServiceTimeline], now: Timestamp?, outages: StackOutages?) {
+    self.services = services.filter { $0.log.end.record > 0 || $0.container != nil }
+    self.outages = outages
+    // The period begins with an interval of every log, so that its counts are exact.
+    let length = services.map(\.activity.intervals.length).max() ?? 1
+    let end = (services.map(\.log.end.time) + [now]).compactMap { $0 }.max()
+    self.end = end
+    let hasTimes = services.contains { !$0.activity.intervals.all.isEmpty }
+    since = end.flatMap { end in
+      let index = end.adding(seconds: -Self.period).index(ofLength: length)
+      return hasTimes ? Timestamp(index: index, ofLength: length) : nil
+    }
+  }
+
+  var table: ActivityTable {
+    let begin = services.compactMap(\.log.start).min()
+    let rows = services.enumerated().map { index, service in
+      var row = row(of: service)
+      if index < Self.maxCharted, let begin, let outages {
+        row.starts = outages.laterStarts(of: service, since: begin)
+      }
+      return row
+    }
+    return ActivityTable(rows: rows, since: since.map { max($0, begin ?? $0) })
+  }
+
+  private func row(of service: ServiceTimeline) -> ActivityTable.Row {
+    let activity = service.activity
+    var row = ActivityTable.Row(service.name, intervals: activity.intervals)
+    let isTimed = !activity.intervals.all.isEmpty
+    let counts = isTimed ? activity.intervals.sum(since: since) : Self.totals(of: service)
+    let scope = isTimed || since == nil || counts.records == 0 ? "" : " in its whole log"
+    if counts.requests > 0 {
+      row.summary = Phrase.count(counts.requests, "request") + scope + outcome(counts, activity)
+      row.isNotable = counts.failed > 0 || refusal(in: activity) != nil
+    } else if let (kind, burst) = repeatedLine(of: service) {
+      let start = burst.first.time.map { " since \(Phrase.clock($0).dropFirst(11))" } ?? ""
+      let isAll = burst.count == service.log.end.record - burst.first.record + 1
+      row.summary =
+        "\(Phrase.count(burst.count, "line")) like this\(isAll ? ", and no other," : "")\(start)"
+      let isLast = burst.last.record == service.log.end.record
+      row.line = (isLast ? service.log.lastLine : nil) ?? String(kind.text.prefix { $0 != "\n" })
+      row.isNotable = true
+    } else if counts.records > 0 {
+      let errors = counts.errors > 0 ? Phrase.count(counts.errors, "error") : "no errors"
+      row.summary =
+        "\(Phrase.count(counts.records, "line"))\(scope)" + (isTimed ? ", " + errors : "")
+      row.isNotable = counts.errors > 0
+      if service.isPreparing { row.line = service.log.lastLine }
+    }
+    return row
+  }
+
+  private static func totals(of service: ServiceTimeline) -> IntervalCounts.Counts {
+    var counts = IntervalCounts.Counts()
+    counts.records = service.log.end.record
+    counts.requests = service.activity.requests
+    counts.failed = service.activity.failures.count
+    return counts
+  }
+
+  /// `, 3 failed; the last 6 to POST /login got 403`.
+  private func outcome(_ counts: IntervalCounts.Counts, _ activity: Activity) -> String {
+    let failed = counts.failed > 0 ? "\(Phrase.number(counts.failed)) failed" : "none failed"
+    let refused = counts.refused > 0 ? ", \(Phrase.number(counts.refused)) refused" : ""
+    return refusal(in: activity).map { (counts.failed > 0 ? ", " + failed : "") + "; " + $0 }
+      ?? ", \(failed)\(refused)"
+  }
+
+  /// The route with the most errors since its last success, if the last of them is recent.
+  ///
+  /// Every site is asked for logins and for pages that it lacks, so 401 and 404 are only counted.
+  private func refusal(in activity: Activity) -> String? {
+    let runs = activity.routes.filter { !$0.text.isEmpty }.compactMap {
+      route -> (count: Int, text: String)? in
+      guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
+        !isOfPastOutage(burst),
+        let last = route.responses(ending: burst, among: 400..<600),
+        ![401, 404].contains(last.status)
+      else { return nil }
+      let isUniform = route.responses.count { $0.status >= 400 } == 1
+      let which =
+        isUniform && burst.count > 1 ? "the last \(Phrase.number(burst.count))" : "the last"
+      return (burst.count, "\(which) to \(route.text) got \(last.status)")
+    }
+    return runs.max { $0.count < $1.count }?.text
+  }
+
+  /// The kind of line that has filled most of the end of a log.
+  private func repeatedLine(of service: ServiceTimeline) -> (Activity.Kind, Burst)? {
+    let repeated = service.activity.kinds.compactMap { kind -> (Activity.Kind, Burst)? in
+      guard let burst = kind.bursts.kept.last, burst.count >= Self.minRepeats, goesOn(burst),
+        kind.text.contains(where: \.isLetter),
+        burst.seconds ?? .infinity >= Double(Self.minRepeats),
+        2 * burst.count > service.log.end.record - burst.first.record
+      else { return nil }
+      return (kind, burst)
+    }
+    return repeated.max { $0.1.count < $1.1.count }
+  }
+
+  private func goesOn(_ burst: Burst) -> Bool {
+    burst.last.time.flatMap { end?.seconds(since: $0) } ?? 0 <= Self.maxPause
+  }
+
+  private func isOfPastOutage(_ burst: Burst) -> Bool {
+    (outages?.all ?? []).contains {
+      $0.status != .ongoing && $0.overlaps(burst.last.time, nil, within: 0)
+    }
+  }
+
+  private func isRecent(_ burst: Burst) -> Bool {
+    guard let since, let time = burst.last.time else { return true }
+    return time >= since
+  }
+}

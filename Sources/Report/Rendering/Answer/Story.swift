@@ -1,0 +1,100 @@
+import Diagnosis
+import Findings
+import ReportModel
+
+/// What happened, in the order of time: the past faults, the interruptions and the present outages.
+struct Story {
+  struct Event {
+    enum Kind {
+      case past, interruption, present
+    }
+
+    let kind: Kind
+    let first: Timestamp?
+    let last: Timestamp?
+    let outage: Outage?
+    /// `02:00:01 to 02:19:59`, or `lines 101 to 200`; empty if neither is known.
+    var period = ""
+    var headline: String
+    var id: String?
+    var evidence: [String] = []
+
+    /// Its size, and what limits the knowledge of its cause.
+    var facts: [String] {
+      guard let outage else { return [] }
+      let isOpen = kind == .past && outage.line?.service != outage.root && !outage.unlogged.isEmpty
+      let names = Phrase.list(outage.unlogged, max: 3)
+      let gap =
+        outage.unlogged.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"
+      return [outage.size] + (isOpen ? [gap + " only after it"] : [])
+    }
+
+    /// The line that shows the cause; an interruption has none.
+    var line: DecisiveLine? { kind == .interruption ? nil : outage?.line }
+  }
+
+  let events: [Event]
+
+  /// The seconds before and after a moment that the command for its lines covers.
+  private static let context: Int64 = 30
+
+  init(_ assessment: Assessment) {
+    let past = assessment.recovered.map { episode in
+      let words = episode.explanation.lowercased().split(separator: " ").map(String.init)
+      let isNamed = words.contains(episode.root?.lowercased() ?? "")
+      let root = isNamed || episode.outage?.basis == .unknown ? nil : episode.root
+      return Event(
+        kind: .past, first: episode.first, last: episode.last, outage: episode.outage,
+        headline: root.map { "\($0): \(Prose.continuing(episode.explanation))" }
+          ?? episode.explanation,
+        id: episode.id, evidence: episode.evidence)
+    }
+    let interruptions = assessment.interruptions.map { outage in
+      Event(
+        kind: .interruption, first: outage.first, last: outage.last, outage: outage,
+        headline: "An interruption while \(Phrase.list(outage.restarted, max: 3)) started")
+    }
+    let present = assessment.incidents.compactMap { incident in
+      incident.outage.map {
+        Event(
+          kind: .present, first: $0.first, last: nil, outage: $0,
+          headline: "\(incident.root): the present fault")
+      }
+    }
+    var events = (past.reversed() + interruptions + present)
+      .sorted { $0.first?.nanoseconds ?? .min < $1.first?.nanoseconds ?? .min }
+    let days = Set(
+      events.flatMap { [$0.first, $0.last] }.compactMap { $0.map { Phrase.clock($0).prefix(10) } })
+    // The summary of a recovered stack has the day of its outages.
+    let showsDays =
+      days.count > 1
+      || assessment.verdict == .recovered && !past.contains { $0.outage?.countsRequests == true }
+    for index in events.indices {
+      events[index].period = Self.period(of: events[index], showsDays: showsDays)
+    }
+    self.events = events
+  }
+
+  private static func period(of event: Event, showsDays: Bool) -> String {
+    guard let period = Phrase.period(event.first, event.last) else {
+      guard let failures = event.outage?.failures else { return "" }
+      return "lines \(failures.first.line) to \(failures.last.line)"
+    }
+    let text = showsDays ? period : String(period.dropFirst(11))
+    return event.kind == .present ? "since " + text : text
+  }
+
+  /// The options of `view` for the lines around the start of the present fault, or of the largest past one.
+  static func viewOptions(_ assessment: Assessment) -> String? {
+    let largest = assessment.recovered.max {
+      $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
+    }
+    guard let start = assessment.incidents.first?.since ?? largest?.first else {
+      return assessment.isBroken || largest != nil ? "--errors" : nil
+    }
+    let bounds = [-context, context].map {
+      Phrase.clock(start.adding(seconds: $0)).replacing(" ", with: "T") + "Z"
+    }
+    return "--since \(bounds[0]) --until \(bounds[1])"
+  }
+}

@@ -1,0 +1,70 @@
+import Findings
+import ReportModel
+
+/// The activity of all services on one time axis, in columns of equal length.
+struct ActivityChart {
+  /// One service.
+  struct Lane {
+    let row: ActivityTable.Row
+    let columns: [IntervalCounts.Counts]
+    /// The columns in which the service was deployed or restarted.
+    let starts: Set<Int>
+  }
+
+  private(set) var lanes: [Lane] = []
+  let first: Timestamp
+  /// The length of a column in seconds, and their number.
+  let seconds: Int64
+  let count: Int
+
+  /// Lays out at most `width` columns; nil if the logs have no times, or fit into one column.
+  init?(_ rows: [ActivityTable.Row], width: Int) {
+    let length = rows.map(\.intervals.length).max() ?? 1
+    let widened = rows.map { $0.intervals.widened(to: length).all }
+    let indexes = widened.flatMap { [$0.first?.index, $0.last?.index] }.compactMap { $0 }
+    guard let low = indexes.min(), let high = indexes.max(), high > low, width > 1 else {
+      return nil
+    }
+    let perColumn = (high - low) / Int64(width) + 1
+    first = Timestamp(index: low, ofLength: length)
+    seconds = length.multipliedReportingOverflow(by: perColumn).partialValue
+    count = Int((high - low) / perColumn) + 1
+    guard (1...Self.maxSeconds).contains(seconds) else { return nil }
+    for (row, intervals) in zip(rows, widened) {
+      var columns = Array(repeating: IntervalCounts.Counts(), count: count)
+      for interval in intervals {
+        columns[Int((interval.index - low) / perColumn)].add(interval.counts)
+      }
+      lanes.append(Lane(row: row, columns: columns, starts: Set(row.starts.map(column(of:)))))
+    }
+  }
+
+  /// A longer column than a month comes from a wrong clock, and shows nothing.
+  private static let maxSeconds: Int64 = 31 * 86_400
+
+  var last: Timestamp { first.adding(seconds: seconds * Int64(count)) }
+
+  /// The most failures in any column.
+  var highest: Int { lanes.flatMap(\.columns).map(\.failures).max() ?? 0 }
+
+  func column(of time: Timestamp) -> Int {
+    min(count - 1, max(0, Int(time.seconds(since: first) / Double(seconds))))
+  }
+
+  /// The times of the two ends, with their days where these differ from each other.
+  var ends: (first: String, last: String) {
+    let isLong = last.seconds(since: first) >= 86_400
+    func label(_ time: Timestamp) -> String {
+      String(
+        isLong
+          ? Phrase.clock(time).dropFirst(5).prefix(11)
+          : Phrase.clock(time).dropFirst(11).prefix(seconds < 15 ? 8 : 5))
+    }
+    return (label(first), label(last))
+  }
+}
+
+extension IntervalCounts.Counts {
+  /// A failed request mostly comes with an error line, so the two are not added.
+  var failures: Int { max(failed, errors) }
+}

@@ -1,0 +1,32 @@
+package import Findings
+
+/// What each service's log holds over time, and what the service has done lately.
+package struct ActivityTable: Equatable, Sendable {
+  package struct Row: Equatable, Sendable {
+    package var service: String
+    package var intervals: IntervalCounts
+    /// When it was deployed or restarted, apart from the start of the whole stack.
+    package var starts: [Timestamp] = []
+    /// `150 requests, none failed`.
+    package var summary: String = "no lines"
+    /// The line that it keeps repeating, or else the last one of a program that is not ready.
+    package var line: String?
+    /// Whether it has errors or repeats itself; other rows are folded where there are many.
+    package var isNotable: Bool = false
+
+    package init(_ service: String, intervals: IntervalCounts) {
+      self.service = service
+      self.intervals = intervals
+    }
+  }
+
+  /// Sorted by service.
+  package var rows: [Row]
+  /// The start of the period that the summaries count; nil for logs without times.
+  package var since: Timestamp?
+
+  package init(rows: [Row] = [], since: Timestamp? = nil) {
+    self.rows = rows
+    self.since = since
+  }
+}

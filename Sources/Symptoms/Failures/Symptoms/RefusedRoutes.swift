@@ -1,0 +1,79 @@
+import Findings
+import Health
+
+/// The routes on which a real client keeps being turned away, although every service runs.
+///
+/// A scanner, a wrong password and a missing page are refused too. So only two things count: a
+/// write to a path that the site serves, and a redirect that a client follows until it gives up.
+struct RefusedRoutes {
+  let activity: Activity
+
+  /// One refusal may be the user's own mistake.
+  private static let minRefusals = 2
+  /// Browsers give up after 20 redirects and curl after 50; more than a few such rounds are traffic.
+  private static let loopLengths = 20...200
+  /// The longest time that a client needs to follow one redirect, in seconds.
+  private static let maxRedirectSeconds = 0.5
+  /// The most records of the log for each redirect of a loop; a popular short link has more between.
+  private static let maxRecordsPerRedirect = 1.25
+
+  /// The symptom of the route that was refused last, with one of its lines.
+  var latest: (symptom: Symptom, line: Evidence?)? {
+    let all = activity.routes.filter { !$0.text.isEmpty }.compactMap {
+      refusal(of: $0) ?? loop(of: $0)
+    }
+    return all.max { $0.symptom.last.record < $1.symptom.last.record }
+  }
+
+  private func refusal(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
+    guard let burst = route.openRefusals, !route.isRead,
+      let responses = route.responses(ending: burst, among: 400..<500),
+      activity.routes.contains(where: { $0.path == route.path && $0.successes > 0 })
+    else { return nil }
+    let (status, count) = (responses.status, responses.count)
+    let isRefused =
+      switch status {
+      // Smaller bodies pass a limit that refuses the others, so successes between them prove nothing.
+      case 413: count >= Self.minRefusals
+      // Where others have been let in, a 403 is more likely meant for this one client.
+      case 403:
+        min(burst.count, count)
+          >= (route.successes > 0 ? HealthPolicy.longSeries : Self.minRefusals)
+      default: false
+      }
+    let phrase = "keeps refusing \(route.text) with \(status): \(Phrase.count(count, "time"))"
+    var all = burst
+    all.first.time = responses.first
+    return isRefused ? Self.symptom(phrase, all, responses) : nil
+  }
+
+  private func loop(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
+    guard let burst = route.openRedirects, Self.loopLengths.contains(burst.count),
+      let seconds = burst.seconds, seconds <= Double(burst.count) * Self.maxRedirectSeconds,
+      Double(burst.last.record - burst.first.record) <= Double(burst.count)
+        * Self.maxRecordsPerRedirect,
+      !route.text.contains("*"), let responses = route.responses(ending: burst, among: 300..<400)
+    else { return nil }
+    let what =
+      "\(burst.count) responses of \(responses.status) in \(max(1, Int(seconds.rounded()))) s"
+    return Self.symptom("probably redirects \(route.text) in a loop: \(what)", burst, responses)
+  }
+
+  private static func symptom(
+    _ phrase: String, _ burst: Burst, _ responses: Activity.Route.Responses
+  )
+    -> (symptom: Symptom, line: Evidence?)
+  {
+    var symptom = Symptom(
+      .error, responses.sample.text, count: burst.count, first: Moment(burst.first),
+      last: Moment(burst.last))
+    symptom.kind = .refusedRequests
+    symptom.refusedRoute = phrase
+    return (symptom, responses.sample)
+  }
+}
+
+extension Activity.Route {
+  fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }
+  fileprivate var path: Substring { text.drop { $0 != " " } }
+}

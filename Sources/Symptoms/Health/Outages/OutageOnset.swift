@@ -1,0 +1,197 @@
+package import Findings
+
+/// What the rules say about a kind of line.
+package struct LineMeaning: Equatable, Sendable {
+  /// The line of the record that says most, without its header.
+  package var text: String
+  /// The class, if a rule matches the message; it is never guessed.
+  package var failureClass: FailureClass?
+  package var isError: Bool
+  /// Whether the record names an exception, as the code of an application raises it.
+  package var isException: Bool = false
+  /// Whether a rule says that one such line alone is no trouble.
+  package var isHarmless: Bool = false
+  /// The other services that the line names as the ones that it talks to.
+  package var peers: [String] = []
+
+  package init(_ text: String, failureClass: FailureClass? = nil, isError: Bool = true) {
+    self.text = text
+    self.failureClass = failureClass
+    self.isError = isError
+  }
+}
+
+/// Reads the kinds of lines of a service; only the few that belong to an outage are asked for.
+package protocol LineInterpreter {
+  /// Nil for a line that reports no failure.
+  func meaning(of kind: Activity.Kind, in service: String) -> LineMeaning?
+  /// Whether the line says that the program is ready.
+  func isReady(_ kind: Activity.Kind, in service: String) -> Bool
+}
+
+/// What began with an outage: new kinds of lines, and the ends and starts of runs.
+///
+/// This needs no knowledge of a program's wording. A line belongs to an outage if it came with
+/// the failures, and the quiet times lack it.
+struct OutageOnset {
+  /// A kind of line that began with the outage.
+  struct Line {
+    let service: ServiceTimeline
+    let kind: Activity.Kind
+    let burst: Burst
+    let meaning: LineMeaning
+
+    /// Whether it only says that another service did not respond.
+    var passesOn: Bool {
+      meaning.failureClass?.isAboutPeer == true
+        || service.isProxy && !meaning.peers.isEmpty
+        || service.isProxy && meaning.failureClass == nil
+    }
+
+    /// Whether it is known as harmless, and came too seldom to be more than that.
+    var isAside: Bool { meaning.isHarmless && burst.count < HealthPolicy.minRepeats }
+
+    /// Whether a working server logs it about a client that it turns away.
+    var blamesClient: Bool {
+      meaning.failureClass?.isAboutClient == true && !meaning.isException
+        && meaning.peers.isEmpty && service.activity.requests == 0
+    }
+  }
+
+  let outage: Outage
+  let services: [ServiceTimeline]
+  /// The best explanation first.
+  private(set) var lines: [Line] = []
+  /// The services that started anew during the outage or at its end, the earliest first.
+  private(set) var restarted: [ServiceTimeline] = []
+  /// The services whose program ended or was paused when it began, or that started again and again.
+  private(set) var ended: [ServiceTimeline] = []
+
+  init(
+    _ outage: Outage, among all: [Outage], _ services: [ServiceTimeline],
+    _ rules: any LineInterpreter
+  ) {
+    self.outage = outage
+    // Without times, only the lines of the front's own log can be placed.
+    self.services = outage.first == nil ? services.filter { $0.name == outage.front } : services
+    var starts: [(service: ServiceTimeline, time: Timestamp)] = []
+    for service in self.services.prefix(OutagePolicy.maxServices) {
+      let own = Self.starts(of: service, rules).filter { isDuring($0) }
+      if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
+      let isLooping = own.contains { $0.count >= HealthPolicy.minLoopStarts }
+      if isLooping || endedAtOnset(service) { ended.append(service) }
+    }
+    restarted = starts.sorted { $0.time < $1.time }.map(\.service)
+    lines = newLines(among: all, rules).sorted { Self.rank($0) > Self.rank($1) }
+  }
+
+  /// A reason of its own goes before an echo, a known message before an unknown one, and an error
+  /// that came with each failure before one that came once.
+  private static func rank(_ line: Line) -> (Int, Int, Int, Int) {
+    (
+      line.passesOn ? 0 : line.isAside ? 1 : 2, line.meaning.failureClass == nil ? 0 : 1,
+      line.meaning.isError ? 1 : 0, line.burst.count
+    )
+  }
+
+  // MARK: Runs
+
+  /// The starts of a service that its ready lines and the engine show.
+  static func starts(of service: ServiceTimeline, _ rules: any LineInterpreter) -> [Burst] {
+    let logged = service.activity.kinds.filter {
+      $0.role == .ready && rules.isReady($0, in: service.name)
+    }
+    let runs = (service.container?.earlierRuns ?? []) + (service.container?.runs ?? [])
+    let times = [service.container?.started] + runs.map(\.start)
+    let recorded = times.compactMap { time in
+      time.map { Occurrence(record: 0, line: 0, time: $0) }.map {
+        Burst(first: $0, last: $0, count: 1)
+      }
+    }
+    return logged.flatMap(\.bursts.kept) + recorded
+  }
+
+  private func isDuring(_ start: Burst) -> Bool {
+    guard let first = outage.first, let time = start.last.time else { return false }
+    return time > first && outage.overlaps(start.first.time, time, within: OutagePolicy.lead)
+  }
+
+  private func endedAtOnset(_ service: ServiceTimeline) -> Bool {
+    guard let container = service.container, let first = outage.first, !service.isFinishedJob
+    else { return false }
+    let ends = (container.earlierRuns + container.runs).map(\.end) + [container.finished]
+    return ends.contains { end in
+      end.map { (-OutagePolicy.lead...OutagePolicy.lag).contains($0.seconds(since: first)) }
+        ?? false
+    }
+  }
+
+  // MARK: Lines
+
+  private func newLines(among all: [Outage], _ rules: any LineInterpreter) -> [Line] {
+    var found: [(service: ServiceTimeline, kind: Activity.Kind, burst: Burst)] = []
+    for service in services.prefix(OutagePolicy.maxServices) {
+      for kind in service.activity.kinds where kind.role.isTrouble {
+        let bursts = kind.bursts.kept.filter(beganWithOutage)
+        guard let burst = bursts.max(by: { $0.count < $1.count }),
+          isNew(kind, burst, in: service, among: all)
+        else { continue }
+        found.append((service, kind, burst))
+      }
+    }
+    let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
+    return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
+      guard let meaning = rules.meaning(of: kind, in: service.name) else { return nil }
+      // A program that starts warns about many things.
+      let isStarting = restarted.contains { $0.name == service.name }
+      guard meaning.isError || !isStarting && burst.count >= HealthPolicy.minRepeats else {
+        return nil
+      }
+      return Line(service: service, kind: kind, burst: burst, meaning: meaning)
+    }
+  }
+
+  /// Whether a burst lies within the outage, and either repeats or came at its beginning.
+  private func beganWithOutage(_ burst: Burst) -> Bool {
+    let failures = outage.failures
+    guard let delay = burst.first.seconds(since: failures.first),
+      let overhang = burst.last.seconds(since: failures.last),
+      let sinceEnd = burst.first.seconds(since: failures.last)
+    else {
+      return outage.first == nil
+        && burst.first.record >= failures.first.record - HealthPolicy.lastRecords
+        && burst.first.record <= failures.last.record
+    }
+    let outlasts = outage.status != .ongoing && overhang > HealthPolicy.repairDelay
+    guard delay >= -HealthPolicy.repairDelay, sinceEnd <= 0, !outlasts else { return false }
+    if burst.count >= HealthPolicy.minRepeats {
+      return burst.last.seconds(since: failures.first) ?? 0 >= -OutagePolicy.lead
+    }
+    return (-OutagePolicy.lead...OutagePolicy.lag).contains(delay)
+  }
+
+  /// Whether the quiet times have far fewer of these lines than the outage.
+  private func isNew(
+    _ kind: Activity.Kind, _ burst: Burst, in service: ServiceTimeline, among all: [Outage]
+  ) -> Bool {
+    let inOutages = kind.bursts.kept.filter { other in
+      other == burst
+        || all.contains {
+          $0.overlaps(other.first.time, other.last.time, within: OutagePolicy.lead)
+        }
+    }
+    let elsewhere = kind.bursts.count - inOutages.reduce(0) { $0 + $1.count }
+    guard elsewhere > 0 else { return true }
+    var (during, whole) = (
+      Double(burst.last.record - burst.first.record), Double(service.log.end.record)
+    )
+    if let seconds = outage.failures.seconds, let start = service.log.start,
+      let end = service.log.end.time
+    {
+      (during, whole) = (seconds, end.seconds(since: start))
+    }
+    let expected = Double(elsewhere) * during / max(1, whole - during)
+    return burst.count >= HealthPolicy.minRepeats
+      && Double(burst.count) >= OutagePolicy.newLineFactor * expected
+  }
+}

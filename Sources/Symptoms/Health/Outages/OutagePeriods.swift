@@ -1,0 +1,161 @@
+import Findings
+
+/// Finds the periods in which the work of a stack failed, and the size of each.
+///
+/// A proxy and its application both log a failed request. Bursts that overlap in time are therefore
+/// one outage, whose size is counted once: in the log of the service nearest to the clients.
+struct OutagePeriods {
+  let services: [ServiceTimeline]
+
+  /// The outages of requests, in the order of time.
+  var ofRequests: [Outage] {
+    let all = services.flatMap(outages(of:))
+    let groups = Self.overlapping(Self.largest(all))
+    return groups.compactMap(atFront)
+  }
+
+  /// The periods in which services logged errors that have ended, apart from the known outages.
+  func ofErrors(_ isEnded: (ServiceTimeline, Burst) -> Bool, besides known: [Outage]) -> [Outage] {
+    let all = services.flatMap { service in
+      service.activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
+        .filter { Self.isSeries($0) && isEnded(service, $0) }
+        .map { Outage(front: service.name, failures: $0, countsRequests: false) }
+    }
+    let others = all.filter { outage in
+      !known.contains { $0.overlaps(outage.first, outage.last, within: OutagePolicy.lead) }
+    }
+    return Self.overlapping(Self.largest(others)).compactMap { group in
+      var outage = group.max { $0.failures.count < $1.failures.count }
+      outage?.status = .over
+      return outage
+    }
+  }
+
+  /// A few lines at one moment, as when a peer is restarted, are no outage.
+  private static func isSeries(_ burst: Burst) -> Bool {
+    burst.count >= HealthPolicy.minRepeats && burst.seconds ?? 0 > HealthPolicy.sameEvent
+  }
+
+  private static func largest(_ outages: [Outage]) -> [Outage] {
+    let sorted = outages.sorted { $0.failures.count > $1.failures.count }
+    return Array(sorted.prefix(OutagePolicy.maxOutages * OutagePolicy.maxServices))
+  }
+
+  /// Groups outages by time. Without times, nothing links two logs, and each stands alone.
+  private static func overlapping(_ outages: [Outage]) -> [[Outage]] {
+    func order(_ outage: Outage) -> (Int64, String, Int) {
+      (outage.first?.nanoseconds ?? .max, outage.front, outage.failures.first.record)
+    }
+    var groups: [[Outage]] = []
+    var end: Timestamp?
+    for outage in outages.sorted(by: { order($0) < order($1) }) {
+      if let last = end, let first = outage.first,
+        first.seconds(since: last) <= HealthPolicy.sameEvent
+      {
+        groups[groups.count - 1].append(outage)
+        end = max(last, outage.last ?? last)
+      } else {
+        groups.append([outage])
+        end = outage.last
+      }
+    }
+    let sizes = groups.map { group in group.map(\.failures.count).max() ?? 0 }
+    let kept = groups.indices.sorted { (sizes[$0], $0) > (sizes[$1], $1) }.prefix(
+      OutagePolicy.maxOutages)
+    return kept.sorted().map { groups[$0] }
+  }
+
+  // MARK: One service
+
+  private func outages(of service: ServiceTimeline) -> [Outage] {
+    let activity = service.activity
+    var outages = activity.failures.kept.filter { burst in
+      burst.count >= OutagePolicy.minFailures
+        && burst.successes <= burst.count * OutagePolicy.maxSuccessesPerFailure
+    }.map { burst in
+      var outage = Outage(front: service.name, failures: burst)
+      outage.requests = activity.hasReplicas ? nil : burst.count + burst.successes
+      outage.route = burst.successes > 0 ? Self.onlyRoute(of: burst, in: activity) : nil
+      return outage
+    }
+    // A route that is seldom used can fail every time, and still be lost among the other requests.
+    for route in activity.routes {
+      for burst in route.failures.kept where burst.count >= OutagePolicy.minFailures {
+        let covered = outages.filter { $0.failures.meets(burst) }
+        guard covered.reduce(0, { $0 + $1.failures.count }) < burst.count else { continue }
+        outages.removeAll(where: covered.contains)
+        var outage = Outage(front: service.name, failures: burst)
+        outage.route = route.text.isEmpty ? nil : route.text
+        outages.append(outage)
+      }
+    }
+    for index in outages.indices where Self.isOver(outages[index], in: service) {
+      outages[index].status = .over
+    }
+    return outages
+  }
+
+  private static func onlyRoute(of burst: Burst, in activity: Activity) -> String? {
+    let route = activity.routes.first { route in
+      route.failures.kept.filter(burst.contains).reduce(0) { $0 + $1.count } == burst.count
+    }
+    return route.flatMap { $0.text.isEmpty ? nil : $0.text }
+  }
+
+  /// Whether the requests that failed have succeeded again, and more of them than by chance.
+  private static func isOver(_ outage: Outage, in service: ServiceTimeline) -> Bool {
+    let (activity, burst) = (service.activity, outage.failures)
+    let stillFails = activity.routes.contains { route in
+      guard let run = route.openFailures else { return false }
+      return run.meets(burst) && run.count >= HealthPolicy.minRepeats
+    }
+    // A route that nobody asks for any more proves nothing, once another has come back at its end.
+    let hasAnyRecovered = activity.routes.contains { route in
+      route.failures.kept.contains { run in
+        let secondsToEnd = burst.last.seconds(since: run.last) ?? 0
+        return run != route.openFailures && burst.contains(run) && secondsToEnd <= OutagePolicy.lag
+      }
+    }
+    let later = service.successes(after: burst.last.record)
+    guard !stillFails || hasAnyRecovered && later >= HealthPolicy.longSeries else { return false }
+    guard let latest = activity.failures.kept.last, latest.last.record <= burst.last.record
+    else { return true }
+    let usual = isIntermittent(outage, in: activity) ? 1 + burst.successes / burst.count : 0
+    let needed = usual * Int(HealthPolicy.quietGaps) * HealthPolicy.minRepeats
+    return later >= max(HealthPolicy.minRepeats, min(needed, HealthPolicy.manyRecords))
+  }
+
+  /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
+  static func isIntermittent(_ outage: Outage, in activity: Activity) -> Bool {
+    activity.routes.contains { route in
+      route.failures.kept.count(where: outage.failures.contains) >= OutagePolicy.minFlaps
+    }
+  }
+
+  // MARK: Several services
+
+  /// The outage as the service nearest to the clients saw it.
+  private func atFront(_ group: [Outage]) -> Outage? {
+    let names = Set(group.map(\.front))
+    let failing = services.filter { names.contains($0.name) }
+    let needed = Set(failing.flatMap(\.dependencies))
+    func rank(_ service: ServiceTimeline) -> (Int, Int, Int) {
+      let failed = group.filter { $0.front == service.name }.reduce(0) { $0 + $1.failures.count }
+      return (service.isProxy ? 1 : 0, needed.contains(service.name) ? 0 : 1, failed)
+    }
+    let front = failing.max { rank($0) < rank($1) }
+    let own = group.filter { $0.front == front?.name }
+    guard var outage = own.first else { return nil }
+    // The replicas of the front have bursts of their own.
+    for other in own.dropFirst() {
+      outage.failures.count += other.failures.count
+      if other.failures.last.seconds(since: outage.failures.last) ?? 0 > 0 {
+        outage.failures.last = other.failures.last
+      }
+      outage.requests = nil
+      if other.route != outage.route { outage.route = nil }
+      if other.status == .ongoing { outage.status = .ongoing }
+    }
+    return outage
+  }
+}

@@ -1,0 +1,142 @@
+import Findings
+
+/// Decides in which service an outage began. The first row that names a service decides.
+///
+/// The comment above each row gives a case that it is for.
+enum RootTable {
+  struct RootRow: Sendable {
+    let basis: Outage.Basis
+    let root: @Sendable (OutageOnset) -> String?
+
+    init(_ basis: Outage.Basis, root: @escaping @Sendable (OutageOnset) -> String?) {
+      self.basis = basis
+      self.root = root
+    }
+  }
+
+  static let rows: [RootRow] = [
+    // Redis is killed for its memory again and again.
+    RootRow(.ended) { $0.endedServer },
+    // The application logs `cache:6379: OOM command not allowed`.
+    RootRow(.named) { $0.namedPeer { !$0.service.isProxy } },
+    // PostgreSQL logs `No space left on device`, and its client repeats that.
+    RootRow(.logged) { $0.deepestWithOwnError },
+    // The application was deployed, failed, and was deployed again; its log went with it.
+    RootRow(.restarted) { $0.restartedServer },
+    // The application answers 500 without a word, and the proxy passes that on.
+    RootRow(.failedRequests) { $0.failingBehindFront },
+    // PostgreSQL logs `column "stock" does not exist`, and nothing shows which client sent that.
+    RootRow(.logged) { $0.lines.first(where: \.blamesClient)?.service.name },
+    // nginx logs `connect() failed` with the address of its upstream.
+    RootRow(.named) { $0.namedPeer { $0.service.isProxy } },
+  ]
+
+  /// The outage with its root, and with the line that shows its cause.
+  static func explained(_ onset: OutageOnset) -> Outage {
+    var outage = onset.outage
+    outage.restarted = onset.restarted.map(\.name)
+    outage.unlogged = onset.unlogged
+    for row in rows {
+      guard let root = row.root(onset) else { continue }
+      (outage.root, outage.basis) = (root, row.basis)
+      break
+    }
+    outage.line = onset.line(about: outage.root).map { line in
+      let first = line.burst.first
+      let evidence = Evidence(
+        source: line.kind.source, line: first.line, time: first.time, text: line.meaning.text)
+      return DecisiveLine(
+        service: line.service.name, evidence: evidence, failureClass: line.meaning.failureClass)
+    }
+    return outage
+  }
+}
+
+/// The conditions of the root table.
+extension OutageOnset {
+  /// The front and all that it needs, the nearest first; nil where its connections are unknown.
+  private var reach: [String]? {
+    var found = [outage.front]
+    var next = 0
+    while next < found.count, found.count < OutagePolicy.maxServices {
+      let servers = services.first { $0.name == found[next] }?.dependencies ?? []
+      found += servers.subtracting(found).sorted()
+      next += 1
+    }
+    return found.count > 1 ? found : nil
+  }
+
+  /// Whether failures of the front can come from a service.
+  private func mayCause(_ name: String) -> Bool { reach?.contains(name) ?? true }
+
+  /// A program that ends because its own server is gone is no root.
+  fileprivate var endedServer: String? {
+    ended.first { service in
+      mayCause(service.name)
+        && !lines.contains { $0.service.name == service.name && !$0.meaning.peers.isEmpty }
+    }?.name
+  }
+
+  fileprivate func namedPeer(by isWitness: (Line) -> Bool) -> String? {
+    let naming = lines.filter { isWitness($0) && $0.meaning.failureClass?.isAboutClient != true }
+    let named = naming.flatMap(\.meaning.peers).filter { $0 != outage.front && mayCause($0) }
+    // A service that names another one in turn only passes the failure on.
+    return named.first { name in
+      !naming.contains { $0.service.name == name && !$0.meaning.peers.isEmpty }
+    }
+  }
+
+  fileprivate var deepestWithOwnError: String? {
+    let own = lines.filter {
+      !$0.passesOn && !$0.blamesClient && !$0.isAside && mayCause($0.service.name)
+    }
+    let needed = Set(own.flatMap(\.service.dependencies))
+    // Where connections are unknown, a server is the one that serves no requests, raises no
+    // exception, and has said that it is ready.
+    func depth(_ line: Line) -> (Int, Int) {
+      let isServer =
+        line.service.activity.requests == 0 && !line.meaning.isException
+        && line.service.log.ready != nil
+      return (needed.contains(line.service.name) ? 1 : 0, isServer ? 1 : 0)
+    }
+    return own.max { depth($0) < depth($1) }?.service.name
+  }
+
+  fileprivate var restartedServer: String? {
+    restarted.first { $0.name != outage.front && mayCause($0.name) }?.name
+  }
+
+  fileprivate var failingBehindFront: String? {
+    let failing = services.filter { service in
+      service.name != outage.front && mayCause(service.name)
+        && service.activity.failures.kept.contains { burst in
+          burst.count >= HealthPolicy.minRepeats
+            && outage.overlaps(burst.first.time, burst.last.time, within: 0)
+        }
+    }
+    let deepest = failing.first { service in
+      service.dependencies.isDisjoint(with: failing.map(\.name))
+    }
+    // A client that logs its requests is in front of the proxy, not behind it.
+    let front = services.first { $0.name == outage.front }
+    return front?.isProxy == true || reach != nil ? deepest?.name : nil
+  }
+
+  /// The root's own line, else one that names it, else the refusal that one of its servers logged.
+  fileprivate func line(about root: String) -> Line? {
+    let candidates =
+      lines.filter { $0.service.name == root && !$0.passesOn }
+      + lines.filter { $0.meaning.peers.contains(root) && !$0.service.isProxy }
+      + lines.filter(\.blamesClient)
+      + lines.filter { $0.service.name == root || $0.service.name == outage.front }
+    return candidates.first
+  }
+
+  fileprivate var unlogged: [String] {
+    guard let last = outage.last else { return [] }
+    return services.filter { service in
+      guard let start = service.log.start, mayCause(service.name) else { return false }
+      return start.seconds(since: last) > -OutagePolicy.lag && service.log.ready != nil
+    }.map(\.name)
+  }
+}

@@ -1,0 +1,83 @@
+import Findings
+import TestSupport
+import Testing
+
+@Suite struct ActivityTests {
+  /// A request if it has a status, else an error line.
+  private struct Entry {
+    var second: Int?
+    var kind: UInt64
+    var status: Int?
+  }
+
+  private static func activity(_ entries: some Collection<Entry>) -> Activity {
+    var activity = Activity()
+    for (index, entry) in entries.enumerated() {
+      let time = entry.second.map { Timestamp(nanoseconds: Int64($0) * 1_000_000_000) }
+      let place = Occurrence(record: index + 1, line: index + 1, time: time)
+      if let time { activity.count(at: time, status: entry.status, trouble: nil) }
+      guard let status = entry.status else {
+        activity.addLine(.error, hash: entry.kind, at: place) {
+          Activity.Kind(.error, text: "kind \(entry.kind)", source: "a.log")
+        }
+        continue
+      }
+      activity.addRequest(
+        status: status, hash: entry.kind, segments: 1, at: place, route: { "GET /\(entry.kind)" },
+        sample: { Evidence(source: "a.log", line: index + 1) })
+    }
+    return activity
+  }
+
+  /// More kinds, statuses and bursts than an activity keeps.
+  private static func overflowing(_ random: inout SeededGenerator, hasTimes: Bool) -> [Entry] {
+    var second = 0
+    return (0..<4000).map { _ in
+      second += random.below(8) == 0 ? random.below(200) : 1
+      let statuses = [200, 200, 200, 302, 404, 500, 400 + random.below(30)]
+      let kind = random.below(3) == 0 ? random.below(400) : random.below(3)
+      return Entry(
+        second: hasTimes ? second : nil, kind: UInt64(kind),
+        status: random.below(3) == 0 ? nil : statuses[random.below(statuses.count)])
+    }
+  }
+
+  @Test(arguments: 0..<6) func thePartsOfALogGiveWhatTheWholeDoes(seed: Int) {
+    var random = SeededGenerator(seed: seed)
+    let entries = Self.overflowing(&random, hasTimes: seed > 1)
+    let cuts = [0] + (0..<3).map { _ in random.below(entries.count) }.sorted() + [entries.count]
+    var merged = Activity()
+    for (start, end) in zip(cuts, cuts.dropFirst()) {
+      merged.append(Self.activity(entries[start..<end]), records: start, lines: start)
+    }
+    let isSame = merged == Self.activity(entries)
+    #expect(isSame)
+  }
+
+  @Test func theCountOfEachKeptKindIsExact() {
+    var random = SeededGenerator(seed: 7)
+    let entries = Self.overflowing(&random, hasTimes: true)
+    let kinds = Self.activity(entries).kinds
+    #expect(kinds.count == 160)
+    for kind in kinds {
+      let naive = entries.count { $0.status == nil && "kind \($0.kind)" == kind.text }
+      #expect(kind.bursts.count == naive)
+    }
+  }
+
+  @Test func anOutageOutlastsAnyNumberOfStrayFailures() {
+    let entries = (0..<50_000).map { second in
+      let fails = (1000..<1060).contains(second) || second % 200 == 100 && second > 2000
+      return Entry(second: second, kind: 1, status: fails ? 500 : 200)
+    }
+    let largest = Self.activity(entries).failures.kept.max { $0.count < $1.count }
+    #expect(largest?.count == 60 && largest?.first.line == 1001 && largest?.seconds == 59)
+  }
+
+  @Test(arguments: [(0, 1), (5, 2)])
+  func onlyWorkSeparatesTwoOutages(successes: Int, bursts: Int) {
+    let between = (0..<successes).map { Entry(second: 100 + $0, kind: 1, status: 200) }
+    let failures = [0, 3600].map { Entry(second: $0, kind: 1, status: 500) }
+    #expect(Self.activity([failures[0]] + between + [failures[1]]).failures.kept.count == bursts)
+  }
+}

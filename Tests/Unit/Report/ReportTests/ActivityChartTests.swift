@@ -1,0 +1,66 @@
+import Diagnosis
+import Findings
+@testable import Rendering
+@testable import ReportModel
+import Testing
+
+@Suite struct ActivityChartTests {
+  private static func time(_ second: Int64) -> Timestamp {
+    Timestamp(nanoseconds: (1_790_000_000 + second) * 1_000_000_000)
+  }
+
+  /// Four minutes of requests, of which those in `failing` get 500.
+  private static func row(_ service: String, failing: Range<Int64> = 0..<0) -> ActivityTable.Row {
+    var intervals = IntervalCounts()
+    for second in 0..<Int64(240) {
+      intervals.add(at: time(second), status: failing.contains(second) ? 500 : 200)
+    }
+    var row = ActivityTable.Row(service, intervals: intervals)
+    row.isNotable = !failing.isEmpty
+    return row
+  }
+
+  private static func report(_ rows: [ActivityTable.Row]) -> TriageReport {
+    var report = TriageReport.splitCluster
+    report.activity = ActivityTable(rows: rows, since: time(0))
+    return report
+  }
+
+  private static let rows = [row("db"), row("web", failing: 30..<60)]
+
+  @Test(arguments: [8, 30, 400])
+  func allLanesShareOneAxisAndLoseNothing(width: Int) throws {
+    let chart = try #require(ActivityChart(Self.rows, width: width))
+    #expect(chart.count <= width && chart.lanes.allSatisfy { $0.columns.count == chart.count })
+    #expect(chart.lanes.map { $0.columns.reduce(0) { $0 + $1.failed } } == [0, 30])
+  }
+
+  @Test func logsWithoutTimesHaveNoChart() {
+    #expect(ActivityChart([ActivityTable.Row("db", intervals: IntervalCounts())], width: 60) == nil)
+  }
+
+  @Test func onlyTheFailingServiceHasBars() {
+    let lines = TerminalRenderer(detail: .verbose).render(Self.report(Self.rows)).split(
+      separator: "\n")
+    let barred = lines.filter { $0.contains("█") }
+    #expect(barred.count == 1 && barred.allSatisfy { $0.contains("web") && $0.count <= 80 })
+  }
+
+  @Test func aTicketHasTheChartAsText() {
+    #expect(MarkdownRenderer().render(Self.report(Self.rows)).contains("█"))
+    #expect(!MarkdownRenderer().render(Self.report([Self.row("db")])).contains("█"))
+  }
+
+  @Test func aPageDescribesWhatItDraws() {
+    let html = HTMLRenderer().render(Self.report(Self.rows))
+    #expect(html.contains("aria-label=\"web: 30 failed requests and 0 errors in all\""))
+  }
+
+  @Test(arguments: [(3, false), (12, true)])
+  func quietServicesAreFoldedWhereThereAreMany(count: Int, isFolded: Bool) {
+    let rows = (0..<count).map { Self.row("quiet\($0)") } + [Self.row("web", failing: 0..<9)]
+    let figure = ActivityFigure(table: ActivityTable(rows: rows), events: [])
+    let text = figure.lines(width: 100).map(\.plain).joined(separator: "\n")
+    #expect(text.contains("web") && text.contains("services without errors lately") == isFolded)
+  }
+}
