@@ -265,7 +265,9 @@ package struct Redactor: Sendable {
     kinds[key] = kind
     if kind == .privateKey { rememberLines(of: key) }
     guard kind != .user, kind != .email, kind != .address else { return }
-    if ![.privateKey, .cookie, .webhook].contains(kind) { fragments.add(key, keeping: names) }
+    if ![.privateKey, .cookie, .webhook, .card].contains(kind) {
+      fragments.add(key, keeping: names)
+    }
     if isDistinct(secret) { known.add(key) }
     // Where a value without quotes ends is a guess; its first word may be all of the secret.
     let word = secret.prefix { !$0.isSpace }

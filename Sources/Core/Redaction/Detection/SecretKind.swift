@@ -19,6 +19,7 @@ package enum SecretKind: String, Sendable {
   case githubToken = "github-token"
   case gitlabToken = "gitlab-token"
   case slackToken = "slack-token"
+  case card
   case email
   case user
   case address

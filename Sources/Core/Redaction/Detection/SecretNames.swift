@@ -123,7 +123,7 @@ package enum SecretNames {
     }
     if word == "key" || word == "keys" { return key(at: index, in: words) }
     if let kind = ambiguous[word] { return Hint(kind: kind, isCertain: false) }
-    if word == "session", words[(index + 1)...].first == "id" {
+    if word == "session", [nil, "id"].contains(words[(index + 1)...].first) {
       return Hint(kind: .cookie, isCertain: false)
     }
     guard index == 0 || word.count > 5, !ordinary.contains(word),
@@ -175,7 +175,7 @@ package enum SecretNames {
     "auth": .secret, "basicauth": .secret, "otp": .secret, "pin": .password, "pat": .token,
     "encrypt": .secret, "seed": .secret, "bearer": .token, "sig": .token,
     "sessionid": .cookie, "jsessionid": .cookie, "phpsessid": .cookie, "sessid": .cookie,
-    "sid": .cookie, "passcode": .password, "tokens": .token, "preshared": .secret,
+    "sid": .cookie, "sess": .cookie, "passcode": .password, "tokens": .token, "preshared": .secret,
     "community": .password, "appid": .apiKey, "license": .apiKey, "licence": .apiKey,
   ]
 

@@ -11,14 +11,10 @@ extension SecretScanner {
     var arguments: [Range<Int>?] = []
     var index = bracket
     while arguments.count < 6, index == bracket || bytes.has(",", at: index) {
-      let start = bytes.run(from: index + 1, limit: 4, while: \.isBlank)
+      let start = bytes.run(from: index + 1, limit: 40, while: \.isSpace)
       let text = string(at: start)
       arguments.append(text?.content)
-      index = text?.end ?? bytes.run(from: start, limit: 64) { $0.isNameByte || $0 == 0x24 }
-      // PHP's traces print an object as `Object(Class)`.
-      if text == nil, bytes.has("Object(", at: start) {
-        index = bytes.run(from: index, limit: 128) { !$0.isOne(of: ")\n") } + 1
-      }
+      index = text?.end ?? endOfExpression(from: start)
     }
     guard arguments.count > 1 else {
       // Redis' clients take the password alone: `redis:auth("Cobalt86BDvM")`.
@@ -33,20 +29,35 @@ extension SecretScanner {
       ["auth", "login", "credential"].contains { callee.contains($0) }
       || arguments.count == 2
         && arguments[0].map { Self.accounts.contains(bytes[$0].lowercased) } == true
-    let connectWords = ["connect", "construct", "pdo", "mysqli", "bind"]
+    let connectWords = ["connect", "construct", "bind", "redis"] + Self.takingPasswordThird
     guard isLogin || connectWords.contains(where: { callee.contains($0) }) else { return [] }
     let isPair =
       arguments.count == 2
       && bytes.has(oneOf: ["auth", "auth=", "login", "credentials"], before: bracket)
+    let isThirdPassword = Self.takingPasswordThird.contains { callee.hasSuffix($0) }
+    let third = isThirdPassword && arguments.count > 2 && arguments[1] != nil ? arguments[2] : nil
     // A connection takes a host and a user first.
     return arguments.dropFirst(isLogin ? 1 : 2).compactMap { argument in
       guard let argument,
-        SecretValues.looksRandom(bytes[argument]) || isPair && argument.count >= 8,
+        SecretValues.looksRandom(bytes[argument]) || isPair && argument.count >= 8
+          || argument == third && argument.count >= 4,
         !bytes[argument].contains(where: \.isSpace), !opensSetting(at: argument.lowerBound)
       else { return nil }
       return span(argument, .password)
     }
   }
+
+  /// The end of an argument that is no string: `$host`, `os.getenv("HOST")`, `Object(Class)`.
+  private func endOfExpression(from start: Int) -> Int {
+    let name = bytes.run(from: start, limit: 64) { $0.isNameByte || $0 == 0x24 }
+    guard name > start, bytes.at(name).isOne(of: "([") else { return name }
+    return bytes.run(from: name, limit: 128) { !$0.isOne(of: ")]\n") } + 1
+  }
+
+  /// The ends of the names of calls that take a server, a user and a password, in this order.
+  private static let takingPasswordThird: [String] = [
+    "connect", "getconnection", "pdo", "mysqli", "sequelize", "ftp",
+  ]
 
   /// Well-known accounts: `connected with ("admin", "…")`.
   private static let accounts: Set<String> = [

@@ -98,7 +98,10 @@ struct SecretScanner {
       span = PasswordHashes.span(in: bytes, at: index) ?? passwordLine(at: index)
     case let byte where byte.isLetter && isWordStart(index): return secrets(atWord: index)
     case let byte where byte.isDigit && isWordStart(index):
-      span = bot(at: index) ?? SecretTokens.span(in: bytes, at: index) ?? passwordLine(at: index)
+      span =
+        bot(at: index) ?? SecretTokens.span(in: bytes, at: index) ?? CardNumbers.span(
+          in: bytes, at: index)
+        ?? passwordLine(at: index)
     default: span = nil
     }
     return span.map { [$0] } ?? []

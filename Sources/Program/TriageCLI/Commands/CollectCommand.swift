@@ -3,6 +3,7 @@ import Diagnosis
 import Intake
 import ReportModel
 import EvidenceFiles
+import Findings
 import Live
 import Collecting
 import Platform
@@ -124,6 +125,9 @@ enum CollectCommand: Command {
     errors += problems.warningLines
     let size = collection.members.reduce(0) { $0 + $1.bytes.count }
     var text = "\(writtenPath): \(collection.members.count) files, \(size) bytes before packing\n"
+    for file in collection.members.compactMap({ Evidence.logFile(at: $0.name) }) {
+      text += "includes the end of \(file.path), which \(file.service) writes to a mount\n"
+    }
     if !collection.leftOut.isEmpty {
       let others = collection.leftOut.sorted { $0.key < $1.key }.map { project, count in
         "\(project.isEmpty ? "no project" : project) (\(count))"
