@@ -17,6 +17,7 @@ rules:
     class: listens-elsewhere
     object: '--blobHost'
     meaning: It answers only inside its own container, because the command has no host options.
+    usual-fix: true
     fix: Add --blobHost 0.0.0.0 --queueHost 0.0.0.0 --tableHost 0.0.0.0 to the command.
     source: Azure/Azurite src/azurite.ts @9074bea3
   - match: 'Exit due to unhandled error: {cause}'

@@ -27,12 +27,14 @@ rules:
     class: connection-refused
     object: Sonarr
     meaning: Sonarr does not answer at the configured address.
+    usual-fix: true
     fix: Under Settings, Sonarr, use its service name and port 8989, not localhost.
     source: morpheus65535/bazarr bazarr/sonarr/sync/utils.py @920853da
   - match: 'BAZARR Error trying to get rootfolder from Radarr. Connection Error.'
     class: connection-refused
     object: Radarr
     meaning: Radarr does not answer at the configured address.
+    usual-fix: true
     fix: Under Settings, Radarr, use its service name and port 7878, not localhost.
     source: morpheus65535/bazarr bazarr/radarr/rootfolder.py @920853da
   - match: "BAZARR connection to Sonarr SignalR feed has failed. We'll try to reconnect."

@@ -64,6 +64,7 @@ rules:
     class: out-of-memory
     object: MAX_HEAP_SIZE
     meaning: The heap is too small for the data.
+    usual-fix: true
     fix: Set MAX_HEAP_SIZE=2G and HEAP_NEWSIZE=400M, and a memory limit of at least 4 GB.
     source: seen in public reports
   - match: 'jemalloc shared library could not be preloaded to speed up memory allocations'

@@ -30,6 +30,7 @@ rules:
   - match: 'Unable to reach the origin service. The service may be down or it may not be responding to traffic from cloudflared'
     class: connection-refused
     meaning: The upstream service does not answer; visitors see 502.
+    usual-fix: true
     fix: In the tunnel's settings use the service name and container port, not localhost.
     source: cloudflare/cloudflared proxy/proxy.go @d1df7985
   - match: 'failed to dial to edge with quic:'

@@ -49,6 +49,7 @@ rules:
     class: connection-refused
     object: '{host}:{port}'
     meaning: 'The database does not listen there: it still starts, or the host is wrong.'
+    usual-fix: true
     fix: 'Use the service name as HOST, never localhost, and wait with depends_on: condition: service_healthy.'
     source: postgres/postgres src/interfaces/libpq
   - match: 'django.db.utils.ProgrammingError: relation "{table}" does not exist'

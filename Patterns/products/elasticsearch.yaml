@@ -21,6 +21,7 @@ rules:
     class: out-of-memory
     object: ES_JAVA_OPTS
     meaning: The server was killed because it needs more memory than the container or the machine has.
+    usual-fix: true
     fix: Set ES_JAVA_OPTS=-Xms512m -Xmx512m, or raise the memory limit to twice that size.
     source: seen in public reports
   - match: 'max file descriptors [{}] for elasticsearch process is too low, increase to at least [{}]'
@@ -101,6 +102,7 @@ rules:
     class: out-of-memory
     object: ES_JAVA_OPTS
     meaning: The heap is too small for the work.
+    usual-fix: true
     fix: Raise -Xms and -Xmx in ES_JAVA_OPTS, at most to half of the memory limit.
     source: seen in public reports
   - match: 'exception during geoip databases update'

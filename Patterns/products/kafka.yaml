@@ -119,6 +119,7 @@ rules:
     any-program: true
     object: '{host}'
     meaning: A client or broker cannot reach the address that is advertised, typically localhost.
+    usual-fix: true
     fix: Advertise the service name for other containers and localhost only on the port published for the host.
     source: apache/kafka clients/src/main/java/org/apache/kafka/clients/NetworkClient.java @1eb76443
   - match: 'Stored node id {old}'

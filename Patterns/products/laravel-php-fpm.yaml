@@ -78,6 +78,7 @@ rules:
     class: connection-refused
     object: DB_HOST
     meaning: The database does not answer at that address.
+    usual-fix: true
     fix: Set DB_HOST to the name of the database service, not to localhost or 127.0.0.1.
     source: seen in public reports
   - match: "SQLSTATE[HY000] [1045] Access denied for user '{user}'"

@@ -65,6 +65,7 @@ rules:
     class: out-of-memory
     object: MEMORY
     meaning: The heap is too small for the world and its mods.
+    usual-fix: true
     fix: Set MEMORY=4G and a memory limit that is at least 1 GB higher.
     source: seen in public reports
   - match: 'Changing ownership of /data to'

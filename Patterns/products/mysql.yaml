@@ -157,6 +157,7 @@ rules:
     class: out-of-memory
     object: innodb_buffer_pool_size
     meaning: The server asks for more memory than the container may have.
+    usual-fix: true
     fix: Raise the memory limit of the service, or lower innodb_buffer_pool_size.
     source: seen in public reports
   - class: database-not-prepared

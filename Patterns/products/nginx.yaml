@@ -75,6 +75,7 @@ rules:
   - match: 'connect() failed (111: Connection refused) while connecting to upstream'
     class: connection-refused
     meaning: Nothing listens at the address that nginx uses for its upstream. Visitors see error 502.
+    usual-fix: true
     fix: Use the port inside that container, not the published one, and its service name, not localhost; it must listen on 0.0.0.0.
     source: nginx/nginx src/http/ngx_http_upstream.c @3f6f7824
   - match: 'upstream timed out (110: Connection timed out) while'

@@ -60,6 +60,7 @@ rules:
     class: out-of-memory
     object: NODE_OPTIONS
     meaning: The program needs more memory than Node.js may use.
+    usual-fix: true
     fix: Set NODE_OPTIONS=--max-old-space-size=4096 and a memory limit above it.
     source: seen in public reports
   - match: 'npm notice New'

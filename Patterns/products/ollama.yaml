@@ -10,6 +10,7 @@ rules:
     class: out-of-memory
     object: '{needed}'
     meaning: The model does not fit into memory.
+    usual-fix: true
     fix: Take a smaller model or quantisation, or raise the memory limit to more than {needed}.
     source: seen in public reports
   - match: 'model "{name}" not found, try pulling it first'

@@ -128,12 +128,14 @@ rules:
     class: out-of-memory
     object: shared_buffers
     meaning: The server asks for more shared memory than the container or the machine has.
+    usual-fix: true
     fix: Lower shared_buffers or raise the memory limit of the service.
     source: orioledb/postgres src/backend/port/sysv_shmem.c @6aeb4e48
   - match: 'was terminated by signal 9: Killed'
     class: out-of-memory
     object: mem_limit
     meaning: A process of the server was killed, usually because memory ran out; all connections are cut and it recovers.
+    usual-fix: true
     fix: Raise the memory limit of the service, or lower work_mem and the number of connections.
     source: orioledb/postgres src/backend/postmaster/postmaster.c @6aeb4e48
   - match: 'could not create any TCP/IP sockets'

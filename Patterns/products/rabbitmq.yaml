@@ -102,6 +102,7 @@ rules:
     class: out-of-memory
     object: vm_memory_high_watermark
     meaning: Publishers are blocked because the broker holds too much memory.
+    usual-fix: true
     fix: Raise the memory limit of the container, let consumers catch up, or set vm_memory_high_watermark.absolute.
     source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_alarm.erl @5b09e556
   - match: "failed to open log file at '{file}', reason: {cause}"

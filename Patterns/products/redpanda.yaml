@@ -46,6 +46,7 @@ rules:
     class: out-of-memory
     object: --memory
     meaning: Each core has less memory than Redpanda requires outside developer mode.
+    usual-fix: true
     fix: Give it at least 1 GiB for each core, by a higher --memory and memory limit or a lower --smp.
     source: redpanda-data/redpanda src/v/syschecks
   - match: 'is on ext4, not XFS. This will probably work'

@@ -31,6 +31,7 @@ rules:
     class: listens-elsewhere
     object: TRILIUM_HOST
     meaning: This address is not one of the container.
+    usual-fix: true
     fix: Set TRILIUM_HOST=0.0.0.0.
     source: TriliumNext/Notes src/www.ts @841fddb2
   - match: 'No USER_UID specified, leaving 1000'

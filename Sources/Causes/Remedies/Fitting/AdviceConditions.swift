@@ -17,7 +17,6 @@ struct AdviceConditions {
   }
 
   private let cause: CauseScore
-  private let advice: String
   private let scope: StepScope
   private let service: DeployedService
   private let error: String
@@ -36,7 +35,7 @@ struct AdviceConditions {
       let service = scope.service(as: nil) ?? cause.incident.map(DeployedService.init),
       text.base.decisive[service.service]?.places.first?.isWrong != true
     else { return nil }
-    (self.cause, self.service, advice) = (cause, service, first?.task ?? "")
+    (self.cause, self.service) = (cause, service)
     error = text.base.decisive[service.service]?.evidence.text ?? ""
     isDown = text.base.health.services[service.service]?.isDown == true
     isOfEngine = text.findings([StartFailure.other.id]).contains { $0.service == service.service }
@@ -47,15 +46,17 @@ struct AdviceConditions {
   private var isOfClass: Bool { cause.group == .failureClass }
   /// Whether the advice is that for any failure of the class, and not that of a product's rule.
   private var isGeneral: Bool { isOfClass && scope.found["fix"] == nil }
+  /// Whether the advice is general, or a rule says that its own rests on the same guess.
+  private var isUsualGuess: Bool { isGeneral || isOfClass && scope.found["usual-fix"] != nil }
 
   var outcome: Outcome {
     let decided: Outcome? =
       switch cause.failureClass {
-      case .connectionRefused where isOfClass && advice.contains("localhost"): ofRefusal
+      case .connectionRefused where isUsualGuess: ofRefusal
       case .nameNotResolved where isGeneral: ofUnknownHost
       case .notReadyYet where isGeneral: ofEarlyStart
-      case .listensElsewhere where advice.contains("0.0.0.0"): ofLoopback
-      case .outOfMemory where isOfClass && advice.contains("memory limit"): ofMemory
+      case .listensElsewhere where isUsualGuess || cause.id == "app/listens-on-loopback": ofLoopback
+      case .outOfMemory where isUsualGuess: ofMemory
       case .deviceMissing where isGeneral: ofDevice
       case .fileMissing: ofMissingFile
       case .startCommandBroken where cause.supporting.contains("shell/exec-format"):

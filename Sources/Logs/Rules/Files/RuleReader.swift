@@ -9,6 +9,7 @@ struct RuleReader {
     case match, `class`, object, meaning, fix, mode, versions, source, examples
     case role
     case anyProgram = "any-program"
+    case usualFix = "usual-fix"
     case id, title, severity, `in`, `where`, unless, captures, product, services, identifies, ends
     case about, rate, sequence, proves, also, shows
     case provesNot = "proves-not"
@@ -84,6 +85,7 @@ struct RuleReader {
     case .title: rule.title = title(node)
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
+    case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
     case .mode:
       rule.mode = text(node, "mode")
       if !["go-rwx", "o-rwx", "go-w", "o-w"].contains(rule.mode) {

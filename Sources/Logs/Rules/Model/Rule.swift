@@ -89,6 +89,8 @@ package struct Rule: Sendable {
   package var title = ""
   package var meaning: String?
   package var fix: String?
+  /// Whether the fix is the usual guess for its class, which the stack at hand may rule out.
+  package var isFixUsual = false
   /// The change of mode that the program demands for the object, as chmod takes it: `go-rwx`.
   package var mode: String?
   package var source = ""

@@ -164,6 +164,7 @@ package struct ServiceFailure: Sendable {
     let objects = line.objects
     var values = ["object": objects]
     values["fix"] = line.knownError?.fix.map { [$0] }
+    if line.knownError?.isFixUsual == true { values["usual-fix"] = ["yes"] }
     values["wanted-mode"] = line.knownError?.mode.map { [$0] }
     if analysis.hasEnded { values["ended"] = ["yes"] }
     if line.quality < .knownMessage { values["guess"] = ["yes"] }
