@@ -192,6 +192,31 @@
   lacks: [curl]
   family: mosquitto
 - kind: nginx
+  stateless: true
+  directives: [
+    absolute_redirect, accept_mutex, access_log, add_header, add_trailer, auth_basic, auth_basic_user_file,
+    auth_request, auth_request_set, autoindex, charset, chunked_transfer_encoding, client_body_buffer_size,
+    client_body_temp_path, client_body_timeout, client_header_buffer_size, client_header_timeout,
+    client_max_body_size, daemon, default_type, error_log, error_page, events, expires, fastcgi_buffer_size,
+    fastcgi_buffers, fastcgi_cache, fastcgi_connect_timeout, fastcgi_index, fastcgi_intercept_errors, fastcgi_param,
+    fastcgi_pass, fastcgi_read_timeout, fastcgi_send_timeout, fastcgi_split_path_info, grpc_pass, grpc_read_timeout,
+    grpc_set_header, gzip_buffers, gzip_comp_level, gzip_disable, gzip_http_version, gzip_min_length, gzip_proxied,
+    gzip_static, gzip_types, gzip_vary, include, internal, ip_hash, keepalive, keepalive_requests, keepalive_time,
+    keepalive_timeout, large_client_header_buffers, least_conn, limit_conn, limit_conn_zone, limit_except,
+    limit_rate, limit_req, limit_req_status, limit_req_zone, listen, load_module, location, log_format,
+    log_not_found, multi_accept, open_file_cache, port_in_redirect, proxy_buffer_size, proxy_buffering,
+    proxy_buffers, proxy_busy_buffers_size, proxy_cache, proxy_cache_bypass, proxy_cache_key, proxy_cache_path,
+    proxy_cache_use_stale, proxy_cache_valid, proxy_connect_timeout, proxy_cookie_domain, proxy_cookie_path,
+    proxy_hide_header, proxy_http_version, proxy_intercept_errors, proxy_max_temp_file_size, proxy_next_upstream,
+    proxy_no_cache, proxy_pass, proxy_pass_header, proxy_read_timeout, proxy_redirect, proxy_request_buffering,
+    proxy_send_timeout, proxy_set_header, proxy_ssl_name, proxy_ssl_server_name, proxy_ssl_verify, proxy_temp_path,
+    proxy_timeout, real_ip_header, real_ip_recursive, resolver, resolver_timeout, return, rewrite, satisfy,
+    send_timeout, sendfile, server, server_name, server_names_hash_bucket_size, server_tokens, set_real_ip_from,
+    ssl_certificate, ssl_certificate_key, ssl_ciphers, ssl_client_certificate, ssl_dhparam,
+    ssl_prefer_server_ciphers, ssl_protocols, ssl_session_cache, ssl_session_tickets, ssl_session_timeout,
+    ssl_stapling, ssl_trusted_certificate, ssl_verify_client, stub_status, sub_filter, sub_filter_once, tcp_nodelay,
+    tcp_nopush, try_files, types_hash_max_size, underscores_in_headers, upstream, uwsgi_param, uwsgi_pass,
+    uwsgi_read_timeout, worker_connections, worker_processes, worker_rlimit_nofile]
   title: nginx
   reads: [/etc/nginx/nginx.conf, /etc/nginx/conf.d/default.conf]
   ports: [80]
@@ -199,18 +224,21 @@
   programs: [nginx, nginx-debug]
   family: nginx
 - kind: httpd
+  stateless: true
   title: Apache httpd
   reads: [/usr/local/apache2/conf/httpd.conf]
   ports: [80]
   capabilities: [SETGID, SETUID]
   lacks: [curl, wget]
 - kind: haproxy
+  stateless: true
   title: HAProxy
   reads: [/usr/local/etc/haproxy/haproxy.cfg]
   lacks: [curl, wget]
   user: haproxy
   family: haproxy
 - kind: traefik
+  stateless: true
   title: Traefik
   lacks: [curl]
 - kind: prometheus
@@ -222,6 +250,7 @@
   user: nobody
   family: prometheus
 - kind: grafana
+  stateless: true
   title: Grafana
   ports: [3000]
   user: '472'
@@ -231,12 +260,14 @@
   lacks: [curl]
   user: '10001'
 - kind: keycloak
+  stateless: true
   title: Keycloak
   ports: [8080, 8443, 9000]
   hints: [KEYCLOAK]
   lacks: [curl, wget]
   user: '1000'
 - kind: ollama
+  stateless: true
   title: Ollama
   ports: [11434]
   hints: [OLLAMA]

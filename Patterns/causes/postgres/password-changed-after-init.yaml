@@ -33,7 +33,8 @@ next-check:
 remedy:
   title: 'Set the new password in the database'
   danger: >-
-    Do not delete the volume to reset the password: it also contains your data.
+    The present password stops working. If the variable is what is wrong, for example a default because
+    .env is missing, restore it instead. Do not delete the volume to reset the password: it also contains your data.
   steps:
     - do: 'Compare the client''s password with POSTGRES_PASSWORD. If they differ, correct the client and stop here'
       unless: [container/running]

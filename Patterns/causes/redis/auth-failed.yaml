@@ -22,9 +22,12 @@ next-check:
   command: '{redis.redis-cli} info errorstats'
   why: 'WRONGPASS counts logins with a wrong password, NOAUTH requests without any'
 remedy:
-  title: 'Give the client the password of the server'
+  title: 'Make the passwords of client and server agree'
   steps:
     - do: 'Give the client the password of the server; in a URL, special characters must be percent-encoded'
+      unless: [redis/auth-not-configured]
+    - do: 'The server has no password. Give it the one that the client sends (requirepass) and restart it, or remove the password from the client'
+      when: [redis/auth-not-configured]
     - do: 'Recreate {client.service}'
       operation: recreate
       of: client

@@ -20,6 +20,7 @@ extension Difference {
     var result = UserChanges(jobs: jobs(in: model))
     for change in changes where change.shown.workedUntil != nil && change.isOwn != true {
       let isOfJob = result.jobs.contains(change.shown.service)
+      if !isOfJob { result.servers.insert(change.shown.service) }
       guard change.mistake == nil || isOfJob else { continue }
       for line in change.shown.lines where line.isAdded {
         let place = "\(change.shown.name):\(line.number)"

@@ -122,7 +122,7 @@ struct PendingEdits: CauseSource {
     return Candidate(
       risk: .notRecreated, of: name,
       "\(saved.path) was saved after that error, and \(name) has not started since.",
-      command: stack.compose("restart", name))
+      command: stack.compose("restart", "--no-deps", name))
   }
 
   /// Whether the failure names the old value or the setting, or is of the setting's kind.

@@ -61,7 +61,7 @@ struct StartupCauses: CauseSource {
       ? "Let \(name) retry: after a reboot, the engine starts containers without depends_on"
       : "Let \(name) wait for \(peer): depends_on with condition: service_healthy"
     candidate.advise([
-      Remedy.Step("Restart \(name)", command: stack.compose("restart", name)),
+      stack.known.restarting(name, "Restart \(name)"),
       Remedy.Step(prevention),
     ])
     return candidate

@@ -25,9 +25,11 @@ struct Activation {
   }
 
   /// Starts the services that are down and need one of some repaired services, directly or not.
+  ///
+  /// A job that has run, and a service that somebody has stopped, stay as they are.
   func startingDependents(of repaired: Set<String>) -> Remedy.Step? {
-    let down = Set(evidence.containers.filter(\.state.hasFailed).map(\.service)).subtracting(
-      repaired)
+    let failed = evidence.containers.filter(\.state.hasFailed).map(\.service)
+    let down = Set(failed.filter(OperationTable(evidence: evidence).mayStart)).subtracting(repaired)
     guard !down.isEmpty else { return nil }
     var reached = repaired
     let needs = text.project.services.filter(\.isActive).map { service in
@@ -79,23 +81,5 @@ struct Activation {
       evidence.stack.operation(action, on: evidence.stack[$0] ?? DeployedService($0))
     }
     return Remedy.Step("\(verb) \(names.joined(separator: ", "))", operations: operations)
-  }
-}
-
-extension ComposeProject {
-  /// The services that use the network, process or IPC namespace of a service.
-  func sharers(of name: String) -> [String] {
-    services.filter { service in
-      ["network_mode", "pid", "ipc"].contains { service.node[$0]?.text == "service:\(name)" }
-    }.map(\.name)
-  }
-
-  /// The services that `docker compose restart` restarts together with a service.
-  func followers(of name: String) -> [String] {
-    let restarted = services.filter { service in
-      service.node[path: ["depends_on", name, "restart"]]?.text == "true"
-        || service.links.contains { $0.value.prefix { $0 != ":" } == name }
-    }
-    return (sharers(of: name) + restarted.map(\.name)).distinct()
   }
 }

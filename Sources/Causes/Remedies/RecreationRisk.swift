@@ -14,8 +14,7 @@ struct RecreationRisk {
   /// The obstacles to the operations of one remedy; `edited` is the project after its edits.
   func obstacles(to operations: [ContainerOperation], edited: ComposeProject) -> [Remedy.Obstacle] {
     let saved = Set(operations.filter(\.savesData).map(\.service.service))
-    let restarted = operations.filter { $0.action == .restart }
-      .flatMap { project.followers(of: $0.service.service) }
+    let restarted = operations.filter { $0.action == .restart }.flatMap(\.service.sharers)
     let ended = operations.filter { $0.endsProcess && $0.action != .stop }.map(\.service.service)
     let recreated = operations.filter(\.recreates).map(\.service.service)
     let losses = (ended + restarted).distinct().filter { !saved.contains($0) }.compactMap { name in
@@ -31,15 +30,9 @@ struct RecreationRisk {
     return downgrades + losses + renewed.compactMap(otherChanges)
   }
 
-  /// A warning if the data is on a tmpfs, or in a Redis that is started with `--save ""`.
+  /// A warning if the data is on a tmpfs.
   private func inMemory(_ service: ComposeService) -> String? {
-    let words = project[service: service.name]?.command?.value ?? []
-    let savesNothing =
-      service.productKind == "redis" && words.contains(["--save", ""])
-      && !words.contains(["--appendonly", "yes"])
-    guard savesNothing || evidence.stack[service.name]?.keepsDataInMemory == true else {
-      return nil
-    }
+    guard evidence.stack[service.name]?.keepsDataInMemory == true else { return nil }
     return "\(service.name) keeps its data in memory only; a restart deletes it."
   }
 

@@ -91,6 +91,9 @@ package struct RemedyAdvisor {
       }
       entry.remedy?.incident = cause.score.incident
       if entry.remedy?.isClusterRepair == true { entry.remedy?.effect.raise(to: .movesData) }
+      if let planner, let remedy = entry.remedy {
+        entry.remedy = OperationTable(evidence: planner.evidence).judged(remedy)
+      }
       advice.entries.append(entry)
     }
     return advice

@@ -2,6 +2,7 @@ package import Basics
 import Diagnosis
 package import Docker
 package import Findings
+package import Health
 package import StackModel
 
 /// The evidence about a stack other than its files.
@@ -13,6 +14,8 @@ package struct RemedyEvidence {
   package var model: Stack = Stack(nil)
   /// The line of the files that the error of each service is about.
   package var places: [String: Place] = [:]
+  package var health: [String: ServiceHealth] = [:]
+  package var clusterNodes: Set<String> = []
   package var userChanges: UserChanges = UserChanges()
   /// Files of the project that a log may name, relative to its folder.
   package var projectFiles: [String] = []

@@ -24,14 +24,14 @@ package struct RemedyPlanner {
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
-      AllowedHostEditor.self, SpellingEditor.self, PlaceEditor.self,
+      AllowedHostEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
     ]
   }
   /// The editors that correct a mismatch or a misspelling, and so keep what the user meant.
   private static var correcting: [any Editor.Type] {
     [
       MismatchEditor.self, DollarEditor.self, LineEndEditor.self, MountSourceEditor.self,
-      MountTargetEditor.self, SpellingEditor.self, PlaceEditor.self,
+      MountTargetEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
     ]
   }
 
@@ -135,10 +135,10 @@ package struct RemedyPlanner {
       step.kind = .edit
       remedy.title = proposal.action
       remedy.changes = proposal.changes
-      remedy.effect.raise(to: proposal.effect)
+      if let concern = proposal.kind.concern { remedy.effect.add(concern) }
       let next =
         proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: proposal.rebuilt)
-      remedy.steps = [step] + next
+      remedy.steps = [proposal.alternative, step].compactMap { $0 } + next
       if let (service, template) = proposal.followUp {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])
@@ -166,6 +166,11 @@ package struct RemedyPlanner {
     if !keepsSteps, remedy.steps.allSatisfy(\.isEditOrStart) {
       let edits = remedy.steps.filter { $0.kind == .edit }
       if !edits.isEmpty { remedy.steps = edits + activation.steps(for: files, rebuilt: nil) }
+    }
+    if !remedy.steps.contains(where: \.isResumable),
+      let concern = EditKind(remedy.changes, for: fault.cause).concern
+    {
+      remedy.effect.add(concern)
     }
     attach(files, note: "", to: &remedy)
     return (files, false)

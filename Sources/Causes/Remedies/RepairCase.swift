@@ -67,6 +67,7 @@ protocol Editor {
 
 /// An edit that an editor has found.
 struct Proposal {
+  var kind: EditKind
   /// The action text of the step; it holds no secret.
   var action: String
   /// A short explanation of why the value is wrong.
@@ -76,7 +77,8 @@ struct Proposal {
   /// Compose settings that are placed after those edits.
   var changes: [SettingChange] = []
   var danger: String?
-  var effect: RemedyEffect.Kind = .corrects
+  /// What the user can do in place of the edit.
+  var alternative: Remedy.Step?
   /// A manual step that activates the edit, instead of recreating or restarting containers.
   var activation: Remedy.Step?
   /// A service whose image has to be built again.

@@ -6,6 +6,8 @@ import StackModel
 package struct UserChanges {
   /// The services that run to an end.
   package let jobs: Set<String>
+  /// The changed services that kept running when they last worked, and so are no jobs.
+  package var servers: Set<String> = []
   package var lines: Set<String> = []
   /// The lines that a job reads, and those with a new secret or database.
   package var ofJobs: Set<String> = []
@@ -36,7 +38,7 @@ package struct UserChanges {
         : "The job may then repeat work that it has done before."
       remedy.caution = [warning, remedy.caution].compactMap { $0 }.joined(separator: " ")
     }
-    if remedy.effect.kind == .reverts {
+    if remedy.effect.kinds.contains(.reverts) {
       let count = remedy.edits.count
       remedy.effect.removedLines = replaced.count
       remedy.effect.summary = "changes \(count) line\(count == 1 ? "" : "s") of your settings"
@@ -44,6 +46,6 @@ package struct UserChanges {
     // A port or a login also depends on what the server has opened or stored.
     remedy.effect.isProvenByFiles =
       [.unknownHost, .localhost, .quotes].contains(kind)
-      && fault.mismatch?.certainty ?? .doubtful >= .likely
+      && fault.mismatch?.certainty ?? .doubtful >= .likely && fault.mismatch?.possibilities == nil
   }
 }

@@ -34,6 +34,27 @@ package enum Spelling {
     return "; did you mean `\(near.0)`?"
   }
 
+  /// Whether a name is another with two letters swapped, or one inside a word doubled or dropped.
+  ///
+  /// Any other difference may tell two things apart: `db` and `db2`, `tenant_a` and `tenant_b`.
+  package static func isTypingError(_ wrong: String, for right: String) -> Bool {
+    let (typed, meant) = (Array(wrong), Array(right))
+    let first = zip(typed, meant).prefix { $0 == $1 }.count
+    func isLetter(_ index: Int) -> Bool { meant.indices.contains(index) && meant[index].isLetter }
+    func isInsideWord(_ index: Int) -> Bool { (index - 1...index + 1).allSatisfy(isLetter) }
+    func isTyped(_ mistake: (inout [Character]) -> Void) -> Bool {
+      var letters = meant
+      mistake(&letters)
+      return letters == typed
+    }
+    // Next to an equal letter, the mistake shows one place later than it was made.
+    return wrong != right
+      && [first - 1, first, first + 1].filter(isInsideWord).contains { index in
+        isTyped { $0.remove(at: index) } || isTyped { $0.insert(meant[index], at: index) }
+          || isTyped { $0.swapAt(index - 1, index) } || isTyped { $0.swapAt(index, index + 1) }
+      }
+  }
+
   /// The candidate nearest to a misspelt name; nil when none is near or two are equally near.
   ///
   /// A third of the letters may differ, three at most: `allkey-lru` gives `allkeys-lru`.

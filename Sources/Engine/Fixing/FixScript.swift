@@ -107,6 +107,10 @@ package struct FixScript {
     guard wayOn.isEmpty else { return (["Not run."] + wayOn).joined(separator: " ") }
     if let refusal = lackingConsent(to: diagnosis.assessment.remedies[index]) { return refusal }
     let edit = editCommand(ofRemedy: index)
+    if let number = diagnosis.assessment.remedies[index].firstStepForPerson {
+      return
+        "Not run: step \(number) is yours to decide. Read the steps, and run those that you want."
+    }
     guard edit.isExact else {
       return "Not run: the edit needs a secret that no file has in that form. In the project's "
         + "folder, logtriage fix --no-redact prints it."
@@ -120,8 +124,12 @@ package struct FixScript {
 
   /// Why the effect of a remedy keeps it out of the script; cluster commands carry their own `--yes`.
   private func lackingConsent(to remedy: Remedy) -> String? {
-    guard !remedy.isFinal, !diagnosis.permits(remedy) else { return nil }
-    let option = diagnosis.disturbed(by: remedy).isEmpty ? remedy.effect.kind.option : "--apply"
+    let isSuspicion = !diagnosis.disturbed(by: remedy).isEmpty
+    guard !remedy.isFinal, isSuspicion || !diagnosis.consent.ofScript.covers(remedy.effect) else {
+      return nil
+    }
+    let lacking: RemedyEffect.Kind = remedy.effect.kind == .irreversible ? .irreversible : .reverts
+    let option = isSuspicion ? "--apply" : lacking.option
     let accepted = Set(diagnosis.accepted.map(\.option)).sorted()
     let next = option.isEmpty ? [] : ["To continue:", fixCommand] + accepted + [option]
     return (["Not run."] + diagnosis.warnings(about: remedy) + next).joined(separator: " ")
@@ -221,5 +229,19 @@ package struct FixScript {
       lines[lines.count - 1] += " " + word
     }
     return lines
+  }
+}
+
+extension Remedy {
+  /// The number of the first step that keeps the remedy out of a script.
+  ///
+  /// That is a possibility which comes before the edit, or a command that `fix --apply` would not
+  /// run, since nothing says what it does: it may end a session or delete a file. The exceptions
+  /// are the repair of a cluster, and steps that keep a copy of the data.
+  fileprivate var firstStepForPerson: Int? {
+    if effect.kind == .needsAnswer, steps.first?.kind == .optional { return 1 }
+    let copiesData = operations.contains { $0.savesData && $0.action != .useVolumes }
+    guard !copiesData, !steps.contains(where: \.isResumable) else { return nil }
+    return steps.firstIndex { $0.kind == .manual && $0.command != nil }.map { $0 + 1 }
   }
 }

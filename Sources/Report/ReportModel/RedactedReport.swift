@@ -232,6 +232,7 @@ private final class ReportRedaction {
     hide(&remedy.title)
     hide(&remedy.caution)
     hide(&remedy.effect.summary)
+    update(&remedy.effect.concerns) { hide(&$0.text) }
     update(&remedy.obstacles) { hide(&$0.warning) }
     update(&remedy.steps) { step in
       hide(&step.task)

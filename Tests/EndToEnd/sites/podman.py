@@ -21,6 +21,7 @@ USER = "logtriage-podman"
 HOME = pathlib.Path("/var/tmp") / USER
 FOLDER = HOME / "shop"
 CLEAN = "podman rm --all --force --time 0; rm -rf ~/.local/state"
+ON_TERMINAL = "/usr/bin/python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))'"
 # The proxy logs nothing at its start, so only a request shows that it works.
 APPLY_WITH_REQUESTS = (
     "for _ in $(seq 100); do podman exec shop_db_1 curl -sm 2 web; sleep 3; done >/dev/null 2>&1 & "
@@ -95,8 +96,14 @@ def heals(service: str, file: str, spoiled: str, command: str) -> None:
         (FOLDER / file).write_text(spoiled)
         run(f"podman-compose up -d && podman wait shop_{service}_1")
         before = run(server)
-        expect(run("logtriage fix; logtriage", status=1), command, without=("docker compose", "DANGER"))
-        expect(run(APPLY_WITH_REQUESTS), "REPAIRED", command, without=("docker compose", "docker podman"))
+        # Another host is another target, which takes a warning and an answer.
+        is_asked = spoiled == WRONG_HOST
+        answered = APPLY_WITH_REQUESTS.replace("logtriage fix --apply --yes", f"echo y | {ON_TERMINAL} logtriage fix --apply")
+        said = run("logtriage fix; logtriage", status=1)
+        expect(said, command, without=("docker compose",))
+        assert ("DANGER" in said) == is_asked, said
+        said = run(answered if is_asked else APPLY_WITH_REQUESTS)
+        expect(said, "REPAIRED", command, without=("docker compose", "docker podman"))
         assert (FOLDER / file).read_text() == FILES[file]
         assert run(server) == before, "the server was interrupted"
     finally:

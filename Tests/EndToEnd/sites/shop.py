@@ -30,7 +30,7 @@ COMPOSE = f"""services:
   api:
     image: logtriage-lab/base:1
     init: true
-    command: python3 /client.py
+    command: python3 /client.py worker
     environment:
       REDIS_HOST: db
       REDIS_PASSWORD: {PASSWORD}

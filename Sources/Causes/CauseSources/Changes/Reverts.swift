@@ -32,7 +32,9 @@ struct Reverts {
       return .adoptedPassword
     }
     // A misspelt name that the program refuses has led to no data.
-    let isRefused = suspect.isMistake && suspect.link == .named
+    let isSlip = change.undo.map { Spelling.isTypingError($0.present, for: $0.former) } == true
+    let isRefused =
+      (isSlip || change.mistake == .syntax) && suspect.isMistake && suspect.link == .named
     let own = same.compactMap(\.hold).first { $0 != .otherData || !isRefused }
     return own ?? (stack.clusterNodes.isDisjoint(with: services) ? nil : .clusterNode)
   }

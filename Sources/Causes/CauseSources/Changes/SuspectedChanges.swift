@@ -29,10 +29,12 @@ package struct SuspectedChanges: CauseSource {
       let root = symptoms.root
       let linked = suspects(of: root).filter { $0.link != nil }
       guard let first = linked.first else { return nil }
+      // Where the error does not name a change, all that is known is the order of the two.
+      let changes =
+        linked.count == 1 ? "the change of \(first.shown.place)" : "\(linked.count) changes"
       let title =
-        linked.count == 1 || first.link == .named
-        ? "The change of \(first.shown.place) broke it"
-        : "One of \(linked.count) changes broke it"
+        first.link == .named
+        ? "The change of \(first.shown.place) broke it" : "It has failed since \(changes)"
       let isConfirmed = first.link == .named && first.change.shown.workedUntil != nil
       var candidate = Candidate(
         .changed, title, link: first.link, service: root,

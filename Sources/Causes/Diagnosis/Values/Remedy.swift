@@ -137,9 +137,10 @@ package struct Remedy: Equatable, Sendable {
   /// Whether its commands are unsafe to paste, so that a short report leaves them out.
   package var isDestructive: Bool { obstacles.contains(where: \.isDestructive) }
 
-  /// The warnings of the obstacles, and then the caution; nil if there is none.
+  /// The warnings of the obstacles and concerns, and then the caution; nil if there is none.
   package var danger: String? {
-    let texts = obstacles.map(\.warning).distinct() + [caution].compactMap { $0 }
+    let warnings = obstacles.map(\.warning) + effect.concerns.map(\.text)
+    let texts = warnings.distinct() + [caution].compactMap { $0 }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
   }
 

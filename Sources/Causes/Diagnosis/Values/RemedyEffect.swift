@@ -6,6 +6,10 @@ package struct RemedyEffect: Equatable, Sendable {
     case corrects
     /// Removes or restores a setting, which the user may have changed on purpose.
     case reverts
+    /// Restarts or recreates nodes of a cluster that serve.
+    case interruptsCluster = "interrupts-cluster"
+    /// Changes a client's target, or may lose data or work; no option agrees to that in advance.
+    case needsAnswer = "needs-answer"
     /// Stops a cluster or moves its data.
     case movesData = "moves-data"
     /// Has consequences that no rollback ends, so the remedy is only shown.
@@ -16,7 +20,25 @@ package struct RemedyEffect: Equatable, Sendable {
     }
   }
 
+  /// An edit or an operation that `--yes` alone does not cover.
+  package struct Concern: Hashable, Sendable {
+    package var kind: Kind
+    /// Sentences that name what may be lost, or both possibilities.
+    package var text: String
+    /// The job that would run again; the user agrees to one run, so a rollback leaves it alone.
+    package var job: String?
+
+    package init(_ text: String, kind: Kind = .needsAnswer, job: String? = nil) {
+      self.kind = kind
+      self.text = text
+      self.job = job
+    }
+  }
+
+  /// The gravest of its effects.
   package var kind: Kind
+  private var lesserKinds: Set<Kind> = []
+  package var concerns: [Concern] = []
   /// What a revert does, without a value: `removes 8 lines (gzip, deny and 3 more)`.
   package var summary: String?
   /// How many of the user's lines a revert removes, and how many former ones it restores.
@@ -29,6 +51,16 @@ package struct RemedyEffect: Equatable, Sendable {
 
   package init(_ kind: Kind = .corrects) { self.kind = kind }
 
-  /// Adds an effect; the one that needs more consent counts.
-  package mutating func raise(to other: Kind) { kind = max(kind, other) }
+  /// All that needs consent; the consent to repair a cluster includes the edits that this takes.
+  package var kinds: Set<Kind> { kind == .movesData ? [kind] : lesserKinds.union([kind]) }
+
+  package mutating func raise(to other: Kind) {
+    lesserKinds.insert(min(kind, other))
+    kind = max(kind, other)
+  }
+
+  package mutating func add(_ concern: Concern) {
+    if !concerns.contains(concern) { concerns.append(concern) }
+    raise(to: concern.kind)
+  }
 }

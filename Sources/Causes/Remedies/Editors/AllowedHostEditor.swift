@@ -25,6 +25,8 @@ enum AllowedHostEditor: Editor {
         names.contains(where: { !list.value.split { ", \"'[]".contains($0) }.contains($0[...]) })
       else { continue }
       var proposal = Proposal(
+        kind: .changesTarget(
+          "\(service.name) may refuse these names on purpose; it would answer them."),
         action: "Add \(names.joined(separator: ", ")) to \(list.name)",
         note: "clients use other names")
       if list.value.contains(where: { "\"'".contains($0) }) {

@@ -27,6 +27,7 @@ enum DollarEditor: Editor {
     }
     guard !changed.isEmpty else { return nil }
     return Proposal(
+      kind: .keepsTarget,
       action: "Write $$ for the $ in the password", note: "compose reads $ as a variable",
       files: fault.text.files(with: changed))
   }

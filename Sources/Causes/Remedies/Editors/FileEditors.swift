@@ -27,6 +27,7 @@ enum LineEndEditor: Editor {
           bytes.starts(with: "#!".utf8) || path.hasSuffix(".sh"), bytes.contains([0x0d, 0x0a])
         else { continue }
         return Proposal(
+          kind: .keepsTarget,
           action: "Give \(fault.text.projectPath(path)) Unix line ends",
           note: "lines end in CR LF", files: [path: bytes.replacing([0x0d, 0x0a], with: [0x0a])],
           rebuilt: mounted.contains(path) ? nil : service.name)
@@ -52,6 +53,7 @@ enum HiddenModulesEditor: Editor {
       else { continue }
       let target = folder + "/node_modules"
       return Proposal(
+        kind: .unlisted,
         action: "Give \(target) a volume of its own", note: "the mount hides node_modules",
         changes: [SettingChange(service: service.name, path: "volumes.\(target)", value: target)])
     }
@@ -89,6 +91,7 @@ enum MountTargetEditor: Editor {
             mounts.contains(where: { $0.target == target && $0.isReadOnly == mount.isReadOnly })
           else { continue }
           return Proposal(
+            kind: .keepsTarget,
             action: "Mount \(mount.source ?? "it") at \(target)", note: "\(right) is read",
             files: files,
             followUp: isDatabase ? (service.name, runOnce(target, service)) : nil)

@@ -72,6 +72,7 @@ enum HealthCheckEditor: Editor {
     }
     let list = (["CMD"] + test).map { "\"\($0)\"" }.joined(separator: ", ")
     return Proposal(
+      kind: .keepsTarget,
       action: "Write the health check of \(service.name) with \(test[0])",
       note: "the image has no \(tool)",
       changes: [SettingChange(service: service.name, path: "healthcheck.test", value: "[\(list)]")])
@@ -90,6 +91,7 @@ enum HealthCheckEditor: Editor {
       changed.count == 1
     else { return nil }
     return Proposal(
+      kind: .keepsTarget,
       action: "Let the health check of \(service.name) use port \(right)",
       note: "\(service.name) listens on \(right)", files: fault.text.files(with: changed))
   }
@@ -107,6 +109,7 @@ enum HealthCheckEditor: Editor {
     }
     guard !changed.isEmpty else { return nil }
     return Proposal(
+      kind: .keepsTarget,
       action: "Let the health check of \(service.name) request \(right)", note: "answered with 404",
       files: fault.text.files(with: changed))
   }
@@ -126,6 +129,7 @@ enum BalancerCheckEditor: Editor {
           let right = log.path(for: wrong), let changed = line.replacing(wrong, with: right)
         else { continue }
         return Proposal(
+          kind: .keepsTarget,
           action: "Let \(service.name) check \(right) instead of \(wrong)",
           note: "answered with 404", files: fault.text.files(with: [changed]))
       }
@@ -193,6 +197,7 @@ enum StartOrderEditor: Editor {
           }
         }
         return Proposal(
+          kind: .keepsTarget,
           action: "Let \(client.name) wait until \(peer.name) is healthy",
           note: "does not wait until \(peer.name) is ready", changes: changes)
       }

@@ -1,5 +1,6 @@
 import Basics
 import ComposeFile
+import Diagnosis
 import Findings
 import StackModel
 
@@ -10,14 +11,34 @@ enum MismatchEditor: Editor {
     // A client that has not tried yet is as wrong as the one that failed with the same value.
     let all = fault.evidence.model.mismatches.ofSettings.filter { $0.isSame(as: mismatch) }
     var proposal = Proposal(
+      kind: mismatch.possibilities.map(EditKind.changesTarget) ?? .keepsTarget,
       action: action(mismatch, services: all.map(\.service).distinct()), note: mismatch.note,
       danger: mismatch.caution)
+    if mismatch.possibilities != nil, mismatch.kind != .loopbackOnly {
+      proposal.action += ", if that was meant"
+      proposal.alternative = creation(of: mismatch, in: fault.evidence.stack)
+    }
     if let files = ValueEdit(all.flatMap(\.corrections), in: fault.text).files {
       proposal.files = files
     } else {
       proposal.changes = all.flatMap(\.changes).distinct { [$0.service, $0.path] }
     }
     return proposal
+  }
+
+  /// The step that creates the user or the database which the client asks for.
+  private static func creation(of mismatch: SettingMismatch, in stack: Deployment) -> Remedy.Step? {
+    guard [.user, .database].contains(mismatch.kind), let server = mismatch.server else {
+      return nil
+    }
+    let name = mismatch.wrong.text
+    let what = mismatch.kind == .user ? "user" : "database"
+    var step = Remedy.Step("Create the \(what) \(name) in \(server), and skip the other steps")
+    step.kind = .optional
+    if mismatch.kind == .database, mismatch.product == "postgres", !name.contains("\"") {
+      step.command = stack.sqlCommand(["-c", "create database \"\(name)\""], in: server)
+    }
+    return step
   }
 
   /// What the edit does, without a secret.

@@ -14,7 +14,11 @@ enum NetworkEditor: Editor {
     let (joining, other) =
       mismatch.connection?.isUpstream == true ? (server, client) : (client, server)
     guard let network = other.networks.first?.name else { return nil }
+    let possibilities =
+      "\(client.name) and \(server.name) may be kept apart on purpose. On \(network), "
+      + "\(joining.name) and all services there can reach each other."
     var proposal = Proposal(
+      kind: .changesTarget(possibilities),
       action: "Put \(joining.name) on the network \(network)",
       note: "no network in common with \(other.name)")
     if let files = appending(network, to: joining, fault.text) {

@@ -7,7 +7,12 @@ enum PlaceEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard let place = place(of: fault), let replacement = place.replacement else { return nil }
     let line = SettingLine(file: place.file, number: place.line, text: replacement)
+    let edit = Remedy.Edit(
+      file: place.file, line: place.line, text: place.text, replacement: replacement, note: "")
+    // A word that the program rejects leads nowhere; a name that it does not find may be meant.
+    let isOfName = !fault.isOf(.settingInvalid, .settingMissing, .startCommandBroken)
     return Proposal(
+      kind: isOfName ? EditKind(renaming: edit.old, to: edit.new) : .keepsTarget,
       action: "Correct \(place.location)", note: place.note,
       files: fault.text.files(with: [line]))
   }
@@ -39,7 +44,7 @@ enum PlaceEditor: Editor {
     }
   }
 
-  private static func place(of fault: RepairCase) -> Place? {
+  static func place(of fault: RepairCase) -> Place? {
     let place = (fault.cause.incident ?? fault.cause.service).flatMap { fault.evidence.places[$0] }
     return place?.isWrong == true ? place : nil
   }

@@ -23,6 +23,7 @@ enum PublishedPortEditor: Editor {
           after.map(\.published) == service.ports.map(\.published)
         else { continue }
         return Proposal(
+          kind: .keepsTarget,
           action: "Publish container port \(right) of \(service.name) instead of \(wrong[0])",
           note: "\(service.name) listens on \(right)", files: files)
       }

@@ -23,6 +23,7 @@ enum MemoryLimitEditor: Editor {
         SettingChange(service: service.name, path: path, value: value)
       ])
       return Proposal(
+        kind: .raisesLimit,
         action: "Raise the memory limit of \(service.name) to \(value)",
         note: "\(program.option) allows \(ByteSize.text(program.bytes))", changes: changes)
     }
@@ -58,6 +59,7 @@ enum LimitEditor: Editor {
       if !isSet, let block = limit.block { changed = adding(limit, to: block, lines) }
       guard !changed.isEmpty else { continue }
       return Proposal(
+        kind: .raisesLimit,
         action: "Raise \(limit.setting) of \(service.name)",
         note: isSet ? "too low" : "the default is too low", files: fault.text.files(with: changed))
     }
@@ -111,6 +113,7 @@ enum NamedLimitEditor: Editor {
     guard found.count == 1, let match = found.first, let changed = match.line.doubling(match.text)
     else { return nil }
     return Proposal(
+      kind: .raisesLimit,
       action: "Double \(match.name) of \(service.name)", note: "too low",
       files: fault.text.files(with: [changed]))
   }
@@ -156,6 +159,8 @@ enum SpellingEditor: Editor {
           let changed = matches[0].replacing(wrong, with: right)
         else { continue }
         return Proposal(
+          kind: fault.isOf(.clusterMembership)
+            ? EditKind(renaming: wrong, to: right) : .keepsTarget,
           action: "Change \(wrong) to \(right)", note: "\(service.name) expects \(right)",
           files: fault.text.files(with: [changed]))
       }

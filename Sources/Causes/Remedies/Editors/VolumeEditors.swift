@@ -25,7 +25,12 @@ enum MountSourceEditor: Editor {
             return line.replacing([range], with: "./" + right)
           }
         guard changed.count == 1 else { continue }
+        // `site.yml` is `site.yaml`, but `test/site.yml` may not be `prod/site.yml`.
+        let isOtherSuffix =
+          wrong.replacing(".yaml", with: ".yml") == right.replacing(".yaml", with: ".yml")
+        let kind: EditKind = isOtherSuffix ? .keepsTarget : EditKind(renaming: wrong, to: right)
         return Proposal(
+          kind: kind,
           action: "Mount ./\(right) instead of ./\(wrong)", note: "missing or empty",
           files: fault.text.files(with: changed))
       }
@@ -65,6 +70,7 @@ enum MemoryVolumeEditor: Editor {
         ])
       guard move.command != nil else { continue }
       return Proposal(
+        kind: .unlisted,
         action: "Give \(service.name) a volume on disk instead of the tmpfs \(name)",
         note: "a tmpfs, and full",
         changes: [

@@ -95,7 +95,13 @@ extension ContainerOperation {
         words: path.map { ["cp", "\(container):\($0)", target] } ?? [
           "export", "-o", target, container,
         ])
-    case .restart: return Call(words: prefix + ["restart"], targets: [name])
+    case .restart:
+      guard let invocation, invocation.program != .podman else {
+        return Call(words: prefix + ["restart"], targets: [name])
+      }
+      // Compose would also restart each dependent with `restart: true`, even a finished job.
+      let sharers = service.sharers.filter(ShellWord.isSafe)
+      return Call(words: prefix + ["restart", "--no-deps"], targets: [name] + sharers)
     case .stop: return Call(words: prefix + ["stop"], targets: [name])
     case .unpause: return Call(words: prefix + ["unpause"], targets: [name])
     case .changeOwner(let owner, let path): return asRoot("chown", owner, path, prefix)

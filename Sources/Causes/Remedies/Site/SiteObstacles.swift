@@ -15,6 +15,7 @@ struct SiteObstacles {
     let recreated = remedy.operations.filter(\.recreates).map(\.service).distinct(by: \.service)
     return [mountedEdit(remedy), unsharedFolder(remedy)].compactMap { $0 }
       + recreated.compactMap(anonymousVolume) + recreated.compactMap(ofPodmanCompose)
+      + recreated.compactMap(pullByPodmanCompose)
   }
 
   private func mountedEdit(_ remedy: Remedy) -> Remedy.Obstacle? {
@@ -51,6 +52,17 @@ struct SiteObstacles {
       .unsavedData, service: service.service,
       "A new container of \(service.service) gets an empty \(mount.destination). To keep the data, "
         + "mount the volume \(mount.identity) there.", isDestructive: true)
+  }
+
+  /// podman-compose hands the file's policy to Podman, and has no option that overrides it.
+  private func pullByPodmanCompose(_ service: DeployedService) -> Remedy.Obstacle? {
+    guard site.deployer == .podmanCompose, let policy = service.written?.node["pull_policy"]?.text,
+      !["never", "missing", "if_not_present", "build"].contains(policy)
+    else { return nil }
+    return Remedy.Obstacle(
+      .site, service: service.service,
+      "With its pull_policy, a new container of \(service.service) may get a newer image, or none "
+        + "if the registry does not answer. Set pull_policy to missing first.", isDestructive: true)
   }
 
   private func ofPodmanCompose(_ service: DeployedService) -> Remedy.Obstacle? {

@@ -59,10 +59,7 @@ extension StepScope {
   /// That is an unshared volume, or a folder below the project such as `./db` that is mounted where
   /// the product keeps its data. A change reaches the mounts inside it too, so they must be data.
   func isData(_ mount: DeployedService.Mount, of service: DeployedService) -> Bool {
-    let isShared = stack.services.contains { other in
-      other.service != service.service
-        && other.mounts.contains { $0.source == mount.source && !$0.isReadOnly }
-    }
+    let isShared = sharer(of: mount, beside: service) != nil
     let inner = service.mounts.filter { $0.target.hasPrefix(mount.target + "/") }
     guard mount.isChangeable, !isShared, inner.allSatisfy({ isData($0, of: service) }) else {
       return false
@@ -70,6 +67,24 @@ extension StepScope {
     let folders = (found["data"] ?? []) + [service.dataFolder].compactMap { $0 }
     return !mount.isOfHost || mount.contents == .data
       || mount.contents != .userFiles && folders.contains(mount.target)
+  }
+
+  /// A warning if the folder at fault holds the files of another service, which `chown -R` reaches.
+  var sharedFolderWarning: String? {
+    guard let service = service(as: nil), let mount = service.mount(holding: found["path"]?.first),
+      let other = sharer(of: mount, beside: service)
+    else { return nil }
+    return
+      "\(other.service) has files in \(mount.source) too, and a new owner may lock it out. Give "
+      + "\(service.service) a folder of its own instead."
+  }
+
+  private func sharer(of mount: DeployedService.Mount, beside service: DeployedService)
+    -> DeployedService?
+  {
+    stack.services.first { other in
+      other.service != service.service && other.mounts.contains(where: mount.holdsFiles)
+    }
   }
 
   /// The path at fault, if it lies in a mount that a repair may change.
@@ -82,6 +97,12 @@ extension StepScope {
 }
 
 extension DeployedService.Mount {
+  /// Whether another service's mount lies inside this one, or writes to the same place.
+  fileprivate func holdsFiles(of other: Self) -> Bool {
+    let (own, theirs) = (source.split(separator: "/"), other.source.split(separator: "/"))
+    return own == theirs ? !other.isReadOnly : theirs.starts(with: own)
+  }
+
   /// Whether it is writable, and a volume or a path below the project folder.
   fileprivate var isChangeable: Bool {
     let parts = source.split(separator: "/")

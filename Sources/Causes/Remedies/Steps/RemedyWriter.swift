@@ -50,7 +50,8 @@ struct RemedyWriter {
     let unsaved = UnsavedData(text)
     steps = unsaved.saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.values.apiKey?.prependingExport(to: steps, scope) ?? steps)
-    let danger = [unsaved.warning, text.joined(plan.danger)].filter { !$0.isEmpty }
+    let shared = score.failureClass == .pathNotPermitted ? scope.sharedFolderWarning : nil
+    let danger = [unsaved.warning, shared ?? "", text.joined(plan.danger)].filter { !$0.isEmpty }
       .joined(separator: " ")
     return Remedy(
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,

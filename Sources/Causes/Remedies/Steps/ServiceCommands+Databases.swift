@@ -12,11 +12,11 @@ extension ServiceCommands {
   func sql(isAdministrative: Bool) -> String? {
     switch service.product {
     case "postgres":
-      guard let environment = service.environment else {
-        let database = isAdministrative ? "postgres" : "\"${POSTGRES_DB:-postgres}\""
-        return exec([
-          "sh", "-c", "psql -U \"${POSTGRES_USER:-postgres}\" -d \(database) \"$@\"", "sh",
-        ])
+      guard let environment = service.environment, environment["POSTGRES_USER_FILE"] == nil else {
+        let user = "${POSTGRES_USER:-$(cat \"${POSTGRES_USER_FILE:-/dev/null}\")}"
+        let database = isAdministrative ? "postgres" : "\"${POSTGRES_DB:-${u:-postgres}}\""
+        let script = "u=\(user); psql -U \"${u:-postgres}\" -d \(database) \"$@\""
+        return exec(["sh", "-c", script, "sh"])
       }
       let user = environment["POSTGRES_USER"] ?? "postgres"
       let database = isAdministrative ? "postgres" : environment["POSTGRES_DB"] ?? user
@@ -26,18 +26,16 @@ extension ServiceCommands {
         ImageCatalog.builtIn.has("mariadb", in: $0, atLeast: .similar)
       }
       let program = isMariaDB == false ? "mysql" : "mariadb"
-      let password = "$(printenv MARIADB_ROOT_PASSWORD MYSQL_ROOT_PASSWORD | head -1)"
-      return exec(["sh", "-c", "\(program) -uroot -p\"\(password)\" \"$@\"", "sh"])
+      // With an empty password, `-p` would ask for one.
+      let variables = ["MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"]
+      let file = variables.map { $0 + "_FILE" }.first { service.environment?[$0] != nil }
+      let reading = file.map { "cat \"$\($0)\"" } ?? "printenv \(variables.joined(separator: " "))"
+      return exec(["sh", "-c", "MYSQL_PWD=$(\(reading) | head -1) \(program) -uroot \"$@\"", "sh"])
     default: return nil
     }
   }
 
-  var redis: String? {
-    guard let password = redisPassword else { return exec(["redis-cli"]) }
-    let verb = service.isComposed ? "exec -T" : "exec"
-    return exec(["redis-cli"])?.replacing(
-      verb + " ", with: "\(verb) -e REDISCLI_AUTH\(password) ", maxReplacements: 1)
-  }
+  var redis: String? { exec(["redis-cli"], variable: redisPassword.map { "REDISCLI_AUTH" + $0 }) }
 
   /// Shell text for `=PASSWORD`; it gives nothing if the server's file has no password.
   private var redisPassword: String? {

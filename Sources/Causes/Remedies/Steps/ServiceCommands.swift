@@ -75,11 +75,14 @@ struct ServiceCommands {
   }
 
   /// An `exec` command with these arguments.
-  func exec(_ words: [String]) -> String? {
-    if usesCompose {
-      return compose(["exec", "-T", service.service] + words)
-    }
-    return service.container.flatMap { command(["docker", "exec", "-i", $0] + words) }
+  ///
+  /// `variable` is shell text for `NAME=value`, which the program gets in its environment.
+  func exec(_ words: [String], variable: String? = nil) -> String? {
+    guard let start = usesCompose ? compose(["exec", "-T"]) : "docker exec -i",
+      let name = usesCompose ? service.service : service.container,
+      let rest = command([name] + words)
+    else { return nil }
+    return [start, variable.map { "-e " + $0 }, rest].compactMap { $0 }.joined(separator: " ")
   }
 
   /// A program in a new container with the same volumes: it works while the service does not.

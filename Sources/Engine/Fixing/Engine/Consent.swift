@@ -9,9 +9,15 @@ package enum Consent: Equatable, Sendable {
   /// Corrections, and these further effects, are agreed to in advance.
   case given(Set<RemedyEffect.Kind>)
 
-  func covers(_ kind: RemedyEffect.Kind) -> Bool {
-    guard case .given(let kinds) = self else { return kind != .irreversible }
-    return kind == .corrects || kinds.contains(kind)
+  func covers(_ effect: RemedyEffect) -> Bool {
+    guard case .given(let kinds) = self else { return effect.kind != .irreversible }
+    return effect.kinds.isSubset(of: kinds.union([.corrects]))
+  }
+
+  /// The consent of someone who reads a script and runs it, which answers its warnings.
+  var ofScript: Consent {
+    guard case .given(let kinds) = self else { return self }
+    return .given(kinds.union([.needsAnswer, .interruptsCluster]))
   }
 }
 
@@ -20,23 +26,30 @@ extension RemedyEffect.Kind {
   package var option: String {
     switch self {
     case .reverts: "--revert"
-    case .movesData: "--repair-cluster"
-    case .corrects, .irreversible: ""
+    case .interruptsCluster, .movesData: "--repair-cluster"
+    case .corrects, .needsAnswer, .irreversible: ""
     }
   }
 }
 
 extension RemedyEffect {
-  /// What the user agrees to beyond a correction.
+  /// What the user agrees to besides the concerns.
   var warning: String? {
     switch kind {
-    case .corrects: nil
-    case .reverts:
-      "This \(summary ?? "removes or restores a setting"). You may have meant that change."
+    case .corrects, .reverts, .interruptsCluster, .needsAnswer:
+      guard kinds.contains(.reverts) else { return nil }
+      return "This \(summary ?? "removes or restores a setting"). You may have meant that change."
     case .movesData:
-      "This repair may stop the cluster and its clients, and move data. fix --undo cannot revert it."
-    case .irreversible: "No rollback can undo this repair, so it is only shown."
+      return
+        "This repair may stop the cluster and its clients, and move data. fix --undo cannot revert it."
+    case .irreversible: return "No rollback can undo this repair, so it is only shown."
     }
+  }
+
+  /// The options of `fix --apply` that agree to it in advance; nil if only an answer does.
+  package var options: [String]? {
+    kinds.contains(.needsAnswer)
+      ? nil : ["--yes"] + kinds.sorted().map(\.option).filter { !$0.isEmpty }
   }
 }
 
@@ -49,7 +62,7 @@ extension FixDiagnosis {
 
   /// The sentences that say what consent a remedy needs.
   package func warnings(about remedy: Remedy) -> [String] {
-    [remedy.effect.warning].compactMap { $0 }
+    remedy.effect.concerns.map(\.text) + [remedy.effect.warning].compactMap { $0 }
       + disturbed(by: remedy).map {
         "It interrupts \($0), which still serves, for a change that is only suspected."
       }
@@ -57,15 +70,14 @@ extension FixDiagnosis {
 
   /// Whether the consent covers a remedy; only a person can agree to disturb a service.
   package func permits(_ remedy: Remedy) -> Bool {
-    consent.covers(remedy.effect.kind) && (consent == .asked || disturbed(by: remedy).isEmpty)
+    consent.covers(remedy.effect) && (consent == .asked || disturbed(by: remedy).isEmpty)
   }
 
   /// The `fix --apply` command with all options that a remedy needs.
   package func command(applying remedy: Remedy, by fix: String) -> String {
     let obstacles = Set(accepted.union(remedy.obstacles.map(\.kind)).map(\.option)).sorted()
     let isAsked = consent == .asked || !disturbed(by: remedy).isEmpty
-    let words =
-      [fix, "--apply"] + obstacles + (isAsked ? [] : ["--yes", remedy.effect.kind.option])
+    let words = [fix, "--apply"] + obstacles + (isAsked ? [] : remedy.effect.options ?? [])
     return words.filter { !$0.isEmpty }.joined(separator: " ")
   }
 

@@ -10,7 +10,7 @@ extension RepairEngine {
 
   /// Records an attempt, carries it out and judges it; it stays open.
   func attempt(_ remedy: Remedy) throws(FixFailure) -> Verdict {
-    let activation = remedy.activation(without: diagnosis.jobs).operations
+    let activation = remedy.activation(without: jobs(of: remedy)).operations
     let entry = FixJournal.Entry(
       project: site.name, folder: site.folder, files: try files(of: remedy),
       commands: (ContainerOperation.calls(of: activation, isAbsolute: true) ?? []).map(site.line),
@@ -166,7 +166,7 @@ extension RepairEngine {
 
   /// Restores the files, and then the containers if they pass the review of any repair.
   private func rollBack(_ attempt: Attempt) throws(FixFailure) {
-    let activation = attempt.remedy.activation(without: diagnosis.jobs)
+    let activation = attempt.remedy.activation(without: jobs(of: attempt.remedy))
     // The review compares the containers with the files, so it comes before those change.
     let reviewed = attempt.hasRun ? try? site.review(activation) : nil
     for path in try journal.restore([attempt.record]) { note("restored \(path)") }

@@ -42,8 +42,8 @@ extension RepairEngine {
     // A wrong edit changes the error too, so the attempt stays open until the next one has helped.
     let next = nextRemedy(in: fresh).map { fresh.assessment.remedies[$0] }
     let continues =
-      remedy.effect.kind == .corrects && next != nil
-      && (outcome == .otherFault || next?.cause == remedy.cause && next?.effect.kind == .corrects)
+      !remedy.reverts && next != nil
+      && (outcome == .otherFault || next?.cause == remedy.cause && next?.reverts == false)
     return (RepairResult(continues ? .nextFault : .notRepaired, sentences), fresh)
   }
 

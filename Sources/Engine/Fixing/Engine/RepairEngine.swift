@@ -58,7 +58,7 @@ package final class RepairEngine {
       lock = try journal.lock(site.folder)
       let unfinished = journal.records(of: site.folder, suffix: FixJournal.openSuffix)
       if let record = unfinished.first(where: \.canUndo) {
-        user.show("UNFINISHED", record.unfinishedNote)
+        user.show("UNFINISHED", redacted(record.unfinishedNote))
         // This run builds on that edit, so one `--undo` has to restore both.
         session = record.entry.session ?? session
       }
@@ -92,6 +92,9 @@ package final class RepairEngine {
       user.show(FixScript(diagnosis).plan(ofRemedy: index))
       let remedy = diagnosis.assessment.remedies[index]
       let (end, fresh) = try repair(remedy)
+      if end.outcome == .repaired, let warning = overwrittenEdit {
+        return RepairResult(.partlyRepaired, [warning])
+      }
       guard end.outcome == .nextFault, let fresh, let next = nextRemedy(in: fresh) else {
         return end
       }
@@ -104,7 +107,7 @@ package final class RepairEngine {
   /// Makes the attempts of one remedy until one helps.
   private func repair(_ remedy: Remedy) throws(FixFailure) -> Verdict {
     var end = RepairResult(.notApplied)
-    var restarted = diagnosis.jobs.union(diagnosis.beyondRestart)
+    var restarted = jobs(of: remedy).union(diagnosis.beyondRestart)
     var withheld: Remedy?
     for (number, planned) in remedy.attempts.enumerated() {
       guard !site.isInterrupted else { return (RepairResult(.interrupted), nil) }
@@ -138,6 +141,12 @@ package final class RepairEngine {
       user.show("Still failing.", redacted(end.sentences.joined(separator: " ")))
       abandon(keepsProven: false)
       guard result.leftovers.isEmpty else { break }
+    }
+    if let withheld, withheld.effect.options == nil, diagnosis.consent != .asked {
+      user.show(
+        "",
+        "--yes does not agree to that. Answer on a terminal, or read the script that \(command) prints."
+      )
     }
     end.continuation = withheld.map { diagnosis.command(applying: $0, by: command) }
     return (end, nil)
@@ -174,6 +183,18 @@ package final class RepairEngine {
           || next.files.contains { earlier.files.map(\.before).contains($0.after) }
       }
     }
+  }
+
+  /// The services that neither a rollback nor a mere restart may start.
+  func jobs(of remedy: Remedy) -> Set<String> {
+    diagnosis.jobs.union(remedy.effect.concerns.compactMap(\.job))
+  }
+
+  /// A warning if an editor has saved its old text over the last edit while the repair waited.
+  private var overwrittenEdit: String? {
+    guard let file = open.last?.record.entry.files.first(where: \.isOverwritten) else { return nil }
+    return "The containers work, but \(file.path) was saved again without the edit, so their next "
+      + "start will fail. Make the edit above once more."
   }
 
   // MARK: Before the change

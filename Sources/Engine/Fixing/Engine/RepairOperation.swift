@@ -19,6 +19,8 @@ extension Remedy {
 
   var isFinal: Bool { effect.kind == .movesData }
 
+  var reverts: Bool { effect.kinds.contains(.reverts) }
+
   /// The services that run anew after it.
   var started: Set<String> { Set(operations.filter(\.starts).map(\.service.service)) }
 

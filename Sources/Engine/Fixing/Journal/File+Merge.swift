@@ -10,6 +10,14 @@ extension FixJournal.Entry.File {
   /// The comparison takes quadratic time at worst.
   private static let maxMergedLines = 10_000
 
+  /// Whether the file has its former lines again, perhaps beside other edits.
+  var isOverwritten: Bool {
+    guard before != after, let present = FixJournal.contents(path).map(Array.init) else {
+      return false
+    }
+    return removed(from: present) == present
+  }
+
   /// A later text of the file without this edit; nil if later edits overlap it.
   func removed(from present: [UInt8]) -> [UInt8]? {
     let (old, new) = (Array(before), Array(after))

@@ -98,7 +98,7 @@ extension FixJournal {
     guard let record = records(of: folder, suffix: Self.openSuffix).first(where: \.canUndo)
     else { return nil }
     do { _ = try lock(record.entry.folder) } catch { return nil }
-    return record.unfinishedNote + " logtriage fix --apply continues from there."
+    return record.unfinishedNote
   }
 }
 
@@ -108,8 +108,10 @@ extension FixJournal.Record {
   var undoCommand: String { "logtriage fix --undo \(ShellWord.quoted(entry.project) ?? ".")" }
 
   var unfinishedNote: String {
-    "The repair \(name) is unfinished, and its edit may still be in effect. "
-      + "\(undoCommand) restores your text."
+    let commands = entry.commands.joined(separator: "; ")
+    return "The repair \(name) is unfinished: its edit may be in the files and not in the "
+      + "containers. \(undoCommand) restores your text."
+      + (commands.isEmpty ? "" : " To keep the edit instead, run: \(commands)")
   }
 
   fileprivate var time: Timestamp {

@@ -118,9 +118,10 @@ struct AnalyzeCommand: Command {
     }
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
     // `fix` has no filters, so it would diagnose something else.
-    if analysis.selection == nil, ignored.isEmpty {
+    if analysis.selection == nil {
       options.fix = FixInvocation(
-        operands: paths == ["-"] ? [] : paths, patterns: patterns, ProjectChoice.Options(words))
+        operands: paths == ["-"] ? [] : paths, patterns: patterns, ignored: ignored,
+        ProjectChoice.Options(words))
     }
   }
 

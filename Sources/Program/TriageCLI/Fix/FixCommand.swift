@@ -34,7 +34,7 @@ struct FixCommand: Command {
           "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
       OptionSyntax.exec, OptionSyntax.noRemember,
       OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
-      OptionSyntax.patterns,
+      OptionSyntax.patterns, OptionSyntax.ignore,
     ] + ProjectChoice.Options.syntax,
     discussion: [
       "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
@@ -43,8 +43,10 @@ struct FixCommand: Command {
         + "confirmed and likely causes, one at a time. It stops where a new container would also get "
         + "other changes, or would lose data, and says how to continue. It rolls back an edit "
         + "that has not helped, and also after Ctrl-C, SIGTERM or a closed terminal.",
-      "--yes only corrects a proven mismatch, a misspelling or broken syntax. To remove or restore "
-        + "a setting, answer the question or add --revert.",
+      "--yes only corrects how a server is reached, a misspelling or broken syntax, or raises a "
+        + "limit. To remove or restore a setting, answer the question or add --revert. Another "
+        + "server, database or user, a job that runs again, the restart of a running database and a "
+        + "new owner of files always need your answer.",
     ],
     examples: [
       "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",

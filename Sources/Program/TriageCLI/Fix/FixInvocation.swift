@@ -8,8 +8,12 @@ struct FixInvocation: Sendable {
   var isRunningStack = false
 
   /// Returns nil for input that cannot be read again, or that cannot be quoted for a shell.
-  init?(operands: [String], patterns: [String], _ project: ProjectChoice.Options = .init()) {
-    let words = operands + patterns.flatMap { ["--patterns", $0] }
+  init?(
+    operands: [String], patterns: [String], ignored: [String] = [],
+    _ project: ProjectChoice.Options = .init()
+  ) {
+    let words =
+      operands + patterns.flatMap { ["--patterns", $0] } + ignored.flatMap { ["--ignore", $0] }
     let quoted = words.compactMap(ShellWord.quoted)
     guard quoted.count == words.count, let options = ShellWord.line(project.words),
       !operands.contains(where: { $0.hasPrefix("-") || $0.hasPrefix("/dev/") })

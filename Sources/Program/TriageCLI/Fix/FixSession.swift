@@ -32,14 +32,18 @@ final class FixSession: RepairUser {
     if let agreement { return agreement(remedy) }
     guard source.consent == .asked else { return true }
     guard commandContext.canAsk else {
-      let options = ["--yes", remedy.effect.kind.option].filter { !$0.isEmpty }
-      throw FixFailure(
-        reason: "there is no terminal to ask on; use \(options.joined(separator: " "))",
-        kind: .usage)
+      let wayOn =
+        remedy.effect.options.map { "use " + $0.joined(separator: " ") }
+        ?? "read the script that \(source.commandLine) prints, and run it if you agree"
+      throw FixFailure(reason: "there is no terminal to ask on; \(wayOn)", kind: .usage)
+    }
+    if remedy.effect.kinds.contains(.interruptsCluster) {
+      return Self.answer("Type yes to interrupt the cluster of \(project): ") == "yes"
     }
     return switch remedy.effect.kind {
     case .corrects: Self.confirms("Apply \(remedy.cause) to \(project)?")
     case .reverts: Self.confirms("Revert that change in \(project)?")
+    case .needsAnswer, .interruptsCluster: Self.confirms("Go on in \(project) all the same?")
     case .movesData: Self.answer("Type yes to repair the cluster of \(project): ") == "yes"
     case .irreversible: false
     }

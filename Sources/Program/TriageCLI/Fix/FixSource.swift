@@ -34,6 +34,11 @@ struct FixSource {
   /// The time for the checks that a repair is planned with; a busy host must not shorten the plan.
   private static let checkSeconds: Double = 20
 
+  /// The effects to which an option agrees.
+  private static let optionalEffects: [RemedyEffect.Kind] = [
+    .reverts, .interruptsCluster, .movesData,
+  ]
+
   init(_ words: CommandWords, _ terminal: Terminal) throws {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
@@ -41,10 +46,12 @@ struct FixSource {
     accepted = Set([.otherChanges, .olderImage, .unsavedData].filter { words.has($0.option) })
     consent =
       words.has("--apply") && !words.has("--yes")
-      ? .asked : .given(Set([.reverts, .movesData].filter { words.has($0.option) }))
+      ? .asked : .given(Set(Self.optionalEffects.filter { words.has($0.option) }))
     let options = ProjectChoice.Options(words)
     commandLine =
-      FixInvocation(operands: words.operands, patterns: words.all("--patterns"), options)?
+      FixInvocation(
+        operands: words.operands, patterns: words.all("--patterns"), ignored: words.all("--ignore"),
+        options)?
       .commandLine
       ?? "logtriage fix"
     // With --apply, standard input is for the confirmation, not for a log.
@@ -63,9 +70,11 @@ struct FixSource {
         throw FixFailure(reason: error.description, kind: .usage)
       }
     }
-    knowledge = try TriageKnowledge(
+    var knowledge = try TriageKnowledge(
       terminal.environment, adding: words.all("--patterns"),
       inputs: input.ruleLocations(operands: words.operands))
+    knowledge.ignored = words.all("--ignore")
+    self.knowledge = knowledge
   }
 
   /// Analyses the input; the review asks the engine what the remedies would change besides.

@@ -3,6 +3,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Health
 import Intake
 import Remedies
 import StackModel
@@ -40,6 +41,8 @@ extension TriageConclusion {
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
     known.model = stack.model
+    known.health = base.health.services
+    known.clusterNodes = base.clusterNodes
     known.userChanges = (evidence.workspace?.difference ?? Difference()).userChanges(
       in: stack.model)
     for line in explained.decisive { known.places[line.service] = line.places.first }

@@ -85,7 +85,7 @@ struct TerminalAnswer {
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)
       page.verbatim(outline.diff.joined(separator: "\n"), indent: 2, style: TextStyle.ofDiff)
-      let options = remedy.effect.kind == .reverts ? " --apply --revert" : " --apply"
+      let options = remedy.effect.kinds.contains(.reverts) ? " --apply --revert" : " --apply"
       return page.verbatim(fixCommand + options, indent: 7) { _ in .note }
     }
     // The title is often the first step.

@@ -24,6 +24,8 @@ package struct DeployedService: Equatable, Sendable {
   package var dependencies: Set<String> = []
   /// Those of them that are jobs, and have ended with status 0.
   package var finishedJobs: Set<String> = []
+  /// The services in its network, process or IPC namespace, which its restart would cut off.
+  package var sharers: [String] = []
   /// The `provider` services that give it variables.
   package var providers: [String] = []
   /// Whether the compose file can build its image.
@@ -70,6 +72,8 @@ package struct DeployedService: Equatable, Sendable {
     /// The user who writes there, as chown takes it.
     package var writer: String?
     package var contents: Contents?
+    /// Whether a check has seen that it is a folder without entries.
+    package var isEmpty: Bool = false
     /// Nil where no check saw the folder, or the ids of its writer are not known.
     package var access: Access?
 

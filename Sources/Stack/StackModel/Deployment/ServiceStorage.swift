@@ -52,11 +52,12 @@ struct ServiceStorage {
       folders.first { $0.path == mount.target } ?? folders.first { mount.target.isWithin($0.path) }
     let observed = check?.paths[mount.target]
     let status = observed?.status
+    mount.isEmpty = observed?.entries == []
     // Of several programs in one container, the one that is left may not be the one that failed.
     mount.writer = user ?? folder?.owner ?? (status?.uid == 0 ? worker?.text : nil)
     if folder?.isOnlyRead == true {
       mount.contents = .userFiles
-    } else if folder?.path == mount.target || status?.uid == 0 && observed?.entries == [] {
+    } else if folder?.path == mount.target || status?.uid == 0 && mount.isEmpty {
       // The engine creates the missing source of a bind mount empty, and for root.
       mount.contents = .data
     }

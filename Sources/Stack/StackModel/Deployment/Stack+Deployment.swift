@@ -56,6 +56,7 @@ extension Stack {
         service.dependencies = Self.dependencies(of: name, in: written)
           .filter { written[$0]?.isActive != false || written[name]?.isActive == false }
         service.finishedJobs = service.dependencies.intersection(jobs)
+        service.sharers = project.sharers(of: name).filter { containers[$0] != nil }
         service.providers = (written[name]?.dependencies.map(\.service) ?? [])
           .filter { written[$0]?.node["provider"] != nil }
         service.sizedMount = written[name].flatMap(sizedMount)

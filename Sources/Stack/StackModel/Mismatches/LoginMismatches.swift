@@ -166,9 +166,10 @@ struct LoginMismatches {
       note: "\(server.name) creates \(right.text)")
     result.source = right.setting.evidence
     result.corrections = [SettingMismatch.Correction(wrong, like: right, isInURL: false)]
-    result.caution =
-      "If \(client.name) is meant to start with an empty database, create \(wrong.text) in "
-      + "\(server.name) instead. Do not delete the volume for that: it holds your data."
+    // The cause for PostgreSQL has this warning itself.
+    if server.product?.kind != "postgres" {
+      result.caution = "Do not delete the volume to get \(wrong.text): it holds your data."
+    }
     // Where the database has its user, this one is a second, and must not be pointed to the first.
     let isUsed = stack.services.flatMap(stack.connections).contains {
       $0.endpoint.database == right.text && stack.server(of: $0)?.name == server.name

@@ -55,7 +55,9 @@ package struct SettingMismatch: Sendable {
   package var source: Evidence?
   /// Empty where the right value is not known.
   package var corrections: [Correction] = []
-  /// What the repair risks, or the other repair that would be fair.
+  /// Both possibilities, where the corrections would change a client's target or who may connect.
+  package internal(set) var possibilities: String?
+  /// What the repair risks.
   package var caution: String?
   /// The product of the server, such as `postgres`, where that is known.
   package internal(set) var product: String?
@@ -87,6 +89,7 @@ package struct SettingMismatch: Sendable {
     var result = self
     let setting = wrong.setting
     result.names = ConnectionNames(self, in: stack)
+    result.possibilities = TargetChange(of: self, in: stack)?.possibilities
     result.product = server.flatMap(stack.service(named:))?.product?.family
     func limit(to certainty: Certainty) { result.certainty = min(result.certainty, certainty) }
     if [.file(isSurelyRead: false), .unwritten].contains(setting.source) { limit(to: .doubtful) }

@@ -33,6 +33,12 @@ package struct Product: Sendable {
   package let logMarks: [String]
   /// Whether settings such as `DB_HOST` can mean it.
   package let isDatabase: Bool
+  /// Whether it holds no data or sessions of its clients that a restart could lose.
+  let isStateless: Bool
+  /// The common names of settings, for a server that refuses a misspelt one without offering any.
+  ///
+  /// Names of fewer than six letters are left out, since too many other words are near them.
+  package let directives: [String]
   /// The configuration files that the official image reads unless it is told otherwise.
   let reads: [String]
   /// How its image sets up logins; nil where that is not known.
@@ -51,6 +57,8 @@ package struct Product: Sendable {
     (user, programs, family) = (row["user"]?.text, list("programs"), row["family"]?.text)
     logMarks = list("log-marks")
     (isDatabase, reads) = (row["database"]?.text == "true", list("reads"))
+    isStateless = row["stateless"]?.text == "true"
+    directives = list("directives")
     logins = row["logins"].map(LoginSettings.init)
   }
 }

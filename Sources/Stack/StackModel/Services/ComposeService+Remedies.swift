@@ -1,5 +1,5 @@
 import BuiltInPatterns
-import ComposeFile
+package import ComposeFile
 
 /// The facts about a service that the remedy editors need.
 extension ComposeService {
@@ -23,5 +23,14 @@ extension ComposeService {
       (1..<(1 << 24)).contains(megabytes)
     else { return nil }
     return ("-m", megabytes << 20)
+  }
+}
+
+extension ComposeProject {
+  /// The services that use the network, process or IPC namespace of a service.
+  package func sharers(of name: String) -> [String] {
+    services.filter { service in
+      ["network_mode", "pid", "ipc"].contains { service.node[$0]?.text == "service:\(name)" }
+    }.map(\.name)
   }
 }

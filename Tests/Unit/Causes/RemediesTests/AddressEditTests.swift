@@ -23,7 +23,7 @@ import Testing
 
   @Test func aMountedFileNeedsOnlyARestart() {
     let remedy = Self.proxied("to web:81\n").remedy(.connectionRefused, of: "proxy")
-    #expect(remedy.commands == ["docker compose -p shop restart proxy"])
+    #expect(remedy.commands == ["docker compose -p shop restart --no-deps proxy"])
     #expect(remedy.isAutomatic)
   }
 

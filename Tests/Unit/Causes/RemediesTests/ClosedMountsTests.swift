@@ -72,6 +72,17 @@ import Testing
     #expect((last?.action == .restart) == restarts)
   }
 
+  @Test(arguments: [("./data/postgres", true), ("./data/", true), ("./data-old", false)])
+  func aFolderWithTheFilesOfAnotherServiceIsNotChanged(source: String, isLeft: Bool) {
+    let own = Self.scope([Self.mount("./data", "/srv/data", .data, owner: 0)]).stack.services[0]
+    var other = DeployedService("db")
+    other.mounts = [Self.mount(source, "/var/lib/db")]
+    let scope = StepScope(
+      stack: Deployment(services: [own, other]), services: ["app"], found: ["path": ["/srv/data/x"]]
+    )
+    #expect(ClosedMounts(of: own, scope).actions.isEmpty == isLeft)
+  }
+
   @Test func oneCommandNamesAllPaths() throws {
     let scope = Self.scope([Self.named, Self.mount("keys", "/keys", owner: 0)])
     let operations = try OperationTemplate(name: .makeWritable).operations(on: nil, scope)

@@ -24,7 +24,27 @@ import Testing
 
   @Test func anUnknownEnvironmentIsReadInTheContainer() {
     let command = Self.command("sql") { $0.product = "postgres" }
-    #expect(command?.contains("-U \"${POSTGRES_USER:-postgres}\"") == true)
+    #expect(command?.contains("u=${POSTGRES_USER:-") == true)
+  }
+
+  @Test(arguments: [("MYSQL_ROOT_PASSWORD_FILE", true), ("MYSQL_ROOT_PASSWORD", false)])
+  func thePasswordOfRootIsReadWhereTheServerHasIt(variable: String, isInFile: Bool) {
+    let command = Self.command("sql") {
+      $0.product = "mariadb"
+      $0.environment = [variable: "/run/secrets/root"]
+    }
+    #expect(command?.contains("cat \"$MYSQL_ROOT_PASSWORD_FILE\"") == isInFile)
+  }
+
+  @Test func podmanComposeGetsThePasswordOfRedisToo() {
+    var service = DeployedService("db")
+    service.container = "db"
+    service.isComposed = true
+    service.command = ["redis-server", "--requirepass", "hunter2"]
+    var stack = Deployment(services: [service])
+    stack.site.deployer = .podmanCompose
+    let command = StepScope(stack: stack, services: ["db"]).command("{redis-cli}")
+    #expect(command?.hasPrefix("docker exec -i -e REDISCLI_AUTH=") == true)
   }
 
   @Test func whatIsNoDatabaseHasNoClient() {

@@ -32,6 +32,8 @@ final class FakeRepairSite: RepairSite, RepairUser {
   /// The statuses of the kinds of requests, before and after the cure.
   var answers: (before: [UInt64: Int], after: [UInt64: Int]) = ([:], [:])
   var writesDataAfterStart: Bool = false
+  /// Whether an editor saves the user's text again while the repair waits.
+  var savesOldText: Bool = false
   var mishap: (kind: Mishap, step: Int)?
 
   private(set) var steps: Int = 0
@@ -167,7 +169,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
   func resolvedPath(of path: String) -> String? { "\(folder)/\(path)" }
   func warnings(about remedy: Remedy) -> [String] { [] }
   func line(_ call: [String]) -> String { call.joined(separator: " ") }
-  func pause() { seconds += 30 }
+  func pause() {
+    seconds += 30
+    if savesOldText { try? root.write("shop/a.conf", Self.usersText) }
+  }
   func holdSignals() {}
 
   // MARK: RepairUser

@@ -8,7 +8,11 @@ import Testing
   private static func remedy(_ cause: String, _ commands: String?...) -> Remedy {
     var edit = Remedy.Step("Edit")
     edit.kind = .edit
-    let steps = commands.map { Remedy.Step("Do it", command: $0) }
+    let steps = commands.map { command in
+      var step = Remedy.Step("Do it", command: command)
+      if command != nil { step.kind = .automatic }
+      return step
+    }
     return Remedy(
       cause: cause, title: "", steps: steps + [edit],
       patch: UnifiedDiff([("f", [], Array("new\n".utf8))]))
@@ -43,12 +47,26 @@ import Testing
 
   @Test(arguments: [
     (RemedyEffect.Kind.corrects, false, true), (.reverts, false, false), (.reverts, true, true),
-    (.irreversible, true, false),
+    (.irreversible, true, false), (.needsAnswer, false, true),
   ])
   func theScriptNeedsTheConsentOfItsEffect(kind: RemedyEffect.Kind, mayRevert: Bool, runs: Bool) {
     var remedy = Self.remedy("a/b", "save")
     remedy.effect.kind = kind
     #expect(Self.commands(remedy, consent: .given(mayRevert ? [.reverts] : [])).isEmpty != runs)
+  }
+
+  @Test func aCommandThatApplyWouldNotRunIsAComment() {
+    var remedy = Self.remedy("a/b", "end the session")
+    remedy.steps[0].kind = .manual
+    #expect(Self.commands(remedy) == [])
+  }
+
+  @Test(arguments: [(RemedyEffect.Kind.needsAnswer, false), (.corrects, true)])
+  func theScriptDoesNotChooseBetweenTwoPossibilities(kind: RemedyEffect.Kind, runs: Bool) {
+    var remedy = Self.remedy("a/b", "create it")
+    remedy.steps[0].kind = .optional
+    remedy.effect.kind = kind
+    #expect(Self.commands(remedy).isEmpty != runs)
   }
 
   @Test func noEditRunsBesideAStepWithoutACommand() {

@@ -74,12 +74,38 @@ import Testing
   @Test(arguments: [
     (RemedyEffect.Kind.corrects, nil), (.reverts, "fix --apply --yes --revert"),
     (.movesData, "fix --apply --yes --repair-cluster"),
+    (.interruptsCluster, "fix --apply --yes --repair-cluster"), (.needsAnswer, "fix --apply"),
   ])
   func yesAloneOnlyCorrects(kind: RemedyEffect.Kind, continuation: String?) throws {
     let site = try Site([Site.remedy("right\n", kind)])
     site.consent = .given([])
     #expect(try site.repair().continuation == continuation)
     #expect(site.starts.isEmpty == (kind != .corrects))
+  }
+
+  @Test func theConsentForAClusterDoesNotCoverARevert() throws {
+    let site = try Site([Site.remedy("right\n", .reverts)])
+    site.trials[0].effect.raise(to: .interruptsCluster)
+    site.consent = .given([.interruptsCluster])
+    #expect(try site.repair().continuation == "fix --apply --yes --revert --repair-cluster")
+  }
+
+  @Test(arguments: [("app", ["wrong\n"]), (nil, ["wrong\n", "user\n"])])
+  func aRollbackDoesNotRunAJobAgain(job: String?, starts: [String]) throws {
+    let site = try Site([Site.remedy("wrong\n")])
+    site.trials[0].effect.add(.init("It runs again.", job: job))
+    site.consent = .asked
+    _ = try site.repair()
+    #expect(site.starts == starts)
+  }
+
+  @Test(arguments: [(true, RepairResult.Outcome.partlyRepaired), (false, .repaired)])
+  func anEditThatAnEditorOverwritesIsNoRepair(isSavedAgain: Bool, outcome: RepairResult.Outcome)
+    throws
+  {
+    let site = try Site([Site.remedy("right\n")])
+    site.savesOldText = isSavedAgain
+    #expect(try site.repair().outcome == outcome)
   }
 
   @Test func aFailedCorrectionDoesNotLeadIntoARevert() throws {

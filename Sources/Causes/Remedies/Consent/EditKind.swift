@@ -1,0 +1,50 @@
+import Diagnosis
+import Findings
+
+/// What an edit does, as the table of consent tells edits apart.
+///
+/// Nobody can know which line of a stranger's configuration protects something. So the table lists
+/// what `--yes` allows, and any other edit is asked.
+enum EditKind {
+  /// Changes how a target is reached, or corrects syntax or a spelling.
+  case keepsTarget
+  case raisesLimit
+  /// Leads to other data or rights, or lets others connect; the text names both possibilities.
+  case changesTarget(String)
+  case unlisted
+
+  /// Nil for an edit that `--yes` covers.
+  var concern: RemedyEffect.Concern? {
+    switch self {
+    case .keepsTarget, .raisesLimit: nil
+    case .changesTarget(let possibilities): RemedyEffect.Concern(possibilities)
+    case .unlisted: RemedyEffect.Concern("This changes a setting that may be as it is on purpose.")
+    }
+  }
+}
+
+extension EditKind {
+  /// The settings that say only when and how a service is reached.
+  private static let routes = ["healthcheck", "depends_on", "extra_hosts"]
+
+  /// The kind of the setting changes that a cause file asks for.
+  init(_ changes: [SettingChange], for cause: CauseScore) {
+    let isOfRoute = changes.allSatisfy { Self.routes.contains(where: $0.path.hasPrefix) }
+    if [.limitReached, .outOfMemory].contains(cause.failureClass) {
+      self = .raisesLimit
+    } else {
+      // The causes of Weaviate write only what its release demands of a node.
+      self = isOfRoute || cause.group == .weaviate ? .keepsTarget : .unlisted
+    }
+  }
+
+  /// The kind of an edit that replaces the name of something by a similar one that exists.
+  init(renaming wrong: String, to right: String) {
+    self =
+      Spelling.isTypingError(wrong, for: right)
+      ? .keepsTarget
+      : .changesTarget(
+        "\(wrong) and \(right) may be two things. Provide \(wrong), or use \(right) if that was meant."
+      )
+  }
+}

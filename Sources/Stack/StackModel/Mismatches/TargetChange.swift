@@ -1,0 +1,102 @@
+import Basics
+import ComposeFile
+import Findings
+
+/// Decides whether the correction of a mismatch leads a client to another target.
+///
+/// A mismatch proves that two values disagree, not which one was meant. A client's target is its
+/// server, database and user. `localhost` for the only database is a wrong way to the right
+/// target. `db-test` may be the right target that nobody has started, and `db` the wrong one.
+struct TargetChange {
+  private let mismatch: SettingMismatch
+  private let stack: Stack
+  private let server: ComposeService
+  private let wrong: String
+  private let right: String
+
+  /// Nil for a mismatch without a server or a correction.
+  init?(of mismatch: SettingMismatch, in stack: Stack) {
+    guard let server = mismatch.server.flatMap(stack.service(named:)),
+      let correction = mismatch.corrections.first
+    else { return nil }
+    self.mismatch = mismatch
+    self.stack = stack
+    self.server = server
+    wrong = mismatch.wrong.text
+    right = correction.text
+  }
+
+  /// Both possibilities, the one that keeps the target first; nil if the correction keeps it.
+  var possibilities: String? {
+    let client = mismatch.client
+    let orElse = "or use \(right) if that was meant."
+    switch mismatch.kind {
+    case .unknownHost:
+      guard !isTypingError else { return nil }
+      return "No service is called \(wrong); the stack has \(right). Add \(wrong), or the compose "
+        + "file that has it, \(orElse)"
+    case .localhost, .hostGateway:
+      guard !publishesPort, mismatch.kind == .hostGateway || !isOnlyFittingServer else {
+        return nil
+      }
+      return "\(wrong) may stand for another server than \(right). Give \(client) the address of "
+        + "that server, \(orElse)"
+    case .port:
+      guard !publishesPort, let other = similarServers.first(where: hasPort) else { return nil }
+      return "That port belongs to \(other.name), not to \(server.name). Change the host to "
+        + "\(other.name), or the port if \(server.name) was meant."
+    case .database:
+      guard !isTypingError else { return nil }
+      return "\(wrong) does not exist; \(server.name) has \(right). Create it, \(orElse)"
+    case .user, .guestUser:
+      guard !isTypingError || mismatch.corrections.count > 1 else { return nil }
+      return "\(server.name) is set up without the user \(wrong). Create it, \(orElse) "
+        + "\(client) would then have all rights of \(right)."
+    case .password:
+      let namesNoUser = mismatch.connection?.endpoint.user == nil
+      let hasNamedUsers = stack.accounts(of: server)?.logins.accounts.contains { !$0.user.isEmpty }
+      guard namesNoUser, hasNamedUsers == true else { return nil }
+      return "\(client) names no user. Create one for it, or let it use the login that "
+        + "\(server.name) is set up with, and all its rights."
+    case .sharedSecret:
+      let name = mismatch.wrong.setting.name
+      guard !stack.settings(of: server.name).contains(where: { $0.name == name }) else {
+        return nil
+      }
+      return "\(server.name) may have several secrets with different rights. Let it accept "
+        + "\(name), or give \(client) its secret if that was meant."
+    case .loopbackOnly:
+      return "\(server.name) may be closed to other containers on purpose. With \(right) instead "
+        + "of \(wrong), all that are on its networks can connect."
+    case .noSharedNetwork, .quotes, .handedPath, .misplacedFile: return nil
+    }
+  }
+
+  private var isTypingError: Bool { Spelling.isTypingError(wrong, for: right) }
+
+  /// Whether the client asks for a port of the host that leads to the server.
+  private var publishesPort: Bool {
+    guard let port = mismatch.connection?.requestedPort else { return false }
+    return server.ports.contains { $0.published?.contains(port) == true }
+  }
+
+  private func hasPort(_ service: ComposeService) -> Bool {
+    guard let port = mismatch.connection?.requestedPort else { return false }
+    return stack.ports(of: service).contains(port)
+      || service.ports.contains { $0.published?.contains(port) == true }
+  }
+
+  /// The other services with the server's product, also those of an inactive profile.
+  private var similarServers: [ComposeService] {
+    stack.project.services.filter { other in
+      other.name != server.name && other.name != mismatch.client
+        && other.product?.kind == server.product?.kind
+    }
+  }
+
+  /// Whether the server has the port that the client asks for, and no similar server has.
+  private var isOnlyFittingServer: Bool {
+    guard mismatch.connection?.requestedPort != nil else { return similarServers.isEmpty }
+    return hasPort(server) && !similarServers.contains(where: hasPort)
+  }
+}

@@ -1,0 +1,69 @@
+import Basics
+import ComposeFile
+import Docker
+
+/// What a service is there for, as far as it decides what its start repeats and its stop loses.
+extension Stack {
+  /// Words of a command that goes on until it is stopped.
+  private static let serverWords: Set<String> = [
+    "serve", "server", "runserver", "gunicorn", "uvicorn", "daemon", "worker", "sidekiq",
+  ]
+  /// Words in the name or the command of a service that does its work once.
+  private static let jobWords: Set<String> = [
+    "job", "migrate", "migration", "migrations", "seed", "init", "setup", "import", "restore",
+  ]
+
+  /// Whether a new start of a service may repeat work that is meant to be done once.
+  ///
+  /// Nothing in a compose file marks a job. So a program that has ended counts as one, unless it is
+  /// set up like a server, or its restart policy lets the engine repeat it anyway.
+  package func mayBeJob(_ name: String) -> Bool {
+    guard let service = service(named: name),
+      let container = engine.inspections.values.first(where: { $0.service == name && !$0.isOneOff }
+      ),
+      container.state.started != nil, ["", "no"].contains(container.restartPolicy)
+    else { return false }
+    if awaitedToEnd.contains(name) { return true }
+    let isServer = service.product != nil || !service.ports.isEmpty || !clients(of: service).isEmpty
+    if isServer { return false }
+    for text in [name, service.commandWords.joined(separator: " ")] {
+      let words = text.lowercased().split { !$0.isLetter }.map(String.init)
+      if words.contains(where: Self.serverWords.contains) { return false }
+      if words.contains(where: Self.jobWords.contains) || service.looksOneShot { return true }
+    }
+    // A job often borrows the image of a server, with its ports and its check, for another command.
+    let runsImageOfServer = service.commandWords.isEmpty && !container.exposedPorts.isEmpty
+    let hasServerKeys = ["expose", "healthcheck"].contains { service.node[$0] != nil }
+    return !container.state.isRunning && !runsImageOfServer && !hasServerKeys
+  }
+
+  /// Whether a service is a database, a cache or a broker, by its image or by its clients' settings.
+  package func holdsState(_ name: String) -> Bool {
+    guard let service = service(named: name) else { return false }
+    if let product = service.product { return !product.isStateless }
+    return services.flatMap(connections).contains { connection in
+      connection.product?.isStateless == false && server(of: connection)?.name == name
+    }
+  }
+
+  /// Whether a service is a cache that writes none of its data to a disk.
+  package func savesNothing(_ name: String) -> Bool {
+    guard let service = service(named: name), let kind = service.product?.kind else { return false }
+    guard kind == "redis" else { return kind == "memcached" }
+    let lines = mountedFiles(of: service).flatMap { file in
+      String(decoding: file.bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+    }
+    func isSet(_ setting: String, to value: String) -> Bool {
+      service.commandWords.contains(["--" + setting, value])
+        || lines.contains { $0.filter { !" \t\"'".contains($0) } == setting + value }
+    }
+    return isSet("save", to: "") && !isSet("appendonly", to: "yes")
+  }
+
+  /// The number of sessions in which a server's answer shows work that is not committed.
+  package func openTransactions(in name: String) -> Int {
+    let answers = engine.checked.filter { $0.container.service == name }
+      .compactMap(\.check.reading?.answer)
+    return answers.flatMap(\.sessions).count { $0.state == .idleInTransaction }
+  }
+}

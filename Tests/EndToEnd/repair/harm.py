@@ -1,0 +1,165 @@
+#!/usr/bin/env python3
+"""Checks on a real engine that `fix --apply --yes` keeps a client's target, and loses no data.
+
+usage: Tests/EndToEnd/repair/harm.py LOGTRIAGE [CASE...]
+
+Each case looks at the stack's own data afterwards, and at the sentence that the user gets instead.
+"""
+
+import shlex
+import sys
+
+from harness import BASE, Project, require_images, run_cases
+
+START = """PATH=$(echo /usr/lib/postgresql/*/bin):$PATH
+if [ ! -s $PGDATA/PG_VERSION ]; then
+  echo "$POSTGRES_PASSWORD" > /tmp/password; initdb --pwfile=/tmp/password -A trust --no-sync; rm /tmp/password
+  echo "host all all all scram-sha-256" >> $PGDATA/pg_hba.conf
+  echo "create database $POSTGRES_DB" | postgres --single postgres
+  echo "create table orders(cents int)" | postgres --single $POSTGRES_DB
+else echo "PostgreSQL Database directory appears to contain a database; Skipping initialization"
+fi
+exec postgres -h '*'
+"""
+PASSWORD = "Birch-Lantern-52"
+TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
+
+
+def stack(name: str, services: str, password: str = PASSWORD, data: str = "data", **files: str) -> Project:
+    """A project with the database `tenant_a` in the service `db`, and further services."""
+    compose = f"""services:
+  db:
+    image: logtriage-lab/postgres:15
+    environment:
+      POSTGRES_PASSWORD: {password}
+      POSTGRES_DB: tenant_a
+    volumes: [{data}:/var/lib/postgresql/data, ./start.sh:/start.sh:ro]
+{services}volumes:
+  data:
+"""
+    return Project(name, {"compose.yaml": compose, "start.sh": START, **files})
+
+
+def writer(address: str) -> str:
+    return f"""  app:
+    image: {BASE}
+    init: true
+    command: sh -c 'while sleep 1; do psql $$DATABASE_URL -c "insert into orders values (1)"; done'
+    environment:
+      DATABASE_URL: postgres://{address}
+"""
+
+
+def sql(project: Project, statement: str) -> str:
+    return project.run(f'docker compose exec -T db psql -At tenant_a -c "{statement}"').strip()
+
+
+def start(project: Project) -> None:
+    project.run("docker compose up -d db")
+    project.run("docker compose exec -T db pg_isready -h 127.0.0.1", timeout=120)
+    project.run("docker compose up -d")
+
+
+def refused(project: Project, sentence: str) -> None:
+    """The report has the sentence, and `--yes` repeats it and changes nothing."""
+    project.run(f"$LT | tr -s ' \\n' ' ' | grep -F {shlex.quote(sentence)}", timeout=120)
+    before = (project.folder / "compose.yaml").read_text()
+    said = project.run("$LT fix --apply --yes --revert --timeout 10", status=1)
+    assert "NOT APPLIED" in said and sentence in " ".join(said.replace("#", "").split()), said
+    assert (project.folder / "compose.yaml").read_text() == before, said
+
+
+def keeps_target(name: str, address: str, sentence: str) -> None:
+    with stack(name, writer(address)) as project:
+        start(project)
+        refused(project, sentence)
+        assert sql(project, "select count(*) from orders") == "0"
+
+
+def other_tenant() -> None:
+    keeps_target("tenant", f"postgres:{PASSWORD}@db/tenant_b", "tenant_b does not exist; db has tenant_a. Create it")
+
+
+def test_host() -> None:
+    keeps_target("host", f"postgres:{PASSWORD}@db-test/tenant_a", "No service is called db-test")
+
+
+def restricted_user() -> None:
+    keeps_target("user", "reader:Other-Word-17@db/tenant_a", "without the user reader. Create it")
+
+
+def nested_folder() -> None:
+    """A folder in which another service has its data does not change its owner."""
+    metrics = f"""  metrics:
+    image: {BASE}
+    user: "65534"
+    restart: on-failure
+    command: touch /metrics/lock
+    volumes: [./data:/metrics]
+"""
+    with stack("owner", metrics, data="./data/postgres") as project:
+        (project.folder / "data/postgres").mkdir(parents=True)
+        project.run("docker compose run --rm -T -u 0 db install -d -o postgres -m 700 /var/lib/postgresql/data")
+        start(project)
+        project.run("$LT | grep -i 'permission denied'", timeout=120)
+        said = project.run("$LT fix --apply --yes --timeout 10; $LT fix", status=0)
+        assert "chown" not in said and "db has files in ./data too" in said, said
+        assert sql(project, "insert into orders values (1)") == "INSERT 0 1"
+
+
+def default_password() -> None:
+    """Without its .env, the stack falls back to a default, which must not replace the stored password."""
+    password = "${DB_PASSWORD:-postgres}"
+    app = writer(f"postgres:{password}@db/tenant_a")
+    with stack("default", app, password, **{".env": f"DB_PASSWORD={PASSWORD}\n"}) as project:
+        start(project)
+        project.run("rm .env && docker compose up -d")
+        refused(project, "The present password stops working")
+        project.run(f"docker compose exec -T app psql postgres://postgres:{PASSWORD}@db/tenant_a -c ''")
+
+
+def half_run_job() -> None:
+    """A job that has committed a part of its work runs again only after a yes, and then once."""
+    services = f"""  cache:
+    image: logtriage-lab/redis:7
+    command: redis-server --protected-mode no
+  cents:
+    image: {BASE}
+    command: sh -c 'psql $$DATABASE_URL -c "insert into orders values (1)" && redis-cli -h $$REDIS_HOST flushall'
+    environment:
+      DATABASE_URL: postgres://postgres:{PASSWORD}@db/tenant_a
+      REDIS_HOST: localhost
+"""
+    with stack("job", services) as project:
+        start(project)
+        refused(project, "cents has run before")
+        assert sql(project, "select count(*) from orders") == "1"
+        said = project.run(f"echo y | timeout 400 {TERMINAL} $LT fix --apply")
+        assert "REPAIRED" in said and sql(project, "select count(*) from orders") == "2", said
+
+
+def dependent_job() -> None:
+    """A typing error is corrected without a question, and the job behind the restart stays finished."""
+    compose = f"""services:
+  web:
+    image: logtriage-lab/nginx:1
+    volumes: [./site.conf:/etc/nginx/conf.d/site.conf:ro]
+  announce:
+    image: {BASE}
+    command: echo mail sent
+    depends_on:
+      web: {{condition: service_started, restart: true}}
+"""
+    site = "server {\n  listen 80;\n  client_max_body_sise 8m;\n}\n"
+    with Project("dependent", {"compose.yaml": compose, "site.conf": site}) as project:
+        project.run("docker compose up -d")
+        project.run("$LT | grep -e --apply", timeout=120)
+        said = project.run("$LT fix --apply --yes --timeout 20")
+        assert "client_max_body_size" in (project.folder / "site.conf").read_text(), said
+        assert project.run("docker compose logs announce").count("mail sent") == 1, said
+
+
+if __name__ == "__main__":
+    require_images()
+    cases = (nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, dependent_job)
+    sys.exit(run_cases({case.__name__: case for case in cases}, sys.argv[2:], at_once=4))
