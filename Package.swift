@@ -230,6 +230,12 @@ let package = Package(
     tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
     tests(
+      "Causes/CauseSourcesTests",
+      [
+        "CauseSources", "Diagnosis", "Docker", "Failures", "Findings", "Health", "Intake",
+        "StackModel",
+      ]),
+    tests(
       "Causes/RemediesTests",
       [
         "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",

@@ -198,13 +198,17 @@ rules:
       - 'Access denied for user ''{user}''@''{from}'' (using password: {used:word})'
     unless:
       - '''@''localhost'' (using password: NO)'
+      # The server's note on a tool inside its container; a program that needs the login says so itself.
+      - '[Warning] Access denied for user ''root''@''localhost'''
     proves: "The client's user, password or host does not match an account on the server."
     source: 'MariaDB/server sql/share/errmsg-utf8.txt, and recordings of 10.11'
     examples:
       match:
         - '2026-01-05 10:00:00 7 [Warning] Access denied for user ''cms''@''172.18.0.3'' (using password: YES)'
         - 'pymysql.err.OperationalError: (1045, "Access denied for user ''cms''@''172.18.0.3'' (using password: YES)")'
+        - 'ERROR 1045 (28000): Access denied for user ''root''@''localhost'' (using password: YES)'
       no-match:
+        - '2026-01-05 10:00:00 7 [Warning] Access denied for user ''root''@''localhost'' (using password: YES)'
         - '2026-01-05 10:00:00 0 [Note] InnoDB: Buffer pool(s) load completed at 260105 10:00:00'
 
   - id: mariadb/corrupt

@@ -5,25 +5,29 @@ data:
   - {path: /var/lib/mysql, uid: mysql, store: true, volume: true, option: [--datadir]}
   - {path: /bitnami/mysql/data, uid: 1001, of: bitnami, store: true}
 query:
+  server: [mysqld, mariadbd]
   # MariaDB and MySQL name the time limit differently; --force goes on after the one that is unknown.
   # Neither names the holder of a table lock without a plugin or the performance schema.
   run: |
     file=${MARIADB_ROOT_PASSWORD_FILE:-$MYSQL_ROOT_PASSWORD_FILE}
     export MYSQL_PWD="${MARIADB_ROOT_PASSWORD:-${MYSQL_ROOT_PASSWORD:-$(cat "${file:-/dev/null}")}}"
     [ -n "$MYSQL_PWD$MYSQL_ALLOW_EMPTY_PASSWORD$MARIADB_ALLOW_EMPTY_ROOT_PASSWORD" ] || exit 0
-    echo "set session max_statement_time = 2;
+    [ -z "$MYSQL_RANDOM_ROOT_PASSWORD$MARIADB_RANDOM_ROOT_PASSWORD" ] || exit 0
+    echo "set session time_zone = 'SYSTEM';
+      set session max_statement_time = 2;
       set session max_execution_time = 2000;
       set session transaction read only;
       select concat('max-sessions|', @@max_connections);
       select concat_ws('|', 'session', p.id, substring_index(p.host, ':', 1),
           case when t.trx_state = 'LOCK WAIT' or p.state like 'Waiting for%lock' then 'waiting'
             when p.command <> 'Sleep' then 'active' when t.trx_id is null then 'idle' else 'idle in transaction' end,
-          p.time, '')
+          least(p.time, coalesce(timestampdiff(second, t.trx_wait_started, now()), p.time)), '')
         from information_schema.processlist p left join information_schema.innodb_trx t on t.trx_mysql_thread_id = p.id
         where p.id <> connection_id() and p.command <> 'Daemon';
       select concat_ws('|', 'blocked-by', waiting_pid, blocking_pid) from sys.innodb_lock_waits
         where blocking_pid not in (select trx_mysql_thread_id from information_schema.innodb_trx where trx_state = 'LOCK WAIT');" |
-      "$(command -v mariadb || command -v mysql)" -uroot -NB --force --connect-timeout=2
+      "$(command -v mariadb || command -v mysql)" -hlocalhost --protocol=socket -uroot -NB --force --connect-timeout=2
+  refusal: Access denied
   check: [-e, 'select id, host, command, time, state from information_schema.processlist']
   end-session: [-e, 'kill {id}']
 rules:

@@ -6,18 +6,28 @@ data:
   - {path: /var/lib/postgresql, uid: postgres, note: '18 and later; data in {major}/docker below it'}
   - {path: /bitnami/postgresql, uid: 1001, of: bitnami, store: true, variable: POSTGRESQL_DATA_DIR}
 query:
-  # Programs wait for advisory locks on purpose, as a standby does for its leader.
+  server: [postgres, postmaster]
+  # Programs wait for advisory locks on purpose, as a standby does for its leader. Before version 14
+  # the start of a wait is unknown. A role that sees only its own sessions gives no answer.
   run: |
+    socket=$(grep -o '/.*/\.s\.PGSQL\.[0-9]*$' /proc/net/unix | while read -r path; do [ -S "$path" ] && echo "$path"; done | head -1)
+    [ -n "$socket" ] || exit 0
+    unset PGHOSTADDR PGSERVICE
     export PGCONNECT_TIMEOUT=2 PGAPPNAME=logtriage PGOPTIONS='-c statement_timeout=2000 -c default_transaction_read_only=on'
-    export PGPASSWORD="${POSTGRES_PASSWORD:-$POSTGRESQL_PASSWORD}"
+    export PGPASSWORD="${POSTGRES_PASSWORD:-${POSTGRESQL_PASSWORD:-$(cat "${POSTGRES_PASSWORD_FILE:-/dev/null}")}}"
     [ -z "$POSTGRES_USER_FILE" ] || POSTGRES_USER=$(cat "$POSTGRES_USER_FILE")
-    exec psql -XAtwq -U "${POSTGRES_USER:-${POSTGRESQL_USERNAME:-postgres}}" -d postgres \
-      -c "select 'max-sessions', current_setting('max_connections')" \
+    exec psql -XAtwq -v ON_ERROR_STOP=1 -h "${socket%/*}" -p "${socket##*.}" \
+      -U "${POSTGRES_USER:-${POSTGRESQL_USERNAME:-postgres}}" -d postgres \
       -c "select 'session', pid, host(client_addr),
             case when wait_event_type = 'Lock' and wait_event <> 'advisory' then 'waiting' else split_part(state, ' (', 1) end,
-            extract(epoch from now() - state_change)::int,
+            extract(epoch from now() - case when wait_event_type = 'Lock' then waits.since else state_change end)::int,
             case when wait_event_type = 'Lock' then (pg_blocking_pids(pid))[1] end
-          from pg_stat_activity where backend_type = 'client backend' and pid <> pg_backend_pid()"
+          from pg_stat_activity left join (select pid, min((to_jsonb(l) ->> 'waitstart')::timestamptz) as since
+            from pg_locks l where not granted group by pid) waits using (pid)
+          where backend_type = 'client backend' and pid <> pg_backend_pid() and pg_has_role('pg_read_all_stats', 'usage')" \
+      -c "select 'max-sessions', current_setting('max_connections') where pg_has_role('pg_read_all_stats', 'usage')"
+  refusal: 'FATAL:  '
+  passing: [too many, connection slots, the database system is]
   check: [-c, 'select pid, client_addr, state, pg_blocking_pids(pid) from pg_stat_activity']
   end-session: [-c, 'select pg_terminate_backend({id})']
 rules:

@@ -5,9 +5,13 @@ data:
   - {path: /data, uid: redis, store: true, volume: true, option: [--dir], note: dump.rdb and appendonlydir}
   - {path: /bitnami/redis/data, uid: 1001, of: bitnami, store: true}
 query:
+  server: [redis-server, valkey-server]
+  # The title of the process has its port; in the host's network, 6379 may be another server's.
   run: |
+    port=$(cat /proc/[0-9]*/cmdline | tr '\0' '\n' | sed -nE 's/^[^ ]*(redis|valkey)-server [^ ]*:([0-9]+).*/\2/p' | head -1)
+    [ -n "$port" ] || exit 0
     [ -z "$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$REDIS_PASSWORD"
-    timeout 3 "$(command -v redis-cli || command -v valkey-cli)" info | tr -d '\r' | while IFS=: read -r key value; do
+    timeout 3 "$(command -v redis-cli || command -v valkey-cli)" -h 127.0.0.1 -p "$port" info | tr -d '\r' | while IFS=: read -r key value; do
       case $key in
         blocked_clients) echo "blocked-clients|$value" ;;
         maxclients) echo "max-sessions|$value" ;;

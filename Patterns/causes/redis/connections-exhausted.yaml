@@ -3,6 +3,7 @@ explanation: >-
   Redis refuses new connections beyond maxclients. Connections that are already open keep working.
 class: limit-reached
 applies-to: redis
+at-server: true
 evidence:
   - {finding: redis/max-clients, decisive: true, expected: true}
 requires:

@@ -10,7 +10,7 @@ extension ObservedStack {
     var sources: [any CauseSource] = [refused, OwnCode(stack: stack), ComposeOutput(stack: stack)]
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
-    sources.append(OperatingCauses(stack: stack))
+    sources += [OperatingCauses(stack: stack), ReplacedFiles(stack: stack)]
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -46,7 +46,7 @@ package enum DockerInvocation: Hashable, Sendable {
       guard Self.isName(id), path.hasPrefix("/"), !path.utf8.contains(0) else { return nil }
       return ["cp", "\(id):\(path)", "-"]
     case .exec(let id, let probe):
-      return Self.isName(id) ? ["exec", id] + probe.arguments : nil
+      return Self.isName(id) ? ["exec"] + probe.options + [id] + probe.arguments : nil
     case .logs(let id, let since, let tail, let isFollowed):
       guard Self.isName(id), since.map(Self.isTime) ?? true else { return nil }
       return ["logs", "--timestamps"] + (isFollowed ? ["--follow"] : [])

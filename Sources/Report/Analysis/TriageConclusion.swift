@@ -107,6 +107,7 @@ package struct TriageConclusion {
     report.activity = assessed.activity
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
+    report.notes += UnreadFacts(stack: observed).notes
     report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)
     report.readings = ReadingsTable.table(of: observed)
     report.cluster = stack.product.clusterMap

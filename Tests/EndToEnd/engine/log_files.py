@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs a worker that prints nothing and logs to a mounted file, in another time zone.
+"""Runs a worker that prints nothing and logs to a mounted file, in another time zone; edits a mounted file.
 
 usage: Tests/EndToEnd/engine/log_files.py LOGTRIAGE [CASE...]
 """
@@ -47,7 +47,28 @@ def old_errors_and_a_link() -> None:
         assert "job done" in saved and ERROR not in saved
 
 
+def in_a_volume() -> None:
+    """Only root can read it from the host."""
+    with worker("volume", ERROR) as project:
+        (project.folder / "compose.yaml").write_text(COMPOSE.replace("./logs", "logs") + "volumes: {logs: }\n")
+        project.run("docker compose up -d")
+        project.run("$LT | tee /dev/stderr | grep worker:/logs/worker.log", timeout=90)
+        # For a copy, the engine would create a folder in the place of a mounted file that is gone.
+        project.run("rm work.sh; $LT; test ! -e work.sh")
+
+
+def replaced_file() -> None:
+    """An edit in place reaches the container, and a new file of the same name does not."""
+    with worker("replaced", "INFO job done") as project:
+        start(project)
+        assert "still has the old" not in project.run("echo '# one' >> work.sh && $LT", timeout=60)
+        project.run("sed -i s/one/two/ work.sh")
+        assert "still has the old work.sh" in project.run("$LT")
+        project.run("docker compose restart -t 0")
+        assert "still has the old" not in project.run("$LT", timeout=60)
+
+
 if __name__ == "__main__":
     require_images()
-    cases = {case.__name__: case for case in (errors_of_this_run, old_errors_and_a_link)}
+    cases = {case.__name__: case for case in (errors_of_this_run, old_errors_and_a_link, in_a_volume, replaced_file)}
     sys.exit(run_cases(cases, sys.argv[2:], at_once=2))

@@ -5,6 +5,7 @@ usage: Tests/EndToEnd/engine/readings.py LOGTRIAGE [CASE...]
 """
 
 import json
+import os
 import shlex
 import subprocess
 import sys
@@ -24,6 +25,14 @@ DATABASE = """services:
     volumes: [./start.sh:/start.sh:ro]
 """
 START = "PATH=/usr/lib/postgresql/15/bin:$PATH; initdb --no-sync -A trust > /dev/null; exec postgres\n"
+ROTATED = "--auth scram-sha-256 -U postgres --pwfile /etc/hostname"
+OPEN = "echo host all all all trust >> $PGDATA/pg_hba.conf; exec postgres -c listen_addresses=* -c log_connections=on"
+BACKUP = """  backup:
+    image: logtriage-lab/postgres:15
+    init: true
+    command: sleep 600
+    environment: {PGHOST: db}
+"""
 APP = """services:
   app:
     image: logtriage-lab/base:1
@@ -50,6 +59,10 @@ SPIN = """while True:
     while time.time() < end:
         pass
     print("ERROR thumbnail timed out")
+"""
+IDLE_POOL = """import multiprocessing
+pool = multiprocessing.Pool(3)
+time.sleep(600)
 """
 LITERAL = "a-customers-name"
 
@@ -100,17 +113,65 @@ def lock() -> None:
         follow(project, "--exec", "reading/lock-held")
 
 
+def refused_login() -> None:
+    """The password in the container's variables is no longer the server's."""
+    with Project("refused", {"compose.yaml": DATABASE, "start.sh": START.replace("-A trust", ROTATED)}) as project:
+        project.run("docker compose up -d && docker compose logs | grep 'ready to accept'", timeout=90)
+        for _ in range(4):
+            project.run("$LT --exec | grep 'refused the login'", timeout=60)
+        assert project.run("docker compose logs").count("authentication failed") == 1
+        assert "authentication failed" not in project.run("$LT --format markdown")
+        project.run("docker compose exec -e PGPASSWORD=wrong db psql", status=2)
+        saved = project.run("$LT collect -o ../bundle.tar.gz && tar xzOf ../bundle.tar.gz")
+        assert saved.count("authentication failed") == 1, "the refusal of another client must stay"
+
+
+def other_host() -> None:
+    """The server is asked over its socket, and a container that only has its image is not asked."""
+    compose = DATABASE.replace("{POSTGRES_PASSWORD", "{PGHOST: db, POSTGRES_PASSWORD") + BACKUP
+    with Project("other-host", {"compose.yaml": compose, "start.sh": START.replace("exec postgres", OPEN)}) as project:
+        project.run("docker compose up -d && docker compose logs | grep 'ready to accept'", timeout=90)
+        project.run("$LT --exec; docker compose logs db | grep application_name=logtriage", timeout=60)
+        logins = [line for line in project.run("docker compose logs db").splitlines() if "connection received" in line]
+        assert all("[local]" in line for line in logins), logins
+        assert "backup gave no answer" not in project.run("$LT --exec || true")
+
+
 def used_up(name: str, program: str, words: str) -> None:
     with Project(name, {"compose.yaml": APP, "app.py": WORK + program}) as project:
         project.run("docker compose up -d")
         project.run(f"$LT | tee /dev/stderr | grep '{words}'", timeout=90)
 
 
+def leak() -> None:
+    """Only root sees from the host what the program has open; nobody gets a higher limit for it."""
+    compose = APP.replace("    cpus: 0.1\n", "")
+    program = WORK + "import os\nos.setgid(33); os.setuid(33)\nos.execlp('python3', 'python3', '-u', '/leak.py')\n"
+    files = {"compose.yaml": compose.replace("[./app", "[./leak.py:/leak.py:ro, ./app"), "app.py": program}
+    with Project("leak", files | {"leak.py": "import time\nheld = []\n" + LEAK}) as project:
+        project.run("docker compose up -d")
+        named = "/etc/hostname is open"
+        project.run(f"$LT | tee /dev/stderr | grep '{'ran out of file' if os.geteuid() else named}'", timeout=90)
+        project.run(f"$LT --exec | tee /dev/stderr | grep '{named}'", timeout=30)
+        assert "REPAIRED" not in project.run("$LT fix --apply --yes", status=1)
+        project.run("grep 'nofile: 100}' compose.yaml")
+
+
+def idle_pool() -> None:
+    """Its members wait for a lock without a timeout, as deadlocked ones would."""
+    with Project("idle", {"compose.yaml": APP, "app.py": WORK + IDLE_POOL}) as project:
+        project.run("docker compose up -d && docker compose logs | grep 'thumbnail 11'", timeout=90)
+        project.run("sleep 35; $LT")
+
+
 CASES = {
     "stopped": stopped,
     "watched": watched,
     "lock": lock,
-    "leak": lambda: used_up("leak", LEAK, "/etc/hostname is open"),
+    "refused_login": refused_login,
+    "other_host": other_host,
+    "leak": leak,
+    "idle_pool": idle_pool,
     "throttled": lambda: used_up("throttled", SPIN, "is throttled"),
 }
 

@@ -16,8 +16,8 @@ package struct OperatingCauses: CauseSource {
 
   package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     let standstills = Standstill.all(in: stack.evidence.engine, stack.model)
-    return incidents.compactMap { symptoms in
-      let incident = ReadIncident(root: symptoms.root, stack)
+    return incidents.compactMap { symptoms -> Candidate? in
+      let incident = MeasuredIncident(root: symptoms.root, stack)
       let standstill = standstills.first {
         $0.service.name == incident.root
           || !$0.mayFollow && incident.members.contains($0.service.name)
@@ -30,7 +30,7 @@ package struct OperatingCauses: CauseSource {
     }
   }
 
-  private func inferred(in incident: ReadIncident) -> Candidate? {
+  private func inferred(in incident: MeasuredIncident) -> Candidate? {
     // The nodes of a cluster have causes of their own, whose repairs keep an order.
     guard !stack.clusterNodes.contains(incident.root) else { return nil }
     return RepeatedCrashes(incident)?.candidate ?? UsedUpResources(incident: incident).candidate
@@ -38,7 +38,7 @@ package struct OperatingCauses: CauseSource {
   }
 
   /// Replaces the advice to raise a timeout, where each request that met it has succeeded since.
-  private func endedTimeouts(in incident: ReadIncident) -> Candidate? {
+  private func endedTimeouts(in incident: MeasuredIncident) -> Candidate? {
     let root = incident.root
     guard stack.findings.finding("nginx/upstream-timeout", about: .service(root)) != nil else {
       return nil
@@ -63,15 +63,15 @@ package struct OperatingCauses: CauseSource {
     guard let root = diagnosis.incidents.first?.root, cause?.confidence != .confirmed,
       [nil, .peerUnreachable, .dataLocked].contains(cause?.failureClass)
     else { return nil }
-    let incident = ReadIncident(root: root, stack)
+    let incident = MeasuredIncident(root: root, stack)
     for server in incident.services where incident.waits && server.reading.answer == nil {
       guard let query = ProductQuery(image: server.container.ownImage),
         let command = stack.known.sqlCommand(query.check, in: server.name)
       else { continue }
+      let offer = server.reading.missingAnswer == nil ? "; logtriage --exec asks this itself" : ""
       return NextCheck(
         command, separates: [cause?.id, OperatingFault.lockHeld.rawValue].compactMap { $0 },
-        why: "shows whether a lock in \(server.name) blocks them; logtriage --exec asks this itself"
-      )
+        why: "shows whether a lock in \(server.name) blocks them" + offer)
     }
     return nil
   }
@@ -94,19 +94,19 @@ package struct OperatingCauses: CauseSource {
 }
 
 /// An incident with the readings of its root and of all that the root needs.
-struct ReadIncident {
+struct MeasuredIncident {
   let stack: ObservedStack
   let root: String
   let members: [String]
   let since: Timestamp?
   /// The farthest from the root first, since a server's trouble passes on to its clients.
-  let services: [ReadService]
+  let services: [MeasuredContainer]
   /// The decisive lines of its members, in lower case.
   private let errors: String
 
   init(root: String, _ stack: ObservedStack) {
     let incident = stack.incidents.first { $0.root == root }
-    let read = ReadService.all(in: stack.evidence.engine)
+    let read = MeasuredContainer.all(in: stack.evidence.engine)
     (self.stack, self.root, since) = (stack, root, incident?.since)
     members = [root] + (incident?.affected ?? [])
     services = (read.isEmpty ? [] : stack.model.reach(of: root)).reversed()
@@ -116,19 +116,20 @@ struct ReadIncident {
       .map(\.text).joined(separator: "\n").lowercased()
   }
 
-  func says(_ phrases: String...) -> Bool { phrases.contains { errors.contains($0) } }
+  func says(anyOf phrases: [String]) -> Bool { phrases.contains { errors.contains($0) } }
 
   /// Whether its errors are those of a client that gets no answer in time.
   var waits: Bool {
-    says("timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 ")
+    says(anyOf: ["timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 "])
       || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
   }
 
   /// Whether the present run of a container worked before the incident began.
-  func hadWorked(_ service: ReadService) -> Bool {
+  func hadWorked(_ service: MeasuredContainer) -> Bool {
     guard let since, let started = service.container.state.started else { return false }
     return [service.name, root].distinct().contains { name in
-      stack.lastLines(of: name, until: since).filter { $0.time > started }.work.count >= 5
+      let lines = stack.lastLines(of: name, until: since).filter { $0.time > started }
+      return lines.work.count >= OperationPolicy.minWorkLines
     }
   }
 }
@@ -140,6 +141,6 @@ extension ObservedStack {
       let source = logs.first(where: { $0.service == service })?.sources.last,
       let bytes = evidence.readLog(source, EvidenceReader.maxFileBytes)
     else { return [] }
-    return StampedLog(bytes).last(5000, until: time)
+    return StampedLog(bytes).last(OperationPolicy.comparedLines, until: time)
   }
 }

@@ -12,7 +12,9 @@ package enum OperatingFault: String, CaseIterable, Sendable {
   case silent = "reading/fallen-silent"
   case requestsWait = "reading/requests-wait"
   case connectionsHeld = "reading/connections-held"
+  case connectionsUsedUp = "reading/connections-used-up"
   case filesLeak = "reading/files-leak"
+  case filesUsedUp = "reading/files-used-up"
   case tasksPileUp = "reading/processes-pile-up"
   case throttled = "reading/throttled"
   case memoryGrows = "reading/memory-grows"
@@ -28,7 +30,9 @@ package enum OperatingFault: String, CaseIterable, Sendable {
     case .silent: "A service runs, and no longer does the work that it used to log"
     case .requestsWait: "Connections reach a server, which does not accept or read them"
     case .connectionsHeld: "One client holds most of the connections that a server allows"
+    case .connectionsUsedUp: "A server refuses connections, and did not say what the others do"
     case .filesLeak: "A program opens files or connections and does not close them"
+    case .filesUsedUp: "A program ran out of descriptors, and what it keeps open was not readable"
     case .tasksPileUp: "Processes or threads have piled up to the container's limit"
     case .throttled: "A service that used to keep up now needs more CPU than its limit allows"
     case .memoryGrows: "Each run works for about as long, and is then killed for its memory"
@@ -55,7 +59,8 @@ package enum OperatingFault: String, CaseIterable, Sendable {
     switch self {
     case .processStopped, .requestsWait, .timeoutsOver: .peerUnreachable
     case .lockHeld, .staleFile: .dataLocked
-    case .connectionsHeld, .filesLeak, .tasksPileUp, .throttled: .limitReached
+    case .connectionsHeld, .connectionsUsedUp, .filesLeak, .filesUsedUp, .tasksPileUp, .throttled:
+      .limitReached
     case .memoryGrows: .outOfMemory
     case .silent, .sameInput: .programBug
     }
@@ -77,16 +82,16 @@ extension Candidate {
   }
 }
 
-/// A running container with its reading.
-package struct ReadService {
+/// A running container with what was measured in it.
+package struct MeasuredContainer {
   package let container: ContainerInspection
   package let reading: ContainerReading
 
   package var name: String { container.service }
 
-  package static func all(in engine: EngineRecords) -> [ReadService] {
+  package static func all(in engine: EngineRecords) -> [MeasuredContainer] {
     engine.checked.compactMap { container, check in
-      check.reading.map { ReadService(container: container, reading: $0) }
+      check.reading.map { MeasuredContainer(container: container, reading: $0) }
     }.sorted { $0.container.name < $1.container.name }
   }
 }

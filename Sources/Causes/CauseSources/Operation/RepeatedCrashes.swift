@@ -18,7 +18,7 @@ struct RepeatedCrashes {
   private var name: String { container.service }
 
   /// Returns nil for a server that stores data: its memory grows with them, and its locks guard them.
-  init?(_ incident: ReadIncident) {
+  init?(_ incident: MeasuredIncident) {
     stack = incident.stack
     guard let container = stack.container(of: incident.root),
       container.hasFailed || container.restartCount > 0,
@@ -40,15 +40,17 @@ struct RepeatedCrashes {
   private var growingMemory: Candidate? {
     let kills = timeline.crashes.filter { $0.exitCode == 137 }
     guard has("container/oom-killed"), !has(LimitMismatch.heapID), container.restartCount > 0,
-      max(kills.count, container.restartCount) >= 2
+      max(kills.count, container.restartCount) >= OperationPolicy.minRepeats
     else { return nil }
     // The growth may have begun at any time in the first run.
-    let lengths = kills.suffix(max(1, min(3, kills.count - 1))).map { run -> Double in
+    let compared = max(1, min(OperationPolicy.comparedRuns, kills.count - 1))
+    let lengths = kills.suffix(compared).map { run -> Double in
       guard let end = run.end, let start = run.start ?? loggedStart(before: end) else { return 0 }
       let work = lines.filter { $0.time >= start && $0.time <= end }.work
-      return work.count >= 5 ? end.seconds(since: start) : 0
+      return work.count >= OperationPolicy.minWorkLines ? end.seconds(since: start) : 0
     }
-    guard let shortest = lengths.min(), shortest >= 10, lengths.allSatisfy({ $0 <= 2 * shortest })
+    guard let shortest = lengths.min(), let longest = lengths.max(),
+      shortest >= OperationPolicy.minLeakingRun, longest <= OperationPolicy.runSpread * shortest
     else { return nil }
     var cause = Candidate(
       .memoryGrows, "A memory leak: it grows until it is killed", of: name,
@@ -98,21 +100,25 @@ struct RepeatedCrashes {
     return cause
   }
 
+  private static func isSameError(_ line: String, as error: String) -> Bool {
+    let length = OperationPolicy.errorLength
+    return line.count >= length.min && error.contains(line.suffix(length.compared))
+  }
+
   /// A bug or a wrong setting shows from the start of a run; a bad item first ends a working one.
   private var sameInput: Candidate? {
-    guard has("container/crashes"), container.restartCount >= 2,
+    guard has("container/crashes"), container.restartCount >= OperationPolicy.minRepeats,
       let decisive = stack.decisive[name],
       [nil, .programBug].contains(decisive.failureClass) || stack.trace(of: decisive) != nil,
       decisive.failureClass?.isAboutPeer != true,
-      let error = lines.last(where: {
-        $0.text.count > 8 && decisive.evidence.text.contains($0.text.suffix(40))
-      })
+      let error = lines.last(where: { Self.isSameError($0.text, as: decisive.evidence.text) })
     else { return nil }
     let crashes = lines.indices.filter { lines[$0].kind == error.kind }
-    guard crashes.count >= 3 else { return nil }
+    guard crashes.count > OperationPolicy.minRepeats else { return nil }
     let lastRun = lines[(crashes[crashes.count - 2] + 1)...crashes[crashes.count - 1]]
-    let work = lines[..<crashes[0]].suffix(200).work
-    guard work.count >= 3, let last = work.last, lastRun.count(where: { $0.kind == last.kind }) <= 1
+    let work = lines[..<crashes[0]].suffix(OperationPolicy.linesBeforeCrash).work
+    guard work.count >= OperationPolicy.minItemsBeforeCrash, let last = work.last,
+      lastRun.count(where: { $0.kind == last.kind }) <= 1
     else { return nil }
     let wasRestarted =
       lines[..<crashes[0]].contains { $0.time > last.time && $0.kind == lines[0].kind }

@@ -11,17 +11,14 @@ package struct Standstill {
   private enum Kind {
     case stopped(process: String)
     case lock(waiting: [QueryAnswer.Session], holder: QueryAnswer.Session?)
-    case silent(Silence, Silence.Input?)
+    case silent(Silence, Silence.Input)
   }
 
-  package let service: ReadService
+  package let service: MeasuredContainer
   private let kind: Kind
 
-  /// A working database grants its locks sooner.
-  private static let minLockSeconds = 10
-
   package static func all(in engine: EngineRecords, _ model: Stack) -> [Standstill] {
-    let services = ReadService.all(in: engine)
+    let services = MeasuredContainer.all(in: engine)
     return services.compactMap { service in
       // Another replica may have taken the work over.
       let isAllSilent = {
@@ -35,7 +32,7 @@ package struct Standstill {
   }
 
   /// The one stopped process among working ones, which is a fault only beside a symptom.
-  static func partial(_ service: ReadService) -> Standstill? {
+  static func partial(_ service: MeasuredContainer) -> Standstill? {
     service.reading.processes?.stopped.map {
       Standstill(service: service, kind: .stopped(process: $0))
     }
@@ -51,15 +48,16 @@ package struct Standstill {
   private static func lock(_ reading: ContainerReading) -> Kind? {
     let waiting = (reading.answer?.sessions ?? []).filter { $0.state == .waiting }
       .sorted { $0.seconds > $1.seconds }
-    guard let first = waiting.first else { return nil }
-    let holder = reading.answer?.holder(blocking: first)
+    guard let longest = waiting.first else { return nil }
+    let holder = reading.answer?.holder(blocking: longest)
     // Clients with a timeout never wait for long, however old the lock is.
-    let idle = holder?.state == .active ? 0 : holder?.seconds ?? 0
-    return max(first.seconds, idle) >= minLockSeconds
-      ? .lock(waiting: waiting, holder: holder) : nil
+    let idleSeconds = holder?.state == .active ? 0 : holder?.seconds ?? 0
+    guard max(longest.seconds, idleSeconds) >= OperationPolicy.minLockWait else { return nil }
+    return .lock(waiting: waiting, holder: holder)
   }
 
-  private static func silent(_ service: ReadService, _ model: Stack) -> Kind? {
+  /// A worker without work is silent too, so silence counts only against input that goes on.
+  private static func silent(_ service: MeasuredContainer, _ model: Stack) -> Kind? {
     guard let silence = service.reading.silence else { return nil }
     // Work arrives through a queue or a folder that both use. A caller would see an error itself.
     func channels(_ name: String) -> Set<String> {
@@ -72,8 +70,7 @@ package struct Standstill {
       let isItsProxy = own.contains(input.service) && !service.container.publishedPorts.isEmpty
       return !other.contains(service.name) && !isItsProxy && !own.isDisjoint(with: other)
     }
-    return input != nil || service.reading.processes?.waitsForLock == true
-      ? .silent(silence, input) : nil
+    return input.map { .silent(silence, $0) }
   }
 
   /// Whether it may only wait for another service that fails.
@@ -94,23 +91,20 @@ package struct Standstill {
         waiting.count.counting("session") + (clients.isEmpty ? "" : " of \(clients.listed(max: 3))")
       let held = holder.map { holder in
         "Session \(holder.id) of \(holder.client ?? "a local or outside client") holds the lock, "
-          + "and has been \(holder.state.rawValue) for \(holder.seconds.duration). "
+          + "and has been \(holder.state.rawValue) for \(holder.seconds.duration)"
       }
+      let longest = waiting[0].seconds
+      let wait = longest > 0 ? "The longest wait has lasted \(longest.duration)" : nil
       let what = holder?.state == .idleInTransaction ? "An open transaction" : "A lock"
       return Candidate(
         .lockHeld, "\(what) blocks \(waits)", of: name,
-        observed: (held ?? "") + "The longest wait has lasted \(waiting[0].seconds.duration)")
+        observed: [held, wait].compactMap { $0 }.joined(separator: ". "))
     case .silent(let silence, let input):
-      let isLocked = service.reading.processes?.waitsForLock == true
-      let facts = [
-        input.map { input in
-          "\(name) used to log after each \(input.request.map { "request to \($0)" } ?? "item") of "
-            + "\(input.service); \(input.unanswered) more have come since"
-        }, isLocked ? "A process of \(name) waits for a lock, without a timeout" : nil,
-      ].compactMap { $0 }
+      let item = input.request.map { "request to \($0)" } ?? "item"
       var cause = Candidate(
         .silent, "The work is stuck: silent for \(silence.seconds.duration)", of: name,
-        observed: facts.joined(separator: ". "), confidence: facts.count > 1 ? .confirmed : .likely)
+        observed: "\(name) used to log after each \(item) of \(input.service); "
+          + "\(input.unanswered) more have come since", confidence: .likely)
       cause.cause.first = silence.since
       return cause
     }

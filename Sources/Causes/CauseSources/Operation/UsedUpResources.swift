@@ -3,26 +3,34 @@ package import Diagnosis
 import Docker
 import Failures
 package import Findings
+import Remedies
 import StackModel
 
 /// Names who uses up what an incident lacks.
 ///
-/// It proposes nothing where the use is level and spread; a cause file then raises the limit.
+/// It proposes nothing where the use is level and spread; a cause file then raises the limit. Where
+/// the use could not be read, it says so, since a higher limit would hide a leak or a lock.
 package struct UsedUpResources {
-  let incident: ReadIncident
+  let incident: MeasuredIncident
 
   private var stack: ObservedStack { incident.stack }
 
-  /// The share of a limit from which it counts as used up.
-  private static let full = 0.9
-  /// An ordinary pool or program holds up to so many of one thing.
-  private static let ordinary = 10
-
   private static let outOfFiles = "app/too-many-open-files"
+
+  /// How clients word that a product has no connection left, and the setting that limits them.
+  private static let connectionLimits: [String: (phrases: [String], setting: String)] = [
+    "postgres": (["too many clients", "connection slots", "connections for"], "max_connections"),
+    "mariadb": (["too many connections", "max_user_connections"], "max_connections"),
+    "redis": (["max number of clients"], "maxclients"),
+  ]
 
   /// The first that applies: requests wait whenever one of the others holds.
   package var candidate: Candidate? {
-    for rule in [connections, files, tasks, stoppedProcess, processor, waitingRequests] {
+    let rules = [
+      heldConnections, leakedFiles, unreadConnections, unreadFiles, tasks, stoppedProcess,
+      processor, waitingRequests,
+    ]
+    for rule in rules {
       for service in incident.services {
         if let cause = rule(service) { return cause }
       }
@@ -30,47 +38,89 @@ package struct UsedUpResources {
     return nil
   }
 
-  private func connections(of server: ReadService) -> Candidate? {
-    let (answer, product) = (server.reading.answer, stack.known[server.name]?.product)
-    let isRefusing =
-      switch product {
-      case "postgres": incident.says("too many clients", "connection slots", "connections for")
-      case "mariadb": incident.says("too many connections", "max_user_connections")
-      case "redis": incident.says("max number of clients")
-      default:
-        server.name == incident.root && incident.says("too many connections", "too many open")
-      }
-    // A proxy holds all connections of the server behind it, on behalf of others.
-    guard isRefusing, let sockets = server.reading.connections, let top = sockets.clients.first,
-      stack.known[top.name]?.product == nil, top.count > Self.ordinary,
-      top.count > max(sockets.accepted, answer?.sessions.count ?? 0) / 3 * 2,
-      !stack.findings.contains("compose/connection-pool-above-max")
+  // MARK: Connections
+
+  private func product(of server: MeasuredContainer) -> String {
+    stack.known[server.name]?.product ?? ""
+  }
+
+  /// Whether a server refuses connections, and the files do not show that its limit is too low.
+  private func isRefusing(_ server: MeasuredContainer) -> Bool {
+    guard !stack.findings.contains("compose/connection-pool-above-max") else { return false }
+    if let limit = Self.connectionLimits[product(of: server)] {
+      return incident.says(anyOf: limit.phrases)
+    }
+    return server.name == incident.root
+      && incident.says(anyOf: ["too many connections", "too many open"])
+  }
+
+  private func heldConnections(of server: MeasuredContainer) -> Candidate? {
+    guard isRefusing(server), let sockets = server.reading.connections,
+      let top = sockets.clients.first
     else { return nil }
-    let states = (answer?.sessions ?? []).filter { $0.client == top.name }.map(\.state.rawValue)
+    let sessions = server.reading.answer?.sessions ?? []
+    let share = Double(top.count) / Double(max(1, sockets.accepted, sessions.count))
+    // A proxy holds all connections of the server behind it, on behalf of others.
+    let isProxy = stack.known[top.name]?.product != nil
+    guard !isProxy, top.count > OperationPolicy.ordinaryCount, share > OperationPolicy.dominantShare
+    else { return nil }
+    let states = sessions.filter { $0.client == top.name }.map(\.state.rawValue)
     let state = NameCount.ranking(states).first.map { ", \($0.count) of them \($0.name)" } ?? ""
-    let total = answer?.maxSessions ?? sockets.accepted
+    let total = server.reading.answer?.maxSessions ?? sockets.accepted
     var cause = Candidate(
       .connectionsHeld,
       "\(top.name) holds \(top.count) of \(server.name)'s \(total) connections\(state)",
       of: top.name, observed: "Connections to \(server.name) by client: \(sockets.clients.phrase)")
-    if let product, ["postgres", "mariadb"].contains(product) {
-      cause.cause.id = product + "/connections-exhausted"
+    if Self.connectionLimits[product(of: server)] != nil {
+      cause.cause.id = product(of: server) + "/connections-exhausted"
     }
     return freed(cause, by: "Make \(top.name) close its connections, or give it a smaller pool")
   }
 
-  private func files(of service: ReadService) -> Candidate? {
-    // A supervisor replaces the process that ran out, and the new one is on its way to the limit.
-    let ranOut = stack.findings.finding(Self.outOfFiles, about: .service(service.name))?
-      .last
-      .flatMap { incident.since?.seconds(since: $0) }.map { $0 < 10 }
-    let isNamed = incident.members.contains(service.name) && incident.says("too many open files")
-    guard let files = service.reading.files,
-      ranOut == true || isNamed || files.use.share >= Self.full
-    else {
+  /// Sessions that wait for a lock take all connections too, and only the server can tell.
+  private func unreadConnections(of server: MeasuredContainer) -> Candidate? {
+    guard server.reading.missingAnswer != nil, isRefusing(server),
+      let limit = Self.connectionLimits[product(of: server)]
+    else { return nil }
+    let clients = server.reading.connections?.clients ?? []
+    let holders = clients.isEmpty ? "" : ". Connections by client: \(clients.phrase)"
+    var cause = Candidate(
+      .connectionsUsedUp, "All of its connections are in use", of: server.name,
+      observed: "Whether they work, idle or are blocked is unknown" + holders)
+    cause.cause.id = product(of: server) + "/connections-exhausted"
+    let question = ProductQuery(image: server.container.ownImage)?.check ?? []
+    cause.advise([
+      Remedy.Step(
+        "Free one connection, and see what the others do. Raise \(limit.setting) only if they all work",
+        why: "A restart of \(server.name) loses what it has not saved or committed.",
+        command: stack.known.sqlCommand(question, in: server.name))
+    ])
+    return cause
+  }
+
+  // MARK: Open files
+
+  /// Whether the service's own log says so; a supervisor may have replaced the process since.
+  private func ranOutOfFiles(_ service: MeasuredContainer) -> Bool {
+    let error = stack.findings.finding(Self.outOfFiles, about: .service(service.name))
+    if let last = error?.last, let since = incident.since,
+      since.seconds(since: last) < OperationPolicy.errorLead
+    {
+      return true
+    }
+    let line = stack.decisive[service.name]?.evidence.text ?? ""
+    return line.lowercased().contains("too many open files")
+  }
+
+  private func leakedFiles(of service: MeasuredContainer) -> Candidate? {
+    guard let files = service.reading.files, let what = Self.leak(in: service.reading) else {
       return nil
     }
-    guard let what = Self.leak(in: service.reading) else { return nil }
+    let isNamed =
+      incident.members.contains(service.name) && incident.says(anyOf: ["too many open files"])
+    guard isNamed || ranOutOfFiles(service) || files.use.share >= OperationPolicy.fullShare else {
+      return nil
+    }
     let cause = Candidate(
       .filesLeak, "\(service.name) leaks file descriptors: \(what)", of: service.name,
       observed:
@@ -78,43 +128,76 @@ package struct UsedUpResources {
     return freed(cause, by: "Make \(service.name) close what it opens")
   }
 
-  /// What takes a third of a process's descriptors without being needed that often.
+  private func unreadFiles(of service: MeasuredContainer) -> Candidate? {
+    guard !service.reading.knowsOpenFiles, ranOutOfFiles(service) else { return nil }
+    var cause = Candidate(
+      .filesUsedUp, "\(service.name) ran out of file descriptors", of: service.name,
+      observed: "Whether it leaks them or needs more is unknown", confidence: .likely)
+    cause.advise([
+      Remedy.Step(
+        "See what \(service.name) keeps open. Raise the limit only if the number stays level",
+        why: "With a leak, a higher limit only delays the failure.",
+        command: UnreadFacts(stack: stack).fileListing(of: service.container))
+    ])
+    return cause
+  }
+
+  /// What takes a large part of a process's descriptors without being needed that often.
   private static func leak(in reading: ContainerReading) -> String? {
     guard let files = reading.files else { return nil }
-    let many = max(ordinary, min(1000, files.use.used / 3))
-    if let file = files.commonest, file.count > many {
+    let part = Double(files.use.used) * OperationPolicy.leakedShare
+    let many = max(
+      Double(OperationPolicy.ordinaryCount), min(Double(OperationPolicy.leakedCount), part))
+    if let file = files.commonest, Double(file.count) > many {
       return "\(file.name) is open \(file.count) times"
     }
-    guard let count = reading.connections?.abandoned, count > many else { return nil }
+    guard let count = reading.connections?.abandoned, Double(count) > many else { return nil }
     return "\(count) connections have ended and are not closed"
   }
 
-  /// The error of a run that ran out of descriptors, works again, and is halfway back to its limit.
-  package static func returningLeak(of service: ReadService, _ findings: FindingSet) -> Finding? {
+  /// The error with which the present run of a container ran out of descriptors.
+  static func exhaustion(of service: MeasuredContainer, _ findings: FindingSet) -> Finding? {
     guard let finding = findings.finding(outOfFiles, about: .service(service.name)),
-      let last = finding.last, last > service.container.state.started ?? last,
-      service.reading.files?.use.share ?? 0 >= 0.5, leak(in: service.reading) != nil
+      let last = finding.last, let started = service.container.state.started, last > started
     else { return nil }
     return finding
   }
 
-  private func tasks(of service: ReadService) -> Candidate? {
-    guard let use = service.reading.tasks, use.share >= Self.full,
+  /// That error, if the run works again and a leak is on its way back to the limit.
+  package static func returningLeak(of service: MeasuredContainer, _ findings: FindingSet)
+    -> Finding?
+  {
+    guard let files = service.reading.files, files.use.share >= OperationPolicy.returningShare,
+      leak(in: service.reading) != nil
+    else { return nil }
+    return exhaustion(of: service, findings)
+  }
+
+  // MARK: Processes and processor
+
+  private func tasks(of service: MeasuredContainer) -> Candidate? {
+    guard let use = service.reading.tasks, use.share >= OperationPolicy.fullShare,
       let all = service.reading.processes, let top = all.commonest
     else { return nil }
     let areZombies = all.zombies > all.count / 2
     guard areZombies || incident.hadWorked(service) else { return nil }
-    let kind = areZombies ? "zombie processes" : top.count > Self.ordinary ? "processes" : "threads"
+    let name = service.name
+    let (kind, repair) =
+      if areZombies {
+        ("zombie processes", "wait for its children; \"init: true\" reaps those without a parent")
+      } else if top.count > OperationPolicy.ordinaryCount {
+        ("processes", "end the processes that it starts, or bound their number")
+      } else if all.hidesZombies == true {
+        ("threads or zombie processes", "end the threads that it starts, and wait for its children")
+      } else {
+        ("threads", "end the threads that it starts, or bound their number")
+      }
     let cause = Candidate(
-      .tasksPileUp, "A leak of \(kind) uses up the process limit", of: service.name,
+      .tasksPileUp, "A leak of \(kind) uses up the process limit", of: name,
       observed:
         "\(use.used) of the \(use.limit) that pids_limit allows exist, most named \(top.name)",
       confidence: areZombies ? .confirmed : .likely)
-    return freed(
-      cause,
-      by: areZombies
-        ? "Make \(service.name) wait for its children; \"init: true\" reaps those without a parent"
-        : "Make \(service.name) end the \(kind) that it starts, or bound their number")
+    return freed(cause, by: "Make \(name) \(repair)")
   }
 
   private func freed(_ candidate: Candidate, by repair: String) -> Candidate {
@@ -127,20 +210,21 @@ package struct UsedUpResources {
     return cause
   }
 
-  private func stoppedProcess(of service: ReadService) -> Candidate? {
+  private func stoppedProcess(of service: MeasuredContainer) -> Candidate? {
     incident.waits ? Standstill.partial(service)?.advised(in: stack.known) : nil
   }
 
-  private func isThrottled(_ service: ReadService) -> Bool {
-    service.reading.throttledPercent ?? 0 >= 60
+  private func isThrottled(_ service: MeasuredContainer) -> Bool {
+    (service.reading.throttledPercent ?? 0) >= OperationPolicy.throttledPercent
   }
 
-  private func processor(of service: ReadService) -> Candidate? {
+  private func processor(of service: MeasuredContainer) -> Candidate? {
     guard incident.waits, isThrottled(service), let cores = service.container.limits.processors,
       incident.hadWorked(service)
     else { return nil }
     let first = stack.lastLines(of: incident.root).first { line in
-      [499, 504].contains(line.status) && incident.since?.seconds(since: line.time) ?? 0 < 60
+      let lead = incident.since?.seconds(since: line.time) ?? 0
+      return [499, 504].contains(line.status) && lead < OperationPolicy.timeoutLead
     }?.path
     var cause = Candidate(
       .throttled, "\(service.name) is throttled at its CPU limit of \(cores)", of: service.name,
@@ -154,9 +238,10 @@ package struct UsedUpResources {
     return cause
   }
 
-  private func waitingRequests(at service: ReadService) -> Candidate? {
-    guard incident.waits, let count = service.reading.connections?.waiting, count >= 3,
-      !isThrottled(service), incident.hadWorked(service)
+  private func waitingRequests(at service: MeasuredContainer) -> Candidate? {
+    guard incident.waits, let count = service.reading.connections?.waiting,
+      count >= OperationPolicy.minWaitingConnections, !isThrottled(service),
+      incident.hadWorked(service)
     else { return nil }
     let (name, processes) = (service.name, service.reading.processes)
     let servers = incident.services.compactMap { server in
@@ -166,7 +251,6 @@ package struct UsedUpResources {
     let facts = [
       "\(count) connections wait for \(name) to accept or read them",
       processes?.uninterruptible.map { "Its process \($0) waits for a disk or a share (state D)" },
-      processes?.waitsForLock == true ? "One of its processes waits for a lock" : nil,
       servers.isEmpty ? nil : "It has \(servers.listed(max: 3))",
     ]
     var cause = Candidate(

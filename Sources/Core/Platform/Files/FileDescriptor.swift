@@ -24,6 +24,8 @@ package final class FileDescriptor: Sendable, Equatable {
 
   convenience init(path: String, flags: Int32, mode: UInt16 = 0) throws(SystemError) {
     self.init(number: try systemCall { open(path, flags | O_CLOEXEC, mode_t(mode)) })
+    // Only an exclusive creation is surely no file of somebody else.
+    if flags & O_EXCL != 0 { InvokingUser.current?.receive(self, at: path) }
   }
 
   /// Opens a file for reading; unless `isBlocking`, a named pipe does not wait for a writer.

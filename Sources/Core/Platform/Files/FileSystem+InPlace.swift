@@ -36,7 +36,12 @@ extension FileSystem {
   ///
   /// The file is created if need be. On a file system without locks, every caller gets it.
   package static func lock(_ path: String) throws(SystemError) -> FileDescriptor? {
-    let file = try FileDescriptor(path: path, flags: O_RDWR | O_CREAT | O_NOFOLLOW, mode: 0o600)
+    let flags = O_RDWR | O_NOFOLLOW
+    let created = try? FileDescriptor(path: path, flags: flags | O_CREAT | O_EXCL, mode: 0o600)
+    let file =
+      if let created { created } else {
+        try FileDescriptor(path: path, flags: flags | O_CREAT, mode: 0o600)
+      }
     return flock(file.number, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK ? nil : file
   }
 }

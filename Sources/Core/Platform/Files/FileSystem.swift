@@ -57,12 +57,18 @@ package enum FileSystem {
       freeInodes: status.f_files > 0 ? UInt64(status.f_favail) : nil)
   }
 
-  /// Creates a folder and its missing parents.
-  package static func makeFolders(_ path: String) throws(SystemError) {
+  /// Creates a folder and its missing parents; only their owner can enter private ones.
+  package static func makeFolders(_ path: String, isPrivate: Bool = false) throws(SystemError) {
     var prefix = path.hasPrefix("/") ? "/" : ""
     for part in path.split(separator: "/") {
       prefix += (prefix.isEmpty || prefix.hasSuffix("/") ? "" : "/") + part
-      guard mkdir(prefix, 0o777) == 0 || errno == EEXIST else { throw .last }
+      guard mkdir(prefix, isPrivate ? 0o700 : 0o777) == 0 else {
+        if errno == EEXIST { continue }
+        throw .last
+      }
+      guard let user = InvokingUser.current else { continue }
+      let folder = try FileDescriptor(path: prefix, flags: O_RDONLY | O_DIRECTORY | O_NOFOLLOW)
+      user.receive(folder, at: prefix)
     }
   }
 

@@ -18,13 +18,20 @@ struct StackReadings {
     self.now = now
   }
 
-  func added(to checks: [ContainerCheck], by reader: StackReader) -> [ContainerCheck] {
+  func added(to checks: [ContainerCheck], by reader: StackReader, _ logins: OwnLogins)
+    -> [ContainerCheck]
+  {
     var silences: [String: Silence] = [:]
     for (container, log) in containers { silences[container.name] = silence(of: container, log) }
     let isTroubled =
       silences.values.contains { !$0.inputs.isEmpty } || containers.contains(where: showsTrouble)
-      || reader.seesStandstill(silent: Set(silences.keys))
-    var readings = reader.read(isTroubled: isTroubled)
+      || reader.seesStoppedProcess
+    let refusing = containers.map(\.inspection).filter(logins.wasRefused).map(\.id)
+    let result = reader.read(isTroubled: isTroubled, checks: checks, refusing: Set(refusing))
+    for (container, _) in containers {
+      if let login = result.refusals[container.id] { logins.record(login, by: container) }
+    }
+    var readings = result.readings
     for (name, silence) in silences where isTroubled {
       readings[name, default: ContainerReading()].silence = silence
     }

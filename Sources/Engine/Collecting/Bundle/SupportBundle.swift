@@ -181,9 +181,10 @@ package struct SupportBundle {
     let checked = StackChecker(source.program, allowsExec: allowsExec, seconds: checkSeconds)
       .check(inspections, now: now)
     progress("asking nodes")
+    let logins = OwnLogins(source.environment)
     let reader = ContainerLogs(
-      program: source.program, inspections: inspections, since: since, limit: logLimit,
-      knowledge: knowledge, progress: progress)
+      program: source.program, inspections: inspections, logins: logins, since: since,
+      limit: logLimit, knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
     let (engineMembers, info) = engine.read()
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
@@ -196,16 +197,17 @@ package struct SupportBundle {
         UncleanEnds(
           events: ContainerEvent.list(lines: events).events, logs: texts, now: .systemTime)
       } + unreachedNodes()
-    let checks = Self.members(
-      of: StackReadings(inspections, logs: texts, now: now)
-        .added(
-          to: checked,
-          by: StackReader(
-            source.program, inspections, allowsExec: allowsExec, checkSeconds: checkSeconds)))
+    let stackReader = StackReader(
+      source.program, inspections, allowsExec: allowsExec, checkSeconds: checkSeconds)
+    let measured = StackReadings(inspections, logs: texts, now: now)
+      .added(to: checked, by: stackReader, logins)
+    // The engine holds a container up while it copies from it, so this follows the readings.
+    let search = LogFiles(inspections, source, isLocal: host != nil)
+    let written = Background { search.read(printed: texts) }
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)
-    let written = LogFiles(containers: inspections, limit: ReadableFolders(source.environment))
-    let allLogs = logs.value + (host == nil ? [] : written.members(printed: texts))
+    let checks = Self.members(of: measured.map(written.value.withUnreadMounts))
+    let allLogs = logs.value + written.value.members
     return Array(
       [checks, files, engineMembers, responses, allLogs, [Self.member(host)], folder].joined())
   }

@@ -10,6 +10,7 @@ import Synchronization
 struct ContainerLogs: Sendable {
   let program: DockerProgram
   let inspections: [ContainerInspection]
+  let logins: OwnLogins
   let since: String?
   /// The size limit of each log in bytes; the newest lines are kept.
   let limit: Int
@@ -60,8 +61,10 @@ struct ContainerLogs: Sendable {
       stream: { source in
         streamed = knowledge.flatMap { try? LogPart(streaming: source, path: path, $0.value.index) }
       })
+    let cleared = logins.removed(from: part.bytes, of: container.id)
+    let analysis = part.isStreamed && cleared == nil ? streamed : nil
     return SupportBundle.Member(
-      name: path, bytes: part.bytes, content: .log(part.isStreamed ? streamed : nil),
+      name: path, bytes: cleared ?? part.bytes, content: .log(analysis),
       problem: part.problem, total: part.total > part.bytes.count ? part.total : nil)
   }
 }

@@ -1,58 +1,108 @@
-import Analysis
 import Basics
 import Docker
 import Findings
 import Intake
+import Live
 import Platform
-import ReportModel
+import Synchronization
 
-/// Finds the logs that containers write to `*.log` in their mounts, on this machine's file system.
-struct LogFiles {
-  let containers: [ContainerInspection]
-  let limit: ReadableFolders
+/// Finds the logs that containers have written to `*.log` in their mounts during their last run.
+struct LogFiles: Sendable {
+  private let containers: [ContainerInspection]
+  private let program: DockerProgram
+  private let limit: ReadableFolders
+  private let logins: OwnLogins
+  /// Whether the sources of the mounts are paths of this machine.
+  private let isLocal: Bool
 
-  private struct File {
-    var hostPath: String
-    var containerPath: String
-    var metadata: FileMetadata
+  struct Result: Sendable {
+    /// The end of each file.
+    var members: [SupportBundle.Member] = []
+    /// The destinations of the mounts in which a log may have been missed, by container name.
+    var unread: [String: [String]] = [:]
+
+    func withUnreadMounts(_ check: ContainerCheck) -> ContainerCheck {
+      var check = check
+      for path in unread[check.container] ?? [] {
+        check.paths[path, default: PathCheck()].hasUnreadLogs = true
+      }
+      return check
+    }
   }
 
   private static let maxFiles = 4
-  private static let maxBytes = 256 << 10
-  /// The search of one mount ends at this depth, and after so many entries.
-  private static let maxDepth = 3
-  private static let maxEntries = 1000
+  /// The time limit for all that the engine copies, and the number of copies at once.
+  private static let copySeconds = 4.0
+  private static let maxCopies = 4
   /// A mount that has one of these belongs to a collector of other programs' logs.
   private static let hostLogFolders = ["/var/log", "/var/lib/docker/containers"]
 
-  /// The end of each file; `printed` has what `docker logs` gave, by container id.
-  func members(printed: [String: [UInt8]]) -> [SupportBundle.Member] {
-    containers.filter { !$0.isOneOff }.flatMap { container -> [SupportBundle.Member] in
-      guard let start = container.state.started else { return [] }
-      let members = files(of: container, since: start).compactMap { file -> SupportBundle.Member? in
-        guard let tail = Self.tail(of: file), !tail.isCopy(of: printed[container.id] ?? [])
-        else { return nil }
-        let parts = (container.service + "/" + file.containerPath).split(separator: "/")
-        let name = parts.map { SupportBundle.fileName(String($0)) }.joined(separator: "/")
-        return SupportBundle.Member(
-          name: Evidence.logFilesFolder + name, bytes: tail.stampedLines(since: start),
-          content: .log(nil))
-      }
-      return Array(members.filter { !$0.bytes.isEmpty }.prefix(Self.maxFiles))
-    }.distinct(by: \.name)
+  init(_ containers: [ContainerInspection], _ source: LiveEvidence, isLocal: Bool) {
+    self.containers = containers
+    program = source.program
+    limit = ReadableFolders(source.environment)
+    logins = OwnLogins(source.environment)
+    self.isLocal = isLocal
   }
 
-  /// The files that were written during the container's last run, the newest first.
-  private func files(of container: ContainerInspection, since start: Timestamp) -> [File] {
-    let end = container.state.isRunning ? nil : container.state.finished
-    let files = Self.writableMounts(of: container).flatMap(Self.logs).filter { file in
-      let time = file.metadata.modified * 1e9
-      return time >= Double(start.nanoseconds) && time <= Double(end?.nanoseconds ?? .max)
-        && limit.contains(file.hostPath) && isWriter(container, of: file)
+  /// Reads the files; `printed` has what `docker logs` gave, by container id.
+  func read(printed: [String: [UInt8]]) -> Result {
+    let searches = searchMounts()
+    var result = Result()
+    for container in containers {
+      guard let start = container.state.started else { continue }
+      var files: [MountedLogs.File] = []
+      for search in searches where search.container.id == container.id {
+        let own = search.files.filter { isWriter(container, of: $0) == true }
+        let hasUnknownWriter = search.files.contains { isWriter(container, of: $0) == nil }
+        files += own
+        if !search.unread.isEmpty || hasUnknownWriter {
+          result.unread[container.name, default: []].append(search.mount.destination)
+        }
+      }
+      let members = files.filter { !$0.tail.isCopy(of: printed[container.id] ?? []) }
+        .sorted { $0.modified > $1.modified }.map { member($0, of: container, since: start) }
+      result.members += members.filter { !$0.bytes.isEmpty }.prefix(Self.maxFiles)
     }
-    // Some of them may be binary, such as the segments of a database.
-    let newest = files.sorted { $0.metadata.modified > $1.metadata.modified }
-    return Array(newest.prefix(4 * Self.maxFiles))
+    result.members = result.members.distinct(by: \.name)
+    return result
+  }
+
+  private func member(
+    _ file: MountedLogs.File, of container: ContainerInspection, since start: Timestamp
+  ) -> SupportBundle.Member {
+    let parts = (container.service + "/" + file.containerPath).split(separator: "/")
+    let name = parts.map { SupportBundle.fileName(String($0)) }.joined(separator: "/")
+    let lines = file.tail.stampedLines(since: start)
+    return SupportBundle.Member(
+      name: Evidence.logFilesFolder + name,
+      bytes: logins.removed(from: lines, of: container.id) ?? lines, content: .log(nil))
+  }
+
+  private final class Searches: Sendable {
+    let next = Atomic(0)
+    let finished = Mutex<[Int: MountedLogs]>([:])
+  }
+
+  /// Searches each mount on the host, and through the engine where the host does not show all of it.
+  private func searchMounts() -> [MountedLogs] {
+    let mounts = containers.filter { !$0.isOneOff }.flatMap { container in
+      Self.writableMounts(of: container).compactMap { MountedLogs($0, of: container, limit) }
+    }
+    let deadline = ContinuousClock.now + .seconds(Self.copySeconds)
+    let searches = Searches()
+    Threads.run(count: min(Self.maxCopies, mounts.count)) { _ in
+      while case let index = searches.next.add(1, ordering: .relaxed).oldValue, index < mounts.count
+      {
+        var search = mounts[index]
+        if isLocal { search.readHost() }
+        if !isLocal || !search.container.lacksMountSource {
+          search.copy(by: program, until: deadline)
+        }
+        searches.finished.withLock { [search] in $0[index] = search }
+      }
+    }
+    return searches.finished.withLock { finished in mounts.indices.compactMap { finished[$0] } }
   }
 
   private static func writableMounts(of container: ContainerInspection) -> [ContainerMount] {
@@ -63,56 +113,26 @@ struct LogFiles {
   }
 
   /// Among services that share a mount, the writer has the file open, or else is named in its path.
-  private func isWriter(_ container: ContainerInspection, of file: File) -> Bool {
+  ///
+  /// Nil if the path names none of them, and this user may not see what the container has open.
+  private func isWriter(_ container: ContainerInspection, of file: MountedLogs.File) -> Bool? {
     let sharing = containers.filter { other in
       Self.writableMounts(of: other).contains { file.hostPath.isWithin($0.source) }
     }
     guard sharing.contains(where: { $0.service != container.service }) else { return true }
-    let holders = sharing.filter { Self.hasOpen($0, file) }
+    let holders = sharing.filter { Self.hasOpen($0, file) == true }
     guard holders.isEmpty else { return holders.map(\.service).distinct() == [container.service] }
-    let path = file.containerPath.split(separator: "/").suffix(2)
-    return path.contains { $0.prefix { $0 != "." } == container.service }
+    let names = file.containerPath.split(separator: "/").suffix(2).map { $0.prefix { $0 != "." } }
+    if names.contains(container.service[...]) { return true }
+    let namesAnother = sharing.contains { names.contains($0.service[...]) }
+    return namesAnother || Self.hasOpen(container, file) != nil ? false : nil
   }
 
-  private static func hasOpen(_ container: ContainerInspection, _ file: File) -> Bool {
-    guard let process = container.state.processID else { return false }
+  private static func hasOpen(_ container: ContainerInspection, _ file: MountedLogs.File) -> Bool? {
+    guard container.hasProcess, let process = container.state.processID else { return false }
     let folder = "/proc/\(process)/fd/"
-    return ((try? FileSystem.names(in: folder, limit: 64)) ?? []).contains {
-      (try? FileMetadata(path: folder + $0))?.identity == file.metadata.identity
-    }
-  }
-
-  /// Searches a mount level by level; it follows no link, since the container chooses the target.
-  private static func logs(in mount: ContainerMount) -> [File] {
-    guard let root = FileSystem.resolved(mount.source) else { return [] }
-    var (queue, next) = ([(path: "", depth: 0)], 0)
-    var found: [File] = []
-    while next < queue.count {
-      let (path, depth) = queue[next]
-      next += 1
-      guard let entry = try? FileMetadata(path: root + path, followsLinks: false) else { continue }
-      let inside = mount.destination + path
-      if entry.kind == .file, inside.hasSuffix(".log") {
-        found.append(File(hostPath: mount.source + path, containerPath: inside, metadata: entry))
-      } else if entry.kind == .folder, depth < maxDepth, queue.count < maxEntries {
-        let names = (try? FileSystem.names(in: root + path, limit: maxEntries)) ?? []
-        queue += names.sorted().filter(mayLeadToLog).map { (path + "/" + $0, depth + 1) }
-      }
-    }
-    return found
-  }
-
-  private static func mayLeadToLog(_ name: String) -> Bool {
-    name.hasSuffix(".log") || !name.contains(".") && !["node_modules", "vendor"].contains(name)
-  }
-
-  private static func tail(of file: File) -> LogFileTail? {
-    let offset = max(0, file.metadata.size - maxBytes)
-    guard let opened = try? FileDescriptor(reading: file.hostPath, isBlocking: false),
-      opened.metadata?.identity == file.metadata.identity, (try? opened.seek(to: offset)) != nil,
-      let bytes = try? opened.contents(limit: maxBytes),
-      let modified = opened.metadata.flatMap({ Int64(exactly: ($0.modified * 1e9).rounded()) })
+    guard let identity = file.identity, let names = try? FileSystem.names(in: folder, limit: 64)
     else { return nil }
-    return LogFileTail(bytes, isCut: offset > 0, modified: Timestamp(nanoseconds: modified))
+    return names.contains { (try? FileMetadata(path: folder + $0))?.identity == identity }
   }
 }

@@ -26,8 +26,8 @@ struct PortHolders {
     }
     guard isLocal, mapping.networkProtocol == "tcp", let socket = Self.socket(on: port, mapping)
     else { return nil }
-    return Workspace.Holder(
-      name: Self.process(with: socket) ?? "a program on the host", isContainer: false)
+    let name = Self.process(with: socket) ?? "a program on the host (sudo ss -ltnp names it)"
+    return Workspace.Holder(name: name, isContainer: false)
   }
 
   /// Whether an entry of `docker ps`, such as `0.0.0.0:80-81->80-81/tcp`, takes the port.

@@ -137,8 +137,7 @@ package struct FixJournal {
   /// Makes a private folder for the files that one command saves.
   func savedFolder(of session: String) -> String? {
     guard let path = folder.map({ "\($0)/\(session.prefix(8).lowercased())" }) else { return nil }
-    let made: Void? = try? FileManager.default.createDirectory(
-      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    let made: Void? = try? FileSystem.makeFolders(path, isPrivate: true)
     return made.map { path }
   }
 

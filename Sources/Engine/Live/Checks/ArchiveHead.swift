@@ -10,36 +10,71 @@ package struct ArchiveHead {
   /// Whether it is a folder with which the archive ends.
   let isEmptyFolder: Bool
 
-  private static let blockSize = 512
-
   /// Returns nil for bytes that are no archive, and for links and devices.
   package init?(_ bytes: [UInt8]) {
-    var start = 0
-    while start + Self.blockSize <= bytes.count {
-      let block = Array(bytes[start..<start + Self.blockSize])
-      guard block[257...].starts(with: "ustar".utf8), let size = Self.number(block[124..<136]),
-        let mode = Self.id(block[100..<108]), let uid = Self.id(block[108..<116]),
-        let gid = Self.id(block[116..<124])
-      else { return nil }
-      let body = bytes[(start + Self.blockSize)...].prefix(size)
-      switch block[156] {
-      case UInt8(ascii: "0"), UInt8(ascii: "5"):
-        status = FileStatus(
-          isFolder: block[156] == UInt8(ascii: "5"), uid: uid, gid: gid, mode: mode)
-        content = body
-        modified = Self.number(block[136..<148])
-        let next = bytes[(start + Self.blockSize)...].prefix(Self.blockSize)
-        isEmptyFolder =
-          status.isFolder && next.count == Self.blockSize && next.allSatisfy { $0 == 0 }
+    var rest = bytes[...]
+    while let header = ArchiveHeader(Array(rest.prefix(ArchiveHeader.blockSize))) {
+      rest = rest.dropFirst(ArchiveHeader.blockSize)
+      let body = rest.prefix(header.size)
+      switch header.kind {
+      case .file, .folder:
+        (status, content, modified) = (header.status, body, header.modified)
+        let next = rest.prefix(ArchiveHeader.blockSize)
+        isEmptyFolder = status.isFolder && ArchiveHeader.isEnd(next)
         return
-      case UInt8(ascii: "x"), UInt8(ascii: "L"):
+      case .extended:
         // Ids too large for the header are in the extended header, and 0 here.
         guard !String(decoding: body, as: UTF8.self).contains("id=") else { return nil }
-        start += Self.blockSize + (size + Self.blockSize - 1) / Self.blockSize * Self.blockSize
-      default: return nil
+        rest = rest.dropFirst(header.size + header.padding)
+      case .other: return nil
       }
     }
     return nil
+  }
+}
+
+/// The block that precedes each entry of a tar archive.
+struct ArchiveHeader {
+  enum Kind {
+    case file, folder, other
+    /// Its body has what does not fit into the next header, such as a long path.
+    case extended
+  }
+
+  let kind: Kind
+  let path: String
+  let size: Int
+  let status: FileStatus
+  let modified: Int?
+
+  static let blockSize = 512
+
+  init?(_ block: [UInt8]) {
+    guard block.count == Self.blockSize, block[257...].starts(with: "ustar".utf8),
+      let size = Self.number(block[124..<136]), let mode = Self.id(block[100..<108]),
+      let uid = Self.id(block[108..<116]), let gid = Self.id(block[116..<124])
+    else { return nil }
+    kind =
+      switch UnicodeScalar(block[156]) {
+      case "0": .file
+      case "5": .folder
+      case "x", "L": .extended
+      default: .other
+      }
+    let parts = [block[345..<500], block[0..<100]].map { $0.prefix { $0 != 0 } }
+    path = parts.filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
+      .joined(separator: "/")
+    self.size = size
+    status = FileStatus(isFolder: kind == .folder, uid: uid, gid: gid, mode: mode)
+    modified = Self.number(block[136..<148])
+  }
+
+  /// The bytes that fill the last block of its body.
+  var padding: Int { (Self.blockSize - size % Self.blockSize) % Self.blockSize }
+
+  /// Whether a block is the empty one with which an archive ends.
+  static func isEnd(_ block: some Collection<UInt8>) -> Bool {
+    block.count == blockSize && block.allSatisfy { $0 == 0 }
   }
 
   private static func number(_ field: ArraySlice<UInt8>) -> Int? {

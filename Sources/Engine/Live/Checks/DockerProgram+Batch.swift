@@ -25,6 +25,14 @@ struct BatchResponse {
   }
 }
 
+extension [DockerInvocation: BatchResponse] {
+  /// What a command printed; nil unless it ended by itself.
+  func text(of invocation: DockerInvocation) -> String? {
+    guard let response = self[invocation], response.isComplete else { return nil }
+    return String(decoding: response.output, as: UTF8.self)
+  }
+}
+
 extension DockerProgram {
   private static let maxRunning = 8
 

@@ -14,10 +14,13 @@ struct EngineCheck {
   private static let textBytes = 4 << 20
 
   var requests: [BatchRequest] {
-    let heads = ([entrypoint].compactMap { $0 } + mountsWithoutStatus).map(archive)
-    let texts = (needsAccounts ? ["/etc/passwd", "/etc/group"] : []).map(archive) + execs.map(exec)
-    return heads.map { BatchRequest(invocation: $0, maxBytes: Self.headBytes) }
-      + texts.map { BatchRequest(invocation: $0, maxBytes: Self.textBytes) }
+    let programs = execs.map { BatchRequest(invocation: exec($0), maxBytes: Self.textBytes) }
+    let isLocal = HostCheck.folder(of: container, in: "/proc") != nil
+    if isLocal, container.lacksMountSource { return programs }
+    let heads = [entrypoint].compactMap { $0 } + pathsWithoutStatus
+    let texts = needsAccounts ? ["/etc/passwd", "/etc/group"] : []
+    return heads.map { BatchRequest(invocation: archive($0), maxBytes: Self.headBytes) }
+      + texts.map { BatchRequest(invocation: archive($0), maxBytes: Self.textBytes) } + programs
   }
 
   private func archive(_ path: String) -> DockerInvocation { .archive(container.id, path: path) }
@@ -27,13 +30,19 @@ struct EngineCheck {
 
   private var needsAccounts: Bool { known.user == nil && !container.isSetToRoot }
 
-  /// Permissions matter only to a process that is not root.
-  private var mountsWithoutStatus: [String] {
-    guard known.user.map({ $0.uid != 0 }) ?? (!container.isSetToRoot || execs.contains(.user))
-    else {
-      return []
+  /// The mounts and written folders of which the host did not show the owner or the entries.
+  private var pathsWithoutStatus: [String] {
+    // Permissions matter only to a process that is not root.
+    let isMainUnprivileged =
+      known.user.map { $0.uid != 0 } ?? (!container.isSetToRoot || execs.contains(.user))
+    guard isMainUnprivileged || known.unprivilegedWorker != nil else { return [] }
+    let mounts = container.checkedMounts.filter { mount in
+      let seen = known.paths[mount.destination]
+      guard let status = seen?.status else { return true }
+      return mount.isWritable && status.isFolder && seen?.entries == nil
     }
-    return container.checkedMounts.map(\.destination).filter { known.paths[$0]?.status == nil }
+    let folders = container.writtenFoldersBelowMounts.map(\.path)
+    return mounts.map(\.destination) + folders.filter { known.paths[$0]?.status == nil }
   }
 
   private var pathsWithoutSpace: [String] {
@@ -50,10 +59,7 @@ struct EngineCheck {
 
   /// Adds the engine's responses to what is known.
   func completed(with responses: [DockerInvocation: BatchResponse]) -> ContainerCheck {
-    func text(_ probe: ExecProbe) -> String {
-      guard let response = responses[exec(probe)], response.isComplete else { return "" }
-      return String(decoding: response.output, as: UTF8.self)
-    }
+    func text(_ probe: ExecProbe) -> String { responses.text(of: exec(probe)) ?? "" }
     func entry(_ path: String) -> ArchiveHead? {
       responses[archive(path)].flatMap { ArchiveHead($0.output) }
     }
@@ -69,7 +75,7 @@ struct EngineCheck {
     if needsAccounts, let passwd = file("/etc/passwd"), let group = file("/etc/group") {
       check.user = ProcessUser(setting: container.user, passwd: passwd, group: group)
     }
-    for path in mountsWithoutStatus {
+    for path in pathsWithoutStatus {
       guard let head = entry(path) else { continue }
       check.paths[path, default: PathCheck()].status = head.status
       if head.isEmptyFolder { check.paths[path]?.entries = [] }
@@ -98,12 +104,28 @@ struct EngineCheck {
   }
 }
 
+extension ContainerInspection {
+  /// Whether the source of a bind mount is gone from this machine.
+  ///
+  /// Nothing is copied from such a container: `docker cp` would put a folder of root's in that place.
+  package var lacksMountSource: Bool {
+    mounts.contains { $0.type == "bind" && HostFiles.absence($0.source) == true }
+  }
+}
+
 /// The programs that `--exec` runs in a container.
 ///
 /// They only read, and take no input.
 package enum ExecProbe: Hashable, Sendable {
-  case sockets, user, space, inodes, openFiles
+  case sockets, user, space, inodes
+  /// Lists descriptors as `UID:GID`; the container's root may not see those of another user.
+  case openFiles(user: String?)
   case query(ProductQuery)
+
+  /// The options of `docker exec`.
+  var options: [String] {
+    if case .openFiles(let user?) = self { ["--user", user] } else { [] }
+  }
 
   var arguments: [String] {
     switch self {
@@ -112,7 +134,10 @@ package enum ExecProbe: Hashable, Sendable {
     case .space: ["df", "-Pka"]
     case .inodes: ["df", "-Pia"]
     case .openFiles:
-      ["sh", "-c", "for p in /proc/[0-9]*; do grep 'open files' $p/limits && ls -l $p/fd; done"]
+      [
+        "sh", "-c",
+        "for p in /proc/[0-9]*; do [ $p != /proc/$$ ] && grep 'open files' $p/limits && ls -l $p/fd; done",
+      ]
     case .query(let query): ["sh", "-c", query.script]
     }
   }

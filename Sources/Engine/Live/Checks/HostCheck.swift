@@ -1,4 +1,5 @@
 import Docker
+import Findings
 
 /// The checks that read the host's own files, for an engine that runs on this machine.
 struct HostCheck {
@@ -29,9 +30,9 @@ struct HostCheck {
 
   func check(_ container: ContainerInspection) -> ContainerCheck {
     var check = ContainerCheck(container: container.name)
-    if let folder = Self.folder(of: container, in: proc) {
-      readProcess(folder, of: container, into: &check)
-    }
+    let folder = Self.folder(of: container, in: proc)
+    if let folder { readProcess(folder, of: container, into: &check) }
+    let mounts = folder.map(MountTable.init)
     for mount in container.checkedMounts where mount.source.hasPrefix("/") {
       var result = PathCheck()
       // A volume with driver options is mounted on its folder only while a container uses it.
@@ -43,6 +44,7 @@ struct HostCheck {
       if mount.type == "bind", mount.destination == container.workingDirectory {
         result.coversImageFiles = Self.hasFiles(at: mount.destination, in: container.imageLayers)
       }
+      result.replaced = mounts?.timeOfReplacement(of: mount)
       if result != PathCheck() { check.paths[mount.destination] = result }
     }
     for (path, mount) in container.writtenFoldersBelowMounts where hasHostIDs {

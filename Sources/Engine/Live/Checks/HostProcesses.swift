@@ -11,7 +11,9 @@ struct HostProcesses {
   private static let maxProcesses = 128
   private static let maxCountedFiles = 70_000
   private static let maxNamedFiles = 4096
-  private static let maxThreads = 256
+  private static let maxThreads = 512
+  /// The processes whose descriptors are counted.
+  private static let maxCountedProcesses = 16
 
   /// Finds the descendants of the main process; health checks and `docker exec` are none.
   ///
@@ -21,10 +23,12 @@ struct HostProcesses {
     var index = 0
     while index < min(folders.count, Self.maxProcesses) {
       let folder = folders[index]
-      let pid = folder.dropFirst(proc.count + 1)
-      let text = HostFiles.text("\(folder)/task/\(pid)/children")
-      if text == nil, index == 0 { return nil }
-      let children = (text ?? "").split(whereSeparator: \.isWhitespace).compactMap { Int($0) }
+      // The kernel lists a child only under the thread that started it.
+      let threads = (try? FileSystem.names(in: folder + "/task", limit: Self.maxThreads)) ?? []
+      let lists = threads.compactMap { HostFiles.text("\(folder)/task/\($0)/children") }
+      if lists.isEmpty, index == 0 { return nil }
+      let children = lists.flatMap { $0.split(whereSeparator: \.isWhitespace) }
+        .compactMap { Int($0) }
       if children.isEmpty { leaves.append(folder) }
       folders += children.map { "\(proc)/\($0)" }
       index += 1
@@ -42,21 +46,42 @@ struct HostProcesses {
     return users
   }
 
-  /// The descriptors of the process that is nearest to its soft limit.
-  private var fullest: (use: LimitUse, links: [String])? {
-    folders.prefix(16).compactMap { folder -> (use: LimitUse, links: [String])? in
-      guard let limit = HostFiles.numbers(after: "Max open files", in: folder + "/limits").first,
-        let names = try? FileSystem.names(in: folder + "/fd", limit: Self.maxCountedFiles)
-      else { return nil }
-      let links = names.suffix(Self.maxNamedFiles).map { "\(folder)/fd/\($0)" }
-      return (LimitUse(used: names.count, limit: limit), links)
-    }.max { $0.use.share < $1.use.share }
+  /// The number and limit of each process's descriptors; nil for one that this user may not count.
+  private var descriptors: [(folder: String, use: LimitUse)?] {
+    var all: [(folder: String, use: LimitUse)?] = []
+    for folder in folders.prefix(Self.maxCountedProcesses) {
+      // A process that has just ended has no limit.
+      guard let limit = HostFiles.numbers(after: "Max open files", in: folder + "/limits").first
+      else { continue }
+      let count = Self.descriptorCount(in: folder + "/fd")
+      all.append(count.map { (folder, LimitUse(used: $0, limit: limit)) })
+    }
+    return all
   }
 
-  var openFiles: LimitUse? { fullest?.use }
+  /// Since Linux 6.2 the size of the folder is that number, and every user may read it.
+  private static func descriptorCount(in folder: String) -> Int? {
+    if let names = try? FileSystem.names(in: folder, limit: maxCountedFiles) { return names.count }
+    guard let size = try? FileMetadata(path: folder).size, size > 0 else { return nil }
+    return size
+  }
 
+  /// The use of the process that is nearest to its soft limit.
+  var openFiles: LimitUse? { descriptors.compactMap { $0?.use }.max { $0.share < $1.share } }
+
+  /// The same with what that process has open.
   var files: OpenFiles? {
-    fullest.map { OpenFiles($0.use, targets: $0.links.compactMap(FileSystem.target)) }
+    let all = descriptors
+    let counted = all.compactMap { $0 }
+    guard let fullest = counted.max(by: { $0.use.share < $1.use.share }) else { return nil }
+    let folder = fullest.folder + "/fd/"
+    let names = (try? FileSystem.names(in: folder, limit: Self.maxCountedFiles)) ?? []
+    let targets = names.suffix(Self.maxNamedFiles).compactMap {
+      FileSystem.target(ofLink: folder + $0)
+    }
+    var files = OpenFiles(fullest.use, targets: targets)
+    if counted.count < all.count { files.isIncomplete = true }
+    return files
   }
 
   var states: ProcessStates? {
@@ -64,23 +89,5 @@ struct HostProcesses {
       folders.compactMap { HostFiles.text($0 + "/stat") }.compactMap {
         ProcessStates.Process(stat: $0)
       })
-  }
-
-  /// Whether all threads of a worker wait for a lock, so that none of them can release it.
-  var waitsForLock: Bool {
-    leaves.contains { folder in
-      let threads = (try? FileSystem.names(in: folder + "/task", limit: Self.maxThreads)) ?? []
-      return (1..<Self.maxThreads).contains(threads.count)
-        && threads.allSatisfy { Self.waitsForLock(thread: "\(folder)/task/\($0)") }
-    }
-  }
-
-  private static func waitsForLock(thread: String) -> Bool {
-    let function = HostFiles.text(thread + "/wchan") ?? ""
-    guard function.contains("futex") else {
-      return function.contains("lock_inode_wait") || function.contains("setlk")
-    }
-    // A sleep is a futex call too, with a timeout as its fourth argument.
-    return HostFiles.text(thread + "/syscall")?.split(separator: " ").dropFirst(4).first == "0x0"
   }
 }

@@ -15,7 +15,6 @@ struct HostSample: Sendable {
     let (group, processes) = (ControlGroup(of: folder), HostProcesses(main: folder, proc: "/proc"))
     periods = container.limits.processors == nil ? nil : group.periods
     reading.processes = processes?.states
-    reading.processes?.waitsForLock = processes?.waitsForLock ?? false
     reading.files = processes?.files
     reading.tasks = group.tasks
     reading.memory = group.memory(limit: container.limits.memory ?? 0)

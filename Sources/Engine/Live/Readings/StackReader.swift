@@ -12,9 +12,18 @@ package struct StackReader: Sendable {
 
   private let seconds: Double
 
-  private static let usualSeconds = 1.5
+  /// What one look at a stack has shown.
+  package struct Result: Sendable {
+    /// By container name.
+    package var readings: [String: ContainerReading] = [:]
+    /// The logins that were refused just now, by container id.
+    package var refusals: [String: RefusedLogin] = [:]
+  }
+
+  /// The time limit; `docker stats` takes two samples a second apart, and its client waits again.
+  private static let usualSeconds = 5.0
   /// The time limit with `--exec`, for which a database's client has to start and log in.
-  private static let execSeconds = 6.0
+  private static let execSeconds = 8.0
 
   /// Creates a reader; a caller that gives the checks more time than usual gives it to the readings too.
   package init(
@@ -30,33 +39,56 @@ package struct StackReader: Sendable {
     services = Dictionary(pairs) { first, _ in first }
   }
 
-  /// Whether the host shows a stopped process or a deadlock, of which no log may tell.
-  ///
-  /// Locks are looked for only in the containers of the names in `silent`.
-  package func seesStandstill(silent: Set<String>) -> Bool {
+  /// Whether the host shows a stopped process, of which no log may tell.
+  package var seesStoppedProcess: Bool {
     containers.contains { container in
-      guard let folder = HostCheck.folder(of: container, in: "/proc"),
-        let processes = HostProcesses(main: folder, proc: "/proc")
-      else { return false }
-      return processes.states?.stopped != nil
-        || silent.contains(container.name) && processes.waitsForLock
+      guard let folder = HostCheck.folder(of: container, in: "/proc") else { return false }
+      return HostProcesses(main: folder, proc: "/proc")?.states?.stopped != nil
     }
   }
 
-  /// The readings by container name; without a sign of trouble, only the queries run.
-  package func read(isTroubled: Bool) -> [String: ContainerReading] {
+  /// Takes the readings; without a sign of trouble, only the queries run.
+  ///
+  /// - Parameters:
+  ///   - isTroubled: Whether anything shows a sign of trouble.
+  ///   - checks: What is known of the containers' users.
+  ///   - refusing: The ids of the servers that have refused the query's login; they are not asked.
+  /// - Returns: What came in time.
+  package func read(isTroubled: Bool, checks: [ContainerCheck], refusing: Set<String>) -> Result {
     let deadline = ContinuousClock.now + .seconds(seconds)
-    var readings = isTroubled ? readHost() : [:]
-    var wanted = containers.compactMap(query)
-    if isTroubled { wanted += containers.flatMap { requests(for: $0, beside: readings[$0.name]) } }
+    var result = Result(readings: isTroubled ? readHost() : [:])
+    var wanted: [DockerInvocation] = []
+    for container in containers where !refusing.contains(container.id) {
+      if let query = query(of: container) { wanted.append(.exec(container.id, .query(query))) }
+    }
+    let load = isTroubled ? loadRequest(beside: result.readings) : nil
+    if let load { wanted.append(load) }
+    for container in containers where isTroubled {
+      let listing = fileListing(of: container, checks)
+      wanted += requests(for: container, beside: result.readings[container.name], listing)
+    }
     let responses = program.query(
       wanted.map { BatchRequest(invocation: $0, maxBytes: 4 << 20) }, until: deadline)
+    let loads = ContainerLoad.list(load.flatMap { responses[$0] }?.output ?? [])
     for container in containers {
-      var reading = readings[container.name] ?? ContainerReading()
-      complete(&reading, of: container, with: responses)
-      if reading != ContainerReading() { readings[container.name] = reading }
+      var reading = result.readings[container.name] ?? ContainerReading()
+      complete(&reading, of: container, with: responses, fileListing(of: container, checks))
+      loads.first { container.id.hasPrefix($0.id) }?.add(to: &reading, limits: container.limits)
+      if let query = query(of: container) {
+        let output = responses.text(of: .exec(container.id, .query(query))) ?? ""
+        switch query.outcome(of: output, services: services) {
+        case .noServer: break
+        case .answer(let answer): reading.answer = answer
+        case .refused(let login):
+          reading.missingAnswer = .loginRefused
+          result.refusals[container.id] = login
+        case .noAnswer:
+          reading.missingAnswer = refusing.contains(container.id) ? .loginRefused : .noAnswer
+        }
+      }
+      if reading != ContainerReading() { result.readings[container.name] = reading }
     }
-    return readings
+    return result
   }
 
   // MARK: The host
@@ -70,7 +102,7 @@ package struct StackReader: Sendable {
     let results = Results()
     let threads = min(8, containers.count)
     // A busy machine is slow to list sockets, which must not hold up the other readings.
-    Threads.run(count: 2 * threads, timeout: max(Self.usualSeconds, seconds / 2)) { index in
+    Threads.run(count: 2 * threads, timeout: seconds / 2) { index in
       let own = stride(from: index % threads, to: containers.count, by: threads).map {
         containers[$0]
       }
@@ -104,22 +136,34 @@ package struct StackReader: Sendable {
 
   // MARK: The engine
 
-  private func query(of container: ContainerInspection) -> DockerInvocation? {
-    guard allowsExec else { return nil }
-    return ProductQuery(image: container.ownImage).map { .exec(container.id, .query($0)) }
+  private func query(of container: ContainerInspection) -> ProductQuery? {
+    allowsExec ? ProductQuery(image: container.ownImage) : nil
   }
 
-  private func requests(for container: ContainerInspection, beside known: ContainerReading?)
-    -> [DockerInvocation]
-  {
-    var list: [DockerInvocation] = known?.processes == nil ? [.processes(container.id)] : []
-    let limits = container.limits
-    // The engine takes a second or two for its figures, which say little without a limit.
-    if known == nil, limits.processors != nil || limits.processes != nil || limits.memory != nil {
-      list.append(.load([container.id]))
+  /// One request for the figures that the host did not show; they say little without a limit.
+  private func loadRequest(beside known: [String: ContainerReading]) -> DockerInvocation? {
+    let limited = containers.filter { container in
+      let limits = container.limits
+      let hasLimit = limits.processors != nil || limits.processes != nil || limits.memory != nil
+      return hasLimit && known[container.name] == nil
     }
+    return limited.isEmpty ? nil : .load(limited.map(\.id))
+  }
+
+  private func fileListing(of container: ContainerInspection, _ checks: [ContainerCheck])
+    -> DockerInvocation
+  {
+    let worker = checks.first { $0.container == container.name }?.unprivilegedWorker
+    return .exec(container.id, .openFiles(user: worker?.text))
+  }
+
+  private func requests(
+    for container: ContainerInspection, beside known: ContainerReading?,
+    _ fileListing: DockerInvocation
+  ) -> [DockerInvocation] {
+    var list: [DockerInvocation] = known?.processes == nil ? [.processes(container.id)] : []
     guard allowsExec else { return list }
-    if known?.files == nil { list.append(.exec(container.id, .openFiles)) }
+    if known?.knowsOpenFiles != true { list.append(fileListing) }
     if known?.connections == nil, container.hasOwnNetwork {
       list.append(.exec(container.id, .sockets))
     }
@@ -128,27 +172,16 @@ package struct StackReader: Sendable {
 
   private func complete(
     _ reading: inout ContainerReading, of container: ContainerInspection,
-    with responses: [DockerInvocation: BatchResponse]
+    with responses: [DockerInvocation: BatchResponse], _ fileListing: DockerInvocation
   ) {
-    func text(_ invocation: DockerInvocation?) -> String? {
-      guard let invocation, let response = responses[invocation], response.isComplete else {
-        return nil
-      }
-      return String(decoding: response.output, as: UTF8.self)
-    }
-    if let top = text(.processes(container.id)) {
+    if let top = responses.text(of: .processes(container.id)) {
       reading.processes = ProcessStates(top: top, main: container.state.processID)
     }
-    if let listing = text(.exec(container.id, .openFiles)) {
-      reading.files = OpenFiles(listing: listing)
+    if let files = responses.text(of: fileListing).flatMap(OpenFiles.init(listing:)) {
+      reading.files = files
     }
-    if let table = text(.exec(container.id, .sockets)) {
+    if let table = responses.text(of: .exec(container.id, .sockets)) {
       reading.connections = ConnectionCounts(procNetTCP: table, services: services)
-    }
-    ContainerLoad.list(responses[.load([container.id])]?.output ?? []).first?
-      .add(to: &reading, limits: container.limits)
-    reading.answer = text(query(of: container)).flatMap {
-      QueryAnswer(rows: $0, services: services)
     }
   }
 }

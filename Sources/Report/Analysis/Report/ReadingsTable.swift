@@ -14,7 +14,7 @@ enum ReadingsTable {
 
   /// Returns nil without an incident or a reading; empty columns are left out.
   static func table(of stack: ObservedStack) -> Effect.Table? {
-    let all = ReadService.all(in: stack.evidence.engine)
+    let all = MeasuredContainer.all(in: stack.evidence.engine)
     guard !all.isEmpty else { return nil }
     let near = Set(
       stack.incidents.prefix(16).flatMap { stack.model.reach(of: $0.root) + $0.affected })
@@ -48,6 +48,7 @@ enum ReadingsTable {
     }
     let answers: [String?] = [
       answer.map { NameCount.ranking($0.sessions.map(\.state.rawValue)).phrase },
+      reading.missingAnswer.map { $0 == .loginRefused ? "login refused" : "none" },
       count(answer?.maxSessions, "sessions allowed"),
       answer?.memory.map { text($0, shift: 10) + " KiB" },
       count(answer?.blockedClients, "blocked"),

@@ -108,7 +108,7 @@ final class StackTimelines {
       timelines.append(timeline)
     }
     for standstill in Standstill.all(in: engine, model) { add(standstill) }
-    for service in ReadService.all(in: engine) { addLeak(of: service, findings) }
+    for service in MeasuredContainer.all(in: engine) { addLeak(of: service, findings) }
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
       outages = StackOutages(timelines, rules: StackLines(logs: logs, addresses: addresses))
@@ -169,7 +169,7 @@ final class StackTimelines {
   }
 
   /// A new worker process ends the errors of a leak, but not the leak.
-  private func addLeak(of service: ReadService, _ findings: FindingSet) {
+  private func addLeak(of service: MeasuredContainer, _ findings: FindingSet) {
     guard let error = UsedUpResources.returningLeak(of: service, findings),
       !signatures.ignored.covers(error),
       let index = timelines.firstIndex(where: { $0.name == service.name })

@@ -1,3 +1,5 @@
+package import Findings
+
 /// The results of the read-only checks of one container.
 ///
 /// Bundles store it as JSON. A field that is nil was not observable, which proves nothing.
@@ -27,6 +29,9 @@ package struct ContainerCheck: Codable, Equatable, Sendable {
   package init(container: String) {
     self.container = container
   }
+
+  /// The user to which a server that starts as root hands its work; nil if all of it is root's.
+  package var unprivilegedWorker: ProcessUser? { workers?.first { $0.uid != 0 } }
 }
 
 /// How much of a limited resource is in use.
@@ -54,6 +59,10 @@ package struct PathCheck: Codable, Equatable, Sendable {
   package var hasCRLFShebang: Bool?
   /// For an entrypoint: whether it is a compiled program for Linux, and so needs no `#!` line.
   package var isBinary: Bool?
+  /// For a bind mount: when the host's file was saved that has replaced the mounted one.
+  package var replaced: Timestamp?
+  /// For a mount: true if log files in it may have been missed, for lack of rights or time.
+  package var hasUnreadLogs: Bool?
 
   package init() {}
 }

@@ -25,6 +25,12 @@ extension ContainerInspection {
     }
   }
 
+  /// Whether its product is a server that keeps its data in a mount.
+  package func storesData(in mount: ContainerMount) -> Bool {
+    let folders = ImageCatalog.builtIn.folders(ofImage: ownImage)
+    return folders.contains { $0.isStore && $0.path.isWithin(mount.destination) }
+  }
+
   /// Where it can write outside volumes and bind mounts: its root folder and each tmpfs.
   package var scratchPaths: [String] {
     let tmpfs = tmpfsPaths + mounts.filter { $0.type == "tmpfs" }.map(\.destination)

@@ -28,7 +28,10 @@ extension EngineRecords {
       {
         missing.insert("checks/\(container.service)/sockets")
       }
-      if full.contains(container.service), check.paths.values.allSatisfy({ $0.space == nil }) {
+      let written = container.checkedMounts.filter(\.isWritable).map(\.destination)
+      let spaces = (container.scratchPaths + written).map { check.paths[$0]?.space }
+      let isFullOneKnown = check.paths.values.contains { $0.space?.isFull == true }
+      if full.contains(container.service), spaces.contains(nil), !isFullOneKnown {
         missing.insert("checks/\(container.service)/space")
       }
     }

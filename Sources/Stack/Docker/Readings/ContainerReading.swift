@@ -16,12 +16,24 @@ package struct ContainerReading: Codable, Equatable, Sendable {
   package var climbing: [Resource]?
   package var silence: Silence?
   package var answer: QueryAnswer?
+  /// Why a server that `--exec` should ask has no `answer`.
+  package var missingAnswer: MissingAnswer?
+
+  package enum MissingAnswer: String, Codable, Sendable {
+    /// It refused the login, now or earlier in this run.
+    case loginRefused
+    /// It was too slow or too busy, or there was no client, socket or password to ask with.
+    case noAnswer
+  }
 
   package enum Resource: String, Codable, Sendable {
     case memory, tasks, files
   }
 
   package init() {}
+
+  /// Whether it shows what the processes have open; only root may read that of all users.
+  package var knowsOpenFiles: Bool { files != nil && files?.isIncomplete != true }
 
   /// This second sample with what climbs since the first, and without states that did not last.
   package func following(_ first: ContainerReading) -> ContainerReading {
@@ -56,26 +68,32 @@ package struct OpenFiles: Codable, Equatable, Sendable {
   package var use: LimitUse
   /// The file that it has open most often.
   package var commonest: NameCount?
+  /// True if what some process has open could not be read, so that a leak may be hidden.
+  package var isIncomplete: Bool?
 
+  /// Takes what the descriptors lead to; that needs more rights than counting them.
   package init(_ use: LimitUse, targets: [String]) {
     self.use = use
     commonest = NameCount.ranking(targets.filter { $0.hasPrefix("/") }).first
+    if targets.isEmpty, use.used > 0 { isIncomplete = true }
   }
 
   /// Reads, for each process, its line `Max open files` and then `ls -l` of its descriptors.
   package init?(listing: String) {
-    let all = listing.split(separator: "Max open files").compactMap { part -> OpenFiles? in
-      let lines = part.split(separator: "\n")
-      let targets = lines.compactMap { line in
-        line.firstRange(of: " -> ").map { String(line[$0.upperBound...]) }
+    let processes = listing.split(separator: "Max open files").map { $0.split(separator: "\n") }
+    let listed = processes.compactMap { lines -> OpenFiles? in
+      let limit = lines.first?.split(separator: " ").first.flatMap { Int($0) }
+      // `ls` prints nothing for a process that it may not look into.
+      guard let limit, lines.count > 1 else { return nil }
+      let links = lines.filter { $0.hasPrefix("l") }
+      let targets = links.compactMap { link in
+        link.firstRange(of: " -> ").map { String(link[$0.upperBound...]) }
       }
-      guard let limit = lines.first?.split(separator: " ").first.flatMap({ Int($0) }),
-        !targets.isEmpty
-      else { return nil }
-      return OpenFiles(LimitUse(used: targets.count, limit: limit), targets: targets)
+      return OpenFiles(LimitUse(used: links.count, limit: limit), targets: targets)
     }
-    guard let fullest = all.max(by: { $0.use.share < $1.use.share }) else { return nil }
+    guard let fullest = listed.max(by: { $0.use.share < $1.use.share }) else { return nil }
     self = fullest
+    if listed.count < processes.count { isIncomplete = true }
   }
 }
 

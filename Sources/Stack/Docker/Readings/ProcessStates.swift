@@ -36,8 +36,8 @@ package struct ProcessStates: Codable, Equatable, Sendable {
   package var areWorkersStopped: Bool
   /// The name of a process that waits in the kernel for a disk or a share (state D).
   package var uninterruptible: String?
-  /// Whether each thread of some process waits for a lock, without a timeout.
-  package var waitsForLock: Bool = false
+  /// True for the table of `docker top`, which leaves zombies out.
+  package var hidesZombies: Bool?
 
   /// Sums up the main process, which comes first, and its descendants.
   package init?(_ all: [Process]) {
@@ -67,11 +67,11 @@ package struct ProcessStates: Codable, Equatable, Sendable {
     self.init(family)
     // Any write passes through this state, so one sample says nothing.
     uninterruptible = nil
+    hidesZombies = true
   }
 
   mutating func keepLasting(since first: ProcessStates?) {
     if stopped != first?.stopped { stopped = nil }
     if uninterruptible != first?.uninterruptible { uninterruptible = nil }
-    if first?.waitsForLock != true { waitsForLock = false }
   }
 }

@@ -5,8 +5,23 @@ import YAML
 ///
 /// Only the files that are built into the program are read, so no folder can add one that runs.
 package struct ProductQuery: Hashable, Sendable {
-  /// `run`: the script that `--exec` runs in the container; it prints the rows of `QueryAnswer`.
+  /// What came of a query.
+  package enum Outcome: Equatable, Sendable {
+    /// The container only has the server's image, as one that makes backups does.
+    case noServer
+    case answer(QueryAnswer)
+    case refused(RefusedLogin)
+    case noAnswer
+  }
+
+  /// What `--exec` runs in the container: `run`, if one of the processes of `server` is there.
+  ///
+  /// It prints the container's clock, and then the rows of `QueryAnswer` or the client's error.
   package let script: String
+  /// `refusal`: how the server's message to a refused login begins, in its log and at the client.
+  private let refusal: String?
+  /// `passing`: words of those refusals that every client gets for a while.
+  private let passing: [String]
   /// `check`: the arguments of the product's client with which a person asks instead.
   package let check: [String]
   /// `end-session`: the arguments that end the session `{id}`; they are only printed.
@@ -20,14 +35,41 @@ package struct ProductQuery: Hashable, Sendable {
     let products = ImageCatalog.builtIn.products(in: image, atLeast: .repackaged)
     guard let own = products.compactMap({ query(of: $0.name) }).first else { return nil }
     let node = own["like"]?.text.flatMap(query) ?? own
-    guard let script = node["run"]?.text else { return nil }
-    self.script = script
+    guard let run = node["run"]?.text, let servers = node["server"]?.texts else { return nil }
+    script = """
+      grep -qsxE '\(servers.joined(separator: "|"))' /proc/[0-9]*/comm || { echo no-server; exit; }
+      date +%s
+      exec 2>&1
+      \(run)
+      """
+    refusal = node["refusal"]?.text
+    passing = node["passing"]?.texts ?? []
     (check, ending) = (node["check"]?.texts ?? [], node["end-session"]?.texts ?? [])
+  }
+
+  /// Reads what the script printed; `services` has the service of each address and container name.
+  package func outcome(of output: String, services: [String: String]) -> Outcome {
+    let lines = output.split(whereSeparator: \.isNewline)
+    if lines.first == "no-server" { return .noServer }
+    if let answer = QueryAnswer(rows: output, services: services) { return .answer(answer) }
+    guard let start = refusal.flatMap({ output.firstRange(of: $0) })?.lowerBound,
+      let clock = lines.first.flatMap({ UInt32($0) })
+    else { return .noAnswer }
+    let message = String(output[start...].prefix(300).prefix { !$0.isNewline })
+    if passing.contains(where: { message.contains($0) }) { return .noAnswer }
+    return .refused(RefusedLogin(second: clock, message: message))
   }
 
   package func arguments(ending session: Int) -> [String] {
     ending.map { $0.replacing("{id}", with: String(session)) }
   }
+}
+
+/// A login of a query that the server refused, and has probably written to its log.
+package struct RefusedLogin: Codable, Equatable, Sendable {
+  /// When the query began, in seconds since 1970 by the container's clock.
+  package let second: UInt32
+  package let message: String
 }
 
 /// What a server answered to its query.
@@ -45,7 +87,7 @@ package struct QueryAnswer: Codable, Equatable, Sendable {
     /// The service that opened it; nil for a client in the server's container or outside the stack.
     package var client: String?
     package var state: State
-    /// How long it has been in that state.
+    /// How long it has been in that state; 0 where the server does not tell.
     package var seconds: Int
     package var blocker: Int?
   }

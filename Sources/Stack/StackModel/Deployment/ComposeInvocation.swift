@@ -46,6 +46,7 @@ package struct ComposeInvocation: Hashable, Sendable {
     environmentFiles = variables.isEmpty || variables == [".env"] ? nil : variables
     if labels.keys.contains(where: { $0.hasPrefix("io.podman.compose.") }) {
       program = .podman
+      files = Self.relativeToFirst(files, in: folder)
     } else if labels["com.docker.compose.version"]?.hasPrefix("1.") == true {
       (program, hasOldNames) = (.composeV1, true)
     } else {
@@ -62,6 +63,18 @@ package struct ComposeInvocation: Hashable, Sendable {
       ? list.dropFirst().split(separator: ",/").map { "/\($0)" }
       : list.split(separator: ",").map { HostPath.ofWindows(String($0.trimmingPrefix("./"))) }
     return paths.map { folder.isEmpty ? $0 : String($0.trimmingPrefix(folder + "/")) }
+  }
+
+  /// podman-compose labels its files as they were typed, beside the folder of the first one.
+  private static func relativeToFirst(_ typed: [String], in folder: String) -> [String] {
+    guard let start = typed.first?.folderPrefix, (folder + "/").hasSuffix("/" + start) else {
+      return typed
+    }
+    let back = String(repeating: "../", count: start.split(separator: "/").count)
+    return typed.map { path in
+      if path.hasPrefix("/") { return path }
+      return path.hasPrefix(start) ? String(path.dropFirst(start.count)) : back + path
+    }
   }
 
   /// The path of a project file from any folder.

@@ -1,7 +1,7 @@
-import Docker
 import TestSupport
 import Testing
 
+@testable import Docker
 @testable import Live
 
 @Suite struct HostProcessesTests {
@@ -25,14 +25,35 @@ import Testing
     #expect(ControlGroup(of: folder.path + "/1", root: folder.path).periods?.throttled == 7)
   }
 
-  @Test(arguments: [
-    ("futex_wait", "0x0", true), ("futex_wait", "0x7ffd10", false), ("ep_poll", "0x0", false),
-  ])
-  func onlyALockWithoutTimeoutIsADeadlock(function: String, timeout: String, isStuck: Bool) throws {
+  @Test func theChildrenOfEveryThreadAreSeen() throws {
     try folder.write("1/task/1/children", "")
-    try folder.write("1/task/1/wchan", function)
-    try folder.write("1/task/1/syscall", "202 0x55d0 0x189 0x0 \(timeout) 0x0")
-    #expect(HostProcesses(main: folder.path + "/1", proc: folder.path)?.waitsForLock == isStuck)
+    try folder.write("1/task/5/children", "2 ")
+    try folder.write("1/stat", "1 (app) S 0")
+    try folder.write("2/stat", "2 (convert) Z 1")
+    #expect(HostProcesses(main: folder.path + "/1", proc: folder.path)?.states?.zombies == 1)
+  }
+
+  @Test(arguments: [("ln -s /a 1/fd/0", nil), ("touch 1/fd/0", true)] as [(String, Bool?)])
+  func descriptorsThatLeadNowhereAreUnknown(command: String, isIncomplete: Bool?) throws {
+    try folder.write("1/task/1/children", "")
+    try folder.write("1/limits", "Max open files 10 10 files")
+    try folder.shell("mkdir 1/fd && " + command)
+    let files = HostProcesses(main: folder.path + "/1", proc: folder.path)?.files
+    #expect(files?.use == LimitUse(used: 1, limit: 10))
+    #expect(files?.isIncomplete == isIncomplete)
+  }
+
+  @Test(arguments: [
+    ("a.conf//deleted", "old", true), ("a.conf~", "old", true), ("a.conf", "old", false),
+    ("a.conf//deleted", "new", false),
+  ])
+  func aMountKeepsAFileThatWasReplaced(mounted: String, text: String, isReplaced: Bool) throws {
+    try folder.write("a.conf", "new")
+    try folder.write("1/root/etc/a.conf", text)
+    try folder.write("1/mountinfo", "9 8 254:0 /srv/\(mounted) /etc/a.conf ro - ext4 /dev/vda rw")
+    let mount = ContainerMount(
+      type: "bind", source: folder.path + "/a.conf", destination: "/etc/a.conf", isWritable: false)
+    #expect((MountTable(of: folder.path + "/1").timeOfReplacement(of: mount) != nil) == isReplaced)
   }
 
   @Test func aKernelThatListsNoChildrenShowsNoWorkers() {

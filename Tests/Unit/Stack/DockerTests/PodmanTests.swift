@@ -1,9 +1,22 @@
 import Docker
 import Findings
+import StackModel
 import Testing
 
 /// What Podman prints, in the shapes of releases 4 and 5.
 @Suite struct PodmanTests {
+  @Test(arguments: [
+    ("deploy/a.yaml,b.yaml", ["a.yaml", "../b.yaml"]), ("a.yaml,x/b.yaml", ["a.yaml", "x/b.yaml"]),
+  ])
+  func filesAreLabelledAsTheyWereTyped(typed: String, files: [String]) {
+    let key = "com.docker.compose.project"
+    let labels = [
+      key: "shop", key + ".working_dir": "/srv/deploy", key + ".config_files": typed,
+      "io.podman.compose.version": "1",
+    ]
+    #expect(ComposeInvocation(labels: labels)?.files == files)
+  }
+
   private static let labels =
     #"{"com.docker.compose.project":"shop","com.docker.compose.service":"api"}"#
 

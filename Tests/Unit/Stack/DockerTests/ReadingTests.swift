@@ -32,6 +32,29 @@ import Testing
     #expect(OpenFiles(listing: listing)?.commonest == NameCount(name: "/b", count: 2))
   }
 
+  @Test(
+    arguments: [
+      ("total 0\nl 0 -> /a\n", nil), ("total 0\nl 0\n", true),
+      ("total 0\nl 0 -> /a\nMax open files 9 9\n", true),
+    ] as [(String, Bool?)])
+  func aListingWithADeniedProcessIsIncomplete(rest: String, isIncomplete: Bool?) throws {
+    let files = try #require(OpenFiles(listing: "Max open files 9 9\n" + rest))
+    #expect(files.use.used == 1 && files.isIncomplete == isIncomplete)
+  }
+
+  @Test(
+    arguments: [
+      ("no-server\n", .noServer), ("", .noAnswer),
+      ("7\npsql: failed: FATAL:  sorry, too many clients already\n", .noAnswer),
+      (
+        "7\npsql: failed: FATAL:  role \"a\" does not exist\n",
+        .refused(RefusedLogin(second: 7, message: "FATAL:  role \"a\" does not exist"))
+      ),
+    ] as [(String, ProductQuery.Outcome)])
+  func onlyALastingRefusalIsOne(output: String, outcome: ProductQuery.Outcome) {
+    #expect(ProductQuery(image: "postgres:16")?.outcome(of: output, services: [:]) == outcome)
+  }
+
   @Test(arguments: [("idle in transaction|9|", 3), ("waiting|9|1", nil)] as [(String, Int?)])
   func theHolderEndsTheChainUnlessItIsACycle(last: String, holder: Int?) throws {
     let rows = "session|1||waiting|5|2\nsession|2||waiting|5|\nsession|3||\(last)\nblocked-by|2|3"

@@ -1,0 +1,93 @@
+import Docker
+import Findings
+import Platform
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// The logins of `--exec` that a server has refused, kept in the state folder.
+///
+/// A server logs such a refusal like that of any client. The record keeps the login from being tried
+/// again during the container's run, and its line from being taken for a symptom.
+struct OwnLogins: Sendable {
+  private struct Entry: Codable {
+    /// The start of the container's run.
+    var run: Timestamp?
+    var login: RefusedLogin
+  }
+
+  private let folder: String?
+
+  /// The seconds around a query's start in which the server logs its refusal.
+  private static let delay = -1.0...8.0
+  private static let maxEntries = 32
+  private static let replacement = "(a login of logtriage --exec, left out)"
+
+  init(_ environment: [String: String]) {
+    folder = StateFolder.path(environment).map { $0 + "/logins" }
+  }
+
+  func wasRefused(by container: ContainerInspection) -> Bool {
+    entries(of: container.id).contains { $0.run == container.state.started }
+  }
+
+  func record(_ login: RefusedLogin, by container: ContainerInspection) {
+    let all = entries(of: container.id) + [Entry(run: container.state.started, login: login)]
+    guard let folder, let path = path(of: container.id),
+      let data = try? JSONEncoder().encode(Array(all.suffix(Self.maxEntries)))
+    else { return }
+    try? FileSystem.makeFolders(folder)
+    try? NewFile.write(Array(data), to: path, isPrivate: true)
+  }
+
+  /// A container's stamped log with a remark in the place of each refusal; nil if it has none.
+  ///
+  /// One line goes for each login, with its details, so a client's like refusal still counts.
+  func removed(from log: [UInt8], of id: String) -> [UInt8]? {
+    var logins = entries(of: id).map(\.login)
+    guard !logins.isEmpty else { return nil }
+    var lines = log.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    var (isInRefusal, isChanged) = (false, false)
+    for (index, line) in lines.enumerated() where isInRefusal || !logins.isEmpty {
+      let stamp = line.prefix(40).prefix { $0 != UInt8(ascii: " ") }
+      let message = line.dropFirst(stamp.count + 1)
+      if let own = logins.firstIndex(where: { Self.isLogged($0, at: stamp, in: message) }) {
+        logins.remove(at: own)
+      } else if !isInRefusal || !Self.isDetail(message) {
+        isInRefusal = false
+        continue
+      }
+      lines[index] = stamp + " \(Self.replacement)".utf8
+      (isInRefusal, isChanged) = (true, true)
+    }
+    return isChanged ? Array(lines.joined(separator: [UInt8(ascii: "\n")])) : nil
+  }
+
+  private static func isLogged(
+    _ login: RefusedLogin, at stamp: ArraySlice<UInt8>, in message: ArraySlice<UInt8>
+  ) -> Bool {
+    guard let time = Timestamp(rfc3339: String(decoding: stamp, as: UTF8.self)) else {
+      return false
+    }
+    let start = Timestamp(nanoseconds: Int64(login.second) * 1_000_000_000)
+    return delay.contains(time.seconds(since: start)) && message.contains(login.message.utf8)
+  }
+
+  private static func isDetail(_ message: ArraySlice<UInt8>) -> Bool {
+    message.first == UInt8(ascii: "\t") || message.contains("DETAIL:".utf8)
+  }
+
+  private func path(of id: String) -> String? {
+    folder.map { "\($0)/\(SupportBundle.fileName(id)).json" }
+  }
+
+  private func entries(of id: String) -> [Entry] {
+    guard let path = path(of: id),
+      let bytes = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: 1 << 16)
+    else { return [] }
+    return (try? JSONDecoder().decode([Entry].self, from: Data(bytes))) ?? []
+  }
+}
