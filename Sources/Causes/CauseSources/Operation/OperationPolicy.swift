@@ -1,4 +1,6 @@
-/// Every threshold of the faults in operation, each with its reason. Times are seconds.
+/// Every threshold of the faults in operation, each with its reason.
+///
+/// Times are seconds.
 enum OperationPolicy {
   // MARK: Limits
 
