@@ -107,7 +107,7 @@ package struct TriageConclusion {
     report.activity = assessed.activity
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
-    report.notes += UnreadFacts(stack: observed).notes
+    report.notes += UnreadFacts(stack: observed).notes(with: stack.uncheckedCoverage(assessed))
     report.identity = StackIdentity(stack.evidence, logs: stack.pass.logs)
     report.readings = ReadingsTable.table(of: observed)
     report.cluster = stack.product.clusterMap
@@ -120,10 +120,7 @@ package struct TriageConclusion {
     _ diagnosis: StackDiagnosis, _ advice: Advice
   ) -> TriageRun.Outcome {
     let (evidence, pass, engine) = (stack.evidence, stack.pass, stack.evidence.engine)
-    let unchecked = stack.uncheckedCoverage(assessed).prefix(4)
-    let notices =
-      evidence.notices + unchecked.map { "\($0.what) was not observable; --exec may decide" }
-      + stack.product.notices + advice.notices
+    let notices = evidence.notices + stack.product.notices + advice.notices
     let reported = Self.reportedWarnings(in: diagnosis, evidence)
     var outcome = TriageRun.Outcome(
       report: report, problems: evidence.problems + pass.problems,

@@ -2,7 +2,7 @@ import Basics
 import Diagnosis
 import Docker
 import Failures
-import Findings
+package import Findings
 import Intake
 
 /// Says what could not be read, where it might have changed the answer.
@@ -13,11 +13,14 @@ package struct UnreadFacts {
 
   package init(stack: ObservedStack) { self.stack = stack }
 
-  /// One sentence for each such fact, with the command that would show it.
-  package var notes: [String] {
+  /// One sentence for each such fact and each of the checks, with the command that would show it.
+  package func notes(with unobserved: [Coverage] = []) -> [String] {
+    let checks = unobserved.compactMap { check -> String? in
+      if case .notObservable(let why) = check.state { why } else { nil }
+    }
     let measured = MeasuredContainer.all(in: stack.evidence.engine)
     let all =
-      measured.compactMap(openFiles) + measured.compactMap(answer)
+      checks + measured.compactMap(openFiles) + measured.compactMap(answer)
       + stack.evidence.engine.checked.compactMap { logFiles(of: $0.container, $0.check) }
     return Array(all.distinct().prefix(Self.maxNotes))
   }

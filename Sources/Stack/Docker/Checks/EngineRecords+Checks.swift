@@ -21,22 +21,24 @@ extension EngineRecords {
       findings.filter { Self.undecidedRefusedIDs.contains($0.id) }
         .flatMap { $0.values["service"] ?? [$0.subject?.name ?? ""] })
     let full = Set(findings.filter { $0.condition == .fullDisk }.compactMap(\.subject?.name))
-    var missing: Set<String> = []
+    var missing: [String: String] = [:]
     for (container, check) in checked where container.hasProcess {
       if refusing.contains(container.service), check.listeners == nil,
         container.networkMode != "host"
       {
-        missing.insert("checks/\(container.service)/sockets")
+        missing["checks/\(container.service)/sockets"] = "The ports of \(container.service)"
       }
       let written = container.checkedMounts.filter(\.isWritable).map(\.destination)
       let spaces = (container.scratchPaths + written).map { check.paths[$0]?.space }
       let isFullOneKnown = check.paths.values.contains { $0.space?.isFull == true }
       if full.contains(container.service), spaces.contains(nil), !isFullOneKnown {
-        missing.insert("checks/\(container.service)/space")
+        missing["checks/\(container.service)/space"] = "The free space of \(container.service)"
       }
     }
-    let why = "not readable from the host in time; --exec reads it inside the container"
-    return missing.sorted().map { Coverage($0, .notObservable(why: why)) }
+    return missing.sorted { $0.key < $1.key }.map { what, words in
+      let why = "\(words) could not be read; logtriage --exec looks inside the container."
+      return Coverage(what, .notObservable(why: why))
+    }
   }
 
   /// The findings about refused connections that a list of sockets would explain.

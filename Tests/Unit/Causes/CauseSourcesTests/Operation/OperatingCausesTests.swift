@@ -55,7 +55,7 @@ import Testing
   @Test mutating func anUnansweredQueryIsSaidAndIsNoFault() {
     (stack.product, stack.reading.missingAnswer) = ("postgres", .noAnswer)
     #expect(stack.fault == nil)
-    #expect(UnreadFacts(stack: stack.observed).notes.first?.contains("no answer") == true)
+    #expect(UnreadFacts(stack: stack.observed).notes().first?.contains("no answer") == true)
   }
 
   @Test(arguments: [(1, .filesLeak), (60, nil), (0, .filesUsedUp)] as [(Int, OperatingFault?)])
@@ -69,7 +69,7 @@ import Testing
   @Test(arguments: [true, false])
   mutating func unreadFilesAreSaidOnlyAfterTheyRanOut(ranOut: Bool) {
     stack.findings = ranOut ? ["app/too-many-open-files"] : []
-    #expect(UnreadFacts(stack: stack.observed).notes.isEmpty != ranOut)
+    #expect(UnreadFacts(stack: stack.observed).notes().isEmpty != ranOut)
     #expect(stack.fault == (ranOut ? .filesUsedUp : nil))
   }
 
