@@ -156,7 +156,10 @@ let package = Package(
     module("Weaviate/WeaviateCopy", ["Basics", "JSON", "Weaviate"]),
     module(
       "Weaviate/WeaviateAdmin",
-      ["Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "Weaviate", "WeaviateCopy"]),
+      [
+        "Basics", "BuiltInPatterns", "Findings", "JSON", "Platform", "StackModel", "Weaviate",
+        "WeaviateCopy",
+      ]),
     module(
       "Weaviate/WeaviateTriage",
       [

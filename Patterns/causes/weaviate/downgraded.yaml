@@ -7,12 +7,13 @@ applies-to: weaviate
 evidence:
   - {finding: container/image-downgraded, decisive: true}
   - {finding: weaviate/storage/version-from-future, decisive: true}
+  - {finding: weaviate/older-version-runs, decisive: true}
   - {finding: weaviate/storage/wal-corrupt, counts: 0}
   - weaviate/raft/unknown-command
   - weaviate/api/holds-nothing
 requires:
-  - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/storage/wal-corrupt]
-  - [container/image-downgraded, weaviate/storage/version-from-future, weaviate/api/holds-nothing]
+  - [container/image-downgraded, weaviate/older-version-runs, weaviate/storage/version-from-future, weaviate/storage/wal-corrupt]
+  - [container/image-downgraded, weaviate/older-version-runs, weaviate/storage/version-from-future, weaviate/api/holds-nothing]
 risk-when:
   - finding: weaviate/downgrade-reverted
     explanation: >-
@@ -30,9 +31,11 @@ remedy:
   danger:
     - text: >-
         The longer the older version runs, the more data can be lost. Do not write or re-import
-        objects until the nodes run the newer version again.
+        objects until the nodes run the newer version again. If the older one has to stay, pass
+        --ignore weaviate/downgraded.
   apply-fixes-of:
     - container/image-downgraded
+    - weaviate/older-version-runs
   steps:
     - do: Stop all nodes
       command: |-
@@ -41,6 +44,8 @@ remedy:
       command: '{cluster:save} --yes'
     - do: Set the image back to the version that wrote the data
       set: {}
+      otherwise:
+        - do: Set the image of the nodes back to the version that wrote the data
     - do: Start the nodes
       command: '{cluster:up}'
     - do: Give the nodes new IP addresses if they still try to join after a minute

@@ -31,6 +31,8 @@ remedy:
         Keep every backup and every earlier copy of the volumes: no replica has these objects.
         Do not let a new backup replace an old one.
   steps:
+    - do: Compare the objects with their source; if none is missing, pass --ignore weaviate/objects-lost
+      unless: [weaviate/api/objects-lost]
     - do: Stop the clients that write
     - do: Save the data of each node as it is now
       command: '{cluster:save} --yes'

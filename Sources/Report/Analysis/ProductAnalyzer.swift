@@ -47,6 +47,8 @@ package protocol ProductAnalyzer: ResponseReader {
   func complete(_ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence)
   /// A candidate of a cause file with what only the cluster shows, before the table chooses.
   func refined(_ candidate: Candidate) -> Candidate
+  /// The chosen causes in the order of their repairs; one that has to wait has none.
+  func arranged(_ causes: [DiagnosedCause]) -> [DiagnosedCause]
   /// What the product has to say beside the chosen causes.
   func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks
   /// A past fault, with its explanation if the product has one.

@@ -112,7 +112,8 @@ package struct ListedContainer: Equatable, Sendable {
     project = json["Project"].text ?? Self.label("project", in: labels)
     folder = Self.label("project.working_dir", in: labels).map(HostPath.ofWindows)
     ports = json["Ports"].text ?? ""
-    isOneOff = Self.isOneOff(name) || Self.label("hook", in: labels) != nil
+    let isLabelled: Bool = Self.label("oneoff", in: labels)?.lowercased() == "true"
+    isOneOff = isLabelled || Self.isOneOff(name) || Self.label("hook", in: labels) != nil
     text = json["Status"].text ?? json["State"].text ?? ""
     self.line = line
     take(status: text)

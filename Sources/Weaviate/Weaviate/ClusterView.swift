@@ -28,7 +28,7 @@ package struct ClusterView: Sendable {
   package init(expected: [ExpectedNode], responses: [SavedResponse]) {
     var byService: [String: NodeView] = [:]
     let names = Dictionary(expected.map { ($0.service, $0.node) }) { first, _ in first }
-    for response in responses where response.request != .repair {
+    for response in responses where !response.isRecord {
       var view =
         byService[response.service]
         ?? NodeView(service: response.service, node: names[response.service] ?? nil)

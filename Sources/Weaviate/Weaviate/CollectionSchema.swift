@@ -18,6 +18,9 @@ package struct CollectionSchema: Equatable, Sendable {
   /// The modules that it is configured to call, sorted by name.
   var modules: [Module]
 
+  /// Whether other nodes can fill a replica that was given up; tenants are not compared.
+  package var canBeRefilled: Bool { factor > 1 && !hasTenants }
+
   /// The names of its vectorizers and configured modules.
   var usedModules: [String] { vectorizers + modules.map(\.name) }
 

@@ -10,6 +10,9 @@ package struct NodeStatus: Equatable, Sendable {
     package var name: String
     package var collection: String
     package var indexingStatus: String
+    /// The objects that wait to be indexed, as with ASYNC_INDEXING.
+    var queueLength: Int
+    package var isCompressed: Bool
     /// nil before 1.24.2; false means that counts are meaningless zeros.
     var isLoaded: Bool?
     /// The replicas that the shard was assigned to; nil before 1.31.
@@ -18,6 +21,8 @@ package struct NodeStatus: Equatable, Sendable {
     var writtenObjects: Int
     /// The nodes that this replica compares itself with; nil if the version does not report it.
     var asyncTargets: [String]?
+
+    package var isIndexing: Bool { queueLength > 0 || indexingStatus == "INDEXING" }
   }
 
   package var name: String
@@ -46,7 +51,8 @@ extension NodeStatus.Shard {
     self.init(
       name: name, collection: collection,
       indexingStatus: value["vectorIndexingStatus"]?.string ?? "",
-      isLoaded: value["loaded"]?.bool,
+      queueLength: value["vectorQueueLength"]?.integer ?? 0,
+      isCompressed: value["compressed"]?.bool ?? false, isLoaded: value["loaded"]?.bool,
       assignedReplicas: value["numberOfReplicas"]?.integer,
       writtenObjects: value["objectCount"]?.integer ?? 0,
       asyncTargets: value["asyncReplicationStatus"].flatMap { list in

@@ -39,7 +39,7 @@ package struct NodeView: Sendable {
   /// Whether a request for one object returned one, per collection; missing if it failed.
   var hasObject: [String: Bool] = [:]
   /// Nil unless its vector indexes were tested.
-  var indexes: [IndexReading]?
+  package var indexes: [IndexReading]?
   /// State of each tenant (`HOT`, `COLD`, `FROZEN`, …), per collection.
   package var tenantStates: [String: [String: String]] = [:]
   /// Moves and copies of replicas that have not ended; nil where the node was not queried.
@@ -131,7 +131,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live, .repair:
+    case .ready, .live, .repair, .damage:
       break
     case .equalObjects(let collection):
       equalObjects[collection] = value["count"]?.integer

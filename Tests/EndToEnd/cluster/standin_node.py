@@ -4,7 +4,9 @@ It has the habits that repairs depend on, as real servers showed them: without R
 leads a cluster of its own but spreads shards over all nodes; a node stores a foreign shard only if it
 knows a collection of that name; a shard's folder appears at the first read; a listing shows the asked
 node's own replicas; a write to an unknown collection makes it with guessed settings.
-The answers for a gap after a kill, for RBAC and for a conflict with a delete are those of 1.32.5.
+With ASYNC_INDEXING every write waits in a queue, which a node without that setting never works off.
+A node lists the users and roles of its leader, and checks keys against its own.
+The answers for a gap after a kill, for queues, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
 import http.server, json, os, pathlib, re, secrets, signal, socket, threading, time, urllib.error, urllib.parse, urllib.request, zlib
 
@@ -16,6 +18,9 @@ ADDRESS = f"{socket.gethostbyname(socket.gethostname())}:8300"
 RAFT, LOCK = DATA / "raft/raft.db", threading.Lock()
 state = json.loads(RAFT.read_text()) if RAFT.exists() else None
 HAS_RBAC = ENV.get("AUTHORIZATION_RBAC_ENABLED") == "true"
+IS_ASYNC = ENV.get("ASYNC_INDEXING") == "true"
+STATIC_USERS = dict(zip(ENV.get("AUTHENTICATION_APIKEY_ALLOWED_KEYS", "").split(","), ENV.get("AUTHENTICATION_APIKEY_USERS", "").split(",")))
+BUILT_IN = {"admin": ["read_data", "delete_data"], "viewer": ["read_data"]}
 CONFLICT = 'cannot achieve consistency level "{}": read repair error: conflict: object has been deleted on another replica'
 
 
@@ -59,20 +64,43 @@ def store(name, shard, one, is_batch=False):
     if name not in state["classes"]: return
     with LOCK, (folder(name, shard) / "segment.db").open("a") as file: file.write(json.dumps(one) + "\n")
     # A batch flushes the log of the index too early; only an orderly stop writes the rest.
-    if is_batch and one["id"][0] in "0123":
-        with LOCK, (DATA / name.lower() / shard / "unflushed").open("a") as file: file.write(one["id"] + "\n")
+    if IS_ASYNC or is_batch and one["id"][0] in "0123":
+        with LOCK, (DATA / name.lower() / shard / ("queue" if IS_ASYNC else "unflushed")).open("a") as file: file.write(one["id"] + "\n")
 
 
-def unindexed(name, shard): return [id for path in DATA.glob(f"{name.lower()}/{shard}/unindexed") for id in path.read_text().split()]
+def ids_in(name, shard, kind):
+    with LOCK: return [id for path in DATA.glob(f"{name.lower()}/{shard}/{kind}") for id in path.read_text().split()]
+
+
+def work_off_queues():
+    while True:
+        time.sleep(3)
+        with LOCK:
+            for path in DATA.glob("*/*/queue"): path.unlink()
+
+
+def unindexed(name, shard):
+    """No rebuild finds the objects in `uninverted`, which the lab writes."""
+    return [id for kind in ("unindexed", "queue", "uninverted") for id in ids_in(name, shard, kind)]
+
+
+def status(name, shard):
+    queue = len(ids_in(name, shard, "queue")) * IS_ASYNC
+    return {"class": name, "name": shard, "loaded": True, "compressed": (DATA / name.lower() / shard / "compressed").exists(), "vectorIndexingStatus": "INDEXING" if queue else "READY", "vectorQueueLength": queue}
+
+
+def compress(name, shard): (folder(name, shard).parent.parent / "compressed").touch()
 
 
 def rebuild(name, shard):
     """Searches find nothing until the index is whole."""
-    if ENV.get("ASYNC_INDEXING") != "true": raise Refusal(501, "async indexing is not enabled")
+    if not IS_ASYNC: raise Refusal(501, "async indexing is not enabled")
     if NAME not in shards(name).get(shard, []): raise Refusal(404, "shard not found")
-    path = DATA / name.lower() / shard / "unindexed"
-    path.write_text("\n".join(read(name, shard)))
-    threading.Timer(2, path.unlink).start()
+    if state["classes"][name]["settings"].get("vectorIndexType", "hnsw") != "hnsw": raise Refusal(500, "vector index is not hnsw")
+    ids, place = read(name, shard), DATA / name.lower() / shard
+    with LOCK:
+        (place / "queue").write_text("".join(f"{id}\n" for id in ids))
+        for kind in "unindexed", "compressed": (place / kind).unlink(missing_ok=True)
 
 
 def register(leader, kind, name, entry):
@@ -94,7 +122,7 @@ def define(leader, name, collection):
     save()
 
 
-INTERNAL = {"state": lambda: state, "read": read, "store": store, "define": define, "unindexed": unindexed, "register": register}
+INTERNAL = {"state": lambda: state, "read": read, "store": store, "define": define, "unindexed": unindexed, "register": register, "status": status, "compress": compress}
 
 
 def join():
@@ -196,24 +224,50 @@ def graphql(query):
     return {"data": {verb: {name: rows}}}
 
 
+def roles_of(user, own): return own.get("assigned", {}).get(user, [])
+
+
+def access(method, path, body):
+    """The requests about users, roles and aliases; the leader answers them."""
+    led = ask(state["leader"], "state") if state["leader"] != NAME else state
+    users, roles = led.get("users", {}), led.get("roles", {})
+    match method, path:
+        case "GET", ["authz", "roles"]: return [{"name": name, "permissions": []} for name in BUILT_IN if HAS_RBAC] + list(roles.values())
+        case "GET", ["authz", "roles", role, "user-assignments"]: return [{"userId": user, "userType": "db_user" if user in users else "db_env_user"} for user in led.get("assigned", {}) if role in roles_of(user, led)]
+        case "POST", ["authz", "roles"] if body["name"] in roles: raise Refusal(409, f"role with name {body['name']} already exists")
+        case "POST", ["authz", "roles"]: return announce("roles", body["name"], body)
+        case "GET", ["users", "db"]: return [{key: one[key] for key in one if key != "key"} | {"roles": roles_of(name, led)} for name, one in users.items()]
+        case "POST", ["users", "db", name] if name in users: raise Refusal(409, f"user '{name}' already exists")
+        case "POST", ["users", "db", name]:
+            key = "k00" + secrets.token_hex(8)
+            announce("users", name, {"active": True, "apiKeyFirstLetters": "k00", "createdAt": str(time.time()), "dbUserType": "db_user", "key": key, "userId": name})
+            return {"apikey": key}
+        case "POST", ["authz", "users", name, "assign"]: return announce("assigned", name, roles_of(name, led) + body["roles"])
+        case "GET", ["aliases"]: return {"aliases": list(led.get("aliases", {}).values())}
+        case "POST", ["aliases"]: announce("aliases", body["alias"], body); return body
+    raise Refusal(404, f"path /v1/{'/'.join(path)} was not found")
+
+
+def own_info(user):
+    """What a key may do, by this node's own state."""
+    def permissions(role): return [{"action": action} for action in BUILT_IN[role]] if role in BUILT_IN else state["roles"][role]["permissions"]
+    return {"username": user, "roles": [{"name": role, "permissions": permissions(role)} for role in roles_of(user, state)]}
+
+
 def respond(method, path, query, body, authorization):
     if path[0] == "internal": return INTERNAL[path[1]](*body)
     if path == ["debug", "index", "rebuild", "vector"]: return rebuild(query["collection"], query["shard"])
     path = path[1:]
     if path == [".well-known", "live"]: return {}
     if not state: raise Refusal(503, "no leader")
-    if HAS_RBAC and path[0] != ".well-known" and authorization != "Bearer " + ENV["AUTHENTICATION_APIKEY_ALLOWED_KEYS"]: raise Refusal(401, "unauthorized: invalid api key: invalid token")
+    if HAS_RBAC and path[0] != ".well-known":
+        user = (STATIC_USERS | {one["key"]: name for name, one in state.get("users", {}).items()}).get((authorization or "").removeprefix("Bearer "))
+        if not user: raise Refusal(401, "unauthorized: invalid api key: invalid token")
+        if path == ["users", "own-info"]: return own_info(user)
+        if user != ENV["AUTHORIZATION_RBAC_ROOT_USERS"]: raise Refusal(403, "rbac: authorization, forbidden action")
+    if path[0] in ("authz", "users", "aliases"): return access(method, path, body)
     match method, path:
         case "GET", ["replication", "sharding-state"] if HAS_RBAC: raise Refusal(403, f"rbac: invalid domain: {query['collection']}")
-        case "GET", ["authz", "roles"]: return [{"name": "viewer", "permissions": []}] * HAS_RBAC + list(state.get("roles", {}).values())
-        case "POST", ["authz", "roles"]: return announce("roles", body["name"], body)
-        case "GET", ["users", "db"]: return list(state.get("users", {}).values())
-        case "POST", ["users", "db", name]:
-            announce("users", name, {"active": True, "apiKeyFirstLetters": "k00", "createdAt": str(time.time()), "dbUserType": "db_user", "roles": [], "userId": name})
-            return {"apikey": "k00-made-up-key"}
-        case "POST", ["authz", "users", name, "assign"]: return announce("users", name, state["users"][name] | {"roles": body["roles"]})
-        case "GET", ["aliases"]: return {"aliases": list(state.get("aliases", {}).values())}
-        case "POST", ["aliases"]: announce("aliases", body["alias"], body); return body
         case "GET", [".well-known", "ready"]: return {}
         case "GET", ["meta"]: return {"version": "1.32.5", "modules": {}}
         case "GET", ["cluster", "statistics"]:
@@ -221,13 +275,18 @@ def respond(method, path, query, body, authorization):
             def voters(leader): return [{"id": node, "address": own.get("addresses", {}).get(node, ""), "suffrage": 0} for node, own in found.items() if own["leader"] == leader]
             return {"statistics": [{"name": node, "status": "HEALTHY", "ready": True, "isVoter": True, "leaderId": own["leader"], "leaderAddress": f"{'alone' if IS_ALONE else own['leader']}:8300", "raft": {"state": "Leader" if own["leader"] == node else "Follower", "latestConfiguration": voters(own["leader"])}} for node, own in found.items()]}
         case "GET", ["nodes", *names]:
-            def held(node, own): return [{"class": name, "name": shard, "loaded": True, "vectorIndexingStatus": "READY"} for name, one in own["classes"].items() for shard, holders in one["shards"].items() if node in holders and name in (names or [name])]
+            def held(node, own): return [ask(node, "status", name, shard) for name, one in own["classes"].items() for shard, holders in one["shards"].items() if node in holders and name in (names or [name])]
             return {"nodes": [{"name": node, "status": "HEALTHY", "version": "1.32.5", "shards": held(node, own)} for node, own in states().items()]}
         case "GET", ["replication", "sharding-state"]: return {"shardingState": {"collection": query["collection"], "shards": [{"shard": shard, "replicas": holders} for shard, holders in shards(query["collection"]).items()]}}
         case "GET", ["schema"]: return {"classes": [one["settings"] for one in state["classes"].values()]}
         case "GET", ["schema", name] if name in state["classes"]: return state["classes"][name]["settings"]
+        case "GET", ["schema", name, "shards"]: return [{"name": shard, "status": ask(holders[0], "status", name, shard)["vectorIndexingStatus"], "vectorQueueSize": 0} for shard, holders in shards(name).items()]
         case "POST", ["schema"]: return create(body)
-        case "PUT", ["schema", name]: change(name, {"settings": body, "shards": shards(name)}); fill(name); return body
+        case "PUT", ["schema", name]:
+            change(name, {"settings": body, "shards": shards(name)}); fill(name)
+            for shard, holders in shards(name).items():
+                for node in holders if "pq" in body["vectorIndexConfig"] else []: ask(node, "compress", name, shard)
+            return body
         case "DELETE", ["schema", name]: change(name, None); return {}
         case "POST", ["objects"]: refuse_conflict(body["class"], body["id"], query.get("consistency_level")); return write(body)
         case "DELETE", ["objects", name, id]: return write({"class": name, "id": id, "deleted": True})
@@ -257,6 +316,9 @@ class Server(http.server.ThreadingHTTPServer):
 def stop(*_):
     LOCK.acquire()
     for path in DATA.glob("*/*/unflushed"): path.unlink()
+    # The lab names in `late` the objects that stand for writes just before the stop.
+    for path in DATA.glob("*/*/late") if IS_ASYNC else []: path.rename(path.with_name("queue"))
+    log("closing raft-rpc server ...")
     os._exit(0)
 
 
@@ -270,5 +332,6 @@ signal.signal(signal.SIGTERM, shut_down)
 if IS_ALONE: join()
 server = Server(("", 8080), Handler)
 if not IS_ALONE: threading.Thread(target=join, daemon=True).start()
-threading.Thread(target=Server(("127.0.0.1", 6060), Handler).serve_forever, daemon=True).start()
+if IS_ASYNC: threading.Thread(target=work_off_queues, daemon=True).start()
+if ENV.get("GO_PROFILING_DISABLE") != "true": threading.Thread(target=Server(("127.0.0.1", int(ENV.get("GO_PROFILING_PORT", 6060))), Handler).serve_forever, daemon=True).start()
 server.serve_forever()

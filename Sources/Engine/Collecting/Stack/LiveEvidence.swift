@@ -137,37 +137,4 @@ package struct LiveEvidence {
       return (container.service, endpoint)
     }
   }
-
-  /// The responses of the running nodes, each with a timeout, and the progress of their repair.
-  func responses(
-    of inspections: [ContainerInspection], timeout: Double,
-    uncleanEnds: () -> UncleanEnds? = { nil },
-    progress: @escaping @Sendable (String) -> Void = { _ in }
-  ) -> [SavedResponse] {
-    let endpoints = nodes(inspections).compactMap(\.endpoint)
-    let files = projectFiles(inspections)
-    let repairs = inspections.filter { !$0.isOneOff }.compactMap { container in
-      RepairEvidence.response(
-        project: container.labels["com.docker.compose.project"] ?? "", service: container.service
-      ) { files?.read($0, maxBytes: 64 << 20) }
-    }
-    guard !endpoints.isEmpty else { return repairs }
-    let ends = uncleanEnds()
-    let tested: [String] = endpoints.map(\.service).filter { service in
-      inspections.contains { $0.service == service && ends?.concern($0) == true }
-    }
-    let project = evidence(of: Reading(inspections: inspections)).project
-    let queries = ClusterQueries(project: project, inspections: inspections) {
-      [environment, program, bearer, usesContainerKeys] nodes in
-      let transport = ContainerTransport(
-        WebTransport(environment: environment), engine: program.name, environment: environment)
-      var query = NodeQuery(nodes, transport: transport, bearer: bearer)
-      (query.timeout, query.progress, query.indexTestServices) = (timeout, progress, Set(tested))
-      if usesContainerKeys {
-        query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }
-      }
-      return query
-    }
-    return queries.responses(of: endpoints) + repairs
-  }
 }

@@ -80,7 +80,9 @@ struct LocalRepairSite: RepairSite {
       return .failed(
         "error: \(failure.reason)\nnext: \(failure.wayOn(again: again))", hasAdvice: true)
     }
-    return result.verdict.map { $0.isWhole ? .verified($0.line) : .verifiedWithLoss($0.line) }
+    return result.verdict.map {
+      $0.isWhole ? .verified($0.line) : .verifiedWithLoss($0.closingWords)
+    }
       ?? .done
   }
 

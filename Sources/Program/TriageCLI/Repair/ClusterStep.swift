@@ -18,12 +18,15 @@ enum ClusterStep {
     var reason: String
     var next: String = "Run this command again"
     var status: ExitStatus = .found
+    /// Whether the way on leaves this cluster, so that the same repair is of no use afterwards.
+    private var isFinal = false
 
     init(_ error: any Error, isInterrupted: Bool) {
       switch error as? RepairError {
       case _ where isInterrupted: (reason, status) = ("interrupted", .incomplete)
       case .refused(let kind, let text, let way):
         (reason, next) = ("\(text) (\(kind.rawValue))", way)
+        isFinal = kind == .noRepairInPlace
       case .failed(let text, let way): (reason, next) = (text, way)
       default: (reason, status) = ("\(error)", .incomplete)
       }
@@ -34,7 +37,7 @@ enum ClusterStep {
       let way: String = next.replacing("`logtriage fix --apply`", with: "`\(again)`")
         .replacing("this command again", with: "`\(again)` again")
         .replacing("go on with the repair", with: "go on with `\(again)`")
-      return way.contains(again) ? "\(way)." : "\(way). Then run `\(again)`."
+      return isFinal || way.contains(again) ? "\(way)." : "\(way). Then run `\(again)`."
     }
   }
 

@@ -126,9 +126,11 @@ enum ClusterRebuildIndexCommand: RepairCommand {
         "--collection", .text("NAME"), isRepeatable: true,
         summary: "only this one, also where a difference is only a note")
     ],
-    discussion: "Tests the indexes, recreates the nodes with ASYNC_INDEXING and "
-      + "DEBUG_ENDPOINTS_ENABLED, rebuilds, and recreates them without. Vector search in these "
-      + "collections finds nothing meanwhile. No object and none of your files is changed.",
+    discussion:
+      "Tests the indexes, stops the project's clients, recreates the nodes that hold a gap "
+      + "with ASYNC_INDEXING, rebuilds, and recreates them without when all queues are empty. Vector "
+      + "search in these collections finds nothing meanwhile. A replica that no rebuild mends is "
+      + "moved aside and filled again. No object and none of your files is changed.",
     example: "--yes")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {

@@ -9,6 +9,7 @@ import Live
 import Platform
 import Redaction
 import ReportModel
+import Weaviate
 import WeaviateAdmin
 
 #if canImport(FoundationEssentials)
@@ -150,14 +151,23 @@ struct LocalRepairHost: RepairHost {
     )
   }
 
-  func lostParts(of project: String) -> [String] {
+  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) {
     let environment = commandContext.environment
     guard let knowledge = try? TriageKnowledge(environment, adding: [], inputs: []) else {
-      return []
+      return ([], [])
     }
     let reading = LiveEvidence(environment: environment).analysis(ofProject: project, knowledge)
-    return (reading?.outcome.report.findings ?? []).filter { $0.id == "weaviate/shards-emptied" }
-      .flatMap { $0.values["parts"] ?? [] }.distinct()
+    let emptied = (reading?.outcome.report.findings ?? []).filter {
+      $0.id == "weaviate/shards-emptied"
+    }
+    func parts(_ key: String) -> [String] { emptied.flatMap { $0.values[key] ?? [] }.distinct() }
+    return (parts("parts"), parts("doubtful-parts"))
+  }
+
+  func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
+    -> KnownDamage
+  {
+    ClusterDamageStore(commandContext.environment).update(service, in: project, change)
   }
 
   var now: Double { Date().timeIntervalSince1970 }

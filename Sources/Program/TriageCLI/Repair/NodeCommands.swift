@@ -75,6 +75,7 @@ enum ClusterUpCommand: RepairCommand {
     discussion:
       "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
       + "their old addresses. It refuses an image that is older than a node's container. "
+      + "A service that somebody stopped stays stopped. "
       + "If nodes are named, only these get new containers, and no client is started.",
     example: "--yes")
 

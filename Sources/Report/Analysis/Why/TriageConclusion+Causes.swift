@@ -24,6 +24,7 @@ extension TriageConclusion {
     var diagnosis = Diagnostician(stack.causes).diagnose(
       base, sources: observed.causeSources(inputs: stack.inputs), isIgnored: stack.ignored.covers,
       refined: stack.product.refined)
+    diagnosis.entries = stack.product.arranged(diagnosis.entries)
     let remarks = stack.product.remarks(on: diagnosis)
     diagnosis.effects += remarks.effects
     diagnosis.caveats += remarks.caveats

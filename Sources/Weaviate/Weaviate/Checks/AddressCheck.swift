@@ -30,6 +30,18 @@ package enum AddressCheck {
     }
   }
 
+  /// Whether every node is known to have the address that the leader stores for it.
+  static func areAllAsStored(_ cluster: ClusterView) -> Bool {
+    guard let leader = cluster.members.values.first(where: { $0.state == "Leader" }),
+      !leader.configuration.isEmpty
+    else { return false }
+    return leader.configuration.allSatisfy { server in
+      cluster.expected.contains {
+        $0.node == server.id && $0.addresses.contains(host(server.address))
+      }
+    }
+  }
+
   /// Whether nodes have each other's stored address; `current` has their addresses by name.
   package static func hasCycle(_ stored: RaftStatistics, current: [String: [String]]) -> Bool {
     let moved = moved(stored.configuration) { current[$0] ?? [] }

@@ -9,8 +9,9 @@ package enum HistoryChecks {
     let swap = RejoinChecks.inCycle(found, NodeLogs(found, logs))
     // Without a cycle, a node that has no leader is kept out by something else.
     let isKeptOut = swap.isEmpty && !found.all("weaviate/api/no-leader").isEmpty
+    let isNoSwap: Bool = isKeptOut || AddressCheck.areAllAsStored(cluster)
     return FindingSet(
-      found.all.filter { !isKeptOut || $0.id != RejoinChecks.severalID } + swap
+      found.all.filter { !isNoSwap || $0.id != RejoinChecks.severalID } + swap
         + LossChecks.emptied(cluster, placement, found))
   }
 }

@@ -4,7 +4,13 @@ import Findings
 enum IndexChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     cluster.views.flatMap { view -> [Finding] in
-      guard let open = view.indexes?.filter({ !$0.isComplete }) else { return [] }
+      guard var open = view.indexes?.filter({ !$0.isComplete }) else { return [] }
+      // The tests of older releases did not see a queue.
+      let queued = (view.nodes ?? []).flatMap { $0.shards ?? [] }.filter(\.isIndexing)
+      for index in open.indices
+      where open[index].isGap && queued.contains(where: open[index].isAbout) {
+        open[index].caveat = IndexReading.queueCaveat
+      }
       guard open.isEmpty else {
         return finding("index-gap", .error, "gap", open.filter(\.isGap), view)
           + finding("index-unproven", .info, "note", open.filter { !$0.isGap }, view)

@@ -47,30 +47,39 @@ enum LossChecks {
         let node = cluster.expected.first(where: { $0.service == service })?.node
       else { return nil }
       let history = ShardHistory(of: node, start, time, found)
-      let parts = placement.collections.compactMap { collection -> String? in
+      var (parts, doubtful) = ([String](), [String]())
+      for collection in placement.collections where collection.factor == 1 {
         let lost = collection.shards.count { shard in
           shard.nodes == [node] && history.existedBefore(shard.name, in: collection)
         }
-        guard collection.factor == 1, lost > 0 else { return nil }
+        guard lost > 0 else { continue }
         let total = max(collection.desiredShards ?? 0, collection.shards.count)
-        return share(lost, of: total, in: collection)
+        // Of a few objects, none may have fallen into the shards of this node.
+        let odds = ShardLoss(
+          collection: collection.name, empty: lost, total: total,
+          objects: collection.counts.values.max() ?? 0)
+        let part: String = share(lost, of: total, in: collection)
+        if odds?.isCertain == false { doubtful.append(part) } else { parts.append(part) }
       }
-      guard !parts.isEmpty else { return nil }
+      guard !(parts + doubtful).isEmpty else { return nil }
       let names = placement.collections.map(\.name).listed(max: 5)
       let loss =
         found.all("weaviate/api/holds-nothing").isEmpty
         ? "\(service) started with an empty volume, and no other node has what it held of "
-          + "\(parts.listed(max: 5)). Only its old volume"
+          + "\((parts + doubtful).listed(max: 5)). Only its old volume"
         : "nodes started with empty volumes, and none has an object of \(names) now. Only old volumes"
+      let sentence: String =
+        "Data \(parts.isEmpty ? "may be" : "is") lost: \(loss), a backup or a new import can bring "
+        + "that back."
       return Finding(
         id: "weaviate/shards-emptied", kind: .api, severity: .warning,
         title: "The node started with an empty volume, and has shards without replicas",
         proves: "What these shards held before is on no other node.", subject: start.subject,
         samples: start.samples,
         values: [
-          "parts": parts,
-          "loss": ["Data is lost: \(loss), a backup or a new import can bring that back."],
-        ])
+          "parts": parts, "doubtful-parts": doubtful,
+          parts.isEmpty ? "possible-loss" : "loss": [sentence],
+        ].filter { !$0.value.isEmpty })
     }
   }
 

@@ -10,12 +10,13 @@ package struct Wholeness: Sendable {
   package let faults: [Finding]
   /// What the responses leave open.
   package let notes: [String]
+  /// By service, the readings of its vector indexes, where they were tested.
+  package private(set) var indexes: [String: [IndexReading]] = [:]
 
   /// The errors that put no data at risk if the repair ends and its clients start again.
   private static let separateFaults: Set<String> = Set(
     [
       "index-gap", "count-wrong", "shards-read-only", "module-failed", "fewer-replicas-than-factor",
-
     ].map { "weaviate/api/\($0)" })
 
   package init(_ cluster: ClusterView) {
@@ -24,8 +25,9 @@ package struct Wholeness: Sendable {
     faults = errors.filter { Self.separateFaults.contains($0.id) }
     obstacle =
       errors.first { !Self.separateFaults.contains($0.id) }.map(Self.phrase)
-      ?? cluster.views.lazy.compactMap { Self.missingProof($0, nodes: cluster.serviceCount) }.first
+      ?? ClusterIntactCheck(cluster).objection
     notes = Set(findings.flatMap { $0.values["note"] ?? [] }).sorted()
+    for view in cluster.views { indexes[view.service] = view.indexes }
   }
 
   /// A finding as a part of a sentence.
@@ -36,16 +38,5 @@ package struct Wholeness: Sendable {
     let title: String =
       (first == "RAFT" ? "RAFT" : first.lowercased()) + finding.title.dropFirst(first.count)
     return details.isEmpty ? title : "\(title) (\(details.joined(separator: ": ")))"
-  }
-
-  /// A missing response causes no error, but proves nothing either.
-  private static func missingProof(_ view: NodeView, nodes: Int) -> String? {
-    guard view.ready == 200 else { return "\(view.service) is not ready" }
-    let healthy: Int = (view.nodes ?? []).count { $0.status == "HEALTHY" }
-    if healthy < nodes { return "\(view.service) sees \(healthy) of \(nodes) nodes as healthy" }
-    if view.localSchema == nil { return "\(view.service) does not send its schema" }
-    // Versions before 1.25 have no RAFT.
-    return view.statistics == nil && view.failures[.statistics]?.status != 404
-      ? "\(view.service) does not name its leader" : nil
   }
 }

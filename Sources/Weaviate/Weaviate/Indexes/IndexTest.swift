@@ -11,8 +11,6 @@ package struct IndexTest {
   private let transport: any NodeTransport
   private let deadline: ContinuousClock.Instant
 
-  /// The server holds all results of the search in memory, so larger indexes are not counted.
-  private static let maxObjects = 200_000
   private static let pageSize = 100
 
   package init(base: String, bearer: String?, transport: any NodeTransport, seconds: Double) {
@@ -32,18 +30,22 @@ package struct IndexTest {
       for tenant in tenants {
         guard deadline > .now else { return readings + [failed(untested)] }
         readings += IndexSettings.all(in: settings).map { index in
-          test(IndexReading(collection: schema.name, tenant: tenant, vector: index.vector), index)
+          var reading = IndexReading(collection: schema.name, tenant: tenant, vector: index.vector)
+          reading.hasRebuild = index.type == "hnsw"
+          return test(reading, index)
         }
       }
       return readings
     }
   }
 
-  /// The objects that wait to be indexed, as with ASYNC_INDEXING; nil if the node does not say.
-  package func queueLength(of index: IndexReading) -> Int? {
-    let query: String = index.tenant.map { "?tenant=\($0)" } ?? ""
-    return ask("/v1/schema/\(index.collection)/shards\(query)")?.elements
-      .compactMap { $0["vectorQueueSize"]?.integer }.max()
+  /// Whether a shard of the index has objects that wait to be indexed, as with ASYNC_INDEXING.
+  private func isIndexing(_ index: IndexReading) -> Bool {
+    let list: [JSONValue] =
+      ask("/v1/nodes/\(index.collection)?output=verbose")?["nodes"]?.elements ?? []
+    return list.compactMap(NodeStatus.init).flatMap { $0.shards ?? [] }.contains {
+      index.isAbout($0) && $0.isIndexing
+    }
   }
 
   /// One nil stands for a collection without tenants.
@@ -63,11 +65,12 @@ package struct IndexTest {
       reading.found = 0
       return sample.isComplete ? reading : failed(index)
     }
-    guard stored <= Self.maxObjects else {
-      guard findsNothing(index, near: probe), queueLength(of: index) ?? 0 == 0 else {
-        return failed(index, "it is too large")
+    guard stored <= IndexReading.maxObjects else {
+      reading.expected = stored
+      guard findsNothing(index, near: probe), !isIndexing(index) else {
+        return failed(reading, "it is too large")
       }
-      (reading.expected, reading.found) = (stored, 0)
+      reading.found = 0
       return reading
     }
     guard let found = count(index, near: (probe, stored)) else { return failed(index) }
@@ -80,8 +83,8 @@ package struct IndexTest {
     -> IndexReading
   {
     var reading = first
-    guard queueLength(of: first) ?? 0 == 0 else {
-      reading.caveat = "objects still wait to be indexed"
+    guard !isIndexing(first) else {
+      (reading.caveat, reading.isChanging) = (IndexReading.queueCaveat, true)
       return reading
     }
     let listing = list(first) { $0.withoutVector >= first.missing }
@@ -94,7 +97,7 @@ package struct IndexTest {
     (reading.expected, reading.found) = (max(0, stored - unindexable), found)
     let changes: Int = abs(stored - first.expected) + abs(found - (first.found ?? 0))
     if min(reading.missing, first.missing - unindexable) <= changes {
-      reading.caveat = "clients were writing"
+      (reading.caveat, reading.isChanging) = ("clients were writing", true)
     } else if found == 0, findsNothing(first, near: probe) {
       return reading
     } else if !listing.rulesOutMissingVectors(first) {
@@ -200,15 +203,15 @@ private struct IndexSettings {
     }.filter { $0.type != "none" && $0.config["skip"]?.bool != true }
   }
 
-  /// Why a difference proves nothing; nil for the kind of index on which the test is proven.
+  /// Why a difference proves nothing; nil for the kinds of indexes on which the test is proven.
   func caveat(objects: Int) -> String? {
-    let feature = ["pq", "bq", "sq", "rq", "multivector"].first {
-      config[$0]?["enabled"]?.bool == true
+    if config["multivector"]?["enabled"]?.bool == true {
+      return "the test is not proven for multivector indexes"
     }
-    if let kind = type == "hnsw" ? feature : type {
-      return "the test is not proven for \(kind) indexes"
-    }
-    let cutoff: Int = config["flatSearchCutoff"]?.integer ?? 40_000
+    guard type != "flat" else { return nil }
+    // A dynamic index has the settings of both kinds.
+    let graph: JSONValue = config["hnsw"] ?? config
+    let cutoff: Int = graph["flatSearchCutoff"]?.integer ?? 40_000
     return objects < cutoff ? nil : "the test is not exact above flatSearchCutoff"
   }
 }

@@ -13,8 +13,10 @@ package struct NodeQuery: Sendable {
   package var bearer: String?
   /// The keys that single nodes are known to accept; they take the place of `bearer`.
   package var acceptedKeys: [NodeEndpoint: String] = [:]
-  /// The services whose vector indexes are tested, within one more timeout for all of them.
+  /// The services whose vector indexes are tested.
   package var indexTestServices: Set<String> = []
+  /// The seconds for those tests; nil for one timeout.
+  package var indexTestSeconds: Double?
   /// The seconds for comparing the objects of replicas; nil for a part of the timeout.
   package var comparisonSeconds: Double?
   /// Gives the keys of the nodes that refused a request; it is called at most once.
@@ -84,8 +86,9 @@ package struct NodeQuery: Sendable {
     let tested = ready.filter { $0.saved.status == 200 }.map(\.endpoint).filter {
       indexTestServices.contains($0.service) && !silent.contains($0)
     }
+    let testSeconds: Double = indexTestSeconds ?? timeout
     outcome.responses += tested.compactMap {
-      indexTest(of: $0, bearer: keys[$0] ?? nil, seconds: timeout / Double(tested.count))
+      indexTest(of: $0, bearer: keys[$0] ?? nil, seconds: testSeconds / Double(tested.count))
     }
     return outcome
   }

@@ -29,14 +29,15 @@ extension SavedResponse.APIRequest {
     case .operations: "/v1/replication/replicate/list"
     case .count, .ownCount, .recount, .firstObject, .indexTest: "/v1/graphql"
     case .equalObjects(let collection): "/v1/objects?class=\(collection)"
-    case .repair: ""
+    case .repair, .damage: ""
     }
   }
 
   /// The maximum response size; it is small for requests that are sent per collection.
   private var maxResponseBytes: Int {
     switch self {
-    case .ready, .live, .firstObject, .recount, .equalObjects, .indexTest, .repair: 1 << 16
+    case .ready, .live, .firstObject, .recount, .equalObjects, .indexTest, .repair, .damage:
+      1 << 16
     case .meta, .count, .ownCount, .shards, .shardingState, .nodesOf: 1 << 20
     case .tenants, .operations: 4 << 20
     case .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal: 32 << 20

@@ -20,6 +20,7 @@ extension SavedResponse.APIRequest {
     case .recount(let collection, let isOwn): "recount-\(isOwn ? "own-" : "")\(collection)"
     case .equalObjects(let collection): "equal-objects-\(collection)"
     case .repair: "repair"
+    case .damage: "known-damage"
     case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -30,7 +31,7 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""), .repair, .indexTest,
+      .shardingState(""), .repair, .damage, .indexTest,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

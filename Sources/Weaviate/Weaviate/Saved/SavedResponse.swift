@@ -31,6 +31,8 @@ package struct SavedResponse: Sendable {
     case indexTest
     /// How far a repair has come; it is read from its journal, and never sent.
     case repair
+    /// The `KnownDamage` of a node; it is read from the state folder, and never sent.
+    case damage
   }
 
   /// The service whose API responded.
@@ -44,11 +46,14 @@ package struct SavedResponse: Sendable {
 }
 
 extension SavedResponse {
-  /// The progress of a repair, so that it is saved and read with the responses.
-  package init(repair text: String, service: String, source: String) {
+  /// A record of this program, so that it is saved and read with the responses.
+  package init(_ request: APIRequest, text: String, service: String, source: String) {
     self.init(
-      service: service, request: .repair, status: 200, body: Array(text.utf8), source: source)
+      service: service, request: request, status: 200, body: Array(text.utf8), source: source)
   }
+
+  /// Whether this program has written it, and no node.
+  package var isRecord: Bool { request == .repair || request == .damage }
 
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///

@@ -40,6 +40,7 @@ package struct ClusterSurvey: Sendable {
   package let nodeCount: Int
   /// Members for which nodes have different addresses in their RAFT configurations.
   package let disputedAddresses: [String: [String]]
+  private let isIntact: Bool
 
   package init(_ cluster: ClusterView) {
     nodes = Self.nodes(cluster)
@@ -47,6 +48,7 @@ package struct ClusterSurvey: Sendable {
     let placement = Placement(cluster)
     collections = CollectionSurvey.all(of: cluster, placement)
     groups = cluster.groups
+    isIntact = ClusterIntactCheck(cluster).objection == nil
     findings = FindingSet(ClusterFindings.all(of: cluster, placement)).all.sorted { left, right in
       if left.severity != right.severity { return left.severity > right.severity }
       return (Self.rank(left), left.id) < (Self.rank(right), right.id)
@@ -90,7 +92,7 @@ package struct ClusterSurvey: Sendable {
     if has("no-leader"), groups.isEmpty { return .leaderless }
     if has("schema-differs-under-one-leader", "schema-differs") { return .diverged }
     if findings.contains(where: { $0.severity >= .error }) { return .degraded }
-    if has("whole", "one-leader") { return .whole }
+    if isIntact { return .whole }
     return nodes.contains { $0.isReachable == true } ? .degraded : .unknown
   }
 

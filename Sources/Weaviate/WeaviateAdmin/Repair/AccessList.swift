@@ -1,34 +1,66 @@
+import Basics
 import JSON
 import Weaviate
 
 /// The users, roles and aliases of one node; RAFT holds them, so an emptied node loses them.
 struct AccessList: Equatable, Sendable {
+  /// Where the key of a user comes from; the raw value is the server's word.
+  enum Kind: String {
+    /// The server made it, and RAFT holds it.
+    case dynamic = "db_user"
+    /// It is in the node's settings.
+    case fixed = "db_env_user"
+    case oidc
+  }
+
   struct User: Equatable, Sendable {
     var name: String
     var roles: [String]
     var isActive: Bool
-    /// Whether the server made its key; other keys are in the node's settings.
-    var isDynamic: Bool
+    var kind: Kind
     /// Tells apart the users of one name that separate clusters made.
     var created: String
+
+    /// The roles that a request can give; the other two come from the settings.
+    var assignedRoles: [String] { roles.filter { $0 != "root" && $0 != "read-only" } }
   }
 
-  /// The responses of `/v1/users/db`, `/v1/authz/roles` and `/v1/aliases`, without any part of a key.
+  /// The responses of `/v1/users/db`, `/v1/authz/roles` and `/v1/aliases`, and by role those of its
+  /// `user-assignments`, without any part of a key.
   let json: JSONValue
 
   private static let builtInRoles: Set<String> = ["admin", "read-only", "root", "viewer"]
 
   init(_ json: JSONValue) { self.json = json }
 
+  /// The listed users, and those that only a role names: static ones while dynamic users are off.
   var users: [User] {
-    (json["users"]?.elements ?? []).compactMap { user in
+    var all: [User] = (json["users"]?.elements ?? []).compactMap { user in
       guard let name = user["userId"]?.string else { return nil }
       return User(
         name: name, roles: (user["roles"]?.elements ?? []).compactMap(\.string),
-        isActive: user["active"]?.bool ?? true, isDynamic: user["dbUserType"]?.string == "db_user",
+        isActive: user["active"]?.bool ?? true,
+        kind: Kind(rawValue: user["dbUserType"]?.string ?? "") ?? .fixed,
         created: user["createdAt"]?.string ?? "")
     }
+    for (role, holders) in (json["assignments"]?.members ?? [:]).sorted(by: { $0.key < $1.key }) {
+      for holder in holders.elements {
+        // Before 1.30 the list has only names.
+        guard let name = holder["userId"]?.string ?? holder.string else { continue }
+        let kind: Kind = Kind(rawValue: holder["userType"]?.string ?? "") ?? .fixed
+        let user = User(name: name, roles: [role], isActive: true, kind: kind, created: "")
+        if let index = all.firstIndex(where: user.sharesName) {
+          all[index].roles = (all[index].roles + [role]).distinct()
+        } else {
+          all.append(user)
+        }
+      }
+    }
+    return all
   }
+
+  /// The names of all roles; with RBAC, only a key that may not read them gets none.
+  var roleNames: [String] { (json["roles"]?.elements ?? []).compactMap { $0["name"]?.string } }
 
   /// The roles that users made.
   var roles: [JSONValue] {
@@ -44,21 +76,60 @@ struct AccessList: Equatable, Sendable {
     }
   }
 
+  /// The role here that allows exactly what one of another list did: itself, or its renamed copy.
+  func equivalent(of role: String, in old: AccessList) -> String? {
+    guard !Self.builtInRoles.contains(role) else { return role }
+    guard let wanted = old.permissions(of: role) else { return nil }
+    return ([role] + roleNames.filter { $0.hasPrefix("\(role)-of-") })
+      .first { permissions(of: $0) == wanted }
+  }
+
+  /// The name for a role or user of a node whose own name means something else in the cluster.
+  static func renamed(_ name: String, of service: String) -> String {
+    "\(name)-of-\(service.filter { $0.isAlphanumeric(or: "_-") })"
+  }
+
   func hasKey(of user: User) -> Bool {
-    !user.isDynamic || users.contains { $0.name == user.name && $0.created == user.created }
+    users.contains { $0.kind == .dynamic && $0.name == user.name && $0.created == user.created }
+  }
+}
+
+extension AccessList.User {
+  /// Users of OIDC have names of their own.
+  func sharesName(with other: Self) -> Bool {
+    name == other.name && (kind == .oidc) == (other.kind == .oidc)
   }
 }
 
 extension Inventory {
-  /// Names the users that only the nodes to set aside know; nil if there are none.
-  func keyWarning(aside: [String]) -> String? {
-    let kept: [AccessList] = access.filter { !aside.contains($0.key) }.map(\.value)
-    let losing = aside.flatMap { access[$0]?.users ?? [] }.filter { user in
-      user.isDynamic && !kept.contains { $0.hasKey(of: user) }
+  /// Says who loses access if these nodes are set aside, and for which that is unknown; nil if nobody.
+  func keyWarning(aside: [RepairNode]) -> String? {
+    let kept: [AccessList] = access.filter { !aside.services.contains($0.key) }.map(\.value)
+    let users: [AccessList.User] = aside.flatMap { access[$0.service]?.users ?? [] }
+    let keyless = users.filter { user in
+      user.kind == .dynamic && !kept.contains { $0.hasKey(of: user) }
     }
-    guard !losing.isEmpty else { return nil }
-    return "These users will lose their API keys, which cannot be copied: "
-      + "\(Set(losing.map(\.name)).sorted().joined(separator: ", ")). The repair ends with the "
-      + "requests that recreate them."
+    let roleless = users.filter { user in
+      let keptRoles: [String] = kept.flatMap(\.users).filter(user.sharesName).flatMap(\.roles)
+      return user.kind != .dynamic && !Set(user.assignedRoles).isSubset(of: keptRoles)
+    }
+    let unknown: [RepairNode] = aside.filter { $0.storesAccess && access[$0.service] == nil }
+    let groups: [(names: [String], sentence: String)] = [
+      (keyless.map(\.name), "These users will lose their API keys, which cannot be copied"),
+      (roleless.map(\.name), "These users will lose roles"),
+      (unknown.services, "Keys and roles may be lost that cannot be listed yet, on"),
+    ]
+    let sentences: [String] = groups.filter { !$0.names.isEmpty }.map {
+      "\($0.sentence): \(Set($0.names).sorted().joined(separator: ", "))."
+    }
+    guard !sentences.isEmpty else { return nil }
+    return (sentences + ["The repair ends with the requests that restore them."])
+      .joined(separator: " ")
   }
+}
+
+extension RepairNode {
+  /// Whether its RAFT state can hold users or roles.
+  var storesAccess: Bool { hasRBAC || isOn("AUTHENTICATION_DB_USERS_ENABLED") }
+  var hasRBAC: Bool { isOn("AUTHORIZATION_RBAC_ENABLED") || isOn("AUTHORIZATION_ENABLE_RBAC") }
 }

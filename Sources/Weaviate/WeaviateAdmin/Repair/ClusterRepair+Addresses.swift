@@ -26,12 +26,12 @@ extension ClusterRepair {
 
   /// Starts nodes with the settings of the compose file, also after a signal.
   ///
-  /// `wholeProject` starts all other services after them, and pulls missing images.
+  /// `wholeProject` pulls missing images, and starts all services after them that nobody has stopped.
   func up(_ wanted: [RepairNode], alone: Bool = false, wholeProject: Bool = false) throws {
     guard isComposed else { return try start(wanted) }
     let images: [String] =
       wholeProject ? ["--pull", "missing"] : ["--pull", "never", "--no-build"]
-    func call(_ mode: String, _ services: [String]) throws {
+    func call(_ mode: String, _ services: [String], alone: Bool) throws {
       let named: [String] =
         services.isEmpty ? Array((config["services"]?.members ?? [:]).keys) : services
       let scale = try scaleOptions(of: alone ? Set(named) : withDependencies(named))
@@ -39,14 +39,25 @@ extension ClusterRepair {
       try docker(prefix + ["up", mode] + flags + services, isCleanup: true)
     }
     let needed: Set<String> = alone ? Set(wanted.services) : withDependencies(wanted.services)
+    let stopped: [String] =
+      wholeProject ? try stoppedOnPurpose().filter { !needed.contains($0) } : []
     let old = addresses(of: nodes.filter { needed.contains($0.service) })
     if !old.isEmpty {
       let others: [String] = needed.subtracting(nodes.services).sorted()
-      if !others.isEmpty { try call("-d", others) }
-      try call("--no-start", wanted.services)
+      if !others.isEmpty { try call("-d", others, alone: alone) }
+      try call("--no-start", wanted.services, alone: alone)
       try startInOrder(old)
     }
-    try call("-d", wholeProject ? [] : wanted.services)
+    guard !stopped.isEmpty else {
+      return try call("-d", wholeProject ? [] : wanted.services, alone: alone)
+    }
+    let rest = Set((config["services"]?.members ?? [:]).keys).subtracting(stopped)
+    try call("-d", rest.sorted(), alone: true)
+    // The end of a repair starts the clients that it has stopped itself.
+    let left: [String] = Set(stopped).subtracting(try journal().clients.values).sorted()
+    guard !left.isEmpty else { return }
+    let start: String = Self.shellLine(["docker"] + prefix + ["start"] + left)
+    host.log("left stopped: \(left.joined(separator: ", ")); to start that, run `\(start)`")
   }
 
   /// Renews or restarts some nodes, and starts the other stopped ones as they are.

@@ -44,7 +44,8 @@ extension ClusterRepair {
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.
   ///
   /// With `keepsData` it offers no removal: the files may be the last copy of what is missing.
-  func listLeftovers(_ journal: RepairJournal, keepsData: Bool) throws {
+  /// Returns whether any of them can hold objects.
+  func listLeftovers(_ journal: RepairJournal, keepsData: Bool) throws -> Bool {
     var items: [(what: String, command: String)] = []
     // The journal stays: it tells later reports why nodes started with empty volumes.
     var files: [String] = [ledgerPath, "full-disk.txt"]
@@ -65,6 +66,9 @@ extension ClusterRepair {
       files += ["\(node.service)-data.tar", node.schemaFile]
     }
     files = files.filter { host.size(of: $0) != nil }
+    let wereArchivesEmpty: Bool = journal.stage != .none && journal.inventory.shards.isEmpty
+    let hasOldFiles: Bool =
+      !items.isEmpty || !wereArchivesEmpty && files.contains { $0.hasSuffix(".tar") }
     files += try (composeFiles() + [".env"]).flatMap { versions(of: "\($0).before") }
     if !files.isEmpty {
       items.append(
@@ -75,7 +79,7 @@ extension ClusterRepair {
         name, replacing: #""asyncEnabled":true"#, by: #""asyncEnabled":false"#)
       items.append(("async replication of \(name), which keeps its replicas alike", command))
     }
-    guard !items.isEmpty else { return }
+    guard !items.isEmpty else { return false }
     let advice: String =
       keepsData ? "keep the files" : "remove each when you are sure that nothing is missing"
     host.log("left behind or switched on; \(advice):")
@@ -83,6 +87,7 @@ extension ClusterRepair {
       host.log("  \(item.what):")
       host.log("    \(item.command)")
     }
+    return hasOldFiles
   }
 
   /// A file if it exists, and those versions of it that have a time behind their name.

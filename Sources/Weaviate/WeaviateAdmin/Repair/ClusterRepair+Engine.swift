@@ -67,8 +67,12 @@ extension ClusterRepair {
 
   /// What `docker inspect` says of a node's container, running or not; nil if it has none.
   func inspection(of node: RepairNode) throws -> JSONValue? {
+    try inspection(ofService: node.service)
+  }
+
+  func inspection(ofService service: String) throws -> JSONValue? {
     let ids: [String] =
-      try isComposed ? compose(["ps", "--all", "--quiet", node.service]).lines : [node.service]
+      try isComposed ? compose(["ps", "--all", "--quiet", service]).lines : [service]
     guard !ids.isEmpty else { return nil }
     // The list includes the containers of `compose run`.
     return JSONValue(try docker(["container", "inspect"] + ids).utf8)?.elements.first {

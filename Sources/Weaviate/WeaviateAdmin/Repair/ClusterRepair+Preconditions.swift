@@ -106,13 +106,12 @@ extension ClusterRepair {
     var journal = earlier.stage == .listed ? earlier : RepairJournal()
     (journal.stage, journal.aside) = (.listed, wanted.services)
     (journal.clients, journal.switchedOn) = (earlier.clients, earlier.switchedOn)
-    if earlier.isOpen {
-      (journal.notedLosses, journal.left) = (earlier.notedLosses, earlier.left)
-    }
+    (journal.notedLosses, journal.doubtfulLosses) = (earlier.notedLosses, earlier.doubtfulLosses)
+    if earlier.isOpen { journal.left = earlier.left }
     journal.leave(leaving)
     // Nodes that an open repair has emptied no longer list their users.
     for service in earlier.aside where earlier.isOpen && earlier.stage >= .moved {
-      journal.inventory.access["earlier \(service)"] = earlier.inventory.access[service]
+      journal.inventory.access[Self.earlierPrefix + service] = earlier.inventory.access[service]
     }
     let leaders = try survey(into: &journal)
     journal.inventory.shards = journal.inventory.withoutDamaged(shards)
@@ -145,9 +144,9 @@ extension ClusterRepair {
   private func survey(into journal: inout RepairJournal) throws -> [String: String] {
     var leaders: [String: String] = [:]
     var clusters: [String: Set<String>] = [:]
+    journal.inventory.access.merge(try listedAccess()) { $1 }
     for node in nodes {
       if let own = try ownSchema(of: node) { journal.inventory.schemas[node.service] = own.classes }
-      if let own = try access(of: node) { journal.inventory.access[node.service] = own }
       guard let own = try statistics(of: node).first(where: { $0.name == node.name }),
         !own.leader.isEmpty
       else { continue }

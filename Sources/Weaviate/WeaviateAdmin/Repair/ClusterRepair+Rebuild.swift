@@ -2,136 +2,208 @@ import Basics
 import JSON
 import Weaviate
 
-/// Rebuilding vector indexes that have gaps; no object is written.
+/// Rebuilding vector indexes that have gaps; no object is rewritten.
+///
+/// The rebuild needs ASYNC_INDEXING, which holds for all collections of a node. What is written then
+/// waits in a queue, and a node without the setting never works that off. So the clients are stopped
+/// first, and the setting goes only when all queues are empty.
 extension ClusterRepair {
   /// The compose file with the temporary settings, so that the user's files are never edited.
   static let rebuildFile: String = ".logtriage-rebuild.json"
-  static let rebuildSettings: [String] = ["ASYNC_INDEXING", "DEBUG_ENDPOINTS_ENABLED"]
+  /// The seconds after which an index without a queue is taken to grow no more.
+  private static let quietSeconds = 120.0
+  /// The seconds to wait for compression, which took five on real servers.
+  private static let compressionSeconds = 60.0
 
-  private struct Rebuild: Equatable {
-    var node: RepairNode
-    var collection: String
-    var shard: String
-    var vector: String?
-  }
-
-  /// Rebuilds the indexes with a gap; in the `named` collections also where a gap is not proven.
+  /// Ends the gaps that these nodes show; in the `named` collections also where a gap is not proven.
   package func rebuildIndexes(through wanted: [RepairNode], named: [String]) throws {
     try wait(for: nodes)
-    let schema = try collections(on: nodes[0])
-    if let unknown = named.first(where: { name in !schema.contains { $0.name == name } }) {
-      throw refusal(ofUnknown: unknown, in: schema)
+    let isResumed: Bool = try !journal().rebuilding.isEmpty
+    let found: [OpenIndex] = try openIndexes(through: nodes)
+    for index in found { host.log(index.sentence) }
+    let plan = try rebuildPlan(for: found, through: wanted, named: named)
+    if !isResumed, !plan.beyondRepair.isEmpty, plan.targets.isEmpty || !named.isEmpty {
+      throw refusal(ofGaps: plan.beyondRepair)
     }
-    let begun: [String] = try journal().rebuilding
-    let rebuilds = try plannedRebuilds(through: wanted, named: named, begun: begun, schema)
-    let names: [String] = Set(rebuilds.map(\.collection) + begun).sorted()
-    guard !names.isEmpty else { return host.log("no vector index has a proven gap") }
-    let lacking = try nodes.filter { node in
-      try rebuilds.contains { $0.node == node } && !runsWithRebuildSettings(node)
+    guard isResumed || !plan.targets.isEmpty else {
+      return host.log("no vector index has a proven gap")
     }
-    try requireRecreatable(nodes.filter { try lacking.contains($0) || hasTemporarySettings($0) })
-    try confirm(
-      "rebuild the vector indexes of \(names.listed(max: 10)), where search finds nothing meanwhile"
-        + (lacking.isEmpty ? "" : ", and to recreate \(lacking.list) before and after that"))
-    try record { $0.rebuilding = names }
-    if !lacking.isEmpty { try withRebuildSettings(for: lacking).recreate(lacking) }
-    for one in rebuilds {
-      try requestRebuild(of: one.collection, shard: one.shard, vector: one.vector, on: one.node)
+    // The earlier run may have left objects in the queue of an index that has no rebuild.
+    let queued: [RepairNode] = isResumed ? (plan.refills + plan.beyondRepair).map(\.node) : []
+    let rebuilt: [RepairNode] = (plan.likely + plan.reserve).map(\.index.node) + queued
+    try requireRecreatable(
+      nodes.filter { try hasTemporarySettings($0) || rebuilt.contains($0) && !runsRebuilds($0) })
+    try requireRestartable(plan.refills.map(\.node))
+    let clients = try runningClients()
+    try confirm(Self.pausePlan(clients) + plan.phrase)
+    let compressed: [String] = try compressedShards()
+    try record {
+      $0.rebuilding = ($0.rebuilding + plan.targets.map(\.reading.collection)).distinct()
+      $0.compressed = ($0.compressed + compressed).distinct()
     }
-    // After a failure the settings stay: without them, a node does not work off its queue.
-    try waitForIndexes(of: names, on: begun.isEmpty ? wanted : nodes)
-    try recreate(nodes.filter(hasTemporarySettings))
-    host.remove(Self.rebuildFile)
-    try record { $0.rebuilding = [] }
-    let open = try wanted.flatMap { try incompleteIndexes(of: names, on: $0) }
-    if let gap = open.first(where: \.isGap) {
-      throw refusal(
-        toRepair: gap.collection, readingFrom: wanted, "after the rebuild, \(gap.sentence)")
+    try pause(clients)
+
+    var refused: [OpenIndex] = []
+    var open: [OpenIndex] = try rebuild(plan.likely, alsoOn: queued, refused: &refused)
+    let reserve = plan.reserve.filter { open.hasDifference(in: $0.index) }
+    if !reserve.isEmpty { open = try rebuild(reserve, alsoOn: [], refused: &refused) }
+    try restoreCompression()
+    let tried: [OpenIndex] = plan.targets.filter { !refused.contains($0) }
+    let replicated = try collections(on: nodes[0]).filter(\.canBeRefilled).map(\.name)
+    for gap in tried where replicated.contains(gap.reading.collection) {
+      guard open.contains(where: { $0.isSame(as: gap) && $0.reading.isGap }) else { continue }
+      try repairCollection(gap.reading.collection, on: gap.node)
+      open = try openIndexes(through: nodes)
     }
-    for reading in open { host.log("note: \(reading.sentence)") }
-    host.log("the indexes are rebuilt, and the nodes have their own settings")
+    let unmended: [OpenIndex] = open.filter { index in
+      index.reading.isGap && (tried + plan.beyondRepair).contains(where: index.isSame)
+    }
+    try finishRebuild(open: open, unmended: unmended, refused: refused)
+  }
+
+  private func finishRebuild(open: [OpenIndex], unmended: [OpenIndex], refused: [OpenIndex]) throws
+  {
+    try record { journal in
+      (journal.rebuilding, journal.compressed) = ([], [])
+      for gap in unmended.map(\.reading) {
+        journal.unmended[gap.name] = max(gap.missing, journal.unmended[gap.name] ?? 0)
+      }
+    }
+    if try !journal().isOpen { try resumeClients() }
+    for index in open { host.log("note: \(index.sentence)") }
+    if let index = refused.first(where: open.hasDifference) {
+      let logs: String = Self.shellLine(["docker"] + prefix + ["logs", index.node.service])
+      throw RepairError.failed(
+        "\(index.node.service) refuses to rebuild the vector index of \(index.reading.name)",
+        next: "End the error above, or the one in `\(logs)`, and run this command again")
+    }
+    guard unmended.isEmpty else { throw refusal(ofGaps: unmended) }
+    host.log("the rebuild has ended, and the nodes have their own settings")
+  }
+
+  /// One round with the temporary settings; returns what a test of all collections leaves open.
+  private func rebuild(
+    _ round: [RebuildPlan.Rebuild], alsoOn others: [RepairNode], refused: inout [OpenIndex]
+  ) throws -> [OpenIndex] {
+    try addRebuildSettings(to: round.map(\.index.node) + others)
+    for one in round {
+      let reading: IndexReading = one.index.reading
+      do {
+        for shard in one.shards {
+          try requestRebuild(
+            of: reading.collection, shard: shard, vector: reading.vector, on: one.index.node)
+        }
+      } catch RepairError.failed(let reason, _) {
+        host.log(reason)
+        refused.append(one.index)
+      }
+    }
+    try waitForIndexes(round.map(\.index).filter { !refused.contains($0) })
+    let recreated: [RepairNode] = try nodes.filter(hasTemporarySettings)
+    let lasting: [OpenIndex] = try openIndexes(through: nodes).filter { !$0.reading.isChanging }
+    try removeRebuildSettings()
+    var open: [OpenIndex] = try openIndexes(through: nodes)
+    guard let first = open.first(where: lasting.isExceeded) else { return open }
+    // Somebody has written meanwhile. With the settings, a node indexes that without a rebuild.
+    host.log("\(first.sentence); the nodes get the settings again, to work off their queues")
+    try addRebuildSettings(to: recreated)
+    // A shard is loaded, and shows its queue, only when it is read.
+    _ = try openIndexes(through: nodes)
+    try removeRebuildSettings()
+    open = try openIndexes(through: nodes)
+    guard let stranded = open.first(where: lasting.isExceeded) else { return open }
+    throw writerFailure("a new gap has appeared during the rebuild (\(stranded.sentence))")
   }
 
   func requestRebuild(of collection: String, shard: String, vector: String?, on node: RepairNode)
     throws
   {
+    let port: Int = node.environment["GO_PROFILING_PORT"].flatMap { Int($0) } ?? 6060
     let query = "collection=\(collection)&shard=\(shard)" + (vector.map { "&vector=\($0)" } ?? "")
-    try exec(node, ["wget", "-qO-", "http://localhost:6060/debug/index/rebuild/vector?\(query)"])
+    try exec(
+      node, ["wget", "-qO-", "http://localhost:\(port)/debug/index/rebuild/vector?\(query)"])
   }
 
-  private func plannedRebuilds(
-    through wanted: [RepairNode], named: [String], begun: [String], _ schema: [CollectionSchema]
-  ) throws -> [Rebuild] {
-    var rebuilds: [Rebuild] = []
-    for node in wanted {
-      for index in try incompleteIndexes(of: named, on: node) {
-        host.log("\(node.service): \(index.sentence)")
-        guard index.isGap || (named + begun).contains(index.collection) && index.missing > 0,
-          try indexTest(of: node).queueLength(of: index) ?? 0 == 0,
-          let collection = schema.first(where: { $0.name == index.collection })
-        else { continue }
-        guard try canRebuildIndexes(on: node) else {
-          throw refusal(
-            toRepair: collection.name, readingFrom: [node],
-            "before 1.32 a node cannot rebuild the vector index of \(collection.name)")
-        }
-        let placement = try placement(of: collection, on: node)
-        for shard in index.tenant.map({ [$0] }) ?? placement.holders.keys.sorted() {
-          // A node searches its own replica, and any replica of a shard that it lacks.
-          let holders = nodes.filter { placement.serves(shard, on: $0.name) }
-          rebuilds += (holders.contains(node) ? [node] : holders).map {
-            Rebuild(node: $0, collection: collection.name, shard: shard, vector: index.vector)
-          }.filter { !rebuilds.contains($0) }
-        }
-      }
-    }
-    return rebuilds
-  }
+  // MARK: Waiting
 
-  // MARK: Testing
-
-  private func indexTest(of node: RepairNode) throws -> IndexTest {
-    try IndexTest(
-      base: base(of: node), bearer: acceptedKey(of: node), transport: transport,
-      seconds: min(120, options.timeout))
-  }
-
-  private func incompleteIndexes(of names: [String], on node: RepairNode) throws -> [IndexReading] {
-    guard let readings = try indexTest(of: node).run(collections: names) else {
-      throw RepairError.unexpected("\(node.service) does not send its schema")
-    }
-    return readings.filter { !$0.isComplete }
-  }
-
-  /// Waits until the test passes, or an index without a queue has not grown for two minutes.
+  /// Waits until the tests pass, or the indexes have no queue and have stopped growing.
   ///
-  /// An empty queue alone proves nothing: searches can still find nothing then.
-  private func waitForIndexes(of names: [String], on wanted: [RepairNode]) throws {
-    var (last, since) = ([IndexReading](), host.now)
+  /// An empty queue alone proves nothing: it is also empty just after the request.
+  private func waitForIndexes(_ rebuilt: [OpenIndex]) throws {
+    let names: [String] = rebuilt.map(\.reading.collection).distinct()
+    let holders: [RepairNode] = nodes.filter(rebuilt.map(\.node).contains)
+    var (last, since) = ([OpenIndex](), host.now)
     let problem = try poll {
-      let open = try wanted.flatMap { try incompleteIndexes(of: names, on: $0) }
-      let tests: [IndexTest] = try wanted.map(indexTest)
-      let queues: [Int] = open.flatMap { index in tests.compactMap { $0.queueLength(of: index) } }
-      if open != last || queues.contains(where: { $0 > 0 }) {
+      let open = try openIndexes(of: names, through: holders).filter {
+        rebuilt.contains(where: $0.isSame)
+      }
+      if open != last || open.contains(where: \.reading.isChanging) {
         (last, since) = (open, host.now)
       }
-      return host.now - since < 120 ? open.first?.sentence : nil
+      return host.now - since < min(Self.quietSeconds, options.timeout / 2)
+        ? open.first?.sentence : nil
     }
-    guard let problem else { return }
-    throw RepairError.failed(
-      "the rebuild continues with temporary settings: \(problem)", next: "Run this command again"
-    )
+    if let problem {
+      throw writerFailure("the rebuild goes on with temporary settings: \(problem)")
+    }
+  }
+
+  private func writerFailure(_ reason: String) -> RepairError {
+    .failed(reason, next: "Stop every program that writes to Weaviate, and run this command again")
+  }
+
+  /// Why a queue may still hold objects; a node that is not listed shows no queue either.
+  private func queueProblem() throws -> String? {
+    let list = JSONValue(try send(nodes[0], "/v1/nodes?output=verbose").body)?["nodes"]
+    let healthy = (list?.elements ?? []).compactMap(NodeStatus.init).filter {
+      $0.status == "HEALTHY"
+    }
+    guard healthy.count >= nodes.count else { return "not all nodes list their queues" }
+    let busy: NodeStatus.Shard? = healthy.flatMap { $0.shards ?? [] }.first(where: \.isIndexing)
+    return busy.map { "objects of \($0.collection) still wait to be indexed" }
+  }
+
+  // MARK: Compression
+
+  /// The compressed shards, each as `COLLECTION/SHARD/NODE`.
+  private func compressedShards() throws -> [String] {
+    let list: [JSONValue] =
+      try require(nodes[0], "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
+    return list.compactMap(NodeStatus.init).flatMap { node in
+      (node.shards ?? []).filter(\.isCompressed).map { "\($0.collection)/\($0.name)/\(node.name)" }
+    }
+  }
+
+  /// A rebuilt pq or sq index below its training limit is compressed only by a change of the schema.
+  private func restoreCompression() throws {
+    let journal = try journal()
+    func uncompressed() throws -> [String] {
+      let lost = Set(journal.compressed).subtracting(try compressedShards())
+      return journal.rebuilding.filter { name in lost.contains { $0.hasPrefix("\(name)/") } }
+    }
+    for name in try uncompressed() where NodeQuery.isPlain(name) {
+      host.log("sending the unchanged settings of \(name), which compresses its index again")
+      // The text is sent back as it came, since a parser would round large numbers.
+      let settings = try send(nodes[0], "/v1/schema/\(name)")
+      guard settings.status == 200 else { continue }
+      let text = String(decoding: settings.body, as: UTF8.self)
+      _ = try send(nodes[0], "/v1/schema/\(name)", .put, body: text, isOptional: true)
+    }
+    let problem = try poll(for: Self.compressionSeconds) {
+      try uncompressed().first.map { "the vector index of \($0) is no longer compressed" }
+    }
+    if let problem { host.log("warning: \(problem), and needs more memory") }
   }
 
   // MARK: Temporary settings
 
-  private func runsWithRebuildSettings(_ node: RepairNode) throws -> Bool {
-    let running = RepairNode(container: node.service, inspection: try inspection(of: node) ?? .null)
-    return Self.rebuildSettings.allSatisfy(running.isOn)
+  private func runsRebuilds(_ node: RepairNode) throws -> Bool {
+    RepairNode(container: node.service, inspection: try inspection(of: node) ?? .null)
+      .lackingRebuildSettings.isEmpty
   }
 
   private func hasTemporarySettings(_ node: RepairNode) throws -> Bool {
-    try !Self.rebuildSettings.allSatisfy(node.isOn) && runsWithRebuildSettings(node)
+    try !node.lackingRebuildSettings.isEmpty && runsRebuilds(node)
   }
 
   private func requireRecreatable(_ wanted: [RepairNode]) throws {
@@ -142,16 +214,29 @@ extension ClusterRepair {
     try requireOnVolume(wanted)
   }
 
-  /// This repair with one more compose file, which gives some nodes the settings.
-  private func withRebuildSettings(for wanted: [RepairNode]) throws -> ClusterRepair {
-    var (settings, services) = ([String: JSONValue](), [String: JSONValue]())
-    for name in Self.rebuildSettings { settings[name] = .string("true") }
-    for node in wanted { services[node.service] = .object(["environment": .object(settings)]) }
+  /// Recreates nodes with one more compose file, unless they run with the settings.
+  private func addRebuildSettings(to wanted: [RepairNode]) throws {
+    let lacking: [RepairNode] = try nodes.filter { try wanted.contains($0) && !runsRebuilds($0) }
+    guard !lacking.isEmpty else { return }
+    var services: [String: JSONValue] = [:]
+    for node in lacking {
+      let settings = node.lackingRebuildSettings.mapValues { JSONValue.string("\($0)") }
+      services[node.service] = .object(["environment": .object(settings)])
+    }
     try host.write(JSONValue.object(["services": .object(services)]).line, to: Self.rebuildFile)
     let implied: [String] = try options.compose.contains("-f") ? [] : composeFiles()
     var changed = self
     changed.options.compose += (implied + [Self.rebuildFile]).flatMap { ["-f", $0] }
-    return changed
+    try changed.recreate(lacking)
+  }
+
+  /// Gives the nodes their own settings, but only when the queues of all collections are empty.
+  private func removeRebuildSettings() throws {
+    if let problem = try poll(queueProblem) {
+      throw writerFailure("the rebuild goes on with temporary settings: \(problem)")
+    }
+    try recreate(nodes.filter(hasTemporarySettings))
+    host.remove(Self.rebuildFile)
   }
 
   private func recreate(_ wanted: [RepairNode]) throws {
@@ -161,5 +246,24 @@ extension ClusterRepair {
       try rejoin([node])
     }
     try wait(for: nodes)
+  }
+}
+
+extension RepairNode {
+  /// The switches that a rebuild needs, and that this node has otherwise.
+  var lackingRebuildSettings: [String: Bool] {
+    ["ASYNC_INDEXING": true, "DEBUG_ENDPOINTS_ENABLED": true, "GO_PROFILING_DISABLE": false]
+      .filter { isOn($0.key) != $0.value }
+  }
+}
+
+extension [OpenIndex] {
+  fileprivate func hasDifference(in index: OpenIndex) -> Bool {
+    contains { $0.isSame(as: index) && $0.reading.missing > 0 }
+  }
+
+  /// Whether a later test misses more objects than it did among these.
+  fileprivate func isExceeded(by later: OpenIndex) -> Bool {
+    later.reading.missing > first(where: later.isSame)?.reading.missing ?? 0
   }
 }

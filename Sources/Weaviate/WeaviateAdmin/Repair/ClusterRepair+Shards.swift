@@ -205,17 +205,18 @@ extension ClusterRepair {
 
   /// Rebuilds the vector indexes of some shards from their objects; of all if none is named.
   func rebuildIndexes(of collection: String, _ shards: [String], on node: RepairNode) throws {
-    guard try canRebuildIndexes(on: node) else {
+    guard try runs(node, atLeast: Self.firstIndexMovingRelease) else {
       throw refusal(
         toRepair: collection, readingFrom: [node],
         "before 1.32 a node cannot rebuild the vector index of \(collection)")
     }
-    guard Self.rebuildSettings.allSatisfy(node.isOn) else {
+    let lacking: [String] = node.lackingRebuildSettings.map { "\($0.key) to \($0.value)" }.sorted()
+    guard lacking.isEmpty else {
       let reason = "\(node.service) lacks the settings to rebuild the vector index of \(collection)"
       try requireProject(because: reason)
       throw refusal(
         .rebuildDisabled, reason,
-        next: "Set ASYNC_INDEXING and DEBUG_ENDPOINTS_ENABLED to true for it in the compose "
+        next: "Set \(lacking.joined(separator: " and ")) for it in the compose "
           + "file, and run this command again")
     }
     try requireRestartable([node])
@@ -238,14 +239,19 @@ extension ClusterRepair {
       let vector: String? = parts[1] == "main" ? nil : String(parts[1].trimmingPrefix("vectors_"))
       try requestRebuild(of: collection, shard: String(parts[0]), vector: vector, on: node)
     }
-    host.log("remove both settings when vectorQueueSize in /v1/nodes has been 0 for a minute")
+    host.log(
+      "before you remove ASYNC_INDEXING, stop the writers, and wait until `cluster verify` passes "
+        + "and /v1/nodes?output=verbose shows vectorQueueLength 0 for every shard")
   }
 
-  /// False for a version before 1.32, where the rebuild is not known to work.
-  func canRebuildIndexes(on node: RepairNode) throws -> Bool {
+  /// The oldest release that is known to rebuild an index whose log was moved away.
+  static let firstIndexMovingRelease: [Int] = [1, 32]
+
+  /// Whether a node has this release or a later one; an unknown one counts as new.
+  func runs(_ node: RepairNode, atLeast release: [Int]) throws -> Bool {
     let version: String = JSONValue(try send(node, "/v1/meta").body)?["version"]?.string ?? ""
     let numbers: [Int] = version.split(separator: ".").compactMap { Int($0) }
-    return numbers.isEmpty || !numbers.lexicographicallyPrecedes([1, 32])
+    return numbers.isEmpty || !numbers.lexicographicallyPrecedes(release)
   }
 
   /// Prints each index that waits for its rebuild, as `SHARD/main` or `SHARD/vectors_NAME`.

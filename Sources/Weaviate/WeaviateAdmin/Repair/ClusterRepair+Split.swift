@@ -21,6 +21,7 @@ extension ClusterRepair {
     let goesOn: Bool = try earlier.isOpen && hasBegun(earlier)
     if goesOn, wanted.services.allSatisfy(earlier.aside.contains) {
       journal.leave(leaving)
+      if try wereStartedApart(journal) { journal.stage = .stopped }
       guard journal.stage < .moved else {
         if options.isConfirmed { try record { $0 = journal } }
         return host.log("the data of \(wanted.list) is set aside")
@@ -35,7 +36,7 @@ extension ClusterRepair {
       journal = planned
     }
     let (moved, clients) = (try nodes(journal.aside), try runningClients())
-    if let warning = journal.inventory.keyWarning(aside: journal.aside) { host.log(warning) }
+    if let warning = journal.inventory.keyWarning(aside: moved) { host.log(warning) }
     try confirm(
       Self.pausePlan(clients) + "save the schemas, stop \(nodes.list), and move the data of "
         + "\(moved.list) into \(Self.asideFolder)")
@@ -45,7 +46,7 @@ extension ClusterRepair {
     if !goesOn { host.remove(ledgerPath) }
     try record { $0 = journal }
     try pause(clients)
-    if journal.stage == .listed { try saveSchemas() }
+    if journal.stage == .listed { try saveSchemas() } else { try addCollectionsMadeSince() }
     try stop(nodes)
     if journal.stage == .listed {
       // Only the files of a stopped node are complete.
@@ -55,9 +56,16 @@ extension ClusterRepair {
         ($0.stage, $0.inventory.shards) = (.stopped, $0.inventory.withoutDamaged(shards))
       }
     }
+    let listed: [ShardCopy] = try self.journal().inventory.shards
+    var present: [ShardCopy] = try moved.flatMap { try moveAside($0, expecting: listed) }
+    if journal.stage != .listed {
+      present += try nodes.filter { !moved.contains($0) }.flatMap { try storedShards(of: $0) }
+    }
+    try record {
+      $0.stage = .moved
+      $0.inventory.shards += Self.missing($0.inventory.withoutDamaged(present), in: listed)
+    }
     let inventory = try self.journal().inventory
-    for node in moved { try moveAside(node, expecting: inventory.shards) }
-    try record { $0.stage = .moved }
     host.log(
       "all nodes are stopped; \(journalPath) lists \(inventory.settings().count) collections and "
         + "\(inventory.shards.count) shards with objects")
@@ -66,6 +74,28 @@ extension ClusterRepair {
   /// Whether the volumes are those of an open repair, and not new ones.
   private func hasBegun(_ journal: RepairJournal) throws -> Bool {
     try journal.stage == .stopped || nodes(journal.aside).contains(where: hasOldData)
+  }
+
+  /// Whether somebody has started emptied nodes before their turn, and they have not joined the rest.
+  ///
+  /// They have a RAFT history of their own again, which a start would merge with the kept one.
+  private func wereStartedApart(_ journal: RepairJournal) throws -> Bool {
+    guard journal.stage == .moved, !journal.isStarting,
+      try nodes(journal.aside).contains(where: { try script("ls", on: $0).contains("raft") })
+    else { return false }
+    for node in nodes where try isRunning(node) { _ = try waitUntil("ready", node, within: 60) }
+    return try isWhole(settingAside: []) != true
+  }
+
+  /// Adds the collections that clients made while somebody had started the nodes.
+  private func addCollectionsMadeSince() throws {
+    for node in nodes {
+      let known = Set(try journal().inventory.settings().keys)
+      let made: [JSONValue] = (try ownSchema(of: node)?.classes ?? []).filter {
+        !known.contains($0["class"]?.string ?? "")
+      }
+      if !made.isEmpty { try record { $0.inventory.schemas[node.service, default: []] += made } }
+    }
   }
 
   func hasOldData(_ node: RepairNode) throws -> Bool {
@@ -114,25 +144,33 @@ extension ClusterRepair {
     }
   }
 
-  private func moveAside(_ node: RepairNode, expecting shards: [ShardCopy]) throws {
+  /// Returns the shards that are aside now.
+  private func moveAside(_ node: RepairNode, expecting shards: [ShardCopy]) throws -> [ShardCopy] {
     let lines = try script(
       "\(Self.moveAside)\ncd \(Self.asideFolder)\n\(ShardCopy.listing)", on: node)
-    let missing = Self.missing(
-      shards.filter { $0.service == node.service }, in: ShardCopy.all(in: lines, of: node.service))
+    let aside: [ShardCopy] = ShardCopy.all(in: lines, of: node.service)
+    let missing = Self.missing(shards.filter { $0.service == node.service }, in: aside)
     guard missing.isEmpty else {
       throw RepairError.failed(
         "\(Self.asideFolder) lacks \(missing.summary)",
         next: "Do not start the nodes until it is there. If the volumes are new, end the repair "
           + "with `\(try abandonment())`")
     }
+    return aside
   }
 
-  private static let moveAside = """
-    mkdir -p before-repair
+  /// What is aside already is the old data; a file of the same name was made by a start since.
+  ///
+  /// Such shards join the old ones under a new name, to be copied back too. The rest goes to `.since`.
+  private static let moveAside = #"""
+    mkdir -p before-repair; now=$(date +%s)-$$; since=before-repair/.since/$now
     for f in * .[!.]*; do [ "$f" != before-repair ] && [ -e "$f" ] || continue
-      [ ! -e "before-repair/$f" ] || { echo "$f is also in before-repair already" >&2; exit 1; }
-      mv "./$f" before-repair/; done
-    """
+      [ -e "before-repair/$f" ] || { mv "./$f" before-repair/; continue; }
+      for s in "$f"/*; do
+        [ ! -d "$s/lsm/objects" ] || [ -z "$(find "./$s/lsm/objects" -type f -size +0)" ] ||
+          mv "./$s" "before-repair/$s-since-$now"; done
+      mkdir -p "$since"; mv "./$f" "$since/"; done
+    """#
 
   /// Restores the shards that emptied nodes stored for the nodes that kept their data.
   ///

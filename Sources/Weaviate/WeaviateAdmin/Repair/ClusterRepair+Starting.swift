@@ -89,11 +89,16 @@ extension ClusterRepair {
     let journal = try journal()
     try requireMoved(journal)
     let hasStarted: Bool = journal.stage >= .started
-    if hasStarted, try nodes.allSatisfy(isRunning) { return try wait(for: nodes) }
+    if hasStarted, try nodes.allSatisfy(isRunning) {
+      // Somebody may have recreated them since, in any order.
+      try mendSwap()
+      return try wait(for: nodes)
+    }
     try requireStartable(nodes)
     // No order is needed once the nodes are one cluster, or if none has kept its data.
     if hasStarted || journal.isOpen && nodes.services.allSatisfy(journal.aside.contains) {
       try confirm("start all nodes")
+      try record { $0.isStarting = $0.isOpen }
     } else {
       guard !journal.isOpen || !journal.aside.contains(kept.service) else {
         throw refusal(ofOpenRepair: "the data of \(kept.service) is set aside")
@@ -101,6 +106,7 @@ extension ClusterRepair {
       let next: [RepairNode] = majority.filter { $0 != first }
       let then: String = next.isEmpty ? "" : ", then \(next.list)"
       try confirm("start \(first.service)\(then), then all nodes")
+      try record { $0.isStarting = $0.isOpen }
       try up([first])
       try wait(for: [first], state: "live")
       try up(majority)

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import JSON
 import Weaviate
@@ -6,7 +7,7 @@ import Weaviate
 extension ClusterRepair {
   /// Fails unless the nodes form one cluster that has all its data; then it ends the repair.
   ///
-  /// `lost` are the parts that a report has found lost; without any, a new diagnosis is asked.
+  /// `lost` are the parts that a report has found lost; a new diagnosis may find more.
   package func verify(orphans: Bool, lost: [String]) throws -> ClusterVerdict {
     let journal = try journal()
     guard !journal.isOpen || journal.stage == .recovered else {
@@ -34,40 +35,82 @@ extension ClusterRepair {
     if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
     let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
     var verdict = ClusterVerdict(nodeCount: nodes.count, remarks: try missingAccess(journal))
-    try resumeClients()
+    // A writer would fill queues that the end of the rebuild has to wait for.
+    if journal.rebuilding.isEmpty { try resumeClients() }
     try record {
       $0.verifiedLosses = emptied + (strays.map { ["\($0), whose files remain"] } ?? [])
       if $0.isOpen { ($0.stage, $0.ended) = (.finished, Int(host.now)) }
     }
-    let parts: [String] = lost.isEmpty && isComposed ? host.lostParts(of: project) : lost
-    verdict.losses =
-      try self.journal().losses + parts.map { "data of \($0) is lost" }
-      + unaccountedOldData(journal)
-    addShortfalls(wholeness.faults, journal, to: &verdict)
+    try recordLostParts(named: lost)
+    let ended: RepairJournal = try self.journal()
+    verdict.losses = ended.losses + ended.doubtfulLosses + unaccountedOldData(journal)
+    try addShortfalls(wholeness, journal, to: &verdict)
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
     if strays != nil { verdict.next = recovery }
-    try listLeftovers(journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
+    verdict.hasOldFiles = try listLeftovers(
+      journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
     for note in wholeness.notes { host.log("note: \(note)") }
     return verdict
   }
 
+  /// Writes the lost parts to the journal: the logs that show them go with their containers.
+  private func recordLostParts(named: [String]) throws {
+    let found = isComposed ? host.lostParts(of: project) : (certain: [], doubtful: [])
+    for part in named + found.certain { try recordLoss("data of \(part) is lost") }
+    let doubtful: [String] = found.doubtful.map { "data of \($0) may be lost" }
+    try record { $0.doubtfulLosses = ($0.doubtfulLosses + doubtful).distinct() }
+  }
+
   private func addShortfalls(
-    _ faults: [Finding], _ journal: RepairJournal, to verdict: inout ClusterVerdict
-  ) {
-    verdict.shortfalls = faults.map(Wholeness.phrase)
+    _ wholeness: Wholeness, _ journal: RepairJournal, to verdict: inout ClusterVerdict
+  ) throws {
+    let otherFaults: [Finding] = wholeness.faults.filter { $0.id != "weaviate/api/index-gap" }
+    let (gaps, unproven) = try indexesAtFault(wholeness)
+    // With factor 1, every node shows the gap of any node.
+    let phrases: [String] = (gaps + unproven).map(\.reading.sentence).distinct().map { sentence in
+      let seeing = (gaps + unproven).filter { $0.reading.sentence == sentence }.map(\.node)
+      return "\(sentence) (\(seeing.list))"
+    }
+    verdict.shortfalls = otherFaults.map(Wholeness.phrase) + phrases.prefix(10)
+    let schema: [CollectionSchema] = try collections(on: nodes[0])
     if !journal.rebuilding.isEmpty {
       verdict.shortfalls.append("a rebuild of vector indexes is not finished")
-    }
-    if !journal.rebuilding.isEmpty || faults.contains(where: { $0.id == "weaviate/api/index-gap" })
-    {
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
-    } else if !faults.isEmpty {
+    } else if !otherFaults.isEmpty {
       verdict.next = "Run `logtriage`, which shows the repair"
+    } else if gaps.contains(where: { !journal.isBeyondRepair($0.reading, in: schema) }) {
+      verdict.next = "Run `\(command("rebuild-index --yes"))`"
+    } else if !gaps.isEmpty {
+      verdict.next = "No rebuild helps; run `logtriage`, which shows what is left to do"
+    } else if !unproven.isEmpty {
+      let longer: String = command(
+        "verify", ["--timeout", "\(min(86_400, Int(options.timeout) * 4))"])
+      verdict.next = "A gap or a kill was seen earlier. Stop the clients, and run `\(longer)`"
     }
     if let note = journal.leftNote(command: command("serve-old --yes", journal.aside)) {
       verdict.shortfalls.append(note)
     }
+  }
+
+  /// The gaps, and the indexes whose test has not ruled out a gap or a kill that was seen earlier.
+  private func indexesAtFault(_ wholeness: Wholeness) throws -> (
+    gaps: [OpenIndex], unproven: [OpenIndex]
+  ) {
+    var (gaps, unproven) = ([OpenIndex](), [OpenIndex]())
+    for node in nodes {
+      let readings: [IndexReading]? = wholeness.indexes[node.service]
+      let known: KnownDamage = try damage(of: node, after: readings)
+      for reading in readings ?? [] where !reading.isComplete {
+        let hadGap: Bool = known.gaps.contains { [$0.name, $0.collection].contains(reading.name) }
+        if reading.isGap {
+          gaps.append(OpenIndex(node: node, reading: reading))
+        } else if hadGap || known.wasKilled && reading.isUndecided {
+          unproven.append(OpenIndex(node: node, reading: reading))
+        }
+      }
+    }
+    return (gaps, unproven)
   }
 
   /// Replicas fill in bursts, so this waits as long as the problem changes within two minutes.
@@ -96,6 +139,7 @@ extension ClusterRepair {
     }
     var query = NodeQuery(endpoints, transport: transport)
     (query.timeout, query.comparisonSeconds) = (60, options.timeout)
+    query.indexTestSeconds = max(query.timeout, options.timeout)
     query.indexTestServices = testsIndexes ? Set(nodes.services) : []
     for (node, endpoint) in zip(nodes, endpoints) {
       // This request fails with the way on if no key may see the cluster.

@@ -71,7 +71,8 @@ package struct ClusterRepair: Sendable {
     nodes = services.map { RepairNode(service: $0.key, config: $0.value) }
     nodes =
       options.services.isEmpty
-      ? nodes.filter { RepairNode.isWeaviate(image: $0.image) } : try nodes(options.services)
+      ? nodes.filter { RepairNode.isServer(config["services"]?[$0.service] ?? .null) }
+      : try nodes(options.services)
     guard !nodes.isEmpty else {
       throw refusal(
         .noNodes, "no service of the project has an image of Weaviate",

@@ -7,6 +7,8 @@ package struct ClusterVerdict: Equatable, Sendable {
   var shortfalls: [String] = []
   /// What the user still has to do about users, roles and aliases.
   var remarks: [String] = []
+  /// Whether old data or archives with objects are left.
+  var hasOldFiles = false
   /// The way on if the nodes show a fault or a loss; `verify` then fails.
   package var next: String?
 
@@ -22,7 +24,12 @@ package struct ClusterVerdict: Equatable, Sendable {
     let warning =
       "warning: \(state), but \((losses + shortfalls + remarks).joined(separator: "; "))"
     guard !losses.isEmpty else { return warning }
-    return "\(warning). Keep the old data and the archives; only they, a backup or an import "
-      + "bring back what is missing"
+    let keeping: String = hasOldFiles ? "Keep the old data and the archives; only they," : "Only"
+    return
+      "\(warning). \(keeping) a backup or an import can bring back what is missing. Then, or to "
+      + "accept that, give reports --ignore weaviate/objects-lost"
   }
+
+  /// The verdict and the way on, as the last word of a whole repair.
+  package var closingWords: String { next.map { "\(line).\n\($0)." } ?? line }
 }

@@ -15,6 +15,8 @@ final class OldData {
   }
 
   private static let folder = ClusterRepair.asideFolder
+  /// A node that has just become ready can lack a leader for some seconds.
+  private static let listingSeconds = 20.0
   var container: String { "\(repair.project)-\(Self.folder)-\(owner.service)" }
 
   /// The temporary node, for requests.
@@ -98,12 +100,15 @@ final class OldData {
     return result
   }
 
-  /// Adds the settings of the open node to the inventory, if the real node did not send them.
+  /// Adds the users of the open node to the inventory, and its settings if the real node sent none.
   func recordSettings() throws {
-    if try repair.journal().inventory.access[owner.service] == nil {
-      let access = try repair.access(of: node)
-      try repair.record { $0.inventory.access[owner.service] = access }
+    // In a merged cluster, only this node lists the users whose keys the real one accepted.
+    var access: AccessList?
+    _ = try repair.poll(for: Self.listingSeconds) {
+      access = try repair.access(of: node)
+      return access == nil ? "\(node.service) does not list its users" : nil
     }
+    if let access { try repair.record { $0.inventory.access[owner.service] = access } }
     guard try repair.journal().inventory.schemas[owner.service] == nil else { return }
     let rebuilt = try rebuiltFolders()
     let all: [JSONValue] = try repair.require(node, "/v1/schema")["classes"]?.elements ?? []

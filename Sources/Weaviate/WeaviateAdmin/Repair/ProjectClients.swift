@@ -12,7 +12,7 @@ enum ProjectClients {
     let needed = Set(nodes.flatMap { mentions(all[$0], inAddresses: true) })
     return all.filter { name, service in
       let variables = (service["environment"]?.members ?? [:]).keys
-      return !nodes.contains(name) && !RepairNode.isWeaviate(image: service["image"]?.string ?? "")
+      return !nodes.contains(name) && !RepairNode.isServer(service)
         && needed.isDisjoint(with: names(of: name, service))
         && (!nodeNames.isDisjoint(with: mentions(service))
           || variables.contains { $0.uppercased().contains("WEAVIATE") })
@@ -55,6 +55,18 @@ extension ClusterRepair {
     return running
   }
 
+  /// The other services whose container has ended as it does after a stop, or as a finished job.
+  func stoppedOnPurpose() throws -> [String] {
+    // Without a handler, SIGTERM gives 143, and the kill at the end of a stop 137.
+    let statuses: [Int?] = [0, 137, 143]
+    let others = Set((config["services"]?.members ?? [:]).keys).subtracting(nodes.services)
+    return try others.sorted().filter { service in
+      let state: JSONValue? = try inspection(ofService: service)?["State"]
+      return state?["Status"]?.string == "exited" && state?["OOMKilled"]?.bool != true
+        && statuses.contains(state?["ExitCode"]?.integer)
+    }
+  }
+
   /// The start of a plan that stops these clients; empty without any.
   static func pausePlan(_ clients: [String: String]) -> String {
     clients.isEmpty ? "" : "stop the clients (\(names(clients))) until the repair is verified, "
@@ -78,7 +90,8 @@ extension ClusterRepair {
     guard !clients.isEmpty else { return }
     for (id, service) in clients.sorted(by: { $0.key < $1.key })
     where (try? docker(["start", id])) == nil {
-      try compose(["start", service])
+      // `docker compose down` has removed that container.
+      try compose(["up", "-d", "--no-deps", "--no-recreate", service])
     }
     try record { $0.clients = [:] }
     host.log("started the clients again: \(Self.names(clients))")

@@ -1,3 +1,5 @@
+package import Weaviate
+
 /// The machine that a repair runs on: the container engine, the current folder, and the user.
 package protocol RepairHost: Sendable {
   /// Runs `docker`, and returns its standard output unless that goes to a file.
@@ -22,7 +24,10 @@ package protocol RepairHost: Sendable {
   /// Edits the compose files; `values` maps each service to variables, where nil removes one.
   func setEnvironment(_ values: [String: [String: String?]]) throws
   /// The parts of collections that a diagnosis of a project finds lost; only its logs show some.
-  func lostParts(of project: String) -> [String]
+  func lostParts(of project: String) -> (certain: [String], doubtful: [String])
+  /// Changes what is kept about the damage of a node, and returns the result.
+  func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
+    -> KnownDamage
   /// Seconds since 1970.
   var now: Double { get }
   /// Sleeps, or returns early after a signal.

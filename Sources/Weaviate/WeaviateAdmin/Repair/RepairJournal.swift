@@ -1,7 +1,7 @@
 import WeaviateCopy
 import JSON
 import Synchronization
-import Weaviate
+package import Weaviate
 
 /// What the commands of one repair tell each other, through a file in the current folder.
 package struct RepairJournal: Equatable, Sendable {
@@ -25,15 +25,23 @@ package struct RepairJournal: Equatable, Sendable {
   /// The collections that the user accepts with the settings they have in the cluster.
   var accepted: [String] = []
   /// The containers that the repair stopped and has to start again, each with its service.
-  var clients: [String: String] = [:]
+  package var clients: [String: String] = [:]
   /// The collections whose async replication the repair switched on.
   var switchedOn: [String] = []
   /// What the steps of the repair found lost, or maybe lost, each as a sentence.
   var notedLosses: [String] = []
+  /// The shards that were emptied, and may never have held an object, each as a sentence.
+  package var doubtfulLosses: [String] = []
   /// What the last `verify` found lost in the volumes, which a report does not read.
   var verifiedLosses: [String] = []
   /// The collections whose vector indexes are being rebuilt.
   package var rebuilding: [String] = []
+  /// The shards that were compressed before that rebuild, each as `COLLECTION/SHARD/NODE`.
+  var compressed: [String] = []
+  /// By index, how many objects search still missed after all that could be tried.
+  var unmended: [String: Int] = [:]
+  /// Whether `cluster start` has begun; before that, only somebody else can have started a node.
+  var isStarting = false
   /// The collections that the user leaves in the old data.
   var left: [String] = []
   /// The number of voters in the cluster that is kept; nil if unknown.
@@ -42,6 +50,8 @@ package struct RepairJournal: Equatable, Sendable {
   package var isShared = false
   /// When the repair was finished, in seconds since 1970; nil in journals of older releases.
   package var ended: Int?
+
+  package init() {}
 
   /// The file's name: a folder can hold several projects, and a project several clusters.
   package static func path(project: String, firstService: String) -> String {
@@ -62,6 +72,12 @@ package struct RepairJournal: Equatable, Sendable {
 
   /// What is lost, or may be; a report and `verify` both name it.
   package var losses: [String] { notedLosses + verifiedLosses }
+
+  /// Whether neither a rebuild nor a replica can end a gap; one that has grown since is a new one.
+  package func isBeyondRepair(_ gap: IndexReading, in schema: [CollectionSchema]) -> Bool {
+    let hasReplica: Bool = schema.contains { $0.name == gap.collection && $0.canBeRefilled }
+    return gap.missing <= unmended[gap.name] ?? 0 || !gap.hasRebuild && !hasReplica
+  }
 
   /// Where the data is that was left on purpose, and how to read it; nil without any.
   package var leftNote: String? {
@@ -112,7 +128,8 @@ package struct RepairJournal: Equatable, Sendable {
       "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
       "losses": list(notedLosses), "left": list(left), "shared": .bool(isShared),
       "voters": number(voters), "ended": number(ended), "verifiedLosses": list(verifiedLosses),
-      "rebuilding": list(rebuilding),
+      "rebuilding": list(rebuilding), "compressed": list(compressed), "starting": .bool(isStarting),
+      "unmended": .object(unmended.mapValues(number)), "doubtfulLosses": list(doubtfulLosses),
       "access": .object(inventory.access.mapValues(\.json)),
     ]
     return JSONValue.object(members).line + "\n"
@@ -138,7 +155,9 @@ extension RepairJournal {
     notedLosses = list("losses").filter {
       list("left").isEmpty || !$0.contains(" were left in the volumes")
     }
-    verifiedLosses = list("verifiedLosses")
+    (verifiedLosses, doubtfulLosses) = (list("verifiedLosses"), list("doubtfulLosses"))
+    (compressed, isStarting) = (list("compressed"), value["starting"]?.bool ?? false)
+    unmended = (value["unmended"]?.members ?? [:]).compactMapValues(\.integer)
     inventory.access = (value["access"]?.members ?? [:]).mapValues(AccessList.init)
     (left, voters, ended) = (list("left"), value["voters"]?.integer, value["ended"]?.integer)
     isShared = value["shared"]?.bool ?? inventory.settings().values.contains { $0.count > 1 }

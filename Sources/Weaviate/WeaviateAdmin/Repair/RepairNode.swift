@@ -1,5 +1,6 @@
 import BuiltInPatterns
 import JSON
+import StackModel
 import Weaviate
 
 /// One Weaviate node of the stack that is repaired.
@@ -26,6 +27,24 @@ package struct RepairNode: Equatable, Sendable {
   /// Whether a variable has a value that the server reads as true.
   func isOn(_ variable: String) -> Bool {
     ["true", "on", "enabled", "1"].contains(environment[variable]?.lowercased() ?? "")
+  }
+
+  /// The keys that its settings give a user; they pair by position, and a single user owns all.
+  func staticKeys(of user: String) -> Set<Substring> {
+    let users: [Substring] = environment["AUTHENTICATION_APIKEY_USERS"]?.split(separator: ",") ?? []
+    let keys: [Substring] =
+      environment["AUTHENTICATION_APIKEY_ALLOWED_KEYS"]?.split(separator: ",") ?? []
+    if users == [user[...]] { return Set(keys) }
+    return Set(zip(users, keys).filter { $0.0 == user }.map(\.1))
+  }
+
+  /// Whether a service of `docker compose config` runs Weaviate, and not a client in its image.
+  static func isServer(_ service: JSONValue) -> Bool {
+    func words(_ name: String) -> [String] { (service[name]?.elements ?? []).compactMap(\.string) }
+    return isWeaviate(image: service["image"]?.string ?? "")
+      && WeaviateNode.runsServer(
+        entrypoint: words("entrypoint"), command: words("command"),
+        variables: Array((service["environment"]?.members ?? [:]).keys))
   }
 
   /// Whether an image is Weaviate, from any registry.

@@ -25,7 +25,7 @@ struct BatchResult {
     [
       "consistency level", "deadline exceeded", "connection refused", "connection reset",
       "no such host", "resolve node name", "leader not found", "shutting down",
-      "tenant not active",
+      "tenant not active", "connection is closing",
     ].contains { message.contains($0) }
   }
 

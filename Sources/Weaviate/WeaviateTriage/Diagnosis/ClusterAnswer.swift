@@ -9,6 +9,8 @@ import Weaviate
 struct ClusterAnswer {
   /// The sentences about lost data.
   private var losses: [String] = []
+  /// Those about shards that may never have held an object.
+  private var possibleLosses: [String] = []
   /// The sentences that belong to a cause, by its id.
   private var hints: [String: [String]] = [:]
   /// The service that a cause is about, by the cause's id; its peers log the errors.
@@ -21,10 +23,11 @@ struct ClusterAnswer {
   init() {}
 
   init(_ found: FindingSet, _ cluster: ClusterView) {
-    losses = [
+    let aboutLosses: [Finding] = [
       "weaviate/api/shards-never-stored", "weaviate/shards-emptied", "weaviate/repair-with-loss",
-    ]
-    .flatMap { found.all($0) }.flatMap { $0.values["loss"] ?? [] }
+    ].flatMap { found.all($0) }
+    losses = aboutLosses.flatMap { $0.values["loss"] ?? [] }
+    possibleLosses = aboutLosses.flatMap { $0.values["possible-loss"] ?? [] }
     func hint(_ id: String) -> [String] { found.all(id).flatMap { $0.values["hint"] ?? [] } }
     let isEmpty = !found.all("weaviate/api/holds-nothing").isEmpty
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
@@ -32,6 +35,7 @@ struct ClusterAnswer {
       hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
     let gaps: [String] = found.all("weaviate/api/index-gap").flatMap { $0.values["gap"] ?? [] }
     hints["weaviate/index-gap"] = gaps.map { "Vector \($0)." }
+    hints["weaviate/rebuild-unfinished"] = hints["weaviate/index-gap"]
     let differing = found.all("weaviate/api/counts-differ").first
     let odd = differing?.values["odd"]?.first.flatMap { cluster.service(of: $0) }
     let behind = differing?.values["behind"]?.first.flatMap { cluster.service(of: $0) }
@@ -55,8 +59,11 @@ struct ClusterAnswer {
   func located(_ candidate: Candidate) -> Candidate {
     var (located, cause) = (candidate, candidate.cause)
     let isLost = !losses.isEmpty || hints[cause.id]?.contains(Self.allLost) == true
-    if isLost, cause.group == .weaviate, cause.id != "weaviate/objects-lost" {
-      cause.title += ", and data is lost"
+    if cause.id == "weaviate/objects-lost" {
+      let isProven: Bool = isLost || cause.supporting.contains("weaviate/api/objects-lost")
+      if !isProven { cause.title = "Some objects may be lost" }
+    } else if cause.group == .weaviate, isLost || !possibleLosses.isEmpty {
+      cause.title += isLost ? ", and data is lost" : ", and data may be lost"
     }
     if let service = services[cause.id] {
       (cause.service, located.isServiceCertain) = (service, true)
@@ -70,6 +77,6 @@ struct ClusterAnswer {
     let accepted = causes.filter { $0.confidence > .possible }.map(\.id)
     // A node that stalls may still answer gossip, and then no cause is proven.
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
-    return (losses + own).distinct().prefix(5).map { Effect(text: $0) }
+    return (losses + possibleLosses + own).distinct().prefix(5).map { Effect(text: $0) }
   }
 }

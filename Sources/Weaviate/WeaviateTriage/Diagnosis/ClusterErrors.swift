@@ -20,20 +20,6 @@ enum ClusterErrors {
     return needs + WeaviateErrorSettings(model, logged: logged).findings
   }
 
-  /// The nodes that logged a cut vector index, unless a test has decided.
-  static func untestedIndexes(_ findings: FindingSet) -> [Finding] {
-    findings.all("weaviate/storage/vector-log-cut").filter { line in
-      ["index-gap", "indexes-complete", "index-unproven"].allSatisfy {
-        findings.finding("weaviate/api/\($0)", about: line.subject) == nil
-      }
-    }.map { line in
-      Finding(
-        id: "weaviate/index-untested", kind: .api, severity: .warning,
-        title: "Its vector indexes were not tested after a kill", subject: line.subject,
-        samples: line.samples)
-    }
-  }
-
   /// The findings without the data paths of nodes that never started, because of quotes in values.
   ///
   /// A path with quotes lies on no volume, and such a container holds nothing to be saved.

@@ -5,10 +5,12 @@ import WeaviateAdmin
 
 /// What the journal of a repair tells the diagnosis.
 package struct RepairEvidence: Sendable {
-  private let journal: RepairJournal
+  let journal: RepairJournal
   private let saved: SavedResponse
 
   var causeID: String? { journal.causeID }
+  /// The clients that wait for the end of a rebuild.
+  var pausedClients: Set<String> { journal.rebuilding.isEmpty ? [] : Set(journal.clients.values) }
   /// The sentence on data that was left on purpose, with the command that serves it.
   var leftNote: String? { journal.leftNote }
 
@@ -18,7 +20,7 @@ package struct RepairEvidence: Sendable {
   {
     let path = RepairJournal.path(project: project, firstService: service)
     return read(path).flatMap { RepairJournal(String(decoding: $0, as: UTF8.self)) }
-      .map { SavedResponse(repair: $0.progress, service: service, source: path) }
+      .map { SavedResponse(.repair, text: $0.progress, service: service, source: path) }
   }
 
   /// Nil unless the responses have a journal.
@@ -38,7 +40,8 @@ package struct RepairEvidence: Sendable {
     let data = "The data of \(journal.aside.joined(separator: ", "))"
     return switch journal.stage {
     case .none, .finished: nil
-    case .listed, .stopped: "\(data) is listed, and not yet set aside."
+    case .listed: "\(data) is listed, and not yet set aside."
+    case .stopped: "\(data) is being set aside; a folder before-repair may hold its only copy."
     case .moved: "\(data) is set aside, and the nodes have to be started in order."
     case .started: "\(data) is set aside, and not yet copied back."
     case .recovered: "\(data) is copied back, and not yet verified."
@@ -69,10 +72,11 @@ package struct RepairEvidence: Sendable {
       if journal.isShared {
         add("weaviate/repair-of-shared", .neutral, "The old clusters shared a collection", [:])
       }
-    } else if !journal.losses.isEmpty {
-      let losses: [String] = journal.losses.prefix(5).map { "The repair noted: \($0.prefix(300))." }
-      add(
-        "weaviate/repair-with-loss", .warning, "A repair could not keep all data", ["loss": losses])
+    } else if !(journal.losses + journal.doubtfulLosses).isEmpty {
+      let values = ["loss": journal.losses, "possible-loss": journal.doubtfulLosses]
+        .filter { !$0.value.isEmpty }
+        .mapValues { losses in losses.prefix(5).map { "The repair noted: \($0.prefix(300))." } }
+      add("weaviate/repair-with-loss", .warning, "A repair could not keep all data", values)
     }
     return FindingSet(all)
   }

@@ -10,6 +10,7 @@ import JSON
 package import ReportModel
 package import StackModel
 package import Weaviate
+import WeaviateAdmin
 
 /// The `ProductAnalyzer` for Weaviate.
 package struct WeaviateAnalyzer: ProductAnalyzer {
@@ -21,6 +22,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   private var starts = NodeStarts()
   /// Sentences on what was not examined.
   private var caveats: [String] = []
+  /// What this program has kept about repairs and damage.
+  private var records: [SavedResponse] = []
   private var repair: RepairEvidence?
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
@@ -75,8 +78,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package mutating func examine(
     _ evidence: StackEvidence, logs: [ServiceLog], logged: FindingSet, stated: FindingSet
   ) -> FindingSet {
-    repair = RepairEvidence(responses) ?? repair
-    responses.removeAll { $0.request == .repair }
+    records += responses.filter(\.isRecord)
+    responses.removeAll(where: \.isRecord)
+    repair = RepairEvidence(records)
     let inspections = evidence.engine.inspections.values
     // Bundles of older releases have what such nodes answer to plain requests.
     let secure = inspections.filter { $0.isWeaviate && $0.servesOnlyTLS }.map(\.service)
@@ -107,7 +111,10 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     findings = repair?.applied(to: findings) ?? findings
-    findings.merge(FindingSet(ClusterErrors.untestedIndexes(findings)))
+    let lasting = LastingDamage(
+      found: findings, cluster: reading.cluster, records: records, inspections: inspections,
+      journal: repair?.journal ?? RepairJournal())
+    findings.merge(FindingSet(lasting.findings))
     caveats = findings.all("weaviate/api/index-unproven").prefix(2).map { $0.title + "." }
     if let left = repair?.leftNote { caveats.append("The \(left).") }
     if !secure.allSatisfy(respondingServices.contains) {
@@ -171,12 +178,17 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func refined(_ candidate: Candidate) -> Candidate {
     var refined = candidate.ground == .openRepair ? candidate : answer.located(candidate)
     // Neither a journal nor a test needs a second kind of evidence.
-    if refined.cause.id == repair?.causeID
-      || refined.cause.supporting.contains("weaviate/api/index-gap")
-    {
+    let proofs: Set<String> = ["weaviate/api/index-gap", "weaviate/rebuild-open"]
+    if refined.cause.id == repair?.causeID || !proofs.isDisjoint(with: refined.cause.supporting) {
       refined.cause.confidence = .confirmed
     }
     return refined
+  }
+
+  package func arranged(_ causes: [DiagnosedCause]) -> [DiagnosedCause] {
+    CauseOrder(
+      nodes: Set(layout.expected.map(\.service)), pausedClients: repair?.pausedClients ?? []
+    ).arranged(causes)
   }
 
   package func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks {
@@ -189,10 +201,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
     remarks.caveats = caveats
-    if diagnosis.base.findings.contains("weaviate/index-untested"),
+    // Beside another fault, that command would only wait for the nodes.
+    if diagnosis.base.findings.contains("weaviate/index-untested"), diagnosis.verdict != .faulty,
       let verify = diagnosis.base.facts["weaviate.verify"]
     {
-      remarks.caveats.append("The log shows a kill, so search may miss objects; run `\(verify)`.")
+      remarks.caveats.append("A node was killed, so search may miss objects; run `\(verify)`.")
     }
     let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
     if diagnosis.verdict != .faulty, !silent.isEmpty {

@@ -30,7 +30,19 @@ import Testing
     #expect(RejoinChecks.inCycle(found, logs).isEmpty != isFault)
   }
 
+  @Test(arguments: [([1, 2, 3], false), ([1, 3, 2], true)])
+  func joinAttemptsMeanASwapOnlyIfAddressesDiffer(hosts: [Int], isKept: Bool) {
+    let line = Finding(id: RejoinChecks.severalID, kind: .log, severity: .error, title: "")
+    let view: ClusterView = cluster(hosts)
+    let found = HistoryChecks.applied(to: FindingSet([line]), view, Placement(view), logs: [])
+    #expect(found.all.isEmpty != isKept)
+  }
+
   private func findings(_ hosts: [Int]) -> [Finding] {
+    ClusterFindings.all(of: cluster(hosts)).filter { $0.id == "weaviate/api/addresses-swapped" }
+  }
+
+  private func cluster(_ hosts: [Int]) -> ClusterView {
     let statistics = """
       {"statistics":[{"name":"a","leaderId":"a","leaderAddress":"10.0.0.\(hosts[0]):8300",
       "raft":{"state":"Leader","latestConfiguration":[{"id":"a","address":"10.0.0.1:8300"},
@@ -43,7 +55,6 @@ import Testing
     }
     let response = SavedResponse(
       service: "a", request: .statistics, status: 200, body: Array(statistics.utf8), source: "api")
-    return ClusterFindings.all(of: ClusterView(expected: expected, responses: [response]))
-      .filter { $0.id == "weaviate/api/addresses-swapped" }
+    return ClusterView(expected: expected, responses: [response])
   }
 }

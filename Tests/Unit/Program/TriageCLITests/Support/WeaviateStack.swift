@@ -6,7 +6,7 @@ struct WeaviateStack {
   static let image = "semitechnologies/weaviate:1.32.5"
 
   var files: [String: String] = [:]
-  private var containers: [String] = []
+  var containers: [String] = []
 
   /// Adds a running container that mounts a volume at Weaviate's data path.
   mutating func run(_ service: String, volume: String, isOneOff: Bool = false) {

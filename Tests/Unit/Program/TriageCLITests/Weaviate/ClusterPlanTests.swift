@@ -61,6 +61,49 @@ import Testing
     #expect(report.contains("logtriage cluster up") == (names.count > 1))
   }
 
+  /// A node with a gap that an earlier report has seen, and a test that did or did not end.
+  private static func damaged(_ record: String, reading: String) -> WeaviateStack {
+    var stack = stack(["a"])
+    stack.respond("a", "ready", 200)
+    stack.respond("a", "known-damage", 200, record)
+    stack.respond("a", "index-test", 200, #"{"indexes":[{"collection":"A",\#(reading)}]}"#)
+    return stack
+  }
+
+  private static let gap = #""expected":9,"found":7"#
+  private static let timedOut = #""caveat":"the test timed out""#
+
+  @Test(arguments: [
+    (#"{"gaps":[{"collection":"A",\#(gap)}]}"#, "faulty"), (#"{"killed":true}"#, "unknown"),
+    ("{}", "healthy"),
+  ])
+  func aTestThatTimedOutEndsNothing(record: String, verdict: String) throws {
+    let report = try Self.damaged(record, reading: Self.timedOut).report()
+    #expect(report.filter { $0 != " " }.contains(#""verdict":"\#(verdict)""#), "\(report)")
+  }
+
+  @Test(arguments: [true, false]) func noRebuildIsAdvisedWhereThereIsNone(hasRebuild: Bool) throws {
+    let report = try Self.damaged("{}", reading: Self.gap + #","rebuild":\#(hasRebuild)"#).report()
+    #expect(report.contains("cluster rebuild-index") == hasRebuild)
+  }
+
+  @Test(arguments: [true, false]) func aRebuildWaitsForTheEndOfADowngrade(isOlder: Bool) throws {
+    let record: String = isOlder ? #"{"newerImage":"semitechnologies/weaviate:1.39.0"}"# : "{}"
+    let report = try Self.damaged(record, reading: Self.gap).report()
+    #expect(report.contains("cluster rebuild-index") == !isOlder)
+    #expect(report.contains("go back to the newer version") == isOlder)
+  }
+
+  @Test(arguments: [true, false]) func aRebuildWaitsForMoreMemory(wasKilled: Bool) throws {
+    var stack = Self.damaged("{}", reading: Self.gap)
+    stack.containers[0].replace(#""State":{"#, with: #""State":{"OOMKilled":\#(wasKilled),"#)
+    stack.containers[0].replace(#""Config""#, with: #""HostConfig":{"Memory":99999999},"Config""#)
+    stack.files["logs/a.log"] = "\(MadeStack.time(3000)) ready\n"
+    let report = try stack.report()
+    #expect(report.contains("cluster rebuild-index") == !wasKilled)
+    #expect(report.contains("Give the container more memory") == wasKilled)
+  }
+
   @Test(arguments: [(5, true), (900, false)])
   func onlyAShortBootstrapTimeoutIsRaised(seconds: Int, isRaised: Bool) throws {
     var stack = Self.stack(["a"], settings: ", RAFT_BOOTSTRAP_TIMEOUT: \(seconds)")

@@ -2,6 +2,7 @@
 import Docker
 import Findings
 import Testing
+import Weaviate
 
 @Suite struct UncleanEndsTests {
   private static let now = Timestamp(nanoseconds: 9_000_000_000_000)
@@ -12,8 +13,10 @@ import Testing
     UncleanEnds(events: events, logs: ["": Array(log.utf8)], now: now).concern(node)
   }
 
-  @Test(arguments: [("", true), ("Shutting down... \n", false)])
-  func aSecondStartCountsWithoutAShutdown(between: String, expected: Bool) {
+  @Test(arguments: [
+    ("", true), ("Shutting down... \n", true), ("closing raft-rpc server ...\n", false),
+  ])
+  func aSecondStartCountsWithoutACleanEnd(between: String, expected: Bool) {
     let start = "Serving weaviate at http://[::]:8080\n"
     #expect(Self.isTested(log: start + between + start) == expected)
   }
@@ -28,6 +31,20 @@ import Testing
     var event = ContainerEvent()
     (event.action, event.service, event.exitCode) = ("die", service, status)
     #expect(Self.isTested(events: [event]) == expected)
+  }
+
+  @Test(arguments: [
+    ("1.27.27", "", true), ("1.39.0", "", false), ("1.39.2", "", false),
+    ("1.27.27", #"{"hasState":false}"#, false),
+  ])
+  func aDowngradeOfDataOutlastsItsEvents(version: String, log: String, isKept: Bool) {
+    var (event, node, damage) = (ContainerEvent(), ContainerInspection(), KnownDamage())
+    (event.action, event.image, node.image) = ("die", "weaviate:1.39.1", "weaviate:\(version)")
+    for events in [[event], []] {
+      UncleanEnds(events: events, logs: ["": Array(log.utf8)], now: Self.now)
+        .update(&damage, of: node, nil)
+    }
+    #expect((damage.newerImage != nil) == isKept)
   }
 
   @Test(arguments: [true, false]) func aMemoryLimitCountsWhileTheContainerIsNew(isNew: Bool) {

@@ -53,7 +53,12 @@ private final class FakeHost: RepairHost, NodeTransport {
   func isTaken(_ port: PublishedPort) -> Bool { takenPorts.contains(port.number) }
   var reachesContainers: Bool { false }
   func entries(of folder: String) -> [String] { [] }
-  func lostParts(of project: String) -> [String] { [] }
+  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
+  func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
+    -> KnownDamage
+  {
+    KnownDamage()
+  }
   func read(_ path: String) -> String? { nil }
   func write(_ text: String, to path: String) {}
   func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) {}

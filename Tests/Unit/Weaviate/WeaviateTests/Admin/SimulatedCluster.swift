@@ -19,6 +19,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
 
   let files = Mutex<[String: String]>([:])
   let lines = Mutex<[String]>([])
+  let damages = Mutex<[String: KnownDamage]>([:])
   private let clock = Mutex(0.0)
   private let saved: [SavedResponse]
   private let replicas: [Replica]
@@ -126,7 +127,15 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   var freeKilobytes: Int? { nil }
   var reachesContainers: Bool { false }
   func isTaken(_ port: PublishedPort) -> Bool { false }
-  func lostParts(of project: String) -> [String] { [] }
+  func lostParts(of project: String) -> (certain: [String], doubtful: [String]) { ([], []) }
+  func damage(of service: String, in project: String?, _ change: (inout KnownDamage) -> Void)
+    -> KnownDamage
+  {
+    var damage: KnownDamage = damages.withLock { $0[service] } ?? KnownDamage()
+    change(&damage)
+    damages.withLock { [damage] in $0[service] = damage }
+    return damage
+  }
   func replace(_ path: String, _ before: [UInt8], by after: [UInt8]) {}
   func rename(_ path: String, to newPath: String) {}
   func remove(_ path: String) {}

@@ -68,6 +68,21 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(line.hasPrefix("warning") && line.contains("data of Docs is lost"))
   }
 
+  @Test func aNamedLossReachesTheReportThroughTheJournal() throws {
+    let nodes = SimulatedCluster([Replica()])
+    _ = try nodes.verify(lost: ["Docs"])
+    #expect(try nodes.verify().losses == ["data of Docs is lost"])
+  }
+
+  @Test(arguments: [true, false]) func aTestWithoutAnAnswerDoesNotEndAKill(wasKilled: Bool) throws {
+    let nodes = SimulatedCluster([Replica()], bodies: [Self.listingWithVectors: "null?"])
+    if wasKilled { _ = nodes.damage(of: "weaviate-1", in: nil) { $0.noteKill(before: 1) } }
+    #expect(try nodes.verify().isWhole == !wasKilled)
+  }
+
+  private static let listingWithVectors =
+    "/v1/objects?class=Article&limit=100&after=&include=vector"
+
   @Test(arguments: [(["a"], true), (["a", "b"], false)])
   func onlyAShardThatHadObjectsIsLost(listed: [String], isWhole: Bool) throws {
     var journal = finished
@@ -104,32 +119,6 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(
       nodes.printed.contains(".env.before") && nodes.printed.contains("rm -r") == lost.isEmpty)
   }
-
-  // MARK: Users
-
-  private func access(created: String) -> AccessList {
-    let text = """
-      {"users":[{"userId":"bob","dbUserType":"db_user","createdAt":"\(created)","roles":["r"]}],
-      "roles":[{"name":"r","permissions":[{"action":"read_data"}]}]}
-      """
-    return AccessList(JSONValue(text.utf8) ?? .null)
-  }
-
-  @Test(arguments: [("1", false), ("2", true)])
-  func aUserKeepsTheKeyThatAKeptNodeHas(created: String, isNamed: Bool) {
-    let inventory = Inventory(access: ["a": access(created: "1"), "b": access(created: created)])
-    #expect((inventory.keyWarning(aside: ["b"]) != nil) == isNamed)
-  }
-
-  @Test(arguments: [("read_data", true), ("delete_data", false)])
-  func aUserGetsNoRoleThatAllowsSomethingElse(action: String, isAssigned: Bool) throws {
-    var journal = finished
-    journal.inventory.access["weaviate-2"] = access(created: "1")
-    let roles = #"[{"name":"r","permissions":[{"action":"\#(action)"}]}]"#
-    let nodes = SimulatedCluster([Replica()], bodies: ["/v1/authz/roles": roles])
-    #expect(try nodes.verify(journal).line.contains("bob needs a new API key"))
-    #expect(nodes.printed.contains("bob/assign") == isAssigned)
-  }
 }
 
 @Suite struct IndexTestTests {
@@ -149,9 +138,26 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(readings(SimulatedCluster([Replica(withoutVector: count)])).map(\.isComplete) == [true])
   }
 
+  @Test(arguments: [
+    (#""vectorIndexType":"flat""#, false), (#""vectorIndexType":"dynamic""#, false),
+    (#""vectorIndexConfig":{"pq":{"enabled":true}}"#, true),
+  ])
+  func aGapCountsInEachTriedKind(settings: String, hasRebuild: Bool) {
+    let nodes = SimulatedCluster([Replica(unindexed: 2)], settings: settings)
+    #expect(readings(nodes).filter(\.isGap).map(\.hasRebuild) == [hasRebuild])
+  }
+
+  @Test(arguments: [("bq", true), ("multivector", false)])
+  func aSavedDoubtHoldsOnlyForAnUntriedKind(kind: String, isGap: Bool) throws {
+    let text = """
+      {"collection":"A","expected":9,"found":8,"caveat":"the test is not proven for \(kind) indexes"}
+      """
+    #expect(IndexReading(try #require(JSONValue(text.utf8)))?.isGap == isGap)
+  }
+
   @Test(
     arguments: [
-      #""vectorIndexType":"flat""#, #""vectorIndexConfig":{"pq":{"enabled":true}}"#,
+      #""vectorIndexConfig":{"multivector":{"enabled":true}}"#,
       #""vectorIndexConfig":{"flatSearchCutoff":5}"#,
     ], [2, 8])
   func anUntriedKindHasAGapOnlyIfItFindsNothing(settings: String, missing: Int) {
@@ -165,10 +171,17 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(readings(SimulatedCluster([Replica(unindexed: 8)], settings: settings)) == [])
   }
 
-  @Test func objectsInTheQueueAreNoGap() {
-    let bodies = ["/v1/schema/Article/shards": #"[{"vectorQueueSize":8}]"#]
-    #expect(
-      readings(SimulatedCluster([Replica(unindexed: 8)], bodies: bodies)).map(\.isGap) == [false])
+  @Test(arguments: [
+    (#""class":"Article","vectorQueueLength":8"#, false),
+    (#""class":"Article","vectorIndexingStatus":"INDEXING""#, false),
+    (#""class":"Article","vectorQueueLength":0"#, true),
+    (#""class":"Other","vectorQueueLength":8"#, true),
+  ])
+  func objectsInTheQueueAreNoGap(shard: String, isGap: Bool) {
+    let list = #"{"nodes":[{"name":"node1","shards":[{"name":"a",\#(shard)}]}]}"#
+    let nodes = SimulatedCluster(
+      [Replica(unindexed: 8)], bodies: ["/v1/nodes?output=verbose": list])
+    #expect(readings(nodes).map(\.isGap) == [isGap])
   }
 
   @Test func eachNamedVectorOfAnActiveTenantIsTested() {

@@ -1,0 +1,111 @@
+import Basics
+import JSON
+import Weaviate
+import WeaviateCopy
+
+/// What the users of emptied nodes lack in the cluster, and the requests that give it back.
+///
+/// No request lets a key do more than before. A role goes only to a user who is proven to be the
+/// old one, or whom the same line has just created, and only if it allows what it did.
+struct AccessRestoration {
+  /// A POST request below `/v1/`.
+  struct Request: Hashable {
+    var path: String
+    var body: String = "{}"
+  }
+
+  /// All that is missing, for the last line.
+  private(set) var phrases: [String] = []
+  /// The requests for each user; one may follow only if the one before has succeeded.
+  private(set) var requests: [[Request]] = []
+
+  private let present: AccessList
+  private let presentUsers: [AccessList.User]
+  private let nodes: [RepairNode]
+  /// The names that belong to somebody who was in the cluster first, or who gets them first.
+  private var taken: Set<String>
+  /// The dynamic users that were dealt with; the nodes of one old cluster all list them.
+  private var handled: Set<[String]> = []
+
+  /// `kept` are the users that the cluster had before any request was printed.
+  init(present: AccessList, kept: [AccessList.User], nodes: [RepairNode]) {
+    (self.present, presentUsers, self.nodes) = (present, present.users, nodes)
+    taken = Set(kept.filter { $0.kind != .oidc }.map(\.name))
+  }
+
+  mutating func add(_ old: AccessList, of service: String) {
+    for role in old.roleNames where present.equivalent(of: role, in: old) == nil {
+      phrases.append("the role \(role) of \(service) was not copied")
+    }
+    for alias in old.aliases where !present.aliases.contains(alias) {
+      phrases.append(
+        "the alias \(alias["alias"]?.string ?? "") of \(alias["class"]?.string ?? "") was not copied"
+      )
+    }
+    for user in old.users {
+      let roles: [String] = user.assignedRoles.compactMap { present.equivalent(of: $0, in: old) }
+      if roles.count < user.assignedRoles.count { phrases.append(Self.lack(of: user.name)) }
+      let current: AccessList.User? = presentUsers.first(where: user.sharesName)
+      if isSame(user, of: service, as: current) {
+        let lacking: [String] = roles.filter { current?.roles.contains($0) != true }
+        guard !lacking.isEmpty else { continue }
+        phrases.append(Self.lack(of: user.name))
+        requests.append([Self.assignment(of: lacking, to: user.name, user.kind)])
+      } else if user.kind == .dynamic {
+        recreate(user, of: service, with: roles)
+      } else if !roles.isEmpty {
+        phrases.append(
+          "the user \(user.name) of \(service) lacks roles, since another key has that name too")
+      }
+    }
+  }
+
+  /// Whether the name stands for nobody else in the cluster.
+  private func isSame(_ user: AccessList.User, of service: String, as current: AccessList.User?)
+    -> Bool
+  {
+    switch user.kind {
+    case .oidc: return true
+    case .dynamic: return present.hasKey(of: user)
+    case .fixed:
+      let own: Set<Substring> =
+        nodes.first { $0.service == service }?.staticKeys(of: user.name) ?? []
+      return current?.kind != .dynamic
+        && nodes.allSatisfy { $0.staticKeys(of: user.name).isSubset(of: own) }
+    }
+  }
+
+  private mutating func recreate(_ user: AccessList.User, of service: String, with roles: [String])
+  {
+    guard handled.insert([user.name, user.created]).inserted else { return }
+    let isClash: Bool = taken.contains(user.name)
+    let name: String = isClash ? AccessList.renamed(user.name, of: service) : user.name
+    let isFree: Bool = taken.insert(name).inserted
+    let existing: AccessList.User? = presentUsers.first { $0.name == name && $0.kind != .oidc }
+    // Somebody has created the user since; nothing proves that it was our request.
+    if isFree, let existing {
+      if !Set(roles).isSubset(of: existing.roles) { phrases.append(Self.lack(of: name)) }
+      return
+    }
+    let clash: String =
+      isClash ? " (that of \(service); the name belongs to somebody else in the cluster)" : ""
+    phrases.append("the user \(user.name) needs a new API key\(clash)")
+    guard isFree else { return }
+    var chain: [Request] = [Request(path: "users/db/\(name.percentEncoded)")]
+    if !user.isActive { chain.append(Request(path: "users/db/\(name.percentEncoded)/deactivate")) }
+    if !roles.isEmpty { chain.insert(Self.assignment(of: roles, to: name, .dynamic), at: 1) }
+    requests.append(chain)
+  }
+
+  private static func lack(of name: String) -> String { "the user \(name) lacks roles" }
+
+  private static func assignment(of roles: [String], to name: String, _ kind: AccessList.Kind)
+    -> Request
+  {
+    let body = JSONValue.object([
+      "roles": .array(roles.map(JSONValue.string)),
+      "userType": .string(kind == .oidc ? "oidc" : "db"),
+    ])
+    return Request(path: "authz/users/\(name.percentEncoded)/assign", body: body.line)
+  }
+}

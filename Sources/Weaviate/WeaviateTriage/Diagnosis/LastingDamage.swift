@@ -1,0 +1,117 @@
+import Docker
+import Findings
+import Weaviate
+import WeaviateAdmin
+
+/// The findings about damage that no test has ruled out, also if this run has not seen it again.
+struct LastingDamage {
+  let found: FindingSet
+  let cluster: ClusterView
+  /// The `KnownDamage` of the nodes, among other records.
+  let records: [SavedResponse]
+  let inspections: [ContainerInspection]
+  let journal: RepairJournal
+
+  var findings: [Finding] {
+    let services: [String] = cluster.expected.map(\.service)
+    let logging: [String] = found.all("weaviate/storage/vector-log-cut").compactMap(\.subject?.name)
+    return services.compactMap(earlierGap) + services.compactMap(olderVersion)
+      + services.compactMap(unchangedLimit)
+      + Set(services + logging).sorted().compactMap(untested) + [beyondRepair].compactMap { $0 }
+  }
+
+  private func record(of service: String) -> SavedResponse? {
+    records.first { $0.request == .damage && $0.service == service }
+  }
+
+  private func damage(of service: String) -> KnownDamage? {
+    record(of: service).map { KnownDamage($0.body) }
+  }
+
+  private func seen(_ id: String, _ service: String) -> Finding? {
+    found.finding(id, about: .service(service))
+  }
+
+  private func finding(_ id: String, _ severity: Severity, _ title: String, _ service: String)
+    -> Finding
+  {
+    Finding(
+      id: id, kind: .api, severity: severity, title: title, subject: .service(service),
+      samples: [Evidence(source: record(of: service)?.source ?? "api/\(service)", text: title)])
+  }
+
+  private func earlierGap(of service: String) -> Finding? {
+    let id = "weaviate/api/index-gap"
+    let gaps: [String] = (damage(of: service)?.gaps ?? []).prefix(20).map {
+      "\($0.sentence) (by an earlier test; none has passed since)"
+    }
+    guard let first = gaps.first, seen(id, service) == nil else { return nil }
+    var result = finding(id, .error, "Vector \(first)", service)
+    result.values = ["gap": gaps]
+    return result
+  }
+
+  /// A node that was killed, and whose indexes were not tested to the end since.
+  private func untested(_ service: String) -> Finding? {
+    let view: NodeView? = cluster.view(ofService: service)
+    let cut: Finding? = seen("weaviate/storage/vector-log-cut", service)
+    let known: KnownDamage? = damage(of: service)
+    let isOpen: Bool
+    if let readings = view?.indexes {
+      // Without a record, only a sign of a kill has brought the test about.
+      isOpen = readings.contains(where: \.isUndecided) && known?.wasKilled != false
+    } else {
+      isOpen = cut != nil || known?.wasKilled == true && view?.ready == 200
+    }
+    guard isOpen else { return nil }
+    var result = finding(
+      "weaviate/index-untested", .warning, "Its vector indexes were not tested after a kill",
+      service)
+    result.samples = cut?.samples ?? result.samples
+    return result
+  }
+
+  /// A container keeps its image, so what its log says of the data's version holds while it exists.
+  private func olderVersion(_ service: String) -> Finding? {
+    guard let container = inspections.first(where: { $0.service == service }) else { return nil }
+    let newer: String? = damage(of: service)?.newerImage
+    // A kill can cut one file at the place where a newer format differs, but hardly several.
+    var isLogged = false
+    if let line = seen("weaviate/storage/version-from-future", service), line.count > 1,
+      let last = line.last, let created = container.created
+    {
+      isLogged = last >= created
+    }
+    guard newer != nil || isLogged else { return nil }
+    var result = finding(
+      "weaviate/older-version-runs", .error,
+      "It still has \(container.image), which is older than its data", service)
+    if let newer, seen("container/image-downgraded", service) == nil {
+      result.fixes = [SettingChange(service: service, path: "image", value: newer)]
+    }
+    return result
+  }
+
+  /// A kill at the memory limit stands while its damage does: filling the node would kill it again.
+  private func unchangedLimit(_ service: String) -> Finding? {
+    guard var kill = seen("container/memory-limit-once-reached", service),
+      found.contains("weaviate/api/counts-differ") || seen("weaviate/api/index-gap", service) != nil
+    else { return nil }
+    (kill.id, kill.severity) = ("container/memory-limit-reached", .error)
+    return kill
+  }
+
+  /// Says that no gap is left on which `rebuild-index` would try anything.
+  private var beyondRepair: Finding? {
+    let gaps: [IndexReading] = cluster.views.flatMap { view in
+      (view.indexes ?? []).filter(\.isGap) + (damage(of: view.service)?.gaps ?? [])
+    }
+    let schema: [CollectionSchema] = cluster.views.flatMap { $0.localSchema ?? $0.schema ?? [] }
+    guard !gaps.isEmpty, gaps.allSatisfy({ journal.isBeyondRepair($0, in: schema) }) else {
+      return nil
+    }
+    return finding(
+      "weaviate/index-beyond-repair", .neutral, "No rebuild and no replica can end the gap",
+      cluster.views[0].service)
+  }
+}
