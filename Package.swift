@@ -122,6 +122,12 @@ let package = Package(
         "Findings", "Health", "JSON", "LogImport", "LogStream", "Matching", "Platform", "Redaction",
         "Rules", "StackModel", "Templates", "YAML",
       ]),
+    module(
+      "Input/Viewing",
+      [
+        "Basics", "Docker", "EvidenceFiles", "Failures", "Findings", "Intake", "LogStream",
+        "Platform", "Redaction",
+      ]),
 
     module("Causes/Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
     module(
@@ -149,7 +155,8 @@ let package = Package(
         "Basics", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
         "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "JSON", "LogImport",
         "LogStream", "Matching", "Places", "Platform",
-        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "YAML",
+        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "Viewing",
+        "YAML",
       ]),
 
     module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
@@ -181,7 +188,7 @@ let package = Package(
       [
         "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
         "Failures", "Findings", "Health", "Intake", "Live", "LogImport", "LogStream", "Platform",
-        "Redaction", "Rendering", "ReportModel", "Rules", "WeaviateTriage",
+        "Redaction", "Rendering", "ReportModel", "Rules", "Viewing", "WeaviateTriage",
       ]),
     module(
       "Engine/Fixing",
@@ -202,7 +209,8 @@ let package = Package(
         "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
         "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
         "Intake", "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction",
-        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Weaviate",
+        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Viewing",
+        "Weaviate",
         "WeaviateAdmin", "WeaviateCopy", "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
@@ -265,7 +273,7 @@ let package = Package(
         "Analysis", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles", "Failures",
         "Findings", "Fixing", "Intake", "JSON", "Live", "LogStream", "Monitoring", "Platform",
         "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "Templates", "TriageCLI",
-        "Weaviate", "WeaviateTriage", "YAML",
+        "Viewing", "Weaviate", "WeaviateTriage", "YAML",
       ], exclude: ["Goldens", "Stored"]),
   ],
   swiftLanguageModes: [.v6]

@@ -20,8 +20,7 @@ explains: [a-stopped-service]
 confused-with:
   - cause: docker/oom-killed
     title: 'the memory limit of the container'
-    message: OOM command not allowed
-    because: '"OOM command not allowed" refers to the maxmemory setting of Redis; nothing was killed'
+    because: 'the OOM in its error means the maxmemory setting of Redis; nothing was killed'
     when: [redis/memory-limit]
 next-check:
   command: '{redis.redis-cli} info memory'

@@ -145,6 +145,9 @@ package struct Redactor: Sendable {
   /// Whether the text has a secret, or a placeholder for one.
   package func holdsSecret(_ text: String) -> Bool { !hiddenRanges(in: Array(text.utf8)).isEmpty }
 
+  /// Whether the text repeats a secret that was recognised before; it is not scanned for new ones.
+  package func holdsKnownSecret(_ bytes: [UInt8]) -> Bool { !matches(in: bytes, []).isEmpty }
+
   private mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
     bytes.replacing(
       ranges: matches.map { match in

@@ -30,6 +30,9 @@ package struct EvidenceEntry: Sendable, Equatable {
   /// Whether the bytes come from a pipe, which gives each of them once.
   package var isPipe: Bool { location.isPipe }
 
+  /// Whether it can be opened again; a pipe may also lie behind a decoder.
+  package var isRereadable: Bool { location.isRereadable }
+
   /// A piece of a paste; it has the path of the paste.
   package init(path: String, piece: PastePiece) {
     self.init(path: path, size: piece.bytes.count, location: .piece(piece))
@@ -114,6 +117,13 @@ extension EvidenceEntry.Location {
     case .pipe: true
     case .headed(_, let rest): rest.isPipe
     default: false
+    }
+  }
+
+  fileprivate var isRereadable: Bool {
+    switch self {
+    case .wide(let base, _), .saved(let base, _), .unpacked(let base, _, _): base.isRereadable
+    default: !isPipe
     }
   }
 

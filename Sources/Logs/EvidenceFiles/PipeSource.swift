@@ -8,6 +8,8 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
   package struct Pace: Sendable {
     /// How long the reader has waited for the writer, in all.
     private var waited = Duration.zero
+    /// How much of that came after the first byte; nil before it.
+    private var waitedForMore: Duration?
     /// The bytes that came lately; each microsecond of waiting takes one away.
     private var recentBytes = Self.maxRecentBytes
     package fileprivate(set) var wasInterrupted: Bool = false
@@ -20,8 +22,14 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
     /// Whether lines come as a program logs them; those of a stored log come much faster.
     package var isCaughtUp: Bool { recentBytes < Self.maxRecentBytes / 2 }
 
+    /// Whether the writer has sent what it had, and goes on; one that is slow to start may end at once.
+    package var staysOpen: Bool {
+      isFollowed && isCaughtUp && waitedForMore ?? .zero >= .milliseconds(400)
+    }
+
     mutating func add(bytes: Int, after wait: Duration) {
       waited += wait
+      waitedForMore = waitedForMore.map { $0 + wait } ?? (bytes > 0 ? .zero : nil)
       let left = max(0, recentBytes - Int(wait / .microseconds(1)))
       recentBytes = min(Self.maxRecentBytes, left + bytes)
     }
@@ -55,6 +63,12 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
 
   /// The last bytes that were read; a pipe cannot be read again.
   package var lastBytes: [UInt8] { tail.withLock { $0 } }
+
+  /// The same from the start of a line; the first one may have been cut.
+  package var lastLines: [UInt8] {
+    let bytes = lastBytes
+    return bytes.count < Self.minTailBytes ? bytes : Array(bytes.drop { $0 != 0x0A }.dropFirst())
+  }
 
   package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     while !pace.wasInterrupted {

@@ -23,6 +23,8 @@ package final class LogReader {
     package var readsBothClocks = false
     /// Whether each line is emitted as its own record, without parsing its header.
     package var keepsLinesApart = false
+    /// Whether blank lines are records too, and a long record is divided instead of shortened.
+    package var keepsEveryLine = false
 
     package init(container: String? = nil, isLive: Bool = false, chunkSize: Int = 1 << 16) {
       self.container = container
@@ -51,6 +53,7 @@ package final class LogReader {
     intake = LineIntake(container: options.container, readsBothClocks: options.readsBothClocks)
     intake.isLaterPart = options.isLaterPart
     intake.keepsLinesApart = options.keepsLinesApart
+    intake.keepsEveryLine = options.keepsEveryLine
   }
 
   /// The rule for splitting a source into ranges, from its first 64 KiB; nil if it cannot be split.
@@ -82,35 +85,46 @@ package final class LogReader {
   package func read(
     from source: any ByteSource, isLast: Bool = true, _ body: (Record) -> Void
   ) throws(LogStreamError) {
-    var failure: LogStreamError?
-    rewritten = source.rewritten
     let before = intake.tally.bytes
-    while failure == nil {
-      framer.compact()
-      var length = 0
-      framer.buffer.fill(minimum: options.chunkSize) { free in
-        do throws(LogStreamError) {
-          length = try source.read(
-            into: UnsafeMutableRawBufferPointer(rebasing: free.prefix(options.chunkSize)))
-        } catch {
-          failure = error
-        }
-        return length
-      }
-      guard length > 0 else { break }
-      intake.tally.bytes += length
-      drain(atEnd: false, body)
+    defer {
+      drain(atEnd: true, body)
+      if let size = source.fileBytes { intake.tally.count(fileBytes: size, since: before) }
+      if options.isPart { edges = intake.edges }
+      endFile(isLast: isLast, body)
+    }
+    while try readBlock(from: source, body) {
       if options.stopsWhereUnsure, intake.hasUnsureStart { break }
     }
-    drain(atEnd: true, body)
-    if let size = source.fileBytes { intake.tally.count(fileBytes: size, since: before) }
-    if options.isPart { edges = intake.edges }
-    if isLast {
-      intake.finish(body)
-    } else {
-      beginNextFile()
+  }
+
+  /// Reads one chunk of a source; returns false at its end, where `endFile` must follow.
+  package func readBlock(from source: any ByteSource, _ body: (Record) -> Void)
+    throws(LogStreamError) -> Bool
+  {
+    var failure: LogStreamError?
+    var length = 0
+    rewritten = source.rewritten
+    framer.compact()
+    framer.buffer.fill(minimum: options.chunkSize) { free in
+      do throws(LogStreamError) {
+        length = try source.read(
+          into: UnsafeMutableRawBufferPointer(rebasing: free.prefix(options.chunkSize)))
+      } catch {
+        failure = error
+      }
+      return length
     }
     if let failure { throw failure }
+    guard length > 0 else { return false }
+    intake.tally.bytes += length
+    drain(atEnd: false, body)
+    return true
+  }
+
+  /// Emits the last line of a file; after the last file of a set, also all pending records.
+  package func endFile(isLast: Bool, _ body: (Record) -> Void) {
+    drain(atEnd: true, body)
+    if isLast { intake.finish(body) } else { beginNextFile() }
   }
 
   /// Parses the next bytes of a source that the caller reads itself.
@@ -134,10 +148,7 @@ package final class LogReader {
   }
 
   /// Emits the last line, unfinished pieces and pending records.
-  package func finish(_ body: (Record) -> Void) {
-    drain(atEnd: true, body)
-    intake.finish(body)
-  }
+  package func finish(_ body: (Record) -> Void) { endFile(isLast: true, body) }
 
   private func beginNextFile() {
     framer = LineFramer()

@@ -85,6 +85,8 @@ package enum CommandLineProgram {
     {
       return true
     }
+    // Nor has one a dot, and a container is looked for before the file is called missing.
+    if word.dropFirst().contains(".") { return true }
     // A mistyped command should not query the engine.
     guard Spelling.hint(word, among: CommandRegistry.firstWords).isEmpty,
       AnalyzeInput.mayBeName(word)
@@ -96,6 +98,10 @@ package enum CommandLineProgram {
   /// Handles a first word that is not a complete command.
   private static func group(_ first: String, _ rest: [String]) -> Outcome {
     let members = CommandRegistry.group(first)
+    guard first != "logs" else {
+      return ExitStatus.usage.error(
+        "there is no folder `logs` here to analyse; to see log lines, use logtriage view")
+    }
     guard !members.isEmpty else {
       let hint = Spelling.hint(first, among: CommandRegistry.firstWords + ["help", "version"])
       let help =

@@ -12,6 +12,8 @@ package struct BundleReading {
   @Indirect package var outcome: TriageRun.Outcome
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
+  /// The last lines of standard input, where that cannot be read again.
+  var pipedTail: [UInt8]?
 
   package init(intake: EvidenceIntake, outcome: TriageRun.Outcome) {
     self.intake = intake

@@ -36,6 +36,13 @@ package struct OutputRedaction {
     return report.redacted(by: &redactor)
   }
 
+  /// The outages of a report with the log lines around them.
+  package mutating func addingLines(to outages: [OutageLines], from reading: BundleReading)
+    -> [OutageLines]
+  {
+    reading.addingLines(to: outages) { isOn ? redactor.redact($0) : $0 }
+  }
+
   /// The report of a compared bundle and the values of its settings, hidden by their names.
   package mutating func redacted(_ run: ComparedRun) -> ComparedRun {
     var run = run

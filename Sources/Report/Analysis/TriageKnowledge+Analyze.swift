@@ -43,6 +43,9 @@ extension TriageKnowledge {
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }
     var reading = BundleReading(intake: intake, outcome: outcome)
+    if intake.files.contains(where: { $0.kind.isLog && !$0.entry.isRereadable }) {
+      reading.pipedTail = options.input.lastLines
+    }
     for case .collected(let stack) in sources {
       reading.formerTexts += stack.formerTexts
       // A part of the logs does not show that a state is good.

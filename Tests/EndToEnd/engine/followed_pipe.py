@@ -85,8 +85,8 @@ class Terminal:
 
 
 @contextlib.contextmanager
-def following(options: str = "") -> Iterator[Terminal]:
-    terminal = Terminal(f'docker compose logs -f | "$LOGTRIAGE" {options}')
+def following(options: str = "", line: str = 'docker compose logs -f | "$LOGTRIAGE"') -> Iterator[Terminal]:
+    terminal = Terminal(f"{line} {options}")
     try:
         yield terminal
     finally:
@@ -104,7 +104,7 @@ def start(image: str, port: int) -> None:
 
 def check_ticket(image: str) -> None:
     with following("-o ticket.md") as terminal:
-        terminal.expect("FAULTY")
+        terminal.expect("FAULTY.*8001")
         terminal.interrupt(status=1)
     ticket = Path("ticket.md").read_text()
     screen = "\n".join(ticket.splitlines()[:30])
@@ -116,7 +116,7 @@ def check_ticket(image: str) -> None:
 
 def check_other_readers() -> None:
     with following("--no-project") as terminal:
-        terminal.expect("refused")
+        terminal.expect("FAULTY.*refused")
         terminal.interrupt(status=1)
         assert "compose.yaml:" not in terminal.text, terminal.text
     # The same names and words at other times are those of another stack.
@@ -129,6 +129,16 @@ def check_other_readers() -> None:
     print("ok      a stranger's log stays alone, and a program gets one report at SIGTERM")
 
 
+def check_view() -> None:
+    shown = shell('"$LOGTRIAGE" view').stdout
+    for part in "api    | ", "worker | *** started", "with <password":
+        assert part in shown and "Kx93" not in shown, f"no {part!r} in:\n{shown}"
+    with following(line='"$LOGTRIAGE" view -f --since 1s --service worker --no-fold') as terminal:
+        for _ in range(10):
+            terminal.expect(r"worker \| ERROR cannot connect to \S+ with <password")
+        terminal.interrupt(status=0)
+
+
 def walk(image: str) -> None:
     Path("app").mkdir()
     Path("app/worker.py").write_text(WORKER)
@@ -137,14 +147,14 @@ def walk(image: str) -> None:
         terminal.expect("HEALTHY|RECOVERED")
         start(image, 8001)
         terminal.expect("FAULTY.*8001")
-        terminal.expect(r"compose\.yaml:\d+")
+        terminal.expect(r"worker +\| ERROR cannot connect to \S+8001/ with <password")
         check_ticket(image)
         check_other_readers()
+        check_view()
         start(image, 8000)
         terminal.expect("HEALTHY|RECOVERED")
         assert re.search("HEALTHY|RECOVERED", terminal.interrupt(status=0)), terminal.text
         assert "Kx93" not in terminal.text, terminal.text
-        print(terminal.text)
 
 
 def main() -> None:

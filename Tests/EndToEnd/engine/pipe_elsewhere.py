@@ -65,8 +65,8 @@ def two_faults() -> None:
             terminal.expect("FAULTY.*refused")
             report = terminal.interrupt(status=1)
             assert re.search(r"\bline \d+", report) and "8001" in report, report
+            assert re.search(r"worker +\| order \d+ processed", terminal.text), terminal.text
             assert not re.search(r"status 137|memory|compose\.yaml", terminal.text), terminal.text
-            print(terminal.text)
 
 
 def own_health_check() -> None:

@@ -10,6 +10,7 @@ import contextlib
 import json
 import os
 import pty
+import re
 import signal
 import subprocess
 import sys
@@ -36,8 +37,8 @@ def read_screen(screen: int, answered: threading.Event) -> None:
     text = b""
     with contextlib.suppress(OSError):
         while more := os.read(screen, 65536):
-            text += more
-            if b"so far" in text:
+            text = text[-100:] + more
+            if re.search(rb"HEALTHY|FAULTY|UNKNOWN|RECOVERED", text):
                 answered.set()
 
 

@@ -111,8 +111,9 @@ struct MismatchSource {
     case (.likely, _), (.possible, .sameClass), (.possible, .named),
       (.doubtful, .sameClassAndNamed):
       .likely
-    // No log line names a secret.
-    case (.doubtful, .sameClass): mismatch.kind == .sharedSecret ? .likely : nil
+    // No log line names a secret, and many errors name no port.
+    case (.doubtful, .sameClass):
+      mismatch.kind == .sharedSecret || mismatch.isStatedByServer ? .likely : nil
     case (.possible, .silent), (.doubtful, _): nil
     }
   }

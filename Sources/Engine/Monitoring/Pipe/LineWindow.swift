@@ -20,6 +20,9 @@ struct LineWindow {
     hasDroppedLines = true
   }
 
+  /// Whether lines were dropped since the last call.
+  mutating func takeLoss() -> Bool { exchange(&hasDroppedLines, with: false) }
+
   mutating func take() -> [UInt8] {
     defer { bytes.removeAll(keepingCapacity: true) }
     return bytes.withUnsafeBytes(Array.init)

@@ -5,8 +5,10 @@ import Findings
 import Intake
 import LogImport
 import LogStream
+import Redaction
 import ReportModel
 import Rules
+import Viewing
 
 /// Feeds the logs of followed containers into the analysis.
 struct LiveLogs {
@@ -17,7 +19,7 @@ struct LiveLogs {
   private var services: [String: String] = [:]
   /// The containers that were removed last, the oldest first.
   private var removed: [String] = []
-  private var recent: [String: RecentLines] = [:]
+  private var recent: [String: RecentRecords] = [:]
   /// Bytes read so far, by service.
   private var bytes: [String: Int] = [:]
   private var paste = PasteStream()
@@ -94,8 +96,10 @@ struct LiveLogs {
 
   // MARK: Recent lines
 
-  /// The last lines of a service as they came, the oldest first.
-  func lastLines(of service: String) -> [String] { recent[service]?.lines ?? [] }
+  /// The last lines of a service, the oldest first.
+  func lastLines(of service: String, _ redactor: inout Redactor?) -> [String] {
+    recent[service]?.lines(&redactor) ?? []
+  }
 
   /// Forgets the symptoms of a service whose new container has not written yet.
   ///
@@ -112,7 +116,6 @@ struct LiveLogs {
     let reader = readers[id] ?? LogReader(options: Self.options(service))
     readers[id] = reader
     lastWrites[id] = .now
-    recent[service, default: RecentLines()].add(bytes)
     self.bytes[service, default: 0] += bytes.count
     reader.consume(ByteText(bytes)) { accept($0, service) }
   }
@@ -198,10 +201,7 @@ struct LiveLogs {
     }
     namesContainers = record.container != nil
     let service = record.container.map(ContainerName.service) ?? unnamed
-    record.text.withBytes { text in
-      recent[service, default: RecentLines()].add(line: text)
-      bytes[service, default: 0] += text.count
-    }
+    bytes[service, default: 0] += record.text.count
     var record = record
     if stampsArrivals { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
     accept(record, service)
@@ -209,6 +209,7 @@ struct LiveLogs {
 
   private mutating func accept(_ record: Record, _ service: String) {
     records += 1
+    recent[service, default: RecentRecords()].add(ViewedRecord(record, service: service))
     if part.take(record, path: "logs/\(service).log", container: service) { notableRecords += 1 }
   }
 }

@@ -152,9 +152,7 @@ extension WatchSession {
     snapshot.diagnosis = shown
     snapshot.history = history
     snapshot.findings = newest
-    display.show(snapshot) { service in
-      self.logs.lastLines(of: service).map { self.redactor?.redact($0) ?? $0 }
-    }
+    display.show(snapshot) { self.logs.lastLines(of: $0, &self.redactor) }
   }
 
   private var services: [WatchSnapshot.Service] {

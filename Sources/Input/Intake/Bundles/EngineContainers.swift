@@ -1,13 +1,16 @@
+import Basics
 import Docker
 import EvidenceFiles
 import LogStream
 
-/// Container names by id, for folders copied from an engine's data folder.
+/// The containers and their names by id, for folders copied from an engine's data folder.
 ///
 /// The engine keeps a container's settings in `ID/config.v2.json` beside its log (moby
 /// `daemon/container/container.go`); `docker inspect` has the same.
 struct EngineContainers {
   private(set) var names: [String: String] = [:]
+  /// What each file of settings says, as `docker inspect` would, by its path.
+  private(set) var contents: [String: CollectedStack.Content] = [:]
 
   init(_ tree: EvidenceTree) {
     for entry in tree.entries {
@@ -18,6 +21,14 @@ struct EngineContainers {
         let bytes = try? tree.open(entry).bytes(limit: EngineSettingsFile.maxBytes)
       else { continue }
       names[id] = EngineSettingsFile.container(json: bytes)
+      let hostPath = entry.path.folderPrefix + EngineSettingsFile.hostName
+      let host = tree.entries.first { $0.path == hostPath }.flatMap {
+        try? tree.open($0).bytes(limit: EngineSettingsFile.maxBytes)
+      }
+      // Without the limits and ports of the host's file, the description would mislead.
+      guard let host, let container = EngineSettingsFile.inspection(json: bytes, host: host)
+      else { continue }
+      contents[entry.path] = .containers([container])
     }
   }
 }

@@ -45,7 +45,7 @@ package struct EvidenceIntake {
       found += tree.entries.map { entry in
         Found(
           root: source.name, tree: tree, entry: entry, isNamed: isNamed,
-          content: contents[entry.path] ?? .unknown,
+          content: contents[entry.path] ?? containers.contents[entry.path] ?? .unknown,
           role: layout.role(of: entry.path).map { role in
             guard case .log(let id) = role else { return role }
             return .log(container: containers.names[id] ?? id)
@@ -71,6 +71,8 @@ package struct EvidenceIntake {
     placeEnvironmentFiles(among: zip(found, names).filter(\.0.isNamed).map(\.1))
     files.sort { $0.path < $1.path }
     markProjectFiles()
+    setLettersAside()
+    findOwnersOfLogs()
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, !empty.isEmpty {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
@@ -122,6 +124,55 @@ package struct EvidenceIntake {
       }
     }
   }
+
+  /// The logs of one service that nothing but their file's name tells apart.
+  private var looseLogs: [Int] {
+    files.indices.filter { index in
+      let file = files[index]
+      return file.kind == .log && file.container == nil && file.piece == nil && file.path != "-"
+        && !file.entry.isPipe
+    }
+  }
+
+  /// Leaves out notes beside other logs; one that is the only text may quote all there is.
+  private mutating func setLettersAside() {
+    let logCount = files.count(where: \.kind.isLog)
+    let letters = looseLogs.filter { index in
+      let file = files[index]
+      guard logCount > 1, file.entry.size <= Letter.maxBytes,
+        let (bytes, isCut) = try? file.contents(limit: Letter.maxBytes), !isCut
+      else { return false }
+      return Letter.matches(name: file.path.lastPathPart ?? "", bytes)
+    }
+    guard letters.count < logCount else { return }
+    for index in letters {
+      files[index].kind = .other(why: Letter.reason)
+      refused.append(
+        Self.unused(files[index].path, "other", Letter.reason, bytes: files[index].entry.size))
+    }
+  }
+
+  /// Gives logs whose names are no service's to the services that lack one.
+  private mutating func findOwnersOfLogs() {
+    // `collect` names each log after its service.
+    guard files(.workspace).isEmpty, !looseLogs.isEmpty else { return }
+    var (inputs, ignored): ([InputSummary], [String]) = ([], [])
+    let reader = EvidenceReader(self)
+    let project = reader.composeProject(reader.labels, &inputs, &ignored)
+    let logs = LogSet.all(of: files).sets.map(\.name)
+    let names = ContainerServices.joined(StackFacts.serviceNames(containers, project), logs: logs)
+    guard !names.isEmpty else { return }
+    let (singles, services) = (LogChoice(logs) { names[$0] }.singles, Set(names.values))
+    let strays = singles.filter { !services.contains($0.service) && !$0.service.contains("/") }
+    let strayPaths = Set(strays.flatMap(\.log.paths))
+    let unknown = looseLogs.filter { strayPaths.contains(files[$0].path) }.prefix(Self.maxLooseLogs)
+    let owners = LogOwners(project, containers)
+      .owners(of: unknown.map { files[$0] }, logged: Set(singles.map(\.service)))
+    for index in unknown { files[index].container = owners[files[index].path] }
+  }
+
+  /// Nobody names more files by hand.
+  private static let maxLooseLogs = 200
 
   /// The compose files, env files and mounted configuration files, with their bytes.
   package var projectTexts: [(file: ProjectFile, bytes: [UInt8])] {

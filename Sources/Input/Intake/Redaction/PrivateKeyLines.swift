@@ -7,7 +7,7 @@ package struct PrivateKeyLines {
   private var remaining = 0
 
   /// Whether the next line may belong to a key.
-  var isOpen: Bool { remaining > 0 }
+  package var isOpen: Bool { remaining > 0 }
 
   package init() {}
 

@@ -5,7 +5,7 @@ import LogStream
 package struct ChosenLogs {
   package let selection: LineSelection
   package private(set) var since: Timestamp?
-  private(set) var until: Timestamp?
+  package private(set) var until: Timestamp?
   /// The first and the last time of all logs.
   package private(set) var first: Timestamp?
   package private(set) var last: Timestamp?
@@ -32,6 +32,11 @@ package struct ChosenLogs {
     guard let end = selection.now ?? last else { return }
     since = selection.since?.time(end: end)
     until = selection.until?.time(end: end)
+    // A time of day shortly after the last line is not that of the day before.
+    if case .clock = selection.until, let start = since ?? first, let stop = until, stop < start {
+      let nextDay = Timestamp(nanoseconds: stop.nanoseconds + TimeBound.day)
+      if nextDay.nanoseconds - end.nanoseconds < TimeBound.day / 2 { until = nextDay }
+    }
   }
 
   /// Whether `--service` selects the log of a service.
@@ -69,18 +74,10 @@ package struct ChosenLogs {
 
   /// The error for a selection that leaves nothing to analyse; nil otherwise.
   package func error(_ pass: LogPass) -> AnalysisError? {
-    let known = pass.services.sorted()
-    guard !known.isEmpty else {
+    guard !pass.services.isEmpty else {
       return .noEvidence(["there are no logs to filter"])
     }
-    // Names in a log are untrusted.
-    let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
-    let more = known.count > 20 ? " and \(known.count - 20) more" : ""
-    if let missing = services.first(where: { $0.names.isDisjoint(with: pass.services) }) {
-      let hint = Spelling.hint(missing.requested, among: known)
-      return .invalidSelection(
-        "--service \(missing.requested): no such log\(hint); available: \(names)\(more)")
-    }
+    if let missing = missingService(among: pass.services) { return missing }
     guard pass.chosen == 0 else { return nil }
     if selection.hasTimes, first == nil {
       return .noEvidence(["no log line has a timestamp; use docker logs -t to add them"])
@@ -88,9 +85,27 @@ package struct ChosenLogs {
     if let since, let until, since > until {
       return .invalidSelection("--since \(since) is later than --until \(until)")
     }
-    let times = first.flatMap { first in last.map { "; the logs go from \(first) to \($0)" } } ?? ""
     return .noEvidence([
-      "no log line \(summary(of: pass).condition); \(pass.leftOut) lines were filtered out\(times)"
+      "no log line \(summary(of: pass).condition); \(pass.leftOut) lines were filtered out\(extent)"
     ])
+  }
+
+  /// The times of the logs as the end of a sentence; empty if they are not known.
+  package var extent: String {
+    first.flatMap { first in last.map { "; the logs go from \(first) to \($0)" } } ?? ""
+  }
+
+  /// The error for a `--service` that has no log.
+  package func missingService(among logged: Set<String>) -> AnalysisError? {
+    guard let missing = services.first(where: { $0.names.isDisjoint(with: logged) }) else {
+      return nil
+    }
+    let known = logged.sorted()
+    // Names in a log are untrusted.
+    let names = SanitizedText.line(known.prefix(20).joined(separator: ", "))
+    let more = known.count > 20 ? " and \(known.count - 20) more" : ""
+    let hint = Spelling.hint(missing.requested, among: known)
+    return .invalidSelection(
+      "--service \(missing.requested): no such log\(hint); available: \(names)\(more)")
   }
 }

@@ -9,7 +9,7 @@ package enum TimeBound: Equatable {
   case clock(Int64)
 
   private static let second: Int64 = 1_000_000_000
-  private static let day = 86_400 * second
+  static let day = 86_400 * second
   private static let maxSeconds: Int64 = 100 * 365 * 86_400
 
   /// Reads `10m`, `1h30m`, `2026-01-02T03:04:05Z` and its beginnings, `14:30`, and seconds since 1970.

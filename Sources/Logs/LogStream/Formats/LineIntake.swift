@@ -15,6 +15,9 @@ final class LineIntake {
     didSet { assembler.keepsUnsureStarts = isLaterPart }
   }
   var keepsLinesApart = false
+  var keepsEveryLine = false {
+    didSet { assembler.keepsEveryLine = keepsEveryLine }
+  }
   private let assembler: RecordAssembler
   private let plainText = ByteStore(capacity: 4096)
   private let joined = ByteStore(capacity: 4096)
@@ -130,6 +133,11 @@ final class LineIntake {
     }
     // An exit must not wait for compose's next line, or it would follow the records of the next run.
     if container === directory.unnamed, line.text.contains(" exited with code ") {
+      // A reader wants the last line of the run above its exit.
+      for ended in directory.all where keepsEveryLine && !ended.nameBytes.isEmpty {
+        let isNamed = ended.nameBytes.withUnsafeBytes { line.text.firstIndex(of: ByteText($0)) }
+        if isNamed != nil { assembler.flush(ended, body) }
+      }
       assembler.flush(container, body)
     }
   }

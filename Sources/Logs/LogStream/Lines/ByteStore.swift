@@ -28,7 +28,7 @@ package final class ByteStore {
   package func removeAll() { count = 0 }
 
   /// Shortens to `length` bytes.
-  func truncate(to length: Int) { count = min(count, max(0, length)) }
+  package func truncate(to length: Int) { count = min(count, max(0, length)) }
 
   /// Makes room for `extra` more bytes, which may invalidate `text`.
   func reserve(_ extra: Int) {

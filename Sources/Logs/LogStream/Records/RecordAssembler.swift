@@ -18,6 +18,8 @@ final class RecordAssembler {
   /// The first lines without a header, if requested; they may continue a record of an earlier part.
   @exclusivity(unchecked) private(set) var unsureStarts: [PartEdges.Start] = []
   @exclusivity(unchecked) var keepsUnsureStarts = false
+  /// See `LogReader.Options.keepsEveryLine`.
+  @exclusivity(unchecked) var keepsEveryLine = false
 
   private let table = FieldTable()
   private let longRecord = ByteStore()
@@ -41,11 +43,15 @@ final class RecordAssembler {
     if isBlank {
       blankLines += 1
       if !container.hasBegun { container.startsAfterBlank = true }
-      if container.origin != nil { acceptBlank(text, origin, container, body) }
+      if container.origin != nil || keepsEveryLine { acceptBlank(text, origin, container, body) }
       return
     }
     if first == UInt8(ascii: " "), let line = Self.indentedRecord(text) {
-      return accept(line, origin, of: container, body)
+      guard keepsEveryLine else { return accept(line, origin, of: container, body) }
+      flush(container, body)
+      let header = TextHeader.parse(line)
+      return container.begin(
+        text, origin, TextHeader(time: header.time, level: header.level, isPresent: true))
     }
     let header =
       switch first {
@@ -57,6 +63,7 @@ final class RecordAssembler {
       container.hasBegun = true
       if keepsUnsureStarts, !header.isPresent { keepStart(text, of: container) }
     }
+    if keepsEveryLine, isFull(container, with: text) { flush(container, body) }
     guard container.origin != nil else {
       container.begin(text, origin, header)
       return
@@ -76,6 +83,12 @@ final class RecordAssembler {
         container.begin(text, origin, header)
       }
     }
+  }
+
+  /// Whether a pending record would lose lines if it grew by one more.
+  private func isFull(_ container: ContainerLines, with text: ByteText) -> Bool {
+    container.lineCount + container.held.count >= Self.lineLimit
+      || container.bytes.count + text.count >= Self.byteLimit
   }
 
   /// The unindented line, if it has a date and a level and so starts a record:
@@ -99,11 +112,14 @@ final class RecordAssembler {
   private func acceptBlank(
     _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
   ) {
-    if container.trace == .none || container.held.count >= 4 {
-      finish(container, body)
-    } else {
-      container.hold(text, origin, container.trace, isBlank: true)
+    if container.origin != nil, container.trace != .none, container.held.count < 4 {
+      return container.hold(text, origin, container.trace, isBlank: true)
     }
+    guard keepsEveryLine else { return finish(container, body) }
+    flush(container, body)
+    var record = Record(
+      line: origin.line, offset: origin.offset, text: text, message: text, of: container)
+    emit(&record, origin, application: nil, body)
   }
 
   /// Emits a container's pending record and held lines.
@@ -121,7 +137,7 @@ final class RecordAssembler {
     container.origin = nil
     emitText(container, origin, body)
     guard !container.held.isEmpty else { return }
-    let held = container.held.filter { !$0.isBlank }
+    let held = container.held.filter { !$0.isBlank || keepsEveryLine }
     container.held.removeAll(keepingCapacity: true)
     guard !held.isEmpty else { return }
     let copy = ByteStore(capacity: container.bytes.count)

@@ -75,17 +75,33 @@ package struct CommandSyntax: Sendable {
     return known
   }
 
-  /// The output format that a file's extension selects, if the command supports it.
-  func format(ofFile path: String) -> String? {
-    let endings = [
-      "md": "markdown", "markdown": "markdown", "json": "json", "html": "html", "htm": "html",
-      "sarif": "sarif", "xml": "junit",
-    ]
+  private static let formatsByEnding: [String: String] = [
+    "md": "markdown", "markdown": "markdown", "json": "json", "html": "html", "htm": "html",
+    "sarif": "sarif", "xml": "junit",
+  ]
+  /// Extensions of files that no report can be.
+  private static let foreignEndings: Set<String> = [
+    "pdf", "doc", "docx", "odt", "rtf", "xls", "xlsx", "csv", "tsv", "png", "jpg", "jpeg", "svg",
+    "zip", "tar", "gz", "tgz", "yaml", "yml",
+  ]
+
+  private static func ending(of path: String) -> String {
     let parts = path.split(separator: "/").last?.split(separator: ".") ?? []
     // `report.sarif.json` is what some services want.
-    let ending =
-      parts.dropFirst().contains("sarif") ? "sarif" : parts.dropFirst().last?.lowercased() ?? ""
-    return endings[ending].flatMap { formats.contains($0) ? $0 : nil }
+    return parts.dropFirst().contains("sarif")
+      ? "sarif" : parts.dropFirst().last?.lowercased() ?? ""
+  }
+
+  /// The output format that a file's extension selects, if the command supports it.
+  func format(ofFile path: String) -> String? {
+    Self.formatsByEnding[Self.ending(of: path)].flatMap { formats.contains($0) ? $0 : nil }
+  }
+
+  /// Why a report must not get a name whose extension promises another format; nil if it may.
+  func problem(ofFile path: String) -> String? {
+    let ending = Self.ending(of: path)
+    guard formats.contains("html"), Self.foreignEndings.contains(ending) else { return nil }
+    return "--output \(path): no report has the format .\(ending); use .html, .md, .json or .txt"
   }
 
   /// The command's name after `logtriage`.

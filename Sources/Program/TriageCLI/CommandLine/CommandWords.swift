@@ -49,6 +49,9 @@ package struct CommandWords: Sendable {
       try take(word, &rest, syntax)
     }
     try count(syntax)
+    if let problem = self["--output"].flatMap(syntax.problem) {
+      throw UsageError(problem)
+    }
     if self["--format"] == nil, let format = self["--output"].flatMap(syntax.format) {
       options.append(("--format", format))
     }

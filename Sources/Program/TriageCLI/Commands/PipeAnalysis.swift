@@ -7,6 +7,7 @@ import Fixing
 import Intake
 import Monitoring
 import Platform
+import Redaction
 import Rendering
 import ReportModel
 
@@ -17,8 +18,10 @@ struct PipeAnalysis: Sendable {
   private let context: CommandContext
   private let origin: PipeOrigin?
   private let stack: RunningStack?
-  /// Whether a person reads standard output, and so gets answers before the report.
+  /// Whether a person looks on, and so gets answers before the report.
   private let showsAnswers: Bool
+  /// Nil where the terminal cannot move its cursor, or another program writes to it.
+  private let screen: PipeScreen?
 
   /// Prepares the analysis; `configured` applies the command's options to a running stack.
   init(
@@ -35,9 +38,27 @@ struct PipeAnalysis: Sendable {
       ? ProjectChoice(from: ".", context.environment) : nil
     origin = project.map { PipeOrigin($0, context.environment) }
     stack = project.map { configured(RunningStack($0, context.environment)) }
+    let terminal = context.terminal
+    let isFormatForPeople = command.options.format == .terminal || (command.output ?? "-") != "-"
     showsAnswers =
-      isPlainPipe && context.terminal.outputIsTerminal && !words.has("--quiet")
-      && (command.options.format == .terminal || (command.output ?? "-") != "-")
+      isPlainPipe && (terminal.outputIsTerminal || terminal.errorsAreTerminal) && isFormatForPeople
+      && !words.has("--quiet")
+    let hasScreen =
+      showsAnswers && terminal.outputIsTerminal && terminal.environment["TERM"] != "dumb"
+    screen = hasScreen ? Self.makeScreen(redacts: command.options.redacts, context) : nil
+  }
+
+  private static func makeScreen(redacts: Bool, _ context: CommandContext) -> PipeScreen {
+    var redactor = Redactor()
+    redactor.hidesUsers = false
+    ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
+    let terminal = context.terminal
+    return PipeScreen(redactor: redacts ? redactor : nil, usesColor: terminal.usesColor) {
+      let window = FileDescriptor.standardOutput.windowSize
+      return (window?.columns ?? terminal.width, max(window?.rows ?? 24, 12))
+    } write: {
+      _ = context.writeOutput?($0)
+    }
   }
 
   func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
@@ -60,9 +81,11 @@ struct PipeAnalysis: Sendable {
     analysis.input = PipeSource(isInterrupted: context.isInterrupted) { bytes, pace in
       origin?.take(bytes)
       watch?.take(bytes, pace)
+      screen?.take(bytes, pace)
     }
     Interruption.holdAll()
     defer {
+      screen?.close()
       watch?.stop()
       if showsAnswers, analysis.input.pace.isFollowed { writeHeading("the report") }
     }
@@ -86,6 +109,7 @@ struct PipeAnalysis: Sendable {
     var (command, terminal) = (command, context.terminal)
     (command.output, command.analysis.explained) = (nil, nil)
     (command.options.format, command.options.redactionMap) = (.terminal, nil)
+    if screen != nil || !terminal.outputIsTerminal { command.options.detail = .brief }
     terminal.errorsAreTerminal = false
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
       project(terminal)
@@ -93,9 +117,16 @@ struct PipeAnalysis: Sendable {
       func show(_ reading: BundleReading) {
         // Ctrl-C also ends the commands that were asking the engine.
         guard !context.isInterrupted() else { return }
-        writeHeading("so far; Ctrl-C ends with the report")
         let paths = reading.outcome.containers.isEmpty ? paths : []
-        CommandLineProgram.writeOutput(command.deliver(reading, of: paths, terminal).output)
+        let answer = command.deliver(reading, of: paths, terminal).output
+        if let screen { return screen.show(answer, of: reading) }
+        writeHeading("so far; Ctrl-C ends with the report")
+        // Standard output that goes elsewhere gets only the report.
+        if terminal.outputIsTerminal {
+          CommandLineProgram.writeOutput(answer)
+        } else {
+          CommandLineProgram.writeError(answer)
+        }
       }
       // The engine needs seconds to list a container's files, so a danger follows the answer.
       show(reading)
@@ -103,8 +134,9 @@ struct PipeAnalysis: Sendable {
       let dangers = both.map { $0.outcome.report.assessment.remedies.map(\.danger) }
       if dangers[0] != dangers[1] { show(both[1]) }
     } announce: { services in
-      let names = SanitizedText.line(Phrase.list(services, max: 3))
-      writeHeading("\(names) stopped or restarting; waiting")
+      let text =
+        "\(SanitizedText.line(Phrase.list(services, max: 3))) stopped or restarting; waiting"
+      if let screen { screen.show(remark: text) } else { writeHeading(text) }
     }
   }
 

@@ -7,6 +7,7 @@ import Intake
 import Redaction
 import Rendering
 import ReportModel
+import Viewing
 import WeaviateTriage
 
 extension MCPTool {

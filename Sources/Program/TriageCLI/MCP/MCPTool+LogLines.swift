@@ -4,6 +4,7 @@ import Diagnosis
 import Findings
 import Intake
 import JSON
+import Viewing
 import WeaviateTriage
 
 extension MCPTool {
@@ -36,9 +37,9 @@ extension MCPTool {
       throw ToolCall.Failure("`time` must be like 14:30:05, 2026-01-02T14:30:05Z or 10m")
     }
     return try ToolTarget(call["target"], call).read { reading in
-      let logs = ServiceLines(reading.bundle.intake)
+      let lines = ServiceLines(reading.bundle.intake)
       let known = reading.bundle.outcome.logs.map(\.service)
-      let named = call["service"].map { known.contains($0) ? $0 : logs.service(named: $0) }
+      let named = call["service"].map { known.contains($0) ? $0 : lines.logs.service(named: $0) }
       guard let service = named ?? (known.count == 1 ? known[0] : nil), known.contains(service)
       else {
         throw ToolCall.Failure(
@@ -50,7 +51,7 @@ extension MCPTool {
         place.end = reading.endOfFailedRun(of: service)
       }
       let folds = call.arguments["fold"]?.bool ?? true
-      let excerpt = logs.excerpt(of: service, at: place, folds: folds, &reading.redactor)
+      let excerpt = lines.excerpt(of: service, at: place, folds: folds, &reading.redactor)
       return answer(excerpt, of: service, isSearch: place.text != nil)
     }
   }

@@ -1,6 +1,7 @@
 import Analysis
 import Findings
 import Intake
+import Platform
 import Rendering
 import ReportModel
 
@@ -31,6 +32,11 @@ struct ReportDelivery {
     }
     redaction.learn(from: reading)
     var report = redaction.redacted(reading.outcome.report)
+    var options = options
+    if options.format == .html {
+      options.outageLines = redaction.addingLines(
+        to: HTMLRenderer.outages(of: report), from: reading)
+    }
     let explanation = redaction.redacted(lines: reading.outcome.explanation)
     messages = redaction.redacted(lines: messages) + redaction.warnings
     if !options.isReproducible { report.madeAt = Clock.now(terminal.environment) }
@@ -42,7 +48,6 @@ struct ReportDelivery {
       messages.append(problem)
       status = .incomplete
     }
-    var options = options
     // A file is passed on, and the paths in the command line are not redacted.
     if output != nil { options.fix = nil }
     if terminal.outputIsTerminal { options.links = links(report) }
@@ -53,10 +58,13 @@ struct ReportDelivery {
     var outcome = OutputFile.deliver(
       text, errors: messages.warningLines, status, to: output,
       defusing: options.format == .github ? .exceptAnnotations : .all)
-    if outcome.output.isEmpty, terminal.outputIsTerminal, explained == nil {
-      outcome.output = TerminalRenderer(
-        columns: terminal.width, usesColor: terminal.usesColor, detail: .brief
-      ).render(report)
+    // A device such as /dev/stdout has shown the report itself.
+    if let output, outcome.output.isEmpty, outcome.status == status.rawValue, explained == nil,
+      !output.hasPrefix("/dev/"), FileSystem.kind(of: output) == .file
+    {
+      let brief = TerminalRenderer(
+        columns: terminal.width, usesColor: terminal.usesColor, detail: .brief)
+      outcome.output = brief.render(report) + "report: \(SanitizedText.line(output))\n"
     }
     return outcome
   }

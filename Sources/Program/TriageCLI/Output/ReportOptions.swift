@@ -42,6 +42,8 @@ struct ReportOptions: Sendable {
   var fix: FixInvocation?
   /// The URL of each input that the terminal can open.
   var links: [String: String] = [:]
+  /// What an HTML report shows around each outage.
+  var outageLines: [OutageLines]?
 
   init(_ words: CommandWords) {
     format = words["--format"].flatMap(Format.init) ?? .terminal
@@ -74,7 +76,7 @@ struct ReportOptions: Sendable {
     case .markdown:
       return MarkdownRenderer(budget: budget, isVerbose: detail == .verbose).render(report)
     case .json: return JSONRenderer().render(report)
-    case .html: return HTMLRenderer().render(report)
+    case .html: return HTMLRenderer().render(report, lines: outageLines)
     case .sarif: return SARIFRenderer().render(report)
     case .junit: return JUnitRenderer().render(report)
     case .github: return AnnotationRenderer().render(report)

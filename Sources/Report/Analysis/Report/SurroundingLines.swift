@@ -1,9 +1,9 @@
-import EvidenceFiles
 import Findings
 import Intake
 import LogStream
 import Redaction
 import ReportModel
+import Viewing
 
 /// Rereads the quoted logs, as far as needed, to add context lines around each quote.
 package struct SurroundingLines {
@@ -29,7 +29,7 @@ package struct SurroundingLines {
     {
       // The logs of a paste share its path.
       for file in files where file.path == source && file.kind.isLog {
-        for (line, around) in lines(of: file, around: locations.map(\.line).sorted()) {
+        for (line, around) in lines(of: file, around: Set(locations.map(\.line))) {
           found[Location(source: source, line: line)] = around
         }
       }
@@ -55,75 +55,32 @@ package struct SurroundingLines {
     evidence.line.map { Location(source: evidence.source, line: $0) }
   }
 
-  private func lines(of file: EvidenceFile, around wanted: [Int]) -> [Int: LinesAround] {
+  private func lines(of file: EvidenceFile, around wanted: Set<Int>) -> [Int: LinesAround] {
+    let (cursor, last) = (LogCursor([file], keepsLinesApart: true), wanted.max() ?? 0)
+    var (window, keys) = (ContextWindow<ViewedRecord>(count: count), PrivateKeys())
+    var kept: [LinesAround.Line] = []
+    var reached = 0
+    func take(_ record: Record) {
+      var line = ViewedRecord(record, service: record.container ?? "")
+      keys.hide(in: &line)
+      reached = line.line
+      window.take(line, isMatch: wanted.contains(line.line)) { line in
+        guard let line, kept.count < 2 * Self.maxLines else { return }
+        let text = line.text.withUnsafeBytes {
+          SecretCut.text($0, keeping: 0..<Evidence.maxTextLength)
+        }
+        let name = line.service.isEmpty ? "" : line.service + " | "
+        kept.append(LinesAround.Line(number: line.line, text: name + text))
+      }
+    }
     // The first pass has already reported any read error.
-    guard let opened = try? file.tree.open(file.entry) else { return [:] }
-    let source = EndableSource(opened)
-    var options = LogReader.Options(container: file.kind == .composeLog ? nil : LogPart.unnamed)
-    options.keepsLinesApart = true
-    let isRewritten = opened.rewritten != nil
-    var collector = ContextCollector(wanted, count)
-    try? LogReader(options: options).read(from: source) { record in
-      guard !source.isEnded, isRewritten || collector.isNear(record.line) else { return }
-      let name = record.container.map { $0.isEmpty ? "" : $0 + " | " } ?? ""
-      collector.add(
-        LinesAround.Line(
-          number: record.line,
-          text: name
-            + record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }))
-      source.isEnded = collector.isDone
+    while reached < last || window.missing > 0, cursor.advance(take) {}
+    var found: [Int: LinesAround] = [:]
+    for (index, line) in kept.enumerated()
+    where wanted.contains(line.number) && found[line.number] == nil {
+      found[line.number] = LinesAround(before: Array(kept[..<index].suffix(count)))
+      found[line.number]?.after = Array(kept[(index + 1)...].prefix(count))
     }
-    return collector.found
-  }
-}
-
-/// Iterates over a log and keeps the context of the wanted lines.
-private struct ContextCollector {
-  private var wanted: ArraySlice<Int>
-  private let count: Int
-  private(set) var found: [Int: LinesAround] = [:]
-  private var before: [LinesAround.Line] = []
-  /// The wanted lines whose trailing context is incomplete.
-  private var open: [Int] = []
-  private var key = PrivateKeyLines()
-
-  init(_ wanted: [Int], _ count: Int) {
-    self.wanted = wanted[...]
-    self.count = count
-  }
-
-  var isDone: Bool { wanted.isEmpty && open.isEmpty }
-
-  /// Whether a line may be context of a wanted line.
-  func isNear(_ line: Int) -> Bool {
-    !open.isEmpty || wanted.first.map { line + count + PrivateKeyLines.maxCount >= $0 } ?? false
-  }
-
-  mutating func add(_ line: LinesAround.Line) {
-    let line = LinesAround.Line(number: line.number, text: key.hiding(line.text))
-    for target in open { found[target]?.after.append(line) }
-    open.removeAll { (found[$0]?.after.count ?? count) >= count }
-    while let next = wanted.first, next <= line.number {
-      wanted.removeFirst()
-      guard next == line.number else { continue }
-      found[next] = LinesAround(before: before)
-      open.append(next)
-    }
-    before.append(line)
-    if before.count > count { before.removeFirst() }
-  }
-}
-
-/// A source that can be ended early.
-private final class EndableSource: ByteSource {
-  var isEnded = false
-  private let base: any ByteSource
-
-  init(_ base: any ByteSource) { self.base = base }
-
-  var rewritten: (any RewrittenText)? { base.rewritten }
-
-  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    isEnded ? 0 : try base.read(into: buffer)
+    return found
   }
 }

@@ -35,6 +35,8 @@ struct Fault {
   var facts: [String] = []
   /// The one of those facts that only guesses at a bug, so that the error itself can replace it.
   var guessOfBug: String?
+  /// The one of those facts that names the other services of the incident.
+  var spread: String?
   var effects: [Effect] = []
   /// What changed before the service began to fail.
   var changes: [RecentChange] = []

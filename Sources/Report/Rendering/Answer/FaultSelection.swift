@@ -132,6 +132,7 @@ struct FaultSelection {
         ]
         .compactMap { $0 }
       } ?? state(of: name, in: supporting, besides: fault.quotes)
+    fault.spread = incident.flatMap { IncidentFacts($0, name: name, statuses: statuses).spread }
     let shown = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + cause.facts + states
     return fault

@@ -107,9 +107,13 @@ struct HTMLClusterMap: Drawing {
 
   private func box(_ node: ClusterMap.Node, at index: Int) -> String {
     let (left, top) = (x(index), self.top)
-    let kind = !node.isReachable ? "silent" : isLeader(node) ? "leads" : "follows"
-    let state =
-      !node.isReachable ? "no answer" : isLeader(node) ? "leader" : (node.state ?? "state unknown")
+    let isSplit = map.groups.count > 1 || map.nodes.count(where: isLeader) > 1
+    let (kind, state) =
+      switch (node.isReachable, isLeader(node)) {
+      case (false, _): ("silent", "no answer")
+      case (true, true): isSplit ? ("is-bad", "rival leader") : ("leads", "leader")
+      case (true, false): ("follows", node.state ?? "state unknown")
+      }
     let lines = [node.name, state.lowercased(), node.version.map { "version \($0)" } ?? ""]
     let texts = lines.enumerated().map { line, text in
       "<text x=\"\(left + 10)\" y=\"\(top + 20 + line * 18)\">"

@@ -1,3 +1,5 @@
+import Diagnosis
+import Findings
 package import ReportModel
 
 /// Writes a report as one self-contained HTML file that is readable without scripts.
@@ -7,8 +9,30 @@ package import ReportModel
 package struct HTMLRenderer: Sendable {
   package init() {}
 
-  /// Returns the whole page.
-  package func render(_ report: TriageReport) -> String { ReportPage(report).document.html }
+  /// The periods whose lines the page shows, in the order of the chart's links; they have no lines yet.
+  package static func outages(of report: TriageReport) -> [OutageLines] {
+    let events = Story(report.assessment).events.filter { $0.kind != .interruption }
+    let told = events.map {
+      OutageLines(
+        title: "\($0.period)  \($0.headline)", first: $0.first,
+        last: $0.kind == .past ? $0.last ?? $0.first : nil)
+    }
+    // A crash or a split cluster need not fail any request.
+    let incidents = report.assessment.incidents
+    guard !incidents.isEmpty, !events.contains(where: { $0.kind == .present }) else { return told }
+    let since = incidents.compactMap(\.since).min()
+    let title = "The present fault" + (since.map { ", since \(Phrase.clock($0)) UTC" } ?? "")
+    return told + [OutageLines(title: title, first: since, last: nil)]
+  }
+
+  /// Returns the whole page; without `lines`, each outage only says where its lines are.
+  package func render(_ report: TriageReport, lines: [OutageLines]? = nil) -> String {
+    var document = ReportPage(report).document
+    let figure = HTMLLines(outages: lines ?? Self.outages(of: report))
+    let position = document.sections.firstIndex { $0.anchor == "services" } ?? 0
+    document.sections.insert(Section("Log lines", anchor: "lines", [.figure(figure)]), at: position)
+    return document.html
+  }
 }
 
 extension Document {
@@ -37,7 +61,8 @@ extension Document {
       <meta name="viewport" content="width=device-width, initial-scale=1"/>
       <meta name="referrer" content="no-referrer"/>
       <title>\(HTMLText.escaped(title))</title>
-      <style>\(HTMLStyle.sheet)</style>
+      <style>\(HTMLStyle.sheet)
+      \(HTMLLines.style)</style>
       </head>
       <body>
       <header>
@@ -49,6 +74,7 @@ extension Document {
       <footer><p class="faint">\(HTMLText.escaped(footer))</p></footer>
       <script>//<![CDATA[
       \(HTMLStyle.script)
+      \(HTMLLines.script)
       //]]></script>
       </body>
       </html>

@@ -29,6 +29,8 @@ enum HTMLStyle {
     pre{background:var(--ground);border:1px solid var(--line);border-radius:4px;padding:.6rem .8rem;\
     overflow-x:auto;margin:.4rem 0}
     .line{white-space:pre-wrap;overflow-wrap:anywhere}
+    mark{color:var(--removed);background:var(--removed-ground);text-decoration:underline wavy}
+    header p.card{max-width:none;padding:.5rem 1rem;margin:.6rem 0}header ul{margin:.5rem 0}
     .diff span{display:block;padding:0 .2rem}
     .added{color:var(--added);background:var(--added-ground)}
     .removed{color:var(--removed);background:var(--removed-ground)}

@@ -66,10 +66,11 @@ extension ReportPage {
       let quote = line.map { [Block.quote($0.text, of: $0)] } ?? []
       let cited = line == nil || isWhole ? findings.groups(event.evidence) : []
       let number = events[...index].count { $0.kind != .interruption }
+      let link = event.kind == .interruption ? nil : "lines-\(number)"
       return Item(
-        Inline([Inline(event.period, .strong), Inline(event.headline)], separator: "  "),
+        Inline(
+          [Inline(event.period, .strong, link: link), Inline(event.headline)], separator: "  "),
         at: event.id.map { [Inline(id: $0)] } ?? [],
-        anchor: event.kind == .interruption ? nil : "lines-\(number)",
         [.paragraph(Inline(event.facts.joined(separator: ". ")))] + quote
           + [.list(.bullets, cited.map { findings.citation($0, quoted: &quoted) })])
     }

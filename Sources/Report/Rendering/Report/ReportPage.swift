@@ -60,9 +60,10 @@ struct ReportPage {
     }
     return faults.enumerated().map { index, fault in
       let headline = Inline(
-        [Inline(fault.headline), Inline(id: fault.cause?.id ?? "")], separator: " ")
+        [Inline(self.headline(of: fault)), Inline(id: fault.cause?.id ?? "")], separator: " ")
       var blocks = index < Self.maxFaults ? evidence(of: fault) : []
       if index == 0 {
+        blocks.insert(contentsOf: clusterBlocks(of: fault), at: 1)
         // The dangers of all fixes follow the first lines, so that they are on the first screen.
         blocks.insert(contentsOf: dangers + notes, at: 1)
         blocks.insert(report.identity.block, at: 0)
@@ -72,12 +73,14 @@ struct ReportPage {
   }
 
   private func evidence(of fault: Fault) -> [Block] {
-    let quotes = fault.quotes.map {
-      Item(Inline(code: $0.citation), [.quote($0.text(width: 240), of: $0.evidence)])
+    let quotes = fault.quotes.map { quote in
+      let place = [Inline(code: quote.citation), Inline(meaning(of: quote, in: fault) ?? "")]
+      return Item(
+        Inline(place, separator: ": "), [.quote(quote.text(width: 240), of: quote.evidence)])
     }
     let excerpts = fault.excerpts.map { Item(Inline(code: $0.location), [.figure($0)]) }
     let blocks: [Block] =
-      [.list(.places, quotes + excerpts), .bullets(fault.facts)]
+      [.list(.places, quotes + excerpts), .bullets(facts(of: fault))]
       + fault.blamedChanges.flatMap(\.blocks)
     guard answer.faults.count > 1,
       let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy })
@@ -154,7 +157,9 @@ struct ReportPage {
         return [Inline(service.name), Inline(state.rawValue, state.style), why]
       }
     }
-    let map = HTMLServiceMap(services: all, incidents: incidents)
+    let sharing = answer.faults.prefix(Self.maxFaults).compactMap(nodesSharing).joined()
+    let map = HTMLServiceMap(
+      services: all, incidents: incidents.filter { !sharing.contains($0.root) })
     return Section(
       "Services", anchor: "services",
       [.figure(map), .table(columns: ["service", "state", "why"], rows: rows)])
@@ -182,7 +187,7 @@ struct ReportPage {
 
   // MARK: The advice
 
-  private static func anchor(ofFix index: Int) -> String { index == 0 ? "fix" : "fix-\(index + 1)" }
+  static func anchor(ofFix index: Int) -> String { index == 0 ? "fix" : "fix-\(index + 1)" }
 
   private func name(ofFix index: Int) -> String {
     assessment.remedies.count > 1 ? "Fix \(index + 1)" : "Fix"
@@ -259,7 +264,23 @@ extension String? {
 }
 
 extension FileExcerpt: Figure {
-  var drawing: String? { nil }
+  /// A row of carets would not follow its line where a narrow window wraps that.
+  var drawing: String? {
+    let indent = lines.map { $0.text.prefix { $0 == " " }.count }.min() ?? 0
+    let rows = lines.map { line in
+      let text = Wrapping.cut(SanitizedText.line(String(line.text.dropFirst(indent))), width: 400)
+      var html = HTMLText.escaped(text)
+      if let marked = line.marked, !marked.isEmpty, let range = text.ranges(of: marked).last {
+        let parts = [text[..<range.lowerBound], text[range], text[range.upperBound...]]
+          .map { HTMLText.escaped(String($0)) }
+        html = "\(parts[0])<mark>\(parts[1])</mark>\(parts[2])"
+      }
+      let number = hasNumbers ? "<span class=\"faint\">\(line.number) |</span> " : ""
+      let note = line.note.isEmpty ? "" : "\n" + HTMLWriter.html(Inline(line.note, .bad))
+      return number + html + note
+    }
+    return "<pre class=\"line\">\(rows.joined(separator: "\n"))</pre>\n"
+  }
 
   func lines(width: Int) -> [Inline] {
     rows(width: width).map {

@@ -216,11 +216,16 @@ package struct WatchScreen: Sendable {
     return lines
   }
 
-  /// The index of a finding's line, which may have the engine's timestamp in front.
+  /// The last of the lines that have most words of a finding's text; they show it in another form.
   private static func lineIndex(of finding: WatchFinding, in lines: [String]) -> Int? {
-    guard finding.kind == .log, !finding.text.isEmpty else { return nil }
-    let start = finding.text.split(separator: "\n").first.map { String($0.prefix(120)) } ?? ""
-    return lines.lastIndex { $0.contains(start) }
+    guard finding.kind == .log else { return nil }
+    func words(_ text: String) -> Set<Substring> {
+      Set(text.prefix(400).split { !$0.isLetter })
+    }
+    let wanted = words(LogExcerpt.of(String(finding.text.prefix { $0 != "\n" })))
+    let shared = lines.map { words($0).intersection(wanted).count }
+    guard let most = shared.max(), 2 * most > wanted.count else { return nil }
+    return shared.lastIndex(of: most)
   }
 
   private func paint(_ text: String, _ style: TextStyle) -> String {

@@ -126,7 +126,7 @@ struct AddressMismatches {
     let wrong = connection.port ?? connection.host
     let right = publishedTarget(in: server) ?? rightPort(of: server, among: listening)
     let ports = right.map { [$0] } ?? listening.sorted()
-    return SettingMismatch(
+    var mismatch = SettingMismatch(
       kind: .port, service: client.name, wrong: wrong,
       statement: connection.port?.statement(as: "port")
         ?? "\(wrong.settingName) has no port, which means \(requested)",
@@ -136,6 +136,8 @@ struct AddressMismatches {
       corrections: right.map {
         [SettingMismatch.Correction(wrong, connection.port == nil ? "\(wrong.raw):\($0)" : "\($0)")]
       } ?? [])
+    mismatch.isStatedByServer = seen.listeners == nil && logged.count == 1 && connection.port != nil
+    return mismatch
   }
 
   private func rightPort(of server: ComposeService, among listening: Set<Int>) -> Int? {

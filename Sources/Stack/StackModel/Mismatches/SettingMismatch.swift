@@ -46,6 +46,8 @@ package struct SettingMismatch: Sendable {
   /// What to write beside the wrong value: `db listens on 5432`.
   package var note: String
   package var certainty: Certainty
+  /// Whether the server's log names the right value, as the only port on which it listens.
+  package internal(set) var isStatedByServer: Bool = false
   @Indirect package var connection: Connection?
   /// The service that the connection leads to, or is meant to.
   package var server: String?

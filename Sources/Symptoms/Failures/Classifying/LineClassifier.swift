@@ -99,6 +99,9 @@ struct LineClassifier {
   /// innermost reason is.
   private static func shortened(_ text: String, around focus: String) -> String {
     guard text.count > Evidence.maxTextLength else { return text }
+    if let message = text.beforeInlineStack, focus.isEmpty || message.contains(focus) {
+      return shortened(SecretCut.text(message) + "…", around: focus)
+    }
     if !focus.isEmpty, let index = text.firstRange(of: focus)?.lowerBound {
       // Drop more of the start if the end, with the reason, then fits.
       let room = Evidence.maxTextLength - 4 - text[index...].count

@@ -22,6 +22,21 @@ struct OutputFileTests {
     #expect(try CommandLineProgram.readFile(path) == before)
   }
 
+  @Test(arguments: [
+    (["x.pdf"], true), (["x.DOCX", "--json"], true), (["x.json", "--format", "sarif"], false),
+    (["x.txt", "--format", "markdown"], false),
+  ])
+  func `A name that promises another format is refused`(words: [String], isRefused: Bool) {
+    let arguments = [folder.path, "-o", folder.path + "/" + words[0]] + words.dropFirst()
+    #expect((AnalyzeCommand.run(arguments: arguments).status == 2) == isRefused)
+  }
+
+  @Test func `The verdict and the name of the file are printed`() {
+    let path = folder.path + "/ticket.md"
+    let output = AnalyzeCommand.run(arguments: [folder.path, "-o", path]).output
+    #expect(output.hasPrefix("HEALTHY") && output.hasSuffix("report: \(path)\n"), "\(output)")
+  }
+
   @Test(arguments: ["md", "html", "json", "sarif", "xml", "txt"])
   func `An earlier report is replaced`(ending: String) {
     let arguments = [folder.path, "-o", folder.path + "/report." + ending]

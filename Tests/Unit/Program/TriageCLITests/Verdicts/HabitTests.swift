@@ -54,14 +54,14 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func aReportInAFileLeavesItsVerdictOnATerminal(isTerminal: Bool) throws {
+  func aReportInAFileLeavesItsVerdictOnStandardOutput(isTerminal: Bool) throws {
     let folder = try TemporaryFolder()
     var terminal = Self.terminal
     terminal.outputIsTerminal = isTerminal
     let file = folder.path + "/report.md"
     let outcome = Self.run(Self.sample, "-o", file, "--color", "never", terminal: terminal)
     withExtendedLifetime(folder) {
-      #expect(isTerminal ? outcome.output.hasPrefix("FAULTY  ") : outcome.output.isEmpty)
+      #expect(outcome.output.hasPrefix("FAULTY  "))
     }
   }
 

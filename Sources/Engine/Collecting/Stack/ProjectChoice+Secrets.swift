@@ -1,0 +1,18 @@
+import ComposeFile
+import Intake
+package import Redaction
+
+extension ProjectChoice {
+  /// Teaches a redactor the secrets of the project's settings, without asking the engine.
+  package func learn(into redactor: inout Redactor, _ environment: [String: String]) {
+    let project = self.project(environment)
+    let files = LocalProjectFiles(folder: folder + "/", limit: ReadableFolders(environment))
+    for name in project.files + project.environmentFiles {
+      redactor.learn(file: name, files.read(name) ?? [], isSecret: false)
+    }
+    redactor.keep(project.services.map(\.name))
+    for variable in project.services.flatMap(\.environment) {
+      redactor.learn("\(variable.name)=\(variable.value)")
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package import LogStream
+
+/// The records of streams that are still written, handed out in batches that are sorted by time.
+package struct LiveRecords {
+  private final class Stream {
+    let reader: LogReader
+    let service: String
+    var hasPrefixes = false
+    var lastWrite: ContinuousClock.Instant? = .now
+    /// The service and the newest time of each container that a prefix names.
+    var containers: [String: (service: String, time: Int64?)] = [:]
+
+    init(service: String) {
+      var options = LogReader.Options(isLive: true)
+      options.keepsEveryLine = true
+      reader = LogReader(options: options)
+      self.service = service
+    }
+  }
+
+  private var streams: [String: Stream] = [:]
+  private var batch: [(order: Int64, record: ViewedRecord)] = []
+  private var batchBytes = 0
+
+  /// The name for compose's own lines between those of containers.
+  static let compose = "compose"
+  /// A record waits this long for a line that continues it.
+  private static let idleTime = Duration.milliseconds(200)
+  private static let maxBatchBytes = 8 << 20
+
+  package init() {}
+
+  /// Whether the batch must be taken before more is read.
+  package var isFull: Bool { batchBytes > Self.maxBatchBytes }
+
+  /// Reads the next bytes of a stream; `service` names its lines that have no prefix.
+  package mutating func read(_ bytes: ByteText, of id: String, service: String) {
+    guard !bytes.isEmpty else { return }
+    let stream = streams[id] ?? Stream(service: service)
+    streams[id] = stream
+    stream.lastWrite = .now
+    if !stream.hasPrefixes, Self.namesReplica(bytes) {
+      stream.hasPrefixes = true
+      stream.reader.expectComposePrefixes()
+    }
+    stream.reader.consume(bytes) { add($0, from: stream) }
+  }
+
+  package mutating func add(event: ViewedRecord) { batch.append((event.time ?? .min, event)) }
+
+  /// Takes the last line of a stream, which needs no line feed.
+  package mutating func end(_ id: String) {
+    guard let stream = streams.removeValue(forKey: id) else { return }
+    stream.reader.finish { add($0, from: stream) }
+  }
+
+  /// The records since the last call.
+  package mutating func takeBatch() -> [ViewedRecord] {
+    for stream in streams.values {
+      guard let lastWrite = stream.lastWrite, .now - lastWrite > Self.idleTime else { continue }
+      stream.lastWrite = nil
+      stream.reader.flush { add($0, from: stream) }
+    }
+    defer { (batch, batchBytes) = ([], 0) }
+    return batch.sorted { $0.order < $1.order }.map(\.record)
+  }
+
+  private mutating func add(_ record: Record, from stream: Stream) {
+    let exit =
+      record.container == nil ? ComposeExit(record.text, among: stream.containers.keys) : nil
+    let name = record.container ?? exit?.container ?? ""
+    let unnamed = stream.hasPrefixes ? Self.compose : stream.service
+    var known =
+      stream.containers[name] ?? (name.isEmpty ? unnamed : ContainerName.service(from: name), nil)
+    // A container keeps its own order, whatever times it writes.
+    if let time = record.time { known.time = max(time, known.time ?? time) }
+    stream.containers[name] = known
+    var viewed = ViewedRecord(record, service: known.service)
+    if let exit, !name.isEmpty { (viewed.isEvent, viewed.level) = (true, exit.level) }
+    viewed.time = record.time ?? known.time
+    batch.append((known.time ?? .min, viewed))
+    batchBytes += MemoryLayout<ViewedRecord>.size + viewed.text.count
+  }
+
+  /// Whether a line begins like `web-1  | `; a live reader would judge by the first line alone.
+  private static func namesReplica(_ bytes: ByteText) -> Bool {
+    var start = 0
+    while start < bytes.count {
+      let line = bytes[start..<(bytes.firstIndex(of: 0x0A, from: start) ?? bytes.count)]
+      if let prefix = ComposePrefix.parse(line, blanks: 1),
+        ComposePrefix.isReplica(line[prefix.name])
+      {
+        return true
+      }
+      start += line.count + 1
+    }
+    return false
+  }
+}

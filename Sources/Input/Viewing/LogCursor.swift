@@ -1,0 +1,48 @@
+import EvidenceFiles
+package import Intake
+package import LogStream
+
+/// Reads the files of one log a block at a time, so that several logs can be read in turn.
+package final class LogCursor {
+  private let files: [EvidenceFile]
+  private let reader: LogReader
+  private var index = 0
+  private var source: (any ByteSource)?
+  private var failures: [String] = []
+
+  /// With `keepsLinesApart`, each line of a stack trace is a record.
+  package init(_ files: [EvidenceFile], keepsLinesApart: Bool = false) {
+    self.files = files
+    var options = LogReader.Options()
+    options.keepsEveryLine = true
+    options.keepsLinesApart = keepsLinesApart
+    reader = LogReader(options: options)
+  }
+
+  /// A message for each way in which lines were lost.
+  var problems: [String] {
+    let (statistics, path) = (reader.statistics, files.last?.path ?? "")
+    let damage = statistics.damage.first.map {
+      "\(statistics.damagedBytes) bytes are no lines (\($0.reason))"
+    }
+    let isCut = statistics.cutLines > 0 || statistics.cutRecordBytes > 0
+    let losses = [statistics.refusal, damage, isCut ? "lines above 1 MiB are cut" : nil]
+    return failures + losses.compactMap { $0 }.map { "\(path): \($0)" }
+  }
+
+  /// Passes the records of the next block; returns false if the log had ended.
+  package func advance(_ body: (Record) -> Void) -> Bool {
+    guard index < files.count else { return false }
+    let file = files[index]
+    do throws(LogStreamError) {
+      if source == nil { source = try file.tree.open(file.entry) }
+      if let source, try reader.readBlock(from: source, body) { return true }
+    } catch {
+      failures.append("\(file.path): \(error.reason); the lines before that are shown")
+    }
+    index += 1
+    source = nil
+    reader.endFile(isLast: index == files.count, body)
+    return true
+  }
+}

@@ -1,0 +1,111 @@
+import Docker
+import Findings
+package import Intake
+import LogStream
+
+/// The logs of some evidence by service, as the analysis chooses and names them.
+package struct LogView {
+  private let sets: [LogSet]
+  private let choice: LogChoice
+  private let names: [String: String]
+  private let events: [ViewedRecord]
+  private let temporaryFolder: String
+
+  /// More logs are read one after the other, since each open one takes a buffer and descriptors.
+  private static let maxOpenLogs = 32
+
+  package init(_ intake: EvidenceIntake, temporaryFolder: String? = nil) {
+    let (evidence, folders) = EvidenceReader(intake).evidence()
+    let containers = evidence.engine.inspections.values
+    let all = LogSet.all(of: intake.files).sets
+    let known = StackFacts.serviceNames(containers, evidence.project)
+    let names = ContainerServices.joined(known, logs: all.map(\.name))
+    choice = LogChoice(all.map(\.name), projects: folders) { names[$0] }
+    let chosen = Set(choice.singles.map(\.log) + choice.combined)
+    sets = all.filter { chosen.contains($0.name) }
+    events = ViewedRecord.all(evidence.engine.events.values, containers)
+    self.names = names
+    self.temporaryFolder = temporaryFolder ?? "/tmp"
+  }
+
+  package var isEmpty: Bool { sets.isEmpty }
+
+  /// The service that a name of a service or of a container means.
+  package func service(named name: String) -> String {
+    if choice.singles.contains(where: { $0.service == name }) { return name }
+    let plain = ContainerName.service(from: name)
+    return names[name] ?? names[plain] ?? plain
+  }
+
+  /// Resolves the times of a selection against the end of the logs.
+  package func resolving(_ selection: LineSelection) -> ChosenLogs {
+    ChosenLogs(selection, sets, names: names)
+  }
+
+  /// The records of the wanted services in the order of time; each container keeps its own order.
+  package func records(withEvents: Bool = true, of isWanted: (String) -> Bool) -> MergedRecords {
+    let merged = MergedRecords(Spool(in: temporaryFolder))
+    let owners = Dictionary(choice.singles.map { ($0.log, $0.service) }) { first, _ in first }
+    for set in sets {
+      let (cursor, paths) = (LogCursor(set.files), set.name.paths)
+      guard let service = owners[set.name] else {
+        divide(cursor, paths, into: merged, isWanted)
+        continue
+      }
+      merged.services.insert(service)
+      guard isWanted(service) else { continue }
+      let queue = merged.addQueue(service: service, paths: paths)
+      if merged.cursors.count < Self.maxOpenLogs {
+        merged.cursors.append(cursor)
+        queue.refill = { [unowned queue] in cursor.advance { queue.append($0) } }
+      } else {
+        merged.readWhole(cursor) { queue.append($0) }
+      }
+    }
+    merged.start(events: withEvents ? events.filter { isWanted($0.service) } : [])
+    return merged
+  }
+
+  /// Gives each container of a combined log a queue: compose prints them in no order of time.
+  private func divide(
+    _ cursor: LogCursor, _ paths: [String], into merged: MergedRecords, _ isWanted: (String) -> Bool
+  ) {
+    let covered = Set(choice.singles.map(\.service))
+    var queues: [String: RecordQueue?] = [:]
+    var nearby: Int64?
+    func queue(of container: String) -> RecordQueue? {
+      if let known = queues[container] { return known }
+      let service = container.isEmpty ? LiveRecords.compose : self.service(named: container)
+      merged.services.insert(service)
+      let isShown = isWanted(service) && !covered.contains(service)
+      let added = isShown ? merged.addQueue(service: service, paths: paths) : nil
+      queues.updateValue(added, forKey: container)
+      return added
+    }
+    merged.readWhole(cursor) { record in
+      nearby = record.time ?? nearby
+      guard record.container == nil, let exit = ComposeExit(record.text, among: queues.keys) else {
+        queue(of: record.container ?? "")?.append(record, nearby: nearby)
+        return
+      }
+      var record = record
+      record.level = exit.level
+      queue(of: exit.container)?.append(record, nearby: nearby, isEvent: true)
+    }
+  }
+}
+
+/// Compose's line about the end of a container: `api-1 exited with code 3`.
+struct ComposeExit {
+  let container: String
+  let level: Level?
+
+  /// Some versions of compose name the project here, and not in their prefixes.
+  init?(_ text: ByteText, among containers: some Sequence<String>) {
+    guard let end = text.firstIndex(of: " exited with code ") else { return nil }
+    let name = text[0..<end].string(limit: 255)
+    let named = containers.filter { name == $0 || name.hasSuffix("-" + $0) }
+    container = named.max { $0.utf8.count < $1.utf8.count } ?? ""
+    level = text.contains(" exited with code 0") ? nil : .error
+  }
+}

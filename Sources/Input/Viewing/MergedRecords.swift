@@ -1,0 +1,65 @@
+import LogStream
+
+/// Merges the queues of containers by the time of their oldest records.
+package final class MergedRecords: Sequence, IteratorProtocol {
+  private struct Head {
+    var record: ViewedRecord
+    /// Nil for the events.
+    var queue: RecordQueue?
+    /// The time; equal ones, and logs without times, keep the order of the input.
+    var order: (time: Int64, log: Int, line: Int)
+  }
+
+  /// All services that have a log, wanted or not.
+  package internal(set) var services: Set<String> = []
+  var cursors: [LogCursor] = []
+  private var queues: [RecordQueue] = []
+  private var events: ArraySlice<ViewedRecord> = []
+  /// The next record of each queue, the oldest last.
+  private var heads: [Head] = []
+  private var earlierProblems: [String] = []
+  private let spool: Spool
+
+  init(_ spool: Spool) { self.spool = spool }
+
+  /// A message for each way in which lines were lost so far.
+  package var problems: [String] {
+    earlierProblems + cursors.flatMap(\.problems) + [spool.problem].compactMap { $0 }
+  }
+
+  func addQueue(service: String, paths: [String]) -> RecordQueue {
+    let queue = RecordQueue(service: service, paths: paths, spool: spool)
+    queues.append(queue)
+    return queue
+  }
+
+  func readWhole(_ cursor: LogCursor, _ body: (Record) -> Void) {
+    while spool.problem == nil, cursor.advance(body) {}
+    earlierProblems += cursor.problems
+  }
+
+  func start(events: [ViewedRecord]) {
+    self.events = events[...]
+    var logs: [String: Int] = [:]
+    for queue in queues {
+      let log = logs[queue.paths[0]] ?? logs.count
+      logs[queue.paths[0]] = log
+      addHead(of: queue, log: log)
+    }
+    addHead(of: nil, log: logs.count)
+  }
+
+  package func next() -> ViewedRecord? {
+    guard let head = heads.popLast() else { return nil }
+    addHead(of: head.queue, log: head.order.log)
+    return head.record
+  }
+
+  private func addHead(of queue: RecordQueue?, log: Int) {
+    guard let record = queue == nil ? events.popFirst() : queue?.next() else { return }
+    let order = (record.time ?? .min, log, record.line)
+    var index = heads.count
+    while index > 0, heads[index - 1].order < order { index -= 1 }
+    heads.insert(Head(record: record, queue: queue, order: order), at: index)
+  }
+}

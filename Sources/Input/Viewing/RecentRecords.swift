@@ -1,0 +1,41 @@
+package import Redaction
+
+/// The last records of one service, which a watch shows around a finding.
+package struct RecentRecords {
+  private var records: [ViewedRecord] = []
+  private var byteCount = 0
+  private var keys = PrivateKeys()
+
+  /// The bytes that are kept; twice as many gather before the oldest go.
+  private static let keptBytes = 32 << 10
+
+  package init() {}
+
+  package mutating func add(_ record: ViewedRecord) {
+    var record = record
+    keys.hide(in: &record)
+    records.append(record)
+    byteCount += Self.size(of: record)
+    guard byteCount > 2 * Self.keptBytes else { return }
+    var dropped = 0
+    while byteCount > Self.keptBytes, dropped < records.count - 1 {
+      byteCount -= Self.size(of: records[dropped])
+      dropped += 1
+    }
+    records.removeFirst(dropped)
+  }
+
+  /// The lines as `view` shows them, the oldest first.
+  package func lines(_ redactor: inout Redactor?) -> [String] {
+    let writer = RecordWriter(.columns)
+    for var record in records {
+      record.text = redactor?.redact(record.text) ?? record.text
+      writer.write(record)
+    }
+    return writer.takeBytes().split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  private static func size(of record: ViewedRecord) -> Int {
+    MemoryLayout<ViewedRecord>.size + record.text.count
+  }
+}

@@ -1,0 +1,66 @@
+import Findings
+package import Intake
+import LogStream
+
+/// Chooses records by time, words and level, with their neighbours.
+package struct RecordFilter {
+  package var wantsErrorsOnly: Bool = false
+  private let period: ClosedRange<Int64>?
+  private let words: [[UInt8]]
+  private var window: ContextWindow<ViewedRecord>
+
+  /// Takes the resolved times and the words of a selection; without one, every record passes.
+  package init(_ chosen: ChosenLogs? = nil, context: Int = 0) {
+    let since = chosen?.since?.nanoseconds ?? .min
+    var until = chosen?.until?.nanoseconds ?? .max
+    // A time in whole seconds includes that second.
+    if until % 1_000_000_000 == 0 {
+      until = until.addingReportingOverflow(999_999_999).partialValue
+    }
+    period = since <= until ? since...until : nil
+    words = chosen?.selection.words.map { $0.utf8.map(RecordChoice.folded) } ?? []
+    window = ContextWindow(count: context)
+  }
+
+  /// Passes on the records that are due with this one; nil stands for neighbours that are left out.
+  package mutating func take(_ record: ViewedRecord, _ body: (ViewedRecord?) -> Void) {
+    // As in the analysis, a log without times is shown whole.
+    if let time = record.time, period?.contains(time) != true { return }
+    let hasWord =
+      words.isEmpty
+      || record.withText { text in words.contains { RecordChoice.contains(text, $0) } }
+    let isGrave = !wantsErrorsOnly || hasWord && record.gravity ?? .info >= .error
+    window.take(record, isMatch: hasWord && isGrave, body)
+  }
+}
+
+/// Passes on the matches of a sequence with their neighbours, as `grep --context` does.
+package struct ContextWindow<Element> {
+  private let count: Int
+  private var before: [Element] = []
+  /// How many neighbours of the last match are still to come.
+  package private(set) var missing: Int = 0
+  private var hasPassed = false
+  private var hasGap = false
+
+  package init(count: Int) { self.count = count }
+
+  /// Passes on what is due with this element; nil stands for elements between two groups.
+  package mutating func take(_ element: Element, isMatch: Bool, _ body: (Element?) -> Void) {
+    if isMatch {
+      if hasGap, hasPassed { body(nil) }
+      for neighbour in before { body(neighbour) }
+      body(element)
+      before.removeAll(keepingCapacity: true)
+      (missing, hasPassed, hasGap) = (count, true, false)
+    } else if missing > 0 {
+      missing -= 1
+      body(element)
+    } else if count > 0 {
+      before.append(element)
+      guard before.count > count else { return }
+      before.removeFirst()
+      hasGap = true
+    }
+  }
+}

@@ -1,0 +1,85 @@
+import Basics
+import Findings
+import LogStream
+
+/// The way of a record to the output: the filter, the redaction, the folding of repeats, the writer.
+package struct RecordPrinter {
+  package var filter: RecordFilter = RecordFilter()
+  /// Nil shows secrets.
+  package var redaction: RecordRedaction?
+  /// Whether records in a row that differ only in their time are counted instead of shown.
+  package var folds: Bool = false
+  /// The number of records that passed the filter.
+  package private(set) var count: Int = 0
+  private let writer: RecordWriter
+  private var keys = PrivateKeys()
+  private var lastKind: UInt64?
+  private var repeats: (count: Int, last: ViewedRecord)?
+
+  package init(_ writer: RecordWriter, redaction: RecordRedaction?) {
+    self.writer = writer
+    self.redaction = redaction
+  }
+
+  /// Whether enough was written for one system call.
+  package var isFull: Bool { writer.byteCount >= 1 << 16 }
+
+  package mutating func take(_ record: ViewedRecord) {
+    guard writer.form == .raw || !record.isBlank else { return }
+    var record = record
+    if redaction != nil { keys.hide(in: &record) }
+    var filter = exchange(&self.filter, with: RecordFilter())
+    filter.take(record) { show($0) }
+    self.filter = filter
+  }
+
+  /// Returns what was written; unless `isPause`, a run of repeats may go on.
+  package mutating func takeBytes(isPause: Bool = true) -> [UInt8] {
+    if isPause { endRepeats() }
+    return writer.takeBytes()
+  }
+
+  private mutating func show(_ record: ViewedRecord?) {
+    guard var record else {
+      endRepeats()
+      return writer.write(remark: "--")
+    }
+    count += 1
+    redaction?.hide(in: &record)
+    if folds {
+      let kind = self.kind(of: record)
+      guard kind != lastKind else { return repeats = ((repeats?.count ?? 0) + 1, record) }
+      endRepeats()
+      lastKind = kind
+    }
+    writer.write(record)
+  }
+
+  private mutating func endRepeats() {
+    lastKind = nil
+    guard let (count, last) = repeats.take() else { return }
+    guard count > 1 else { return writer.write(last) }
+    let until = last.time.map {
+      ", until \(Timestamp(nanoseconds: $0).description.dropFirst(11).prefix(8))"
+    }
+    writer.write(remark: "   ... \(count) more times\(until ?? "")")
+  }
+
+  /// A hash of the service, the level and the message without its times of day.
+  private func kind(of record: ViewedRecord) -> UInt64 {
+    let message = Array(writer.message(of: record).utf8)
+    var hash = FNV.combine(FNV.hash(record.service.utf8), UInt64(record.level?.rank ?? 9))
+    var index = 0
+    message.withUnsafeBytes { bytes in
+      let (text, colon) = (ByteText(bytes), UInt8(ascii: ":"))
+      while index < text.count {
+        let isClock =
+          text.byte(index + 2) == colon && text.byte(index + 5) == colon
+          && [0, 1, 3, 4, 6, 7].allSatisfy { text.byte(index + $0).isDigit }
+        hash = FNV.combine(hash, isClock ? 0 : UInt64(text.byte(index)))
+        index += isClock ? 8 : 1
+      }
+    }
+    return hash
+  }
+}

@@ -1,0 +1,227 @@
+import Basics
+import Findings
+import Intake
+import LogStream
+
+/// Writes records as text, without control characters, into a buffer that the caller empties.
+package final class RecordWriter {
+  package enum Form: Sendable {
+    /// Time, service, level, and the message with its fields.
+    case columns
+    /// The lines as the program wrote them.
+    case raw
+    /// One object for each record.
+    case json
+  }
+
+  package var usesColor: Bool = false
+  let form: Form
+  private let output = ByteStore(capacity: 1 << 17)
+  private let body = ByteStore()
+  private let stamp = ByteStore()
+  private let parser = RecordParser()
+  private var labels: [String: [UInt8]] = [:]
+  private var width = 0
+  private var day: Int64?
+
+  /// A longer name of a service would take the room of the message.
+  private static let maxNameWidth = 24
+  private static let nanosecondsPerDay: Int64 = 86_400_000_000_000
+
+  package init(_ form: Form, services: some Sequence<String> = []) {
+    self.form = form
+    width = min(Self.maxNameWidth, services.map { DisplayWidth.of($0) }.max() ?? 0)
+  }
+
+  var byteCount: Int { output.count }
+
+  /// Returns what was written, and forgets it.
+  package func takeBytes() -> [UInt8] {
+    defer { output.removeAll() }
+    let text = output.text
+    guard form != .raw, text.contains("##") else { return text.withBytes { Array($0) } }
+    let lines = text.string.split(separator: "\n", omittingEmptySubsequences: false)
+    return Array(lines.map { WorkflowCommands.defused(String($0)) }.joined(separator: "\n").utf8)
+  }
+
+  package func write(_ record: ViewedRecord) {
+    switch form {
+    case .columns: writeColumns(record)
+    case .json: writeObject(record)
+    case .raw:
+      record.withText { output.append(printable: $0) }
+      output.append(0x0A)
+    }
+  }
+
+  /// Writes a line of the view's own, such as the count of repeats.
+  package func write(remark: String) {
+    guard form == .columns else { return }
+    paint("2") { output.append(text: SanitizedText.line(remark)) }
+    output.append(0x0A)
+  }
+
+  /// The message of a record, and its fields as `name=value`.
+  package func message(of record: ViewedRecord) -> String {
+    compose(record, usesColor: false)
+    return body.text.string
+  }
+
+  // MARK: Columns
+
+  private func writeColumns(_ record: ViewedRecord) {
+    if let time = record.time {
+      stamp.removeAll()
+      EngineStamp.write(time, to: stamp)
+      let day = time.flooredDivision(by: Self.nanosecondsPerDay).quotient
+      if exchange(&self.day, with: day) != day {
+        write(remark: "-- \(stamp.text[0..<10].string) UTC")
+      }
+    }
+    compose(record, usesColor: usesColor)
+    let (text, label) = (body.text, self.label(of: record.service))
+    var start = 0
+    repeat {
+      let end = text.firstIndex(of: 0x0A, from: start) ?? text.count
+      if record.time != nil, start == 0 {
+        paint("2") { output.append(stamp.text[11..<23]) }
+        output.append(0x20)
+      } else if day != nil {
+        output.append(literal: "             ")
+      }
+      label.withUnsafeBytes { output.append(ByteText($0)) }
+      if start == 0 {
+        writeFirst(text[0..<end], of: record)
+      } else {
+        output.append(text[start..<end])
+      }
+      output.append(0x0A)
+      start = end + 1
+    } while start < text.count
+  }
+
+  private func writeFirst(_ line: ByteText, of record: ViewedRecord) {
+    if record.isEvent {
+      return paint(record.level == nil ? "1" : "1;31") {
+        output.append(literal: "*** ")
+        output.append(line)
+      }
+    }
+    if let level = record.level {
+      let (word, colour) = Self.style(of: level)
+      paint(colour) { output.append(literal: word) }
+    }
+    let isMarked = usesColor && record.level == nil && record.gravity == .error
+    if isMarked { paint("31") { output.append(line) } } else { output.append(line) }
+  }
+
+  private static func style(of level: Level) -> (word: StaticString, colour: StaticString) {
+    switch level {
+    case .trace: ("TRACE ", "2")
+    case .debug: ("DEBUG ", "2")
+    case .info: ("INFO ", "32")
+    case .warning: ("WARN ", "33")
+    case .error: ("ERROR ", "1;31")
+    case .fatal: ("FATAL ", "1;31")
+    }
+  }
+
+  /// The padded name and its bar; red, green and yellow are left to the levels.
+  private func label(of service: String) -> [UInt8] {
+    if let known = labels[service] { return known }
+    let name = SanitizedText.line(service)
+    let cells = DisplayWidth.of(name)
+    if min(cells, Self.maxNameWidth) > width {
+      (width, labels) = (min(cells, Self.maxNameWidth), [:])
+    }
+    let colours = ["36", "35", "34", "96", "95", "94"]
+    let colour = colours[Int(FNV.hash(name.utf8) % UInt64(colours.count))]
+    let padded = name + String(repeating: " ", count: max(0, width - cells)) + " |"
+    let label = Array((usesColor ? "\u{1b}[\(colour)m\(padded)\u{1b}[0m " : padded + " ").utf8)
+    labels[service] = label
+    return label
+  }
+
+  private func paint(_ colour: StaticString, _ write: () -> Void) {
+    output.paint(usesColor ? colour : nil, write)
+  }
+
+  /// Puts the message and the fields into `body`; the time and the level have columns.
+  private func compose(_ record: ViewedRecord, usesColor: Bool) {
+    body.removeAll()
+    record.withText { text in
+      guard let (message, fields) = parts(of: text, hasLevel: record.level != nil) else {
+        return body.append(printable: record.isEvent ? text : parser.message(of: text))
+      }
+      if let message { body.append(printable: message) }
+      for field in fields {
+        if !body.isEmpty { body.append(0x20) }
+        body.paint(usesColor ? "2" : nil) {
+          body.append(printable: field.name)
+          body.append(UInt8(ascii: "="))
+        }
+        let value = field.value
+        let isQuoted =
+          value.firstIndex(of: 0x20) != nil && !value.hasPrefix("{") && !value.hasPrefix("[")
+        if isQuoted { body.append(0x22) }
+        body.append(printable: value)
+        if isQuoted { body.append(0x22) }
+      }
+    }
+  }
+
+  /// The message of a structured record, and its fields apart from time and level.
+  private func parts(of text: ByteText, hasLevel: Bool)
+    -> (message: ByteText?, fields: [RecordFields.Field])?
+  {
+    guard var fields = parser.fields(of: text)?.all, !fields.isEmpty else { return nil }
+    var message: ByteText?
+    var (hasTime, isLevelDue) = (false, hasLevel)
+    fields.removeAll { field in
+      switch FieldRole(field.name) {
+      case .message where message == nil: message = field.value
+      case .level where isLevelDue: isLevelDue = false
+      case .time where !hasTime && FieldRole.instant(field.value) != nil: hasTime = true
+      default: return false
+      }
+      return true
+    }
+    return (message, fields)
+  }
+
+  // MARK: JSON
+
+  private func writeObject(_ record: ViewedRecord) {
+    func member(_ name: StaticString, _ value: String) {
+      var value = value
+      output.append(literal: name)
+      value.withUTF8 { output.append(quoted: ByteText(UnsafeRawBufferPointer($0))) }
+    }
+    member("{\"service\":", record.service)
+    if let time = record.time {
+      output.append(literal: ",\"time\":\"")
+      EngineStamp.write(time, to: output)
+      output.append(0x22)
+    }
+    if let level = record.level { member(",\"level\":", level.rawValue) }
+    if record.isEvent { output.append(literal: ",\"event\":true") }
+    if !record.path.isEmpty {
+      member(",\"source\":", record.path)
+      output.append(text: ",\"line\":\(record.line)")
+    }
+    record.withText { text in
+      let parts = self.parts(of: text, hasLevel: record.level != nil)
+      output.append(literal: ",\"message\":")
+      output.append(quoted: parts == nil ? parser.message(of: text) : parts?.message ?? text)
+      guard let fields = parts?.fields, !fields.isEmpty else { return }
+      for (index, field) in fields.enumerated() {
+        output.append(literal: index == 0 ? ",\"fields\":{" : ",")
+        output.append(quoted: field.name)
+        output.append(UInt8(ascii: ":"))
+        output.append(quoted: field.value)
+      }
+      output.append(UInt8(ascii: "}"))
+    }
+    output.append(literal: "}\n")
+  }
+}

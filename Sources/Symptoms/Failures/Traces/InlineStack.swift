@@ -1,0 +1,17 @@
+extension String {
+  /// How the frames of PHP, Java, Node, .NET and Go begin where a logger has escaped the line breaks.
+  private static let inlineStackStarts: [String] = [
+    #"\nStack trace:"#, " Stack trace: #0", #"\n#0 "#, #"\n\tat "#, #"\n    at "#, #"\n   at "#,
+    #"\ngoroutine "#,
+  ]
+
+  /// The message of a line that holds its stack trace too; nil for any other line.
+  ///
+  /// A trace that goes on to a cause ends with more than frames, so it has no such part.
+  var beforeInlineStack: Substring? {
+    guard let start = Self.inlineStackStarts.compactMap({ firstRange(of: $0)?.lowerBound }).min(),
+      !self[start...].contains("Caused by")
+    else { return nil }
+    return self[..<start]
+  }
+}
