@@ -22,7 +22,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{kafka.exec} printenv KAFKA_ADVERTISED_LISTENERS'
-  why: 'shows the address that clients are sent to'
+  why: 'this command shows the address that clients are sent to'
 remedy:
   title: 'Advertise an address that the clients can reach'
   danger: >-

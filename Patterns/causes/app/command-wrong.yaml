@@ -26,7 +26,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{run:ls} -la'
-  why: 'shows where the files are in the image'
+  why: 'this command shows where the files are in the image'
 remedy:
   title: 'Correct the command, or copy the file into the image'
   steps:

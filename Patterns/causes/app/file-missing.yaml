@@ -18,7 +18,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{run:ls} -la {found.path}'
-  why: 'shows whether the file exists'
+  why: 'this command shows whether the file exists'
 remedy:
   title: 'Add the missing file, or correct the path'
   steps:

@@ -29,7 +29,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{run:ls} -la'
-  why: 'shows whether the module folder exists'
+  why: 'this command shows whether the module folder exists'
 remedy:
   title: 'Install the module in the image'
   steps:

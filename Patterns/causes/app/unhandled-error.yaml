@@ -30,5 +30,5 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{logs}'
-  why: 'shows the last log lines before the exit'
+  why: 'this command shows the last log lines before the exit'
 source: 'see the sources of its signatures and checks'

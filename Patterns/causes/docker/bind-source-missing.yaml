@@ -30,7 +30,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'ls -ld {found.source}'
-  why: 'shows whether it is a folder instead of a file'
+  why: 'this command shows whether it is a folder instead of a file'
 remedy:
   title: "Put the file at the mount's source path, and recreate the container"
   steps:

@@ -31,7 +31,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{.HostConfig.CapDrop}} {{.HostConfig.CapAdd}}' {container}"
-  why: 'shows the dropped and the added capabilities'
+  why: 'this command shows the dropped and the added capabilities'
 remedy:
   title: 'Add the needed capabilities back'
   apply-fixes-of: [compose/cap-drop-needed]

@@ -27,7 +27,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{.Config.Entrypoint}} {{.Config.Cmd}}' {container}"
-  why: 'shows the command that Docker runs'
+  why: 'this command shows the command that Docker runs'
 remedy:
   title: 'Install the program in the image or correct the command'
   steps:

@@ -33,7 +33,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'docker stats --no-stream {container}'
-  why: 'shows whether CPU % is always at the limit'
+  why: 'this command shows whether CPU % is always at the limit'
 remedy:
   title: 'Raise the CPU limit'
   apply-fixes-of: [compose/cpu-limit-low]

@@ -9,7 +9,7 @@ evidence:
 requires: [compose/data-beside-volume]
 next-check:
   command: "docker inspect --format '{{range .Mounts}}{{println .Destination}}{{end}}' {container}"
-  why: shows the mounted paths; only data in these paths is kept
+  why: this command shows the mounted paths; only data in these paths is kept
 remedy:
   title: Save the data, and mount it at the program's data folder
   danger:

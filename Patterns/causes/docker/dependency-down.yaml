@@ -24,7 +24,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'docker ps --all'
-  why: 'shows which containers are stopped, and since when'
+  why: 'this command shows which containers are stopped, and since when'
 remedy:
   title: 'Start the service and check that it keeps running'
   steps:

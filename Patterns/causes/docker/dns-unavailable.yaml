@@ -24,7 +24,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'cat /etc/resolv.conf /etc/docker/daemon.json'
-  why: 'shows the DNS servers that Docker forwards queries to'
+  why: 'this command shows the DNS servers that Docker forwards queries to'
 remedy:
   title: 'Give Docker a working DNS server'
   steps:

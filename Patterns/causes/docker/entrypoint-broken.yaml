@@ -37,7 +37,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{json .Config.Entrypoint}} {{json .Config.Cmd}}' {container}"
-  why: 'shows the script that the container starts with'
+  why: 'this command shows the script that the container starts with'
 remedy:
   title: 'Give the scripts Unix line endings and the executable bit'
   steps:

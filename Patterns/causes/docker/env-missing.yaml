@@ -48,7 +48,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {container} | cut -d= -f1"
-  why: "lists the names of the container's environment variables"
+  why: "this command lists the names of the container's environment variables"
 remedy:
   title: 'Set the variable'
   apply-fixes-of: [compose/variable-not-passed]

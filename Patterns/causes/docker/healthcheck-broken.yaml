@@ -36,7 +36,7 @@ explains:
   - container/healthcheck-refused
 next-check:
   command: "docker inspect --format '{{json .State.Health.Log}}' {container}"
-  why: 'shows the output of the last probes'
+  why: 'this command shows the output of the last probes'
 remedy:
   title: 'Correct the port, path or program of the health check'
   apply-fixes-of: [compose/healthcheck-command-missing, compose/healthcheck-port-differs]

@@ -26,7 +26,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'ss -ltnp; docker ps'
-  why: 'shows which process listens on the port'
+  why: 'this command shows which process listens on the port'
 remedy:
   title: 'Publish a different host port, or stop the process that uses it'
   apply-fixes-of: [compose/host-port-twice]

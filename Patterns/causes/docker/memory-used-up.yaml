@@ -27,7 +27,7 @@ leads-to:
 explains: [a-stopped-service, weaviate/api/client-timeout, app/slow-peer, nginx/upstream-timeout]
 next-check:
   command: 'docker stats --no-stream {container}'
-  why: 'shows the use of memory beside the limit'
+  why: 'this command shows the use of memory beside the limit'
 remedy:
   title: 'Give the container more memory'
   steps:

@@ -38,7 +38,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{range .Mounts}}{{println .Source .Destination}}{{end}}' {container}"
-  why: 'shows which folders are hidden by a mount'
+  why: 'this command shows which folders are hidden by a mount'
 remedy:
   title: 'Remove the mount, or give the hidden folder its own volume'
   steps:

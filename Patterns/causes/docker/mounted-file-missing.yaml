@@ -31,7 +31,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{run:ls} -la {found.mount}'
-  why: 'lists the files in the mount'
+  why: 'this command lists the files in the mount'
 remedy:
   title: 'Put the file into the folder, or correct the mount'
   steps:

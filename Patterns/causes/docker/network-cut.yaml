@@ -24,7 +24,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{json .NetworkSettings.Networks}}' {container}"
-  why: 'shows the networks that it is on now'
+  why: 'this command shows the networks that it is on now'
 remedy:
   title: 'Reconnect the container'
   steps:

@@ -38,7 +38,7 @@ leads-to:
 explains: [a-stopped-service, weaviate/shard/*, weaviate/storage/*, weaviate/api/*, weaviate/raft/apply-failed]
 next-check:
   command: "{exec} sh -c 'ulimit -n; ls /proc/1/fd | wc -l'"
-  why: 'shows the limit and the number of open files; a number that keeps growing means a leak'
+  why: 'this command shows the limit and the number of open files; a number that keeps growing means a leak'
 remedy:
   title: 'Raise the limit of open files'
   apply-fixes-of: [compose/ulimit-nofile-low]

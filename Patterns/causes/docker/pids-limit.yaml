@@ -32,7 +32,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker stats --no-stream --format '{{.Name}} {{.PIDs}}'"
-  why: 'shows whether the number of PIDs is at the limit'
+  why: 'this command shows whether the number of PIDs is at the limit'
 remedy:
   title: 'Raise the process limit, or start fewer threads'
   apply-fixes-of: [compose/pids-limit-low]

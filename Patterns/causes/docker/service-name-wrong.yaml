@@ -36,7 +36,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker ps --all --format '{{.Names}} {{.Status}}'"
-  why: 'lists the existing containers'
+  why: 'this command lists the existing containers'
 remedy:
   title: 'Use the name of the service'
   steps:

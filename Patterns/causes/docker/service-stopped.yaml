@@ -21,7 +21,7 @@ refuted-by:
 explains: [a-stopped-service, container/killed-137-not-oom]
 next-check:
   command: 'docker ps --all'
-  why: 'shows which containers are stopped, and since when'
+  why: 'this command shows which containers are stopped, and since when'
 remedy:
   title: 'Start it again'
   danger:

@@ -26,7 +26,7 @@ confused-with:
     when: [postgres/shm-too-small]
 next-check:
   command: '{exec} df -h /dev/shm'
-  why: 'shows the size of /dev/shm'
+  why: 'this command shows the size of /dev/shm'
 remedy:
   title: 'Raise shm_size'
   apply-fixes-of: [compose/shm-small]

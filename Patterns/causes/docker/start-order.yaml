@@ -25,7 +25,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'docker ps --all'
-  why: 'shows whether the client has exited while its dependency is running'
+  why: 'this command shows whether the client has exited while its dependency is running'
 remedy:
   title: 'Start the service, and restart it automatically when it fails'
   apply-fixes-of: [compose/depends-on-without-condition]

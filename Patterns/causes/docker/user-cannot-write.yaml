@@ -36,7 +36,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{run:ls} -ldn {found.path}'
-  why: 'shows the owner of the folder'
+  why: 'this command shows the owner of the folder'
 remedy:
   title: "Make the container's user the owner of the folder"
   steps:

@@ -36,7 +36,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: 'docker ps --all --filter volume={found.volume}'
-  why: 'lists all containers that mount the volume'
+  why: 'this command lists all containers that mount the volume'
 remedy:
   title: 'Give each service its own volume'
   danger: >-

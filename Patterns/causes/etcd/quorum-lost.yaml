@@ -20,7 +20,7 @@ leads-to:
 explains: [a-stopped-service, etcd/peer-unhealthy, etcd/request-timeout]
 next-check:
   command: '{etcd.exec} etcdctl endpoint status --cluster -w table'
-  why: 'shows which members respond, and whether there is a leader'
+  why: 'this command shows which members respond, and whether there is a leader'
 remedy:
   title: 'Start the missing members with their volumes'
   danger: >-

@@ -23,7 +23,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{etcd.exec} etcdctl member list'
-  why: 'shows the member list of the healthy members'
+  why: 'this command shows the member list of the healthy members'
 remedy:
   title: 'Give the member its old data, or add it as a new member'
   danger: >-

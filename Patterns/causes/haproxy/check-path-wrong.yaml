@@ -18,7 +18,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{haproxy.exec} grep -n -E "httpchk|http-check" /usr/local/etc/haproxy/haproxy.cfg'
-  why: 'shows the path that the check requests'
+  why: 'this command shows the path that the check requests'
 remedy:
   title: 'Check a path that the servers have'
   steps:

@@ -18,7 +18,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{kafka.exec} printenv CLUSTER_ID'
-  why: 'shows the configured cluster id'
+  why: 'this command shows the configured cluster id'
 remedy:
   title: 'Use the cluster id that is stored in the data'
   danger: >-

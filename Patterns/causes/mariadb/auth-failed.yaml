@@ -29,9 +29,9 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{mariadb.sql} -e "select user, host from mysql.user"'
-  why: 'lists the users and the hosts that they may log in from'
+  why: 'this command lists the users and the hosts that they may log in from'
 remedy:
-  title: 'Give the client the login that the server has'
+  title: 'Give the client the user and password that the server expects'
   danger: >-
     Do not delete the volume to apply a changed variable: you would lose the data.
   steps:

@@ -16,7 +16,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{mariadb.sql} -e "select user, host, command from information_schema.processlist"'
-  why: 'shows who has the connections, and whether they are idle (Sleep)'
+  why: 'this command shows who has the connections, and whether they are idle (Sleep)'
 remedy:
   title: 'Allow more connections, then reduce the pool sizes'
   apply-fixes-of: [compose/connection-pool-above-max]

@@ -16,7 +16,7 @@ explains:
   - app/reset
 next-check:
   command: '{mariadb.sql} -e "select @@max_allowed_packet"'
-  why: 'shows the limit in bytes'
+  why: 'this command shows the limit in bytes'
 remedy:
   title: 'Raise max_allowed_packet'
   apply-fixes-of: [compose/max-allowed-packet-small]

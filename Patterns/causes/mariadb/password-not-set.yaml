@@ -17,7 +17,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {mariadb.container} | cut -d= -f1"
-  why: 'lists the names of its environment variables'
+  why: 'this command lists the names of its environment variables'
 remedy:
   title: 'Set the root password'
   steps:

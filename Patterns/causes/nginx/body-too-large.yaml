@@ -11,7 +11,7 @@ requires:
 explains: [a-stopped-service]
 next-check:
   command: '{nginx.exec} nginx -T | grep client_max_body_size'
-  why: 'shows the current limit; no output means 1 MiB'
+  why: 'this command shows the current limit; no output means 1 MiB'
 remedy:
   title: 'Raise client_max_body_size'
   limit: {of: nginx, setting: client_max_body_size, to: 100m, block: server}

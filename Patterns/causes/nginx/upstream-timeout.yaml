@@ -12,7 +12,7 @@ requires:
 explains: [a-stopped-service]
 next-check:
   command: '{nginx.exec} nginx -T | grep -E "proxy_(read|connect)_timeout"'
-  why: 'shows the timeouts; no output means 60 seconds'
+  why: 'this command shows the timeouts; no output means 60 seconds'
 remedy:
   title: 'Raise the timeout, then make the request faster'
   limit: {of: nginx, setting: proxy_read_timeout, to: 600s, block: server}

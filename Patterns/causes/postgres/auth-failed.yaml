@@ -34,7 +34,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.sql} -c "select rolname, rolcanlogin from pg_roles"'
-  why: "shows whether the client's role exists"
+  why: "this command shows whether the client's role exists"
 remedy:
   title: 'Give the client the password of the server'
   danger: >-

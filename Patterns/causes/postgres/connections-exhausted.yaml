@@ -19,7 +19,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.sql} -c "select usename, state, count(*) from pg_stat_activity group by 1,2"'
-  why: 'shows who has the connections, and whether they are idle'
+  why: 'this command shows who has the connections, and whether they are idle'
 remedy:
   title: 'Allow more connections, then reduce the pool sizes'
   apply-fixes-of: [compose/connection-pool-above-max]

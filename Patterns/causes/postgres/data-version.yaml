@@ -17,7 +17,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.run:cat} /var/lib/postgresql/data/PG_VERSION'
-  why: 'shows the version that created the data'
+  why: 'this command shows the version that created the data'
 remedy:
   title: 'Go back to the old version; to upgrade, move the data with a dump'
   danger: >-

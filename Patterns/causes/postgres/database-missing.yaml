@@ -27,7 +27,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.admin-sql} -l'
-  why: 'lists the databases'
+  why: 'this command lists the databases'
 remedy:
   title: 'Correct the database name, or create the database'
   danger:

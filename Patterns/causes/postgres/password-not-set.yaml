@@ -21,7 +21,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: "docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' {postgres.container} | cut -d= -f1"
-  why: 'lists the names of its environment variables'
+  why: 'this command lists the names of its environment variables'
 remedy:
   title: 'Set POSTGRES_PASSWORD'
   steps:

@@ -18,7 +18,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.sql} -c "show ssl"'
-  why: 'shows whether the server has TLS on'
+  why: 'this command shows whether the server has TLS on'
 remedy:
   title: 'Use matching TLS settings on both sides'
   apply-fixes-of: [compose/tls-mode-differs]

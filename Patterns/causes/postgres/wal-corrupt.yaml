@@ -16,7 +16,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{postgres.run:ls} -la {postgres.data-path}'
-  why: 'shows whether the folder of the write-ahead log exists'
+  why: 'this command shows whether the folder of the write-ahead log exists'
 remedy:
   title: 'Save the volume, then restore from a backup'
   danger: >-

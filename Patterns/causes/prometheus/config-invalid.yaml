@@ -18,7 +18,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{prometheus.run:promtool} check config /etc/prometheus/prometheus.yml'
-  why: 'shows the line and the reason'
+  why: 'this command shows the line and the reason'
 remedy:
   title: 'Correct the file'
   steps:

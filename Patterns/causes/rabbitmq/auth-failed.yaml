@@ -22,7 +22,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{rabbitmq.exec} rabbitmqctl list_users'
-  why: 'lists the users'
+  why: 'this command lists the users'
 remedy:
   title: 'Give the client a user that the server has'
   danger: >-

@@ -16,7 +16,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{rabbitmq.exec} rabbitmq-diagnostics memory_breakdown'
-  why: 'shows what uses the memory'
+  why: 'this command shows what uses the memory'
 remedy:
   title: 'Drain the queues and give it more memory'
   steps:

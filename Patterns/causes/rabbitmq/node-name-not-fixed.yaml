@@ -17,9 +17,9 @@ risk-when:
   - finding: container/node-name-changed
     explanation: 'RabbitMQ got a new node name with its new container and does not see the queues from before; they are still on the volume'
   - finding: compose/rabbitmq-hostname-unset
-    explanation: 'the node gets another name, and an empty data folder, when its container is recreated'
+    explanation: 'RabbitMQ gets another node name, and an empty data folder, when its container is recreated'
   - finding: rabbitmq/node-name-container-id
-    explanation: 'the node gets another name, and an empty data folder, when its container is recreated'
+    explanation: 'RabbitMQ gets another node name, and an empty data folder, when its container is recreated'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

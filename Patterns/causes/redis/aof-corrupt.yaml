@@ -17,7 +17,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{redis.run:ls} -laR {redis.data-path}'
-  why: 'shows the files that it loads'
+  why: 'this command shows the files that it loads'
 remedy:
   title: 'Save the files, then repair them with redis-check-aof'
   danger: >-

@@ -14,7 +14,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{redis.redis-cli} client list'
-  why: 'shows who has the connections, and for how long each has been idle'
+  why: 'this command shows who has the connections, and for how long each has been idle'
 remedy:
   title: 'Allow more connections, or make the clients close theirs'
   limit: {of: redis, setting: maxclients, to: '10000'}

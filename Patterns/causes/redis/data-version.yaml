@@ -16,7 +16,7 @@ leads-to:
 explains: [a-stopped-service]
 next-check:
   command: '{redis.run:ls} -la {redis.data-path}'
-  why: 'shows the files, which the newer version still reads'
+  why: 'this command shows the files, which the newer version still reads'
 remedy:
   title: 'Run the newer version again'
   danger: >-

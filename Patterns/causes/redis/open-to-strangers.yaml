@@ -20,7 +20,7 @@ confused-with:
     because: 'it is not a Redis folder; write access to it would let the attacker in'
 next-check:
   command: '{redis.redis-cli} config get dir'
-  why: 'shows the folder that it was told to save into'
+  why: 'this command shows the folder that it was told to save into'
 remedy:
   title: 'Close the port, and start from a clean container'
   danger: >-

@@ -25,7 +25,7 @@ explains: [weaviate/storage/*, weaviate/raft/*]
 next-check:
   command: |-
     docker events --since 24h --until 0s --filter event=create --filter label=com.docker.compose.project={weaviate.project} --format '{{.Actor.Attributes.name}} {{.Actor.Attributes.image}}'
-  why: shows which image the container had before
+  why: this command shows which image the container had before
 remedy:
   title: Stop now, save the data, and go back to the newer version
   danger:

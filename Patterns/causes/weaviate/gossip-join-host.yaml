@@ -37,7 +37,7 @@ missing:
 next-check:
   command: |-
     {compose} exec {weaviate/gossip/join-host-unresolvable} nslookup {weaviate/gossip/join-host-unresolvable:host}
-  why: shows whether the name resolves on the node's network
+  why: this command shows whether the name resolves on the node's network
 remedy:
   title: Set CLUSTER_JOIN to the first node's service name
   apply-fixes-of:

@@ -27,7 +27,7 @@ confused-with:
 next-check:
   command: |-
     {compose} exec {weaviate/module/not-ready} wget -qO- -T 3 http://{weaviate/module/not-ready:host}/.well-known/ready
-  why: shows whether the name resolves and the service answers
+  why: this command shows whether the name resolves and the service answers
 remedy:
   title: Start the inference service, or let the nodes start without it
   danger:

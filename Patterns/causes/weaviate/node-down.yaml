@@ -46,7 +46,7 @@ confused-with:
 next-check:
   command: |-
     {compose} ps -a
-  why: shows whether the container is stopped, keeps restarting, or is running but unreachable
+  why: this command shows whether the container is stopped, keeps restarting, or is running but unreachable
 remedy:
   title: Start the node again with its volume
   danger:

@@ -38,7 +38,7 @@ confused-with:
 next-check:
   command: |-
     {compose} logs {weaviate/api/configuration-of-other-names} | grep 'initial configuration'
-  why: shows the member names stored on disk
+  why: this command shows the member names stored on disk
 remedy:
   title: Set CLUSTER_HOSTNAME to the name that the data belongs to
   danger:

@@ -29,7 +29,7 @@ confused-with:
 next-check:
   command: |-
     {compose} logs | grep 'initial configuration'
-  why: shows the member names stored on disk
+  why: this command shows the member names stored on disk
 remedy:
   title: Give the nodes their old names back
   danger:

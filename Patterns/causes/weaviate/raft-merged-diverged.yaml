@@ -60,10 +60,10 @@ remedy:
         lacks would disappear from every node. Do not start one node alone and wait for it: it never
         becomes ready. Do not upgrade before the repair.
     - text: >-
-        Keep the folders before-repair until you are sure that nothing is missing. A deleted object
+        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
     - text: >-
-        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
         them again at the end; pause all others first.
   steps:
     - do: List what the nodes hold, stop clients and nodes, and move the data of {weaviate.merged.services} aside

@@ -109,10 +109,10 @@ remedy:
         Do not just add the settings and restart: the separate histories would be merged, and
         collections would be lost without an error. Do not upgrade first either.
     - text: >-
-        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
         them again at the end; pause all others first.
     - text: >-
-        Keep the folders before-repair until you are sure that nothing is missing. A deleted object
+        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
   apply-fixes-of:
     - compose/weaviate/raft-join-unset

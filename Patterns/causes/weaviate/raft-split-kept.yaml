@@ -38,10 +38,10 @@ remedy:
         Do not keep restarting the nodes, and do not upgrade: any start can merge the separate
         histories and lose collections without an error.
     - text: >-
-        Nothing may write to Weaviate during this repair. It stops the project's clients and starts
+        Nothing may write to Weaviate during this repair. logtriage stops the project's clients and starts
         them again at the end; pause all others first.
     - text: >-
-        Keep the folders before-repair until you are sure that nothing is missing. A deleted object
+        Keep the folders named before-repair until you are sure that nothing is missing. A deleted object
         comes back if an old node still has it.
   steps:
     - do: Save the schema of every node, list its shards, stop clients and nodes, and move the data of {weaviate.aside.services} aside

@@ -120,7 +120,7 @@ extension PlaceSearch {
         return [line.place(target, "\(service) looks for \(path)", isWrong: true)]
       }
       if let (target, line) = holder {
-        return [line.place(target, "the path of the error is in this mount")]
+        return [line.place(target, "the path in the error message is in this mount")]
       }
     }
     return []

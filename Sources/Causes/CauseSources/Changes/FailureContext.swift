@@ -1,4 +1,5 @@
 import Basics
+import Diagnosis
 import Docker
 import Findings
 import Health

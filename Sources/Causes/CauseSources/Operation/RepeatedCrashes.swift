@@ -59,7 +59,7 @@ struct RepeatedCrashes {
       confidence: .likely)
     cause.advise([
       Remedy.Step(
-        "Find what \(name) keeps of each item, such as a cache without a bound. A higher limit helps only if the growth ends"
+        "Find what \(name) keeps in memory from each request or job, such as a cache without a bound. A higher limit helps only if the growth ends"
       )
     ])
     return cause
@@ -128,7 +128,7 @@ struct RepeatedCrashes {
     var cause = Candidate(
       .sameInput, "The same message or item crashes each run", of: name,
       observed:
-        "\(name) worked until this error, and has met it at each start since, before any other work",
+        "\(name) worked until this error, and has failed on it right after each start since",
       confidence: .likely)
     let place = stack.code(of: decisive)?.location ?? name
     let source = servers.isEmpty ? "" : " in \(servers.listed(max: 3))"

@@ -39,7 +39,7 @@ enum AllowedHostEditor: Editor {
       proposal.changes = [.environment(service.name, list.name, value)]
       if separator == nil {
         proposal.danger =
-          "If the application splits this list at blanks, write blanks for the commas."
+          "If the application splits this list at spaces, write spaces instead of commas."
       }
       return proposal
     }

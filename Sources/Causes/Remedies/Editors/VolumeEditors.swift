@@ -64,7 +64,7 @@ enum MemoryVolumeEditor: Editor {
         let known = fault.evidence.stack[service.name]
       else { continue }
       let move = Remedy.Step(
-        "Copy the data to the new volume; only if the copy is equal, recreate \(service.name)",
+        "Copy the data to the new volume; only if the copy equals the original, recreate \(service.name)",
         operations: [
           fault.evidence.stack.operation(.moveVolume(old, path: mount.target), on: known)
         ])
@@ -72,13 +72,14 @@ enum MemoryVolumeEditor: Editor {
       return Proposal(
         kind: .unlisted,
         action: "Give \(service.name) a volume on disk instead of the tmpfs \(name)",
-        note: "a tmpfs, and full",
+        note: "this volume is a tmpfs, and it is full",
         changes: [
           SettingChange(
             service: service.name, path: "volumes.\(mount.target)",
             value: "\(name)-disk:\(mount.target)")
         ],
-        danger: "\(name) is in memory: do not stop or recreate \(service.name) before the copy. "
+        danger:
+          "The volume \(name) is in memory: do not stop or recreate \(service.name) before the copy. "
           + "What \(service.name) could not write to the full volume is not in the copy.",
         activation: move)
     }

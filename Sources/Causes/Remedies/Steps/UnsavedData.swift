@@ -81,7 +81,8 @@ struct UnsavedData {
     let names = step.operations.map(\.service.service).joined(separator: ", ")
     (step.task, step.diff) = ("Copy the data of \(names) out, and mount the copy", .below)
     step.command = commands.joined(separator: "\n")
-    step.verify = "ls \(folders.joined(separator: " "))   # expected: the files of each"
+    step.verify =
+      "ls \(folders.joined(separator: " "))   # expected: each folder lists the copied files"
     return steps[..<first] + [step] + steps[first...]
   }
 

@@ -1,4 +1,5 @@
 import Collecting
+import Diagnosis
 import EvidenceFiles
 import Findings
 import Intake
@@ -152,5 +153,15 @@ struct ViewCommand: Command {
     printer.filter = RecordFilter(chosen, context: words["--context"].flatMap(Int.init) ?? 0)
     printer.filter.wantsErrorsOnly = words.has("--errors")
     return printer
+  }
+}
+
+extension ViewCommand {
+  /// The command line that prints the lines of some inputs; nil for one that cannot be read again.
+  static func commandLine(reading operands: [String], _ project: ProjectChoice.Options) -> String? {
+    guard !operands.contains(where: { $0.hasPrefix("-") || $0.hasPrefix("/dev/") }) else {
+      return nil
+    }
+    return ShellWord.line(["logtriage", "view"] + operands + project.words)
   }
 }

@@ -40,6 +40,8 @@ struct ReportOptions: Sendable {
   var isReproducible = false
   /// How `logtriage fix` reads the same input; nil where it cannot.
   var fix: FixInvocation?
+  /// How `logtriage view` reads the same input; nil where it cannot.
+  var viewCommand: String?
   /// The URL of each input that the terminal can open.
   var links: [String: String] = [:]
   /// What an HTML report shows around each outage.
@@ -71,6 +73,7 @@ struct ReportOptions: Sendable {
         columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail)
       renderer.links = links
       renderer.fixCommand = fix?.commandLine
+      renderer.viewCommand = viewCommand
       renderer.canApply = fix?.isRunningStack ?? false
       return renderer.render(report)
     case .markdown:

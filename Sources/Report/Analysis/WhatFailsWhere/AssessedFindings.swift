@@ -192,7 +192,7 @@ struct AssessedFindings {
       guard !isIgnored(finding) else { continue }
       all.insert(finding)
       background.insert(finding)
-      ignoredSettings.append(Risk(of: finding, title + ", and may run without it."))
+      ignoredSettings.append(Risk(of: finding, title + ", and may be ignoring that setting."))
     }
   }
 

@@ -90,7 +90,9 @@ struct FixOutline {
       remedy.changes.count == rows.count * services.count,
       let index = remedy.steps.firstIndex(where: \.appliesEdits)
     else { return nil }
-    let later = needed == nil ? "Do not edit first; a later step sets" : "In step \(index + 1), set"
+    let later =
+      needed == nil
+      ? "Do not edit yet. A later step sets these values" : "In step \(index + 1), set"
     let when = index == 0 ? "Set" : later
     let names = services.count > 2 ? "\(services.count) services" : Phrase.list(services)
     return ("\(when) for \(names):", rows)

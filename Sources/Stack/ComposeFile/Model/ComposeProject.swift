@@ -122,7 +122,7 @@ extension VariableUse {
   fileprivate var warning: ComposeWarning? {
     let message: String
     switch outcome {
-    case .unset: message = "the variable \(name) is not set; compose takes an empty text"
+    case .unset: message = "the variable \(name) is not set; compose uses an empty string"
     case .required(let reason): message = "required variable \(name) is missing a value: \(reason)"
     case .set, .defaulted, .replaced: return nil
     }

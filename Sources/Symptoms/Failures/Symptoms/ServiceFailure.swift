@@ -87,7 +87,7 @@ package struct ServiceFailure: Sendable {
       places = search.places(of: Complaint(names.map { "'\($0)'" }.joined(separator: " "))).filter {
         !$0.isWrong
       }
-      for index in places.indices { places[index].note = "this error depends on it" }
+      for index in places.indices { places[index].note = "the error is about this setting" }
     }
     guard let place = places.first, place.isWrong else { return }
     if Self.isName(place.marked), line.messageText.contains(place.marked) {

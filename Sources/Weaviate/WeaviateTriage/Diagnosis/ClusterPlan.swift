@@ -30,7 +30,7 @@ struct ClusterPlan {
         VersionRange("<1.38")?.contains($0) == true
       })
     {
-      remedy.title += "; async replication stays on where it fills replicas"
+      remedy.title += "; keep async replication on until the replicas are filled"
     }
     return remedy
   }

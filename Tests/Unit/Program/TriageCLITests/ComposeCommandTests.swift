@@ -39,7 +39,7 @@ import Testing
         """)
     #expect(
       result.errors
-        == "stack/compose.yaml:8: the variable NOWHERE is not set; compose takes an empty text\n")
+        == "stack/compose.yaml:8: the variable NOWHERE is not set; compose uses an empty string\n")
     #expect(result.status == 0)
   }
 

@@ -140,7 +140,7 @@ extension TriageReport {
       report.assessment.remedies[0].patch = UnifiedDiff(
         ".env", from: "\n\n\n", to: "\n\n\nHOST=db\n")
     }
-    #expect(text.contains("|      ^^^ no such service; should be db\n") == isMarked)
+    #expect(text.contains("|      ^^^ no such service; the fix writes db\n") == isMarked)
     #expect(text.contains("  .env:4\n  +HOST=db\n") == !isMarked)
   }
 

@@ -1,0 +1,99 @@
+@testable import CauseSources
+import Diagnosis
+import Findings
+import Intake
+import Testing
+
+/// How one edit of `app.conf` relates to a failure of `api` that began at second 100.
+@Suite struct ChangeTableTests {
+  private static func time(_ second: Int64) -> Timestamp {
+    Timestamp(nanoseconds: second * 1_000_000_000)
+  }
+
+  private static func facts(
+    _ edit: (inout Difference.Change, inout FailureContext) -> Void = { _, _ in }
+  ) -> ChangeFacts {
+    var shown = RecentChange(service: "api", kind: .file, name: "app.conf", time: time(90))
+    shown.workedUntil = time(10)
+    shown.lines = [
+      .init(number: 3, isAdded: false, text: "retries = pollinterval"),
+      .init(number: 3, isAdded: true, text: "retries = backoff_time"),
+    ]
+    var change = Difference.Change(shown, effective: time(95))
+    change.undo = .init(start: 2, present: "new", former: "old")
+    var failure = FailureContext(root: "api")
+    failure.error = "cannot go on"
+    failure.onset = time(100)
+    edit(&change, &failure)
+    return ChangeFacts(change, failure)
+  }
+
+  private static func exception(at second: Int64) -> Evidence {
+    Evidence(source: "api.log", time: time(second), text: "unexpected keyword 'pollinterval'")
+  }
+
+  private static var cases: [String: ChangeFacts] {
+    [
+      "own-repair": facts { change, _ in change.isOwn = true },
+      "of-a-client": facts { change, failure in
+        change.shown.service = "web"
+        failure.clients = ["web"]
+      },
+      "git-elsewhere": facts { change, _ in
+        change.shown.workedUntil = nil
+        change.shown.service = "mail"
+      },
+      "git-named": facts { change, failure in
+        change.shown.workedUntil = nil
+        failure.error = "unknown word backoff_time"
+      },
+      "git": facts { change, _ in change.shown.workedUntil = nil },
+      "named": facts { _, failure in failure.error = "error in app.conf:3" },
+      "ended-an-error": facts { _, failure in failure.errors = [exception(at: 50)] },
+      "attempted-repair": facts { _, failure in failure.refusedSince = time(40) },
+      "hides-data": facts { change, failure in
+        change.dropsMount = true
+        failure.decisive = DecisiveLine(
+          service: "api", evidence: Evidence(source: "api.log"), failureClass: .databaseNotPrepared)
+      },
+      "precedes-failure": facts(),
+      "has-worked": facts { change, _ in change.isProven = true },
+      "other": facts { change, _ in change.shown.time = time(200) },
+    ]
+  }
+
+  @Test func eachRowDecidesItsCase() {
+    #expect(Set(Self.cases.keys) == Set((ChangeTable.rows + [ChangeTable.otherwise]).map(\.name)))
+    for (name, facts) in Self.cases { #expect(ChangeTable.row(for: facts).name == name) }
+  }
+
+  @Test(arguments: [(50, false), (5, true)])
+  func textThatHasFailedIsNeverRestored(errorAt: Int64, isRestored: Bool) {
+    let facts = Self.facts { _, failure in
+      failure.error = "unknown word backoff_time"
+      failure.errors = [Self.exception(at: errorAt)]
+    }
+    #expect((ChangeTable.suspect(facts)?.change.undo != nil) == isRestored)
+  }
+
+  @Test(arguments: [(FailureClass.moduleMissing, false), (.connectionRefused, true)])
+  func aMisspellingIsNotTheReasonOfAnErrorAboutSomethingElse(known: FailureClass, isTypo: Bool) {
+    let facts = Self.facts { change, failure in
+      change.mistake = .provenSpelling
+      failure.decisive = DecisiveLine(
+        service: "api", evidence: Evidence(source: "api.log"), failureClass: known,
+        objects: ["psycopg"])
+    }
+    #expect(facts.isTypingError == isTypo)
+  }
+
+  @Test func aNamedChangeGoesBeforeANearerAndNewerOne() {
+    let named = Self.facts { change, failure in
+      change.shown.service = "db"
+      change.shown.time = Self.time(20)
+      failure.servers = ["db"]
+      failure.error = "unknown word backoff_time"
+    }
+    #expect(Self.facts().precedence.lexicographicallyPrecedes(named.precedence))
+  }
+}
