@@ -131,9 +131,9 @@ def follow() -> None:
         with window() as shown:
             shown.log("ERROR before", "INFO quiet")
             shown.type(command)
-            shown.expect(r"api \| ERROR before")
+            shown.expect(r"api +\| ERROR before")
             shown.log("INFO quiet", "ERROR after")
-            shown.expect(r"ERROR before\n.* api \| ERROR after$")
+            shown.expect(r"ERROR before\n.* api +\| ERROR after$")
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ enum Letter {
   /// Nobody writes a longer one, in bytes.
   static let maxBytes = 16 << 10
 
-  /// Whether a whole file is one. It may quote lines of a log, but most of its lines are none.
+  /// Whether a whole file is one; it may quote lines of a log, but most of its lines are none.
   static func matches(name: String, _ bytes: [UInt8]) -> Bool {
     let nameWords = LogOwners.words(of: name)
     guard Set(nameWords).isDisjoint(with: ["log", "out", "err", "stdout", "stderr"]) else {

@@ -61,13 +61,15 @@ import Testing
 
   @Test(arguments: [
     (8444, "ERROR connection refused", true), (8443, "ERROR connection refused", false),
-    (8444, "ERROR dial tcp 10.0.0.9:5432: connection refused", false), (8444, "INFO working", false),
+    (8444, "ERROR dial tcp 10.0.0.9:5432: connection refused", false),
+    (8444, "INFO working", false),
   ])
   func theServersOwnLineShowsAWrongPort(port: Int, error: String, isCause: Bool) throws {
     let folder = try TemporaryFolder()
     let api = "api: {image: a, environment: [PRICING_URL=https://pricing:\(port)]}"
     try folder.write("compose (prod).yml", "services:\n  \(api)\n  pricing: {image: b}\n")
-    try folder.write("API log (1).txt", (0..<20).map { "\(MadeStack.time($0)) \(error)\n" }.joined())
+    try folder.write(
+      "API log (1).txt", (0..<20).map { "\(MadeStack.time($0)) \(error)\n" }.joined())
     try folder.write("Preise.txt", "pricing listening on :8443\n")
     let report = AnalyzeCommand.run(arguments: [folder.path]).output
     #expect(report.contains("pricing listens on 8443") == isCause, "\(report)")

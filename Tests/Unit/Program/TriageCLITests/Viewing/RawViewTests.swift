@@ -97,13 +97,14 @@ import Testing
   func eachLineIsShownOnceInItsOrder(form: Form, seed: Int) throws {
     let (lines, folder) = (Self.lines(seed: seed), try TemporaryFolder())
     let path = try Self.save(lines, as: form, in: folder)
-    let (shown, wanted) = (Self.view([path]), lines.map(\.text))
-    // Without the engine's times, only each service has an order.
-    let isSame = form == .plain ? shown.sorted() == wanted.sorted() : shown == wanted
-    let difference = zip(shown, wanted).enumerated().first { $1.0 != $1.1 }
-    #expect(isSame, "\(shown.count) of \(wanted.count) lines; \(String(describing: difference))")
-    let isOwn =
-      Self.view([path, "--service", "db"]) == lines.filter { $0.service == "db" }.map(\.text)
-    #expect(isOwn)
+    let (shown, wanted) = (Self.view([path]).sorted(), lines.map(\.text).sorted())
+    let isSame = shown == wanted
+    #expect(isSame, "\(shown.count) of \(wanted.count) lines")
+    // A line that continues a record stands with it, so only each service has an exact order.
+    for service in Self.services {
+      let own = lines.filter { $0.service == service }.map(\.text)
+      let isInOrder = Self.view([path, "--service", service]) == own
+      #expect(isInOrder, "\(service)")
+    }
   }
 }
