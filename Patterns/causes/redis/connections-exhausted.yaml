@@ -13,8 +13,8 @@ leads-to:
   - app/unhandled-error
 explains: [a-stopped-service]
 next-check:
-  command: '{redis.redis-cli} client list'
-  why: 'this command shows who has the connections, and for how long each has been idle'
+  command: '{redis.redis-cli} info clients'
+  why: 'compare connected_clients with maxclients; it needs a free connection'
 remedy:
   title: 'Allow more connections, or make the clients close theirs'
   limit: {of: redis, setting: maxclients, to: '10000'}

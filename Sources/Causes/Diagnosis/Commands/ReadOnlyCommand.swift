@@ -14,6 +14,9 @@ package enum ReadOnlyCommand {
       && shell.commands.allSatisfy { reads($0[...], depth: depth) }
   }
 
+  /// The variables in which a database client gets its login; others, such as PATH, can change what runs.
+  private static let loginAssignments = ["MYSQL_PWD=", "u="]
+
   /// Programs that write nothing whatever their arguments.
   private static let readers: Set<String> = [
     "[", "cat", "command", "cut", "df", "dig", "du", "echo", "egrep", "env", "false", "file",
@@ -41,6 +44,9 @@ package enum ReadOnlyCommand {
   private static func reads(_ words: ArraySlice<String>, depth: Int) -> Bool {
     guard let program = words.first else { return false }
     let arguments = words.dropFirst()
+    if loginAssignments.contains(where: program.hasPrefix) {
+      return arguments.isEmpty || reads(arguments, depth: depth)
+    }
     if readers.contains(program) {
       // `env NAME=value program` and `command program` run what they are given.
       guard program == "env" || program == "command" else { return true }

@@ -95,6 +95,11 @@ struct MismatchSource {
     let mentions = texts.map(mismatch.mention)
     let isNamed = mentions.contains(.this)
     guard isNamed || !mentions.contains(.another) else { return nil }
+    // An error about some other address does not bear out a mere line of the server.
+    let namesAddress = line?.objects.contains { $0.contains(":") } ?? false
+    if mismatch.isStatedByServer, mismatch.certainty == .doubtful, !isNamed, namesAddress {
+      return nil
+    }
     // HTTP words a refused secret alike for every client.
     if mismatch.kind == .sharedSecret, texts.contains(where: { $0.contains("401 Unauthorized") }) {
       return isNamed ? .sameClassAndNamed : .sameClass

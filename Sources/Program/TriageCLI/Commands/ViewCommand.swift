@@ -24,8 +24,8 @@ struct ViewCommand: Command {
       OptionSyntax("--follow", short: "f", summary: "go on with new lines, until Ctrl-C"),
       OptionSyntax("--raw", summary: "print the lines as the programs wrote them"),
       OptionSyntax(
-        "--format", .choice("FORMAT", ["text", "json"]),
-        summary: "output format (default text); json is one object for each record"),
+        "--format", .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal); json is one object for each record"),
       OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
       OptionSyntax("--no-fold", summary: "on a terminal, show each repeat of a line"),
       OptionSyntax("--no-pager", summary: "on a terminal, do not use PAGER or less"),

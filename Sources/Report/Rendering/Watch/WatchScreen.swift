@@ -220,7 +220,7 @@ package struct WatchScreen: Sendable {
   private static func lineIndex(of finding: WatchFinding, in lines: [String]) -> Int? {
     guard finding.kind == .log else { return nil }
     func words(_ text: String) -> Set<Substring> {
-      Set(text.prefix(400).split { !$0.isLetter })
+      Set(text.prefix(400).split { !$0.isLetter && !$0.isNumber })
     }
     let wanted = words(LogExcerpt.of(String(finding.text.prefix { $0 != "\n" })))
     let shared = lines.map { words($0).intersection(wanted).count }

@@ -110,7 +110,8 @@ package struct SettingMismatch: Sendable {
     let established = stack.observation(of: client.name).established
     let ports = stack.ports(of: server)
     if established.contains(where: { $0.isLoopback == false && ports.contains($0.port) }) {
-      limit(to: kind.isOfAddress ? .doubtful : .possible)
+      // A server keeps no connection of a user that it lacks.
+      limit(to: kind.isOfAddress || kind == .user ? .doubtful : .possible)
     }
     // Files hold defaults and other environments beside the value that counts.
     let hasOther = stack.connections(of: client).contains {

@@ -201,8 +201,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
     remarks.caveats = caveats
-    // Beside another fault, that command would only wait for the nodes.
-    if diagnosis.base.findings.contains("weaviate/index-untested"), diagnosis.verdict != .faulty,
+    if diagnosis.base.findings.contains("weaviate/index-untested"),
       let verify = diagnosis.base.facts["weaviate.verify"]
     {
       remarks.caveats.append("A node was killed, so search may miss objects; run `\(verify)`.")

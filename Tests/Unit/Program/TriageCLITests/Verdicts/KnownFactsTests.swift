@@ -60,7 +60,9 @@ import Testing
     #expect(try stack.report().contains("an earlier fault is over") == wasRefused)
   }
 
-  @Test(arguments: [(700, "logged an error 6 times, and has stopped"), (1300, "logs an error")])
+  @Test(arguments: [
+    (700, "logged an error 6 times, and no longer logs it"), (1300, "logs an error"),
+  ])
   func aSeriesThatHasStoppedIsToldInThePastTense(end: Int, words: String) throws {
     var stack = MadeStack()
     stack.add("api")

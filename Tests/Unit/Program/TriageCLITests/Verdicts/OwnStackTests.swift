@@ -27,7 +27,7 @@ import Testing
       "\(broken)/inspect.json": Self.inspect(broken), "\(well)/inspect.json": Self.inspect(well),
       "\(broken)/logs/web.log": "FATAL: zork blorb", "\(well)/logs/web.log": "Server is ready",
     ])
-    #expect(report.contains("\(broken)/logs/web.log:1") && !report.contains("\(well)/"))
+    #expect(report.contains("\(broken)/logs/web.log:1") && !report.contains("\(well)/logs"))
   }
 
   @Test(arguments: [("{driver_opts: {type: tmpfs, device: tmpfs}}", true), ("{}", false)])

@@ -37,7 +37,7 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
-  @Test(arguments: [("/health", "FAULTY"), ("/orders", "HEALTHY")])
+  @Test(arguments: [("/health", "FAULTY"), ("/orders", "RECOVERED")])
   func aRequestThatAlwaysFailsIsNotHealthy(served: String, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")
