@@ -153,6 +153,7 @@ struct IncidentGrouping {
   /// Whether the trouble of a dependency accounts for that of a service.
   private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
     guard links[dependency.name]?.role != .witness else { return false }
+    if service.mayBeBlocked, dependency.symptom?.beganWithOutage == true { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
     if service.mayBeBlocked { return isAsSevere || !dependency.mayBeBlocked }
     // A running client rephrases its server's errors, so only the common onset links them.
