@@ -56,6 +56,8 @@ package struct RecordRedaction {
   /// A word of one repeated digit counts as it is: `token=00000000` passes for a mask.
   static func shape(of text: ByteText) -> UInt64 {
     let minIDLength = 12
+    // Only its digits tell a card number from an order number.
+    let minCardLength = 13
     var hash = FNV.offsetBasis
     var index = 0
     while index < text.count {
@@ -68,7 +70,7 @@ package struct RecordRedaction {
         index += 1
       }
       let length = index - start
-      let isNumber = digits == length && (isVaried || length <= 2)
+      let isNumber = digits == length && length < minCardLength && (isVaried || length <= 2)
       let isID = isHex && length >= minIDLength && digits > 0 && digits < length
       hash = FNV.combine(hash, isNumber ? UInt64(length) : isID ? UInt64(length) << 32 : word)
       hash = FNV.combine(hash, UInt64(text.byte(index)))

@@ -127,7 +127,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("token=00000000000000000000", "token=48151623420815162342"),
+    ("paid with card 4111111111111112", "paid with card 4111111111111111"),
     ("using build-4815162342", "using build-2718281828"),
   ])
   func aSecretIsHiddenAmongHarmlessLinesOfItsShape(harmless: String, secret: String) {
