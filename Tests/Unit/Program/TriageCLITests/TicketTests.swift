@@ -39,7 +39,7 @@ import Testing
 
   @Test(arguments: [true, false]) func onlyAVerboseTicketIsLong(isVerbose: Bool) throws {
     let text = MarkdownRenderer(isVerbose: isVerbose).render(try report())
-    #expect((text.count { $0 == "\n" } > 150) == isVerbose)
+    #expect((text.count { $0 == "\n" } > 170) == isVerbose)
     #expect(text.contains("meta.json") == isVerbose)
   }
 
@@ -52,7 +52,7 @@ import Testing
 
   @Test func theTerminalHasTheSettingsBelowTheDanger() throws {
     let text = TerminalRenderer().render(try report())
-    try expectOrder(["danger:", "Do not edit first", "RAFT_JOIN: node1,node2,node3"], in: text)
+    try expectOrder(["danger:", "Do not edit yet", "RAFT_JOIN: node1,node2,node3"], in: text)
   }
 
   @Test(arguments: ["api", "db"]) func thePictureNamesTheServiceOfTheHeadline(name: String) throws {

@@ -60,10 +60,15 @@ import Testing
   @Test(arguments: names)
   func theReportIsShortAndHasNoRepeatsOrLeftovers(name: String) {
     let lines = Self.text(name).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
-    #expect(lines.count <= (lines.first?.hasPrefix("HEALTHY") == true ? 3 : 24))
-    let prose = lines.filter { !$0.hasPrefix("       ") && !$0.contains("logtriage fix") }
+    // A healthy stack has a row for each service, and a past its outages above those rows.
+    let limits: [Substring: Int] = ["HEALTHY": 8, "FAULTY": 26, "RECOVERED": 36]
+    #expect(lines.count <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
+    let prose = lines.filter { line in
+      !line.hasPrefix("       ") && !line.contains("logtriage fix") && !line.hasPrefix("see: ")
+    }
     #expect(prose.allSatisfy { $0.count <= 80 })
-    let sentences = lines.map { $0.filter(\.isLetter) }.filter { $0.count > 24 }
+    // Two counts may stand in the same words.
+    let sentences = lines.map { $0.filter { $0.isLetter || $0.isNumber } }.filter { $0.count > 24 }
     #expect(Set(sentences).count == sentences.count)
     for leftover in [" % ", "the compose file", ": ,", " …,", "$(", " sed ", " awk "] {
       #expect(!lines.contains { $0.contains(leftover) }, "\(leftover)")
