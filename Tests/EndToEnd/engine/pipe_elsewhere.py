@@ -60,7 +60,9 @@ def two_faults() -> None:
             project.run("mv app/url app/gone")
             terminal.expect("FAULTY +worker")
             project.run("mv app/gone app/url && docker compose start worker")
-            assert "FAULTY" not in terminal.expect("RECOVERED"), terminal.text
+            # The verdict is drawn again below each new line, so only another fault would be wrong.
+            headlines = re.findall(r"FAULTY .*", terminal.expect("RECOVERED"))
+            assert all("/app/url" in headline for headline in headlines), headlines
             project.run("printf http://api:8001/ > new && docker compose restart worker && mv new app/url")
             terminal.expect("FAULTY.*refused")
             report = terminal.interrupt(status=1)

@@ -96,7 +96,7 @@ struct MismatchSource {
     let isNamed = mentions.contains(.this)
     guard isNamed || !mentions.contains(.another) else { return nil }
     // An error about some other address does not bear out a mere line of the server.
-    let namesAddress = line?.objects.contains { $0.contains(":") } ?? false
+    let namesAddress = texts.contains(where: Self.hasAddress)
     if mismatch.isStatedByServer, mismatch.certainty == .doubtful, !isNamed, namesAddress {
       return nil
     }
@@ -106,6 +106,14 @@ struct MismatchSource {
     }
     if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
     return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
+  }
+
+  /// Whether a text has a host with a port; a time of day has two colons.
+  private static func hasAddress(_ text: String) -> Bool {
+    text.split(separator: " ").contains { word in
+      let parts = word.split(separator: ":")
+      return parts.count == 2 && parts[1].allSatisfy(\.isNumber)
+    }
   }
 
   private func confidence(of mismatch: SettingMismatch, _ support: Support) -> Confidence? {

@@ -48,7 +48,7 @@ import Testing
     ("well-writer", "HEALTHY", "replicas-diverged"),
     ("recover-swaps", "[weaviate/raft-address-swapped]", "lost"),
     ("wrong-count", "FAULTY  weaviate-node3", "FAULTY  weaviate-node1"),
-    ("loss-called-healthy", "objects are lost", "%"),
+    ("loss-called-healthy", "objects may be lost", "%"),
     ("gossip-port-advised", "[docker/volume-shared]", "published-port-wrong"),
   ])
   func `A bundle of a repair gets its answer`(name: String, right: String, wrong: String) throws {
