@@ -2,9 +2,9 @@ import Diagnosis
 import Findings
 import Intake
 
-/// Decides how a change relates to a failure. The first row that holds decides.
+/// Decides how a change relates to a failure.
 ///
-/// The comment above each row gives a case that it is for.
+/// The first row that holds decides. The comment above each row gives a case that it is for.
 enum ChangeTable {
   enum Relation: Equatable {
     /// The report does not show it.

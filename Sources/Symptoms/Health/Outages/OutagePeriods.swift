@@ -41,7 +41,9 @@ struct OutagePeriods {
     return Array(sorted.prefix(OutagePolicy.maxOutages * OutagePolicy.maxServices))
   }
 
-  /// Groups outages by time. Without times, nothing links two logs, and each stands alone.
+  /// Groups outages by time.
+  ///
+  /// Without times, nothing links two logs, and each stands alone.
   private static func overlapping(_ outages: [Outage]) -> [[Outage]] {
     func order(_ outage: Outage) -> (Int64, String, Int) {
       (outage.first?.nanoseconds ?? .max, outage.front, outage.failures.first.record)

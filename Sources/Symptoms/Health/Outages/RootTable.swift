@@ -1,8 +1,8 @@
 import Findings
 
-/// Decides in which service an outage began. The first row that names a service decides.
+/// Decides in which service an outage began.
 ///
-/// The comment above each row gives a case that it is for.
+/// The first row that names a service decides. The comment above each row gives a case that it is for.
 enum RootTable {
   struct RootRow: Sendable {
     let basis: Outage.Basis

@@ -129,6 +129,8 @@ extension ServiceTimeline {
     }
   }
 
+  /// Whether a symptom ended with the outage.
+  ///
   /// A worker that died of the outage is silent too. So the service must have logged since, or have
   /// repeated its error for as long as the requests failed.
   private func hasEnded(_ symptom: Symptom, with outage: Outage) -> Bool {
