@@ -319,6 +319,31 @@ rules:
       no-match:
         - 'INFO proxy started'
 
+  - id: app/gateway-error
+    title: A request got the error of a gateway
+    severity: neutral
+    match:
+      - 'status code: 502'
+      - 'status code: 503'
+      - 'status code: 504'
+      - 'status code 502'
+      - 'status code 503'
+      - 'status code 504'
+      - '502 Server Error'
+      - '503 Server Error'
+      - '504 Server Error'
+      - 'HTTP Error 502'
+      - 'HTTP Error 503'
+      - 'HTTP Error 504'
+    in: text
+    proves: Something between the client and its server could not pass the request on.
+    source: the HTTP clients urllib, requests and axios
+    examples:
+      match:
+        - 'ERROR the request failed with status code 502'
+      no-match:
+        - 'ERROR the request failed with status code 500'
+
   - id: app/read-only
     title: 'A program tries to write to a read-only file system'
     severity: error

@@ -12,7 +12,6 @@ rules:
       - 'Possible SECURITY ATTACK detected. It looks like somebody is sending POST or Host: commands to Redis.'
       - 'Client does not support authentication protocol requested by server; consider upgrading MySQL client'
       - 'The authentication type {n} is not supported.'
-      - 'client version {a} is too old. Minimum supported API version is {b}, please upgrade your client to a newer version'
       - 'Server at {address} reports wire version {a}, but this version of {} requires at least {}'
       - 'error reading server preface: {cause}'
       - 'unexpected HTTP status code received from server: {n} ({cause})'
@@ -76,3 +75,9 @@ rules:
       - 'or higher is required'
       - 'or newer is required'
       - 'unsupported server version'
+
+  - match: 'client version {old} is too old. Minimum supported API version is {new}, please upgrade your client to a newer version'
+    class: protocol-mismatch
+    title: 'Its Docker client is too old for this engine'
+    fix: Use a newer image. Until there is one, set DOCKER_API_VERSION to {new} in the environment of {service}.
+    source: moby/moby api/server/middleware/version.go

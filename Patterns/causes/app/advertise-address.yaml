@@ -19,6 +19,7 @@ leads-to:
   - docker/dependency-down
   - app/unhandled-error
   - app/connects-to-localhost
+  - app/localhost-not-as-set
 explains: [a-stopped-service]
 next-check:
   command: '{kafka.exec} printenv KAFKA_ADVERTISED_LISTENERS'

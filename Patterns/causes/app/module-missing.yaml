@@ -23,6 +23,9 @@ requires:
   - java/class-missing
   - dotnet/assembly-missing
   - dotnet/icu-missing
+refuted-by:
+  - finding: container/module-in-project
+    because: 'the project has the module'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

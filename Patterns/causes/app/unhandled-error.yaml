@@ -1,7 +1,7 @@
 title: 'The program crashes'
 explanation: >-
-  The process ends with an unhandled error or a fatal signal. The evidence shows no cause outside
-  the program.
+  The process ends with an unhandled error or a fatal signal. No rule knows this error, so its
+  own words are the best lead.
 class: program-bug
 last-resort: true
 evidence:

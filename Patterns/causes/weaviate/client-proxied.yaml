@@ -6,13 +6,14 @@ class: refused-by-policy
 applies-to: weaviate
 evidence:
   - app/proxy-refused
+  - app/gateway-error
   - weaviate/client/grpc-unavailable
   - weaviate/client/gave-up-waiting
   - weaviate/client/connection-failed
   - {finding: compose/weaviate/client-proxied, decisive: true}
 requires:
   - [compose/weaviate/client-proxied]
-  - [app/proxy-refused, weaviate/client/grpc-unavailable, weaviate/client/gave-up-waiting, weaviate/client/connection-failed]
+  - [app/proxy-refused, app/gateway-error, weaviate/client/grpc-unavailable, weaviate/client/gave-up-waiting, weaviate/client/connection-failed]
 refuted-by:
   - finding: weaviate/api/unreachable
     because: Weaviate does not respond without the proxy either

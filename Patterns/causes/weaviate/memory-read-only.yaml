@@ -18,6 +18,7 @@ risk-when:
     explanation: memory usage exceeded MEMORY_READONLY_PERCENTAGE; no shard is read-only now.
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/memory/*, weaviate/shard/*, weaviate/replication/*]
+afterwards: The objects that were rejected meanwhile are not stored. Import them again.
 remedy:
   title: Remove the limit, or give the node more memory
   danger:

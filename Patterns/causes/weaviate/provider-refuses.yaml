@@ -18,10 +18,12 @@ requires:
   - weaviate/request/provider-refuses
 leads-to:
   - app/connects-to-localhost
+  - app/localhost-not-as-set
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/module/*
+afterwards: The objects that were rejected meanwhile are not stored. Import them again.
 remedy:
   title: Point the module at the service's name and container port
   danger: >-

@@ -15,6 +15,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/module/*
+afterwards: The objects that were rejected meanwhile are not stored. Import them again.
 remedy:
   title: Raise MODULES_CLIENT_TIMEOUT
   apply-fixes-of:

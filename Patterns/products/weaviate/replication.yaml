@@ -640,6 +640,7 @@ rules:
     proves-not: 'A fault: it passes when the node has started.'
     also:
       - weaviate/replication/hashbeat-failed
+      - app/gateway-error
     source: weaviate/weaviate adapters/handlers/rest/clusterapi/indices_replicas.go @v1.35.0; recording rolling-restart@1.39.0
     examples:
       match:

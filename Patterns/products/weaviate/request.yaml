@@ -279,6 +279,23 @@ rules:
       no-match:
         - 'ERROR POST /v1/objects: status code: 500, error: {"error":[{"message":"update vector: connection to: OpenAI API failed with status: 500"}]}'
 
+  - id: weaviate/request/provider-error
+    title: A module's provider answers with a server error
+    severity: warning
+    match:
+      - 'connection to{} failed with status: 50'
+      - 'connection to{} API failed with status 50'
+    in: text
+    proves: The provider itself failed; Weaviate only passes its answer on.
+    also:
+      - weaviate/module/provider-refused
+    source: weaviate/weaviate usecases/modulecomponents/clients @v1.39.0
+    examples:
+      match:
+        - 'ERROR update vector: connection to: OpenAI API failed with status: 500 error: The server had an error'
+      no-match:
+        - 'ERROR update vector: connection to: OpenAI API failed with status: 429 error: slow down'
+
   - id: weaviate/request/provider-rate-limit
     title: A module's provider limits the requests
     severity: warning

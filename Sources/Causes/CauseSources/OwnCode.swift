@@ -17,7 +17,9 @@ package struct OwnCode: CauseSource {
   private static let causeID: String = "app/unhandled-error"
 
   package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    incidents.compactMap { incident in
+    // Where several clients fail on one server, the code of the first is not at fault.
+    let ofServers = stack.incidents.filter { $0.server != nil }.map(\.root)
+    return incidents.filter { !ofServers.contains($0.root) }.compactMap { incident in
       stack.decisive[incident.root].flatMap(stack.trace).flatMap { candidate($0, in: incident) }
     }
   }

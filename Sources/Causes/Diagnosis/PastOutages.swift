@@ -67,7 +67,8 @@ struct PastOutages {
     // An echo is the best that is known where nothing behind the front is.
     let isBehindKnown =
       outage.countsRequests
-      && (outage.line == nil || outage.line?.service != outage.front || outage.basis == .restarted)
+      && (outage.line?.service != outage.front || outage.basis == .restarted
+        || outage.root != outage.front)
     let echo = during.first { !isOwnReason($0) && $0.id != FailureID.unexplained && isCovered($0) }
     let known = reason ?? (isBehindKnown || lineClass?.isAboutPeer == false ? nil : echo)
     let (id, explanation) = known.map { ($0.id, $0.explanation) } ?? words(for: outage)
@@ -98,6 +99,7 @@ struct PastOutages {
       case .ended:
         "\(root) ended when the failures began" + (isRestarted ? ", and was started again" : "")
       case .named where isRestarted: "\(root) could not be reached until it was started again"
+      case .named where outage.line?.failureClass?.isAboutPeer == true: "\(root) did not respond"
       case .named: "\(root) is named by the errors of its clients"
       case .logged: "\(root) logged an error that began with the failures"
       case .restarted:

@@ -24,7 +24,7 @@ package struct RemedyPlanner {
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
-      AllowedHostEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
+      AllowedHostEditor.self, ForwardedHeaderEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
     ]
   }
   /// The editors that correct a mismatch or a misspelling, and so keep what the user meant.
@@ -102,7 +102,7 @@ package struct RemedyPlanner {
     let jobs = remedy.operations.map(\.service.service).filter(evidence.userChanges.jobs.contains)
     if let job = jobs.first {
       remedy.effect.raise(to: .irreversible)
-      remedy.caution = "\(job) would run again, and repeat work that it has done."
+      remedy.effect.add(OperationTable.concern(repeating: job))
     }
     attach(reversal.files, note: "", to: &remedy)
     decide(&remedy, reversal.files, for: cause)

@@ -5,6 +5,8 @@ package struct Incident: Equatable, Sendable {
   /// The services that the root blocks, sorted by name.
   package var affected: [String]
   package var since: Timestamp?
+  /// The server that the errors of several members are about, although it shows no fault itself.
+  package var server: String?
   /// The failed requests that belong to it.
   package var outage: Outage?
 

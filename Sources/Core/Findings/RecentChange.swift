@@ -55,6 +55,9 @@ package struct RecentChange: Equatable, Sendable, Codable {
     (self.time, self.secondsBefore) = (time, secondsBefore)
   }
 
+  /// Whether the service runs another image by it.
+  package var isOfImage: Bool { kind == .image || lines.contains { $0.setting == "image" } }
+
   /// `nginx.conf:12`, or the image or container with its name.
   package var place: String {
     guard kind == .file else { return "the \(kind.rawValue) \(name)" }

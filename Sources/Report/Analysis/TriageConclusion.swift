@@ -79,6 +79,7 @@ package struct TriageConclusion {
       let related = engine.pathFindings(for: matched) + stack.model.connectionFindings(for: matched)
       return related + stack.model.checkFindings(for: findings + related)
         + stack.model.firstStartFindings(for: matched)
+        + ProjectModules(in: evidence).findings(for: matched)
         + stack.model.sharedFolderFindings(for: findings + related, saved: saved)
     }
     assessed.addDerived { stack.product.findings(linkedTo: $0, evidence, stack.model) }

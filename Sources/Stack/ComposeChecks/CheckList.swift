@@ -22,7 +22,7 @@ package struct CheckList: Sendable {
       PostgresSettings(), ClusterMembers(), ProductSettings(),
       SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(), StartOrder(),
       ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(), Privileges(),
-      AllowedHosts(), Hygiene(),
+      AllowedHosts(), Proxies(), Hygiene(),
     ])
   }
 

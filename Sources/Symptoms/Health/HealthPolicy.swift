@@ -81,6 +81,9 @@ package enum HealthPolicy {
   ///
   /// The engine waits a minute at most between two starts; a nightly restart is no loop.
   package static let maxLoopRun = 300.0
+
+  /// The factor by which the engine's delay has grown after a few restarts; it doubles each time.
+  package static let backoffGrowth = 4.0
   /// The maximum number of records after the last exit that a supervisor logged.
   ///
   /// supervisord logs `exited: influxdb (exit status 1; not expected)`.

@@ -48,11 +48,13 @@ package struct ServiceStates {
       SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
     }
     // Error lines that end with failed requests share the status of those requests.
-    for requests in all where requests.symptom.kind == .failedRequests {
+    for requests in all where requests.symptom.kind == .failedRequests || requests.symptom.route != nil {
       let status = SymptomTable.decision(for: requests).status
       for index in all.indices where all[index].symptom.level > .note {
         let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)
-        if apart ?? .infinity <= HealthPolicy.sameEvent { all[index].requestsBeside = status }
+        if apart ?? .infinity <= HealthPolicy.sameEvent, all[index].requestsBeside != .current {
+          all[index].requestsBeside = status
+        }
       }
     }
     let decisions = all.map(SymptomTable.decision)

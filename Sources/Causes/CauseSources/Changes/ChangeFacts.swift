@@ -37,6 +37,7 @@ struct ChangeFacts {
     return failure.servers.contains(shown.service) ? .server : .other
   }
 
+  var isBesideNewImage: Bool { failure.mayLieInNewImage && !shown.isOfImage }
   var isOfClient: Bool { failure.clients.contains(shown.service) }
   var isOfGit: Bool { shown.workedUntil == nil }
 

@@ -53,6 +53,8 @@ enum ChangeTable {
       Row("ended-an-error", .unrelated) { $0.hasEndedAnError },
       // Uploads got 413, the user raised the limit, and they still get it.
       Row("attempted-repair", .hint) { $0.isAfterFirstRefusal },
+      // A mount was added, the image was upgraded, and now a module is missing.
+      Row("beside-new-image", .hint) { $0.isBesideNewImage },
       // A volume was dropped, and tables are missing.
       Row("hides-data", .linked(.sameClass)) { $0.mayBeCause && !$0.isAfterOnset && $0.hidesData },
       // A line of haproxy.cfg was deleted, and every request gets 503.

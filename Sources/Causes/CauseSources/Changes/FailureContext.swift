@@ -19,6 +19,8 @@ struct FailureContext {
   var isDeparture: Bool = false
   /// Whether it runs and has never crashed, so that its errors may be about its clients.
   var isServing: Bool = false
+  /// Whether a change gave it another image, and its error is one that lies in a program's code.
+  var mayLieInNewImage: Bool = false
   /// The services that it needs, those that fail with it, and those that need it directly or at all.
   var servers: Set<String> = []
   var affected: Set<String> = []
@@ -54,6 +56,11 @@ extension FailureContext {
     let names = Set(changes.flatMap { [$0.shown.service] + ($0.succeeded ?? [:]).keys })
     directClients = names.filter { stack.model.dependencies(of: $0).contains(root) }
     clients = names.filter { servers($0).contains(root) }
+    let isOfCode =
+      decisive?.failureClass?.mayLieInSource ?? (decisive.flatMap(stack.trace) != nil)
+    mayLieInNewImage =
+      isOfCode
+      && changes.contains { $0.shown.service == root && $0.shown.isOfImage && !$0.isProven }
     errors = stack.errors[root] ?? []
     refusedSince =
       stack.findings.all.first { $0.service == root && $0.values["one-route"] != nil }?.first

@@ -57,7 +57,9 @@ struct OperationTable {
     case .run(let words):
       if Self.reloads.contains(words) { return [] }
       return [Concern("This changes what \(name) has stored, which fix --undo cannot restore.")]
-    case .useVolumes: return [Concern("This works on the data in the volumes of \(name).")]
+    case .useVolumes:
+      let all = remedy.operations.filter { $0.action == .useVolumes }.map(\.service.service)
+      return [Concern("This works on the data in the volumes of \(all.distinct().listed(max: 5)).")]
     // Only a command for a person updates a whole project; the others change nothing.
     case .update, .copyOut, .keepCopy, .verify: return []
     }
@@ -91,8 +93,11 @@ struct OperationTable {
     let isKnownServer = evidence.userChanges.servers.contains(name)
     guard state(of: name) == .completed || evidence.model.mayBeJob(name) && !isKnownServer
     else { return nil }
-    return Concern(
-      "\(name) has run before. If it is a job, it repeats what it has done so far.", job: name)
+    return Self.concern(repeating: name)
+  }
+
+  static func concern(repeating job: String) -> RemedyEffect.Concern {
+    Concern("\(job) has run before. If it is a job, it repeats what it has done so far.", job: job)
   }
 
   /// The obstacle that is known of a running server, beyond what any interruption may lose.

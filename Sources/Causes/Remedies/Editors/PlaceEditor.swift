@@ -19,6 +19,7 @@ enum PlaceEditor: Editor {
 
   /// Puts the file and the line into the advice for a class of failures.
   static func locate(_ remedy: inout Remedy, for fault: RepairCase) {
+    defer { pointToMarkedLine(&remedy, for: fault) }
     guard fault.isOf(.settingInvalid, .settingMissing, .startCommandBroken, .fileMissing),
       let place = place(of: fault)
     else { return }
@@ -42,6 +43,15 @@ enum PlaceEditor: Editor {
     } else if let first = remedy.steps.first, first.kind == .manual, first.command == nil {
       remedy.steps[0].task = "\(place.location): \(first.task)"
     }
+  }
+
+  /// Gives a class without steps of its own one step at the line that the report marks.
+  private static func pointToMarkedLine(_ remedy: inout Remedy, for fault: RepairCase) {
+    guard fault.cause.group == .failureClass, remedy.steps.isEmpty, !fault.isOf(.programBug),
+      let place = fault.cause.incident.flatMap({ fault.evidence.places[$0] })
+    else { return }
+    remedy.title = "\(remedy.title); begin at \(place.location)"
+    remedy.steps = [Remedy.Step(remedy.title)]
   }
 
   static func place(of fault: RepairCase) -> Place? {

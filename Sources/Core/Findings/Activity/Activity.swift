@@ -30,6 +30,14 @@ package struct Activity: Equatable, Sendable, Codable {
   package var routes: [Route] { routeTable.values }
   package var requests: Int { answered + failures.count }
 
+  /// The entries of one kind of line, which has one for each role in which it was added.
+  package func kinds(hash: UInt64) -> [Kind] {
+    troubleKinds.values(hash: hash) + otherKinds.values(hash: hash)
+  }
+
+  /// The entries of one route, which has a second one for its responses of 404.
+  package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
+
   /// Counts any record in its interval; `trouble` is the severity of a warning or an error.
   package mutating func count(at time: Timestamp, status: Int?, trouble: Severity?) {
     intervals.add(at: time, status: status, trouble: trouble)

@@ -37,5 +37,11 @@ struct KindTable<Value: Equatable & Sendable & Codable>: Equatable, Sendable, Co
     change(&values[low])
   }
 
+  /// The values of a hash, whatever their ranks.
+  func values(hash: UInt64) -> [Value] {
+    let wanted = Self.key(rank: 0, hash: hash)
+    return keys.indices.filter { keys[$0] & (1 << 48 - 1) == wanted }.map { values[$0] }
+  }
+
   var isPlausible: Bool { keys.count == values.count && keys.count <= Self.capacity }
 }

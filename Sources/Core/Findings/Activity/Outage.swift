@@ -35,6 +35,8 @@ package struct Outage: Equatable, Sendable {
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
   package var route: String?
   package var status: Status = .ongoing
+  /// Whether it counts as over only by a restart or by time, since its route has had no success.
+  package var isRouteUntried: Bool = false
   package var root: String
   package var basis: Basis = .unknown
   /// The line that shows the cause, and the service that logged it.

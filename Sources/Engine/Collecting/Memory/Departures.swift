@@ -34,16 +34,19 @@ struct Departures {
 
   private func newComplaints(since start: Timestamp) -> [[TailLine]] {
     let meanwhile = log.filter { $0.time > good.lastSeen && $0.time < changed }
-    let known = Set(good.behaviour.lines + meanwhile.map(\.kind))
-    return kinds(since: start).filter { !known.contains($0[0].kind) && $0[0].isComplaint }
+    let known = Set(meanwhile.map(\.kind))
+    return kinds(since: start).filter { same in
+      let line = same[0]
+      return line.isComplaint && !known.contains(line.kind) && !good.behaviour.hasLogged(line.kind)
+    }
   }
 
   /// A request that was served, and has only been refused since.
   private var answer: Difference.Departure? {
     let lines = kinds(since: settled).first { same in
       // Where some clients were always refused, a few refusals say nothing.
-      let needed = good.behaviour.refused.contains(same[0].kind) ? 2 * Self.minRepeats : 2
-      return good.behaviour.served.contains(same[0].kind) && !same.contains(where: \.isSuccess)
+      let needed = good.behaviour.hasRefused(same[0].kind) ? 2 * Self.minRepeats : 2
+      return good.behaviour.hasServed(same[0].kind) && !same.contains(where: \.isSuccess)
         && same.count(where: isNewRefusal) >= needed
     }
     return departure(
@@ -55,7 +58,7 @@ struct Departures {
     guard line.status == 404, let path = line.exactPath else {
       return !Self.ofGateways.contains(line.status ?? 0)
     }
-    return good.behaviour.servedPaths?.contains(path) == true
+    return good.behaviour.servedPaths.contains(path)
   }
 
   /// A complaint with a changed word counts even once: `unknown key "timout" (ignored)`.
@@ -73,9 +76,9 @@ struct Departures {
   private var repeatedComplaint: Difference.Departure? {
     let lines = newComplaints(since: settled).first { same in
       let last = same[same.count - 1].time
-      let later = log.filter { $0.time.seconds(since: last) > Behaviour.startSeconds }
+      let later = log.filter { $0.time.seconds(since: last) > UsualActivity.startSeconds }
       return same.count >= Self.minRepeats && last.seconds(since: same[0].time) >= 5
-        && last.seconds(since: settled) > Behaviour.startSeconds
+        && last.seconds(since: settled) > UsualActivity.startSeconds
         && !good.behaviour.isShown(by: later, since: last) && !hasEndedWithRequests(last)
     }
     return departure("keeps logging a warning that it did not log before", lines)
@@ -83,7 +86,7 @@ struct Departures {
 
   /// A server that logs no work of its own shows its recovery only in the responses of its clients.
   private func hasEndedWithRequests(_ last: Timestamp) -> Bool {
-    recovered.map { $0 > last } == true && now.seconds(since: last) > Behaviour.startSeconds
+    recovered.map { $0 > last } == true && now.seconds(since: last) > UsualActivity.startSeconds
   }
 
   /// The first success after the last server error; nil without one, or while a request still fails.
@@ -103,8 +106,8 @@ struct Departures {
   private var silence: Difference.Departure? {
     let edited = changes.flatMap(\.shown.lines).map { $0.text.lowercased() }.joined()
     guard let period = good.behaviour.period, (0...60).contains(period),
-      now.seconds(since: settled) > 2 * Behaviour.startSeconds + 5 * period,
-      !log.contains(where: { $0.time.seconds(since: settled) > Behaviour.startSeconds }),
+      now.seconds(since: settled) > 2 * UsualActivity.startSeconds + 5 * period,
+      !log.contains(where: { $0.time.seconds(since: settled) > UsualActivity.startSeconds }),
       !Self.quietingWords.contains(where: { edited.contains($0) })
     else { return nil }
     return Difference.Departure(

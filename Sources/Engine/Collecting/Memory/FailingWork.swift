@@ -3,7 +3,7 @@ import Findings
 /// Decides from a service's log whether the work that fails now has succeeded since a change.
 struct FailingWork {
   let log: [TailLine]
-  let good: Behaviour
+  let good: UsualActivity
   let hasCrashed: Bool
   /// The kind of line with which each run of a restarting service begins.
   let banner: UInt64?
@@ -15,7 +15,8 @@ struct FailingWork {
   /// Nil if the log does not show which work fails.
   func hasSucceeded(since start: Timestamp) -> Bool? {
     let lines = log.filter { $0.time >= start }
-    let served = Set(good.served + log.filter(\.isSuccess).map(\.kind))
+    let kinds = Set(lines.map(\.kind))
+    let served = Set(kinds.filter(good.hasServed) + log.filter(\.isSuccess).map(\.kind))
     let requests = lines.filter { served.contains($0.kind) }
     let lastAnswers = Dictionary(requests.map { ($0.kind, $0.isSuccess) }) { $1 }
     if lastAnswers.values.contains(false) {
@@ -23,14 +24,15 @@ struct FailingWork {
         Self.hasLasted(stretch) && stretch.contains { lastAnswers[$0.kind] == false }
       }
     }
-    let (known, work) = (Set(good.lines), Set(good.work ?? []))
+    let known = kinds.filter(good.hasLogged)
+    let work = kinds.filter(good.isWork)
     let isTrouble = { (line: TailLine) in !known.contains(line.kind) && line.isComplaint }
     let stretches = lines.split { $0.kind == banner || isTrouble($0) }
       .map { $0.filter { $0.isSuccess || work.contains($0.kind) }[...] }
     if hasCrashed { return stretches.contains(where: Self.hasLasted) }
     // A service that runs and refuses no request fails at the work that it no longer logs.
     guard let stretch = stretches.last(where: Self.hasLasted),
-      let end = lines.last(where: isTrouble)?.time ?? (served.isEmpty ? now : nil),
+      let end = lines.last(where: isTrouble)?.time ?? (served.isEmpty && !good.servesRequests ? now : nil),
       let lastWork = stretches.joined().reversed().first
     else { return nil }
     let pause = zip(stretch.dropFirst(), stretch).map { $0.time.seconds(since: $1.time) }.max()

@@ -13,7 +13,7 @@ struct GoodState: Codable, Equatable, Sendable {
   var imageContent: String
   /// The volumes and host paths to which it could write.
   var mounts: [String]
-  var behaviour: Behaviour
+  var behaviour: UsualActivity
   var firstSeen: Timestamp
   var lastSeen: Timestamp
   /// Whether the service has shown work, and not merely no fault.
@@ -25,11 +25,12 @@ struct GoodState: Codable, Equatable, Sendable {
 /// The good states of one project's services; one file of the store.
 struct ProjectMemory: Codable, Equatable, Sendable {
   static let schemaPrefix: String = "logtriage.good-states/"
+  static let schema: String = schemaPrefix + "2"
   private static let maxStates = 3
   /// A service that never shows work is compared with a state that has lasted so many seconds.
   private static let lastingSeconds = 86_400.0
 
-  var schema: String = Self.schemaPrefix + "1"
+  var schema: String = Self.schema
   var project: String
   var folder: String
   /// The oldest first.

@@ -60,9 +60,12 @@ package struct MemoryStore: Sendable {
     struct Head: Decodable { var schema: String }
     guard FileSystem.kind(of: path) == .file else { return .missing }
     let data = Data((try? DescriptorSource(path: path).bytes(limit: Self.maxBytes)) ?? [])
-    let memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
+    var memory = try? JSONDecoder().decode(ProjectMemory.self, from: data)
     let schema = memory?.schema ?? (try? JSONDecoder().decode(Head.self, from: data))?.schema ?? ""
-    if schema == ProjectMemory.schemaPrefix + "1" { return memory.map(Reading.memory) ?? .damaged }
+    if [ProjectMemory.schemaPrefix + "1", ProjectMemory.schema].contains(schema) {
+      memory?.schema = ProjectMemory.schema
+      return memory.map(Reading.memory) ?? .damaged
+    }
     return schema.hasPrefix(ProjectMemory.schemaPrefix) ? .laterVersion : .damaged
   }
 

@@ -60,7 +60,7 @@ struct PresentService {
       identity: FNV.hash(parts.joined(separator: "\n").utf8), files: keys, container: container.id,
       image: container.image, imageID: container.imageID, imageContent: content,
       mounts: container.mounts.filter(\.isWritable).map(\.identity),
-      behaviour: Behaviour(log.filter { $0.time.seconds(since: start) > -1 }, now: now),
+      behaviour: UsualActivity(log.filter { $0.time.seconds(since: start) > -1 }, now: now),
       firstSeen: now, lastSeen: now, isProven: false, hasEnded: !container.state.isRunning)
   }
 
@@ -85,11 +85,11 @@ struct PresentService {
   /// Whether it has done the work of a good state since its last start or edit.
   func showsWork(of good: GoodState?) -> Bool {
     // A kind of line that came only with a change may be a complaint in unknown words.
-    let usual = state.behaviour.served.isEmpty ? (good ?? state).behaviour : state.behaviour
+    let usual = state.behaviour.servesRequests ? state.behaviour : (good ?? state).behaviour
     let since = files.filter { $0.role == .mounted }.map(\.saved).reduce(started, max)
     let passes = container.state.health?.status == "healthy" && since == started
     return container.state.isRunning
-      && (usual.isShown(by: log, since: since) || passes && usual.served.isEmpty)
+      && (usual.isShown(by: log, since: since) || passes && !usual.servesRequests)
   }
 
   /// Whether it may be a job, whose earlier command must not run again.

@@ -51,6 +51,7 @@ struct AssessedFindings {
       }
     }
     addFailures(places)
+    for incident in health.incidents { addLine(ofServerIn: incident) }
     addIgnoredSettings()
   }
 
@@ -170,6 +171,17 @@ struct AssessedFindings {
         all.insert(owners.applied(to: finding))
       }
     }
+  }
+
+  /// Adds the warning of a working server that has most words of the error of its clients.
+  private mutating func addLine(ofServerIn incident: Incident) {
+    guard let server = incident.server, let log = timelines.logs[server], decisive[server] == nil
+    else { return }
+    let error = Difference.words(in: decisive[incident.root]?.evidence.text ?? "")
+    let shared = log.symptoms.map { Difference.words(in: $0.text).intersection(error).count }
+    let statuses = shared.map { $0 == shared.max() ? SymptomStatus.unconfirmed : .past }
+    guard let line = ServiceFailure(log, statuses: statuses)?.decisive.evidence else { return }
+    decisive[server] = DecisiveLine(service: server, evidence: line)
   }
 
   private mutating func addIgnoredSettings() {

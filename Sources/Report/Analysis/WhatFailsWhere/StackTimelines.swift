@@ -99,8 +99,9 @@ final class StackTimelines {
         timeline.symptoms[index].peers = addresses.services(
           in: symptom.text, acceptsBareNames: symptom.failureClass?.isAboutPeer == true
         ).filter { $0 != name }
-        timeline.symptoms[index].mentions = addresses.services(
-          in: symptom.text, acceptsBareNames: true)
+        timeline.symptoms[index].mentions =
+          addresses.services(in: symptom.text, acceptsBareNames: true)
+          + stack.model.servers(of: name, raising: symptom.text)
       }
       markIgnored(in: &timeline, signatures.ignored)
       if timelines.count < ServicePlaces.maxServices { markRejected(in: &timeline, stack.places) }

@@ -22,6 +22,10 @@ extension ExplainedStack {
       guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
         continue
       }
+      // The setting that names a folder is right if only the data in it is wrong.
+      if cause.failureClass?.persistence == .stored, cause.failureClass != .clusterMembership {
+        decisive[position].places.removeAll { !$0.isWrong }
+      }
       let (line, name) = (decisive[position], cause.service ?? decisive[position].service)
       if cause.id == ComposeState.upgraded.rawValue {
         decisive[position].places += places.keys(of: name).image("this is now another version")

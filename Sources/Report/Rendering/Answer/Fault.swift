@@ -56,6 +56,16 @@ struct Fault {
     }
   }
 
+  /// Names the server on which several clients fail, and quotes the lines of both sides.
+  mutating func blame(_ server: String, for incident: Incident, _ lines: [DecisiveLine?]) {
+    for line in lines.compactMap({ $0 }) { quote(line) }
+    guard cause?.isLastResort ?? true else { return }
+    let clients = Phrase.list([incident.root] + incident.affected, max: 3)
+    headline = "\(server) runs, but \(clients) fail when they use it"
+    facts.removeAll { [spread, guessOfBug] in $0 == spread || $0 == guessOfBug }
+    excerpts.removeAll { $0.lines.allSatisfy { $0.marked == nil } }
+  }
+
   /// Shows the places of the error, unless the cause or its remedy marks a line itself.
   mutating func mark(_ places: [Place]) {
     for index in quotes.indices { quotes[index].objects += places.map(\.marked) }

@@ -52,6 +52,11 @@ struct FaultSelection {
       if let line, hasCrashed { faults[index].quote(line) }
       faults[index].addWorkspace(of: report, status)
       faults[index].mark(line?.places ?? [])
+      if let incident = assessment.incidents.first(where: { $0.root == root }),
+        let server = incident.server
+      {
+        faults[index].blame(server, for: incident, [line, decisive[server]?.first])
+      }
     }
     return Self.withoutRepeats(faults)
   }

@@ -26,7 +26,8 @@ struct Story {
       let names = Phrase.list(outage.unlogged, max: 3)
       let gap =
         outage.unlogged.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"
-      return [outage.size] + (isOpen ? [gap + " only after it"] : [])
+      let untried = outage.isRouteUntried ? ["No such request has succeeded since; try one"] : []
+      return [outage.size] + untried + (isOpen ? [gap + " only after this outage"] : [])
     }
 
     /// The line that shows the cause; an interruption has none.

@@ -8,7 +8,7 @@ enum JSONOutages {
   static func incident(_ incident: Incident) -> JSONOutput {
     .members([
       "root": .string(incident.root), "affected": .strings(incident.affected),
-      "since": .time(incident.since),
+      "since": .time(incident.since), "server": .optional(incident.server),
       "failedRequests": .optional(integer: incident.outage?.failedRequests),
       "outage": incident.outage.map(details) ?? .null,
     ])

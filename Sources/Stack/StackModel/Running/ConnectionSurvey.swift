@@ -154,6 +154,11 @@ struct ConnectionSurvey {
       }
       let listensItself = listening[client]?.contains { $0.port == peer.port } ?? false
       guard !sharesNetwork, !listensItself else { return nil }
+      if let server = configuredServer(of: client, onPort: peer.port) {
+        return makeFinding(
+          "peer-not-as-set", "It connects to localhost, though its settings name \(server)", peer,
+          finding, server)
+      }
       return makeFinding(
         "peer-is-self", "It connects to its own container (localhost)", peer, finding)
     }
@@ -200,6 +205,20 @@ struct ConnectionSurvey {
         peer, finding, service)
     }
     return earlyOrRefused(peer, by: client, finding, service)
+  }
+
+  /// The service that a client's files name for a port, if none of its settings has localhost.
+  private func configuredServer(of client: String, onPort port: Int?) -> String? {
+    guard stack.site.hasFiles, let service = stack.service(named: client), port != nil else {
+      return nil
+    }
+    let connections = stack.connections(of: service)
+    let running = container(client)?.assignments.map(\.value) ?? []
+    let texts = stack.settings(of: client).map(\.text) + running
+    guard !texts.contains(where: { $0.contains("localhost") || $0.contains("127.0.0.1") }),
+      let connection = connections.first(where: { $0.requestedPort == port })
+    else { return nil }
+    return stack.server(of: connection)?.name
   }
 
   /// Whether the server that a client means has an address, and another one than in its error.

@@ -10,6 +10,7 @@ extension Stack {
   /// | id (`container/…`) | subject | meaning |
   /// |---|---|---|
   /// | `peer-is-self` | the client | it connects to its own container (localhost) |
+  /// | `peer-not-as-set` | the client | it connects to localhost, though its settings name a service |
   /// | `peer-unknown-host` | the client | the name is no service, container or alias |
   /// | `peer-host-gateway` | the client | the name is `host.docker.internal`, and the engine defines none |
   /// | `peer-no-shared-network` | the client | the service exists, on other networks |

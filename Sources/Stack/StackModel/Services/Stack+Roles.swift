@@ -67,3 +67,15 @@ extension Stack {
     return answers.flatMap(\.sessions).count { $0.state == .idleInTransaction }
   }
 }
+
+extension Stack {
+  /// The servers of a client whose client library has raised an error: `amqp.exceptions.…`.
+  package func servers(of client: String, raising error: String) -> [String] {
+    let library = error.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
+    guard error.dropFirst(library.count).first == "." else { return [] }
+    return dependencies(of: client).sorted().filter { name in
+      let schemes = service(named: name)?.product?.schemes ?? []
+      return schemes.contains { !$0.hasPrefix("http") && library.contains($0) }
+    }
+  }
+}

@@ -3,7 +3,7 @@ enum ErrorChain {
   /// Enough to come first, and too little to change the order of records.
   private static let lead = 0.01
 
-  /// Gives the innermost reason the best score of its record, unless a known message has it.
+  /// Gives the innermost reason the best score of its record, unless only an outer line is a known message.
   ///
   /// The reason is the end of a Python traceback, the deepest `Caused by` that names something, or
   /// the line after the header of a panic.
@@ -12,6 +12,7 @@ enum ErrorChain {
     let shown = record.filter { !$0.isFrame && !$0.isHarmless }
     guard let best = shown.max(by: { $0.score < $1.score }), let index = reason(in: record),
       best.quality < .knownMessage || isTracebackHeader(best)
+        || record[index].quality >= best.quality
     else { return record }
     var lines = record
     lines[index].score = max(lines[index].score, best.score + lead)

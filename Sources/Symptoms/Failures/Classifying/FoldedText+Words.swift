@@ -39,3 +39,19 @@ extension FoldedText {
     return words.count { $0.count > 2 && $0.allSatisfy { $0.isLetter || $0 == 0x2C } } >= 2
   }
 }
+
+extension FoldedText {
+  /// The end of the exception's name with which a line begins, if its message names another; else 0.
+  ///
+  /// `ConnectionRefusedError: the call failed (ThrottlingException)` is no refused connection.
+  var endOfWrappingException: Int {
+    let suffixes = [Array("Error".utf8), Array("Exception".utf8)]
+    let names = original.split { !$0.isLetter && $0 != UInt8(ascii: ".") }.filter { word in
+      suffixes.contains { word.count > $0.count && word.suffix($0.count).elementsEqual($0) }
+    }
+    guard let outer = names.first, outer.startIndex == 0,
+      names.contains(where: { !outer.contains($0) })
+    else { return 0 }
+    return outer.endIndex
+  }
+}

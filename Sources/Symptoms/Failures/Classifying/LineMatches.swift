@@ -48,6 +48,7 @@ struct LineMatches {
     let text = FoldedText(line)
     let found = library.index.messageHits(in: text)
     let reason = text.startOfReason
+    let wrapper = text.endOfWrappingException
     // Products that name different things for it may log the same words.
     let knownErrors = found.filter { $0.rule.role == .failure && !$0.rule.product.isEmpty }
     let isShared = Set(knownErrors.map { $0.rule.object ?? "" }).count > 1
@@ -55,6 +56,8 @@ struct LineMatches {
       let (rule, template, match) = (hit.rule, hit.template, hit.match)
       // `ENOTFOUND` must not match within `NamespaceNotFound`.
       if text.endsCamelWord(at: match.range.lowerBound) { continue }
+      // The exception that another one wraps decides the class.
+      if match.range.upperBound <= wrapper { continue }
       let letters = template.letterCount
       let isOwn = products.contains(rule.product)
       let isSpecific = isOwn || letters >= Self.minForeignLetters

@@ -14,6 +14,7 @@ enum RestartLoop {
       if isSupervisorRestart(line), tally.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
       }
+      if !isEngineKnown, isRefusalOfEachStart(line, records: tally.records) { return true }
       guard !isEngineKnown, isBanner(line), line.count >= HealthPolicy.minLoopStarts,
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
@@ -21,6 +22,19 @@ enum RestartLoop {
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && tally.records - line.last <= 2 * run
     }
+  }
+
+  /// Whether a log is one complaint at growing intervals, as the engine's delay between restarts grows.
+  ///
+  /// A client that retries waits longer each time too, but says so, or names what it cannot reach.
+  private static func isRefusalOfEachStart(_ line: CandidateLine, records: Int) -> Bool {
+    guard line.count == records, line.count > HealthPolicy.minLoopStarts else { return false }
+    let gaps = zip(line.recent, line.recent.dropFirst()).compactMap { $1.seconds(since: $0) }
+    guard let first = gaps.first, let last = gaps.last, last <= HealthPolicy.maxLoopRun,
+      last > first * HealthPolicy.backoffGrowth, last * HealthPolicy.margin >= gaps.max() ?? 0
+    else { return false }
+    let text = line.messageText.lowercased()
+    return !["retry", "attempt", "wait", "connect", "again"].contains { text.contains($0) }
   }
 
   /// The record with which the last of several runs begins, however few they are.

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import LogStream
 import Redaction
@@ -83,4 +84,20 @@ extension UnsafeRawBufferPointer {
 
 extension String {
   fileprivate var lineBreaks: Int { utf8.count { $0 == 0x0A } }
+}
+
+extension CandidateLine {
+  /// The line with the next record, if it ends in a colon and that record is no failure of its own.
+  ///
+  /// `These settings are unsupported:` says nothing without the list below it.
+  func continued(in activity: Activity) -> CandidateLine {
+    guard messageText.hasSuffix(":"), !messageText.contains("\n"), recordLevel >= .unknown,
+      let next = activity.kinds.first(where: { $0.bursts.kept.first?.first.record == first + 1 }),
+      next.role == .ordinary, next.bursts.kept.first?.first.line == line + 1
+    else { return self }
+    var joined = self
+    joined.messageText += " " + next.text.trimmingBlanks
+    joined.written += " " + next.text.trimmingBlanks
+    return joined
+  }
 }

@@ -80,7 +80,7 @@ package struct FailureTally: Codable, Sendable {
   package var activity: Activity = Activity()
   private var tail = LastLines()
   package internal(set) var ends: [End] = []
-  private(set) var requests = RequestTally()
+  private(set) var requests = RecentRequests()
   /// The last suspicious records of any kind: they tell how each kind has repeated lately.
   private var occurrences = RecentItems<Occurrence>()
   /// Whether it is one of very many, of which each may keep only little.
@@ -307,7 +307,7 @@ extension FailureTally {
     }
     tail = LastLines(try values.decode([CandidateLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
-    requests = try values.decodeIfPresent(RequestTally.self, forKey: .requests) ?? RequestTally()
+    requests = try values.decodeIfPresent(RecentRequests.self, forKey: .requests) ?? RecentRequests()
     occurrences =
       try values.decodeIfPresent(RecentItems.self, forKey: .occurrences) ?? RecentItems()
     requests.numberOldRequests(before: records)
@@ -327,7 +327,7 @@ extension FailureTally {
     try values.encode(activity, forKey: .activity)
     try values.encode(tail.lines(maxCount: maxLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
-    if requests != RequestTally() { try values.encode(requests, forKey: .requests) }
+    if requests != RecentRequests() { try values.encode(requests, forKey: .requests) }
     if !occurrences.items.isEmpty { try values.encode(occurrences, forKey: .occurrences) }
   }
 }

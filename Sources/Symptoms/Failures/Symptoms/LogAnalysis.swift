@@ -54,7 +54,8 @@ package struct LogAnalysis: Sendable {
 
   init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
-    let (suspects, ready) = (tally.suspects, classifier.lastReady(of: tally))
+    let suspects = tally.suspects.map { $0.continued(in: tally.activity) }
+    let ready = classifier.lastReady(of: tally)
     let requests = RequestSymptoms(tally.requests, tally.activity)
     log = ServiceTimeline.Log(end: Moment(record: tally.records))
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }

@@ -44,7 +44,8 @@ struct RefusedRoutes {
     let phrase = "keeps refusing \(route.text) with \(status): \(Phrase.count(count, "time"))"
     var all = burst
     all.first.time = responses.first
-    return isRefused ? Self.symptom(phrase, all, responses) : nil
+    let fault = RouteFault(status == 413 ? .tooLarge : .forbidden, phrase)
+    return isRefused ? Self.symptom(fault, all, responses) : nil
   }
 
   private func loop(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
@@ -56,11 +57,12 @@ struct RefusedRoutes {
     else { return nil }
     let what =
       "\(burst.count) responses of \(responses.status) in \(max(1, Int(seconds.rounded()))) s"
-    return Self.symptom("probably redirects \(route.text) in a loop: \(what)", burst, responses)
+    let fault = RouteFault(.redirectLoop, "probably redirects \(route.text) in a loop: \(what)")
+    return Self.symptom(fault, burst, responses)
   }
 
   private static func symptom(
-    _ phrase: String, _ burst: Burst, _ responses: Activity.Route.Responses
+    _ fault: RouteFault, _ burst: Burst, _ responses: Activity.Route.Responses
   )
     -> (symptom: Symptom, line: Evidence?)
   {
@@ -68,7 +70,7 @@ struct RefusedRoutes {
       .error, responses.sample.text, count: burst.count, first: Moment(burst.first),
       last: Moment(burst.last))
     symptom.kind = .refusedRequests
-    symptom.refusedRoute = phrase
+    symptom.route = fault
     return (symptom, responses.sample)
   }
 }

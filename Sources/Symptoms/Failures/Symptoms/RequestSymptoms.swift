@@ -14,14 +14,14 @@ struct RequestSymptoms {
   /// The success follows within so many requests and seconds; a client may send several at once.
   private static let maxStep = (requests: 12, seconds: 5.0)
 
-  init(_ tally: RequestTally, _ activity: Activity = Activity()) {
+  init(_ tally: RecentRequests, _ activity: Activity = Activity()) {
     let all = tally.requests.items
     successes = all.filter(\.isSuccess).map(\.moment)
     if let request = all.last(where: \.isServerError), let line = tally.lastFailure {
       lastServerError = Symptom(.error, line.text, first: request.moment)
       lastServerError?.kind = .failedRequests
     }
-    var unresolved: [UInt64: [RequestTally.Request]] = [:]
+    var unresolved: [UInt64: [RecentRequests.Request]] = [:]
     for (index, request) in all.enumerated() {
       if request.isSuccess {
         unresolved[request.kind] = nil
@@ -68,7 +68,7 @@ struct RequestSymptoms {
   ///
   /// Any success would not do, since a health check succeeds beside a client that is refused.
   private static func isProtocolStep(
-    _ request: RequestTally.Request, before later: ArraySlice<RequestTally.Request>
+    _ request: RecentRequests.Request, before later: ArraySlice<RecentRequests.Request>
   ) -> Bool {
     guard [401, 404, 407].contains(request.status) else { return false }
     return later.prefix(maxStep.requests).contains { next in
@@ -80,7 +80,7 @@ struct RequestSymptoms {
   }
 
   private mutating func add(
-    _ kind: Symptom.Kind, _ groups: [[RequestTally.Request]], _ line: Evidence?
+    _ kind: Symptom.Kind, _ groups: [[RecentRequests.Request]], _ line: Evidence?
   ) {
     let requests = groups.joined().sorted { $0.record < $1.record }
     guard let first = requests.first, let last = requests.last else { return }
@@ -92,6 +92,6 @@ struct RequestSymptoms {
   }
 }
 
-extension RequestTally.Request {
+extension RecentRequests.Request {
   fileprivate var moment: Moment { Moment(record: record, time: time) }
 }

@@ -174,6 +174,10 @@ package struct ServiceFailure: Sendable {
       name.hasPrefix("--")
         || name.contains("_") && name.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "_" }
     }
+    // A program may refuse a key in its own spelling, such as `max-size`.
+    if line.failureClass == .settingInvalid, values["setting"]?.isEmpty == true {
+      values["setting"] = objects.prefix(1).filter { Self.isKey($0, in: line.messageText) }
+    }
     let addresses = objects.filter { object in
       object.split(separator: ":").count == 2 && object.last?.isNumber == true
         && !object.contains("/")
@@ -207,14 +211,22 @@ package struct ServiceFailure: Sendable {
   private static func fits(_ object: String, _ failureClass: FailureClass) -> Bool {
     switch failureClass {
     case .settingInvalid, .settingMissing:
+      // A path without an extension is a folder, which is the value of a setting at most.
       object.contains(where: \.isLetter) && !NamedObjects.isSourceFile(object)
-    case .pathNotPermitted: object.contains(where: \.isLetter)
+        && (!object.hasPrefix("/") || object.contains("."))
+    case .pathNotPermitted, .protocolMismatch: object.contains(where: \.isLetter)
     // `ECONNREFUSED` and `AH00957` are codes, and `DB_HOST` is a setting.
     case .connectionRefused, .nameNotResolved, .peerUnreachable:
       object.first?.isUppercase != true || !object.allSatisfy { $0.isUppercase || $0.isNumber }
     case .databaseNotPrepared: !object.contains("/")
     default: true
     }
+  }
+
+  private static func isKey(_ object: String, in message: String) -> Bool {
+    let isCalledUnknown = ["unknown", "unrecogni"].contains { message.lowercased().contains($0) }
+    return isCalledUnknown && object.first?.isLetter == true
+      && object.allSatisfy { $0.isLetter || $0.isNumber || "_-.".contains($0) }
   }
 
   /// Whether an object fits a title: a short name, path or address, and not code such as
@@ -247,21 +259,32 @@ extension LogAnalysis {
         ],
         values: ["ended": ["yes"]])
     }
-    let requests = zip(entries, statuses).filter { $0.lines.isEmpty && $1 == .current }.map {
-      entry, _ in
-      let isRefused = entry.symptom.kind == .refusedRequests
-      return Finding(
-        id: isRefused ? "http/requests-refused" : "http/requests-failing", kind: .log,
-        severity: .error,
-        title: entry.symptom.refusedRoute.map { "It " + $0 }
-          ?? (isRefused
-            ? "Nearly all requests are refused" : "A request keeps failing with a server error"),
-        subject: subject, count: entry.symptom.count, first: entry.symptom.first.time,
-        last: entry.symptom.last.time, samples: [entry.request].compactMap { $0 },
-        values: entry.symptom.refusedRoute == nil
-          ? ["failing": ["yes"]] : ["failing": ["yes"], "one-route": ["yes"]])
+    let requests = zip(entries, statuses).filter { $0.lines.isEmpty && $1 == .current }
+    return [restarts].compactMap { $0 } + requests.flatMap { entry, _ in findings(of: entry) }
+  }
+
+  /// The finding on failing requests, and a second one where a cause can rest on how they fail.
+  private func findings(of requests: Entry) -> [Finding] {
+    let symptom = requests.symptom
+    let isRefused = symptom.kind == .refusedRequests
+    let general =
+      isRefused ? "Nearly all requests are refused" : "A request keeps failing with a server error"
+    var values = ["failing": ["yes"]]
+    if isRefused, symptom.route != nil { values["one-route"] = ["yes"] }
+    let manner: String? =
+      switch symptom.route?.kind {
+      case .forbidden: "http/writes-forbidden"
+      case .redirectLoop: "http/redirect-loop"
+      case .tooLarge, .serverError, nil: nil
+      }
+    let ids = [isRefused ? "http/requests-refused" : "http/requests-failing", manner]
+    return ids.compactMap { $0 }.map { id in
+      Finding(
+        id: id, kind: .log, severity: .error,
+        title: symptom.route.map { "It " + $0.phrase } ?? general, subject: .service(service.name),
+        count: symptom.count, first: symptom.first.time, last: symptom.last.time,
+        samples: [requests.request].compactMap { $0 }, values: values)
     }
-    return [restarts].compactMap { $0 } + requests
   }
 }
 

@@ -50,6 +50,7 @@ package struct StackOutages {
     for outage in ongoing {
       guard let front = services.firstIndex(where: { $0.name == outage.front }) else { continue }
       services[front].addIntermittentFailures(of: outage)
+      services[front].addFailingRoute(of: outage)
     }
     // What began with an outage is a fault only while the requests fail.
     let states = ServiceStates(services, now: now).services
@@ -66,7 +67,12 @@ package struct StackOutages {
   package func concluded(_ services: [ServiceTimeline], _ health: StackHealth) -> StackOutages {
     var result = self
     for (index, outage) in all.enumerated() where outage.status == .ongoing {
-      if health.services[outage.front]?.incident == nil { result.all[index].status = .over }
+      guard health.services[outage.front]?.incident == nil else { continue }
+      result.all[index].status = .over
+      let routes = services.first { $0.name == outage.front }?.activity.routes ?? []
+      result.all[index].isRouteUntried = routes.contains {
+        $0.text == outage.route && $0.openFailures != nil
+      }
     }
     let errors = OutagePeriods(services: services).ofErrors(
       { service, burst in
@@ -184,6 +190,22 @@ extension ServiceTimeline {
     } else {
       symptoms.append(symptom)
     }
+  }
+
+  /// Adds a route that has not succeeded since it failed, however many other requests have.
+  fileprivate mutating func addFailingRoute(of outage: Outage) {
+    guard let route = activity.routes.first(where: { $0.text == outage.route }),
+      let run = route.openFailures, run.count >= OutagePolicy.minFailures,
+      let responses = route.responses(ending: run, among: 500..<600),
+      !symptoms.contains(where: { $0.kind == .failedRequests })
+    else { return }
+    var symptom = Symptom(
+      .error, responses.sample.text, count: run.count, first: Moment(run.first),
+      last: Moment(run.last))
+    symptom.kind = .failedRequests
+    symptom.route = RouteFault(
+      .serverError, "has failed the last \(run.count) requests to \(route.text)")
+    symptoms.append(symptom)
   }
 
   /// Links the front to the root of a present outage, and marks the line that shows its cause.

@@ -24,6 +24,8 @@ struct IncidentGrouping {
   private(set) var roots: [String: String] = [:]
   private(set) var incidents: [Incident] = []
 
+  /// The working server on which the members of an incident fail, by the incident's root.
+  private var sharedServers: [String: String] = [:]
   private let services: [String: TroubledService]
   /// The services, the most likely root first.
   private let ordered: [TroubledService]
@@ -40,6 +42,7 @@ struct IncidentGrouping {
     linkUnmappedAddresses()
     linkRefusalsOfUnknownClients()
     linkSameReasons(\.sharedReason)
+    linkClientsOfOneServer()
     for service in ordered { roots[service.name] = root(of: service.name) }
     incidents = ranked()
   }
@@ -155,7 +158,12 @@ struct IncidentGrouping {
     guard links[dependency.name]?.role != .witness else { return false }
     if service.mayBeBlocked, dependency.symptom?.beganWithOutage == true { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
-    if service.mayBeBlocked { return isAsSevere || !dependency.mayBeBlocked }
+    let lead = service.since.flatMap { dependency.since?.seconds(since: $0) } ?? 0
+    // An exception that names no peer follows only from one that was down before it.
+    let mayFollow =
+      !service.hasOwnError(besides: dependency.name)
+      || !dependency.isUp && lead <= HealthPolicy.repairDelay
+    if service.mayBeBlocked, mayFollow { return isAsSevere || !dependency.mayBeBlocked }
     // A running client rephrases its server's errors, so only the common onset links them.
     guard service.isUp, dependency.isUp, isAsSevere, let onset = service.since,
       let otherOnset = dependency.since
@@ -225,6 +233,21 @@ struct IncidentGrouping {
     }
   }
 
+  /// Joins the clients whose errors are all about one server that shows no trouble itself.
+  private mutating func linkClientsOfOneServer() {
+    var clients: [String: [TroubledService]] = [:]
+    for client in ordered where links[client.name].map({ $0.role == .member }) ?? true {
+      let servers = client.blamedServers.filter { services[$0] == nil }
+      if servers.count == 1, let server = servers.first {
+        clients[server, default: []].append(client)
+      }
+    }
+    for (server, group) in clients.sorted(by: { $0.key < $1.key }) where group.count > 1 {
+      for client in group.dropFirst() { link(client, to: group[0], .member) }
+      sharedServers[root(of: group[0].name)] = server
+    }
+  }
+
   /// Links a server to the client that began to fail when the server's 4xx responses began.
   private mutating func linkRefusalsOfUnknownClients() {
     let needed = Set(links.values.map(\.target))
@@ -245,8 +268,9 @@ struct IncidentGrouping {
     return ordered.filter { links[$0.name] == nil }.map { root in
       let group = groups[root.name] ?? []
       let affected = group.filter { $0.name != root.name && links[$0.name]?.role != .witness }
-      let incident = Incident(
+      var incident = Incident(
         root: root.name, affected: affected.map(\.name).sorted(), since: root.since)
+      incident.server = sharedServers[root.name]
       // A service that was stopped and blocks nothing may have been stopped on purpose.
       let severity: TroubledService.Severity =
         root.severity == .stopped && affected.isEmpty ? .suspect : root.severity
@@ -255,9 +279,11 @@ struct IncidentGrouping {
       let isOutage = severity == .stopped || root.harm == .failsRequests && !affected.isEmpty
       let harm = isOutage ? .dead : harms.max() ?? root.harm
       let onset = root.since?.nanoseconds ?? .min
+      // Of two doubtful errors, an exception more likely ended a program than a server's remark did.
+      let isDoubtfulButRaised = harm == .doubtful && root.symptom?.isException == true
       return (
         incident: incident,
-        rank: (harm, affected.isEmpty ? 0 : 1, severity, onset)
+        rank: (harm, affected.isEmpty ? 0 : 1, severity, isDoubtfulButRaised ? 1 : 0, onset)
       )
     }.sorted { $0.rank > $1.rank }.map(\.incident)
   }

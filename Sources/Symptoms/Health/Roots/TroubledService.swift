@@ -89,6 +89,21 @@ struct TroubledService {
     return symptom.isAboutPeer || symptom.failureClass == nil && (isUp || !symptom.peers.isEmpty)
   }
 
+  /// Whether it raises an exception in which nothing points to a peer.
+  func hasOwnError(besides peer: String) -> Bool {
+    guard let symptom, symptom.kind == .line, symptom.isException else { return false }
+    return !symptom.isAboutPeer && !named.contains(peer) && !mentioned.contains(peer)
+  }
+
+  /// The servers that its error is about, where that error is none of its own address or login.
+  var blamedServers: Set<String> {
+    let ofServer: [FailureClass?] = [nil, .protocolMismatch, .refusedByPolicy, .limitReached]
+    guard let symptom, symptom.kind == .line, ofServer.contains(symptom.failureClass) else {
+      return []
+    }
+    return dependencies.intersection(named.union(mentioned))
+  }
+
   /// Of services that blame each other, whether this one is the likelier root.
   func precedes(_ other: TroubledService) -> Bool {
     if severity != other.severity { return severity > other.severity }

@@ -92,9 +92,10 @@ struct Reason {
     let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
     let text =
       switch symptom.kind {
-      case .failedRequests: "logs \(symptom.count.counting("failed request"))"
+      case .failedRequests:
+        symptom.route?.phrase ?? "logs \(symptom.count.counting("failed request"))"
       case .refusedRequests:
-        symptom.refusedRoute ?? "logs \(symptom.count.counting("refused request"))"
+        symptom.route?.phrase ?? "logs \(symptom.count.counting("refused request"))"
       case .departure: symptom.text
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:

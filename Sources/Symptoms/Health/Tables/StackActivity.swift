@@ -20,6 +20,8 @@ struct StackActivity {
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
   let crashedClientStarts: [String: Timestamp]
+  /// For each server, when a job that needs it last ended with success.
+  let completionsOfClients: [String: Timestamp]
   /// The services whose log ends with ordinary work or successful requests.
   let atWork: Set<String>
   /// The services that have lately logged a refused login or the like, as server or as client.
@@ -55,6 +57,10 @@ struct StackActivity {
         client.dependencies.map { ($0, client.log.successes.compactMap(\.time)) }
       },
       uniquingKeysWith: +)
+    let completions = timelines.filter(\.isFinishedJob).flatMap { job in
+      job.dependencies.compactMap { server in job.container?.finished.map { (server, $0) } }
+    }
+    completionsOfClients = Dictionary(completions, uniquingKeysWith: max)
     atWork = Set(working.filter(\.endsWithWork).map(\.name))
     loggingRefusals = Set(
       timelines.filter { $0.lastErrors.contains { $0.failureClass?.isAboutClient == true } }

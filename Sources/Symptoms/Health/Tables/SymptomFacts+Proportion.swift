@@ -75,14 +75,14 @@ extension SymptomFacts {
 
   /// Whether a refused route was tried lately, and since the last start that may have repaired it.
   var isRouteStillRefused: Bool {
-    guard symptom.refusedRoute != nil, !isBeforeRestart else { return false }
+    guard symptom.route != nil, !isBeforeRestart else { return false }
     return secondsSince.map { $0 < HealthPolicy.longTime } ?? !isFarBack
   }
 
   /// Whether server errors form a series, or 4xx responses continue and outweigh successes.
   var failsEnoughRequests: Bool {
     guard symptom.kind == .refusedRequests else { return symptom.count >= HealthPolicy.minRepeats }
-    return symptom.refusedRoute == nil && symptom.count >= HealthPolicy.minRefusals && !hasStopped
+    return symptom.route == nil && symptom.count >= HealthPolicy.minRefusals && !hasStopped
       && symptom.count >= HealthPolicy.workPerError * service.successes(after: symptom.first.record)
   }
 }

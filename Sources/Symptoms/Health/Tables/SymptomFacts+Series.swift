@@ -62,6 +62,13 @@ extension SymptomFacts {
       && Double(since) > usual * HealthPolicy.quietGaps
   }
 
+  /// Whether a job that uses the service has ended with success, well after the last occurrence.
+  var isBeforeCompletedJob: Bool {
+    let completion = stack.completionsOfClients[service.name]
+    return service.isRunning && symptom.persistence == .attempt && !goesOn
+      && seconds(from: symptom.last.time, to: completion) ?? 0 > HealthPolicy.minQuiet
+  }
+
   var isBeforeRestartByHand: Bool {
     guard service.isRunning, isKnown, symptom.persistence == .attempt else { return false }
     return seconds(from: symptom.last.time, to: stack.lastReplacement) ?? 0 > 0

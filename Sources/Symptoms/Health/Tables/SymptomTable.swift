@@ -111,6 +111,8 @@ enum SymptomTable {
     // `connect() failed (111: Connection refused)`, the upstream's restart, then successes
     // or ordinary work.
     Row("served-since-restart", .past) { $0.isServedSinceRestart || $0.hasWorkedSinceServerReady },
+    // Six errors about a provider's 500, and then the import that retries them ends with status 0.
+    Row("job-completed-since", .past) { $0.isBeforeCompletedJob },
     // `relation "items" does not exist` 41 times, and none since the repair.
     Row("stopped", .over) { $0.hasStopped && $0.isShownOver },
     // Two refusals in a client's first seconds, then a minute of ordinary work.

@@ -17,7 +17,7 @@ package struct Moment: Equatable, Sendable {
   }
 
   /// The seconds from an earlier moment to this one; nil if either has no time.
-  func seconds(since earlier: Moment) -> Double? {
+  package func seconds(since earlier: Moment) -> Double? {
     guard let time, let before = earlier.time else { return nil }
     return time.seconds(since: before)
   }

@@ -76,8 +76,8 @@ package struct Symptom: Equatable, Sendable {
   package var endedWithOutage = false
   /// It began with the requests that fail now, and best explains them.
   package var beganWithOutage = false
-  /// For one route on which a real client is turned away: a phrase that says how.
-  package var refusedRoute: String?
+  /// How one route fails, while the service answers on others.
+  package var route: RouteFault?
 
   package init(
     _ level: Level, _ text: String, count: Int = 1, first: Moment, last: Moment? = nil,

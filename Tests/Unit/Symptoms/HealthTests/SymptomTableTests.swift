@@ -72,7 +72,7 @@ import Testing
     Case(
       "a route that is always refused",
       server.logs(
-        .bad("POST /login") { ($0.kind, $0.refusedRoute) = (.refusedRequests, "refuses it") },
+        .bad("POST /login") { ($0.kind, $0.route) = (.refusedRequests, RouteFault(.forbidden, "refuses it")) },
         at: [100, 110]),
       at: 120, .current, "route-refused"),
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),

@@ -252,7 +252,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("{", "damaged", false), (#"{"schema":"logtriage.good-states/2"}"#, "later", true),
+    ("{", "damaged", false), (#"{"schema":"logtriage.good-states/3"}"#, "later", true),
   ])
   func anUnreadableStoreIsANote(text: String, note: String, isKept: Bool) throws {
     try text.write(toFile: storeFile, atomically: false, encoding: .utf8)

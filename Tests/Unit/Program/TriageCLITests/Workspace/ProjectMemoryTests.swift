@@ -21,7 +21,7 @@ import Testing
   private func state(_ identity: UInt64, _ log: [TailLine] = []) -> GoodState {
     GoodState(
       identity: identity, files: [:], container: "", image: "", imageID: "", imageContent: "",
-      mounts: [], behaviour: Behaviour(log, now: time(20)), firstSeen: time(20), lastSeen: time(20),
+      mounts: [], behaviour: UsualActivity(log, now: time(20)), firstSeen: time(20), lastSeen: time(20),
       isProven: identity == 0)
   }
 
@@ -68,7 +68,7 @@ import Testing
   }
 
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
-    let good = Behaviour(requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
+    let good = UsualActivity(requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
     return FailingWork(log: lines, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
       .hasSucceeded(since: time(100))
   }
@@ -117,7 +117,16 @@ import Testing
 
   @Test func aStateOfAnEarlierReleaseOpens() throws {
     let text = #"{"lines":[1],"served":[2],"refused":[]}"#
-    #expect(try JSONDecoder().decode(Behaviour.self, from: Data(text.utf8)).served == [2])
+    let usual = try JSONDecoder().decode(UsualActivity.self, from: Data(text.utf8))
+    #expect(usual.hasLogged(1) && usual.hasServed(2) && !usual.hasServed(1) && !usual.isWork(1))
+  }
+
+  @Test(arguments: [([15], false), ([15, 18], true)])
+  func aSecondLookMakesNoWorkOfOneLine(seconds: [Int], isWork: Bool) throws {
+    let lines = log("starting", at: [0]) + log("sent", at: seconds)
+    var usual = UsualActivity(lines, now: time(20))
+    usual.add(try JSONDecoder().decode(UsualActivity.self, from: JSONEncoder().encode(usual)))
+    #expect(usual.isWork(lines[1].kind) == isWork)
   }
 
   @Test(arguments: 0..<40)

@@ -3,7 +3,7 @@ import Findings
 /// The last requests of an access log or of a client's log, which show their present rate and order.
 ///
 /// `Activity` has the counts.
-struct RequestTally: Equatable, Sendable {
+struct RecentRequests: Equatable, Sendable {
   struct Request: Codable, Equatable, Sendable {
     /// See `LoggedRequest.kind`.
     var kind: UInt64
@@ -42,7 +42,7 @@ struct RequestTally: Equatable, Sendable {
   }
 
   /// Appends the later part of the same log, which begins after so many records and lines.
-  mutating func append(_ next: RequestTally, records: Int, lines: Int) {
+  mutating func append(_ next: RecentRequests, records: Int, lines: Int) {
     if next.hasGaps { skipLines() }
     for var request in next.requests.items {
       request.record += records
@@ -69,7 +69,7 @@ struct RequestTally: Equatable, Sendable {
   }
 }
 
-extension RequestTally: Codable {
+extension RecentRequests: Codable {
   private enum CodingKeys: String, CodingKey {
     case requests, hasGaps, lastFailure, lastRefusal
     /// Parts of earlier releases have the last failure and success of each kind, and a total.

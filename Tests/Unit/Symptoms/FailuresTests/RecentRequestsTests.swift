@@ -6,7 +6,7 @@ import Testing
 
 @testable import Failures
 
-@Suite struct RequestTallyTests {
+@Suite struct RecentRequestsTests {
   private static func request(_ line: String) -> LoggedRequest? {
     Array(line.utf8).withUnsafeBytes { LoggedRequest($0) }
   }
@@ -70,7 +70,7 @@ import Testing
   @Test func theRequestsOfAnEarlierReleaseAreRead() throws {
     let stored =
       #"{"failed":[{"kind":1,"time":9}],"served":[{"kind":2,"time":5}],"failures":4,"hasGaps":false}"#
-    var tally = try JSONDecoder().decode(RequestTally.self, from: Data(stored.utf8))
+    var tally = try JSONDecoder().decode(RecentRequests.self, from: Data(stored.utf8))
     tally.numberOldRequests(before: 20)
     let symptom = RequestSymptoms(tally).symptoms.first?.symptom
     #expect(symptom?.count == 4 && symptom?.last.record == 20)

@@ -1,0 +1,22 @@
+title: 'A client uses localhost against its settings'
+explanation: >-
+  No setting has localhost. Either the server announces localhost as its own address, as the member
+  of a cluster may, or the program does not read the setting that names the server.
+class: connection-refused
+evidence:
+  - {finding: container/peer-not-as-set, decisive: true}
+requires:
+  - container/peer-not-as-set
+leads-to:
+  - docker/dependency-down
+  - app/unhandled-error
+  - docker/start-order
+  - app/upstream-port-wrong
+explains: [a-stopped-service]
+remedy:
+  title: 'Find out where localhost comes from'
+  steps:
+    - do: >-
+        If {container/peer-not-as-set:service} is set up as a cluster or replica set, let it announce its service name.
+        Otherwise compare the name of the client's setting with the documentation of its program
+source: 'see the sources of its signatures and checks'

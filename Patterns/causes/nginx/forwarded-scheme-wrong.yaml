@@ -1,0 +1,19 @@
+title: 'It tells the application the scheme is http'
+explanation: >-
+  The application redirects to HTTPS, which the browser uses already, and so it does for ever.
+class: refused-by-policy
+evidence:
+  - {finding: compose/forwarded-scheme-wrong, counts: 1}
+  - {finding: http/redirect-loop, counts: 0, decisive: true}
+  - {finding: http/requests-refused, counts: 0}
+requires:
+  - [compose/forwarded-scheme-wrong]
+  - [http/redirect-loop]
+explains: [a-stopped-service]
+remedy:
+  title: 'Forward X-Forwarded-Proto as $http_x_forwarded_proto'
+  steps:
+    - do: 'Forward X-Forwarded-Proto as $http_x_forwarded_proto'
+    - do: 'Restart {service}'
+      operation: restart
+source: nginx documentation of proxy_set_header

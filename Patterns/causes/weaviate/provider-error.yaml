@@ -1,0 +1,23 @@
+title: A module's provider fails with a server error
+explanation: >-
+  The provider of the model responds with a status of 500 or above, which mostly passes. Objects that
+  needed a vector were not stored.
+class: peer-unreachable
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/request/provider-error, decisive: true}
+requires:
+  - weaviate/request/provider-error
+leads-to:
+  - app/unhandled-error
+explains:
+  - weaviate/api/request-failed
+  - weaviate/client/*
+  - weaviate/module/*
+afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+remedy:
+  title: Send the rejected objects again
+  steps:
+    - do: Send the rejected objects again, and let the client retry them after a pause
+    - do: If the errors go on, look at the provider's status page, or at the log of the model's service
+source: see the sources of its signatures and checks

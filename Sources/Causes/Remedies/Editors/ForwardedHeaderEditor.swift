@@ -1,0 +1,18 @@
+import Diagnosis
+import Findings
+
+/// Gives a header that a proxy forwards the value that its client has sent.
+enum ForwardedHeaderEditor: Editor {
+  static func proposal(for fault: RepairCase) -> Proposal? {
+    guard let finding = fault.findings.first(where: { $0.id.hasPrefix("compose/forwarded-") }),
+      let place = finding.samples.first, let wrong = finding.values["marked"]?.first,
+      let right = finding.values["wanted"]?.first,
+      let line = fault.text.lines(of: place.source).first(where: { $0.number == place.line }),
+      let edited = line.replacing(wrong, with: right)
+    else { return nil }
+    let trust = "The application then trusts this header as each client of the proxy sends it."
+    return Proposal(
+      kind: .changesTarget(trust), action: "Forward \(right) in place of \(wrong)",
+      note: finding.title, files: fault.text.files(with: [edited]))
+  }
+}

@@ -1,0 +1,79 @@
+import ComposeFile
+import Findings
+import StackModel
+
+/// Compares what a proxy forwards with what its clients ask for, and finds traffic that it catches.
+///
+/// None of these is a fault by itself: most applications never look at the port or the scheme.
+struct Proxies: ComposeCheck {
+  static let port = CheckRule(
+    "compose/forwarded-host-lacks-port",
+    "nginx is published on a port of its own, and forwards the Host header without it.")
+  static let scheme = CheckRule(
+    "compose/forwarded-scheme-wrong",
+    "A proxy with TLS stands before nginx, which tells the application that the scheme is http.")
+  static let client = CheckRule(
+    "compose/client-proxied",
+    "A client has a proxy, and no_proxy does not exempt a service that it asks by HTTP.")
+  static let rules = [port, scheme, client]
+
+  /// The hosts of these products have a check of their own.
+  private static let ownChecks: Set<String?> = ["weaviate"]
+
+  func findings(in stack: Stack) -> [Finding] {
+    stack.services.flatMap { service in
+      [droppedPort(service, stack), wrongScheme(service, stack), caughtRequests(service, stack)]
+        .compactMap { $0 }
+    }
+  }
+
+  /// An application that compares `Origin` with `Host` refuses every form if the port is missing.
+  private func droppedPort(_ proxy: ComposeService, _ stack: Stack) -> Finding? {
+    let published = proxy.ports.compactMap { $0.published?.lowerBound }
+    guard let port = published.first, Set(published).isDisjoint(with: [80, 443]),
+      let header = header("Host", value: "$host", of: proxy, stack)
+    else { return nil }
+    return Self.port.finding(
+      .neutral, proxy, "$host lacks the published port \(port)",
+      proves: "The application sees another address than the browser, and may refuse its forms.",
+      at: [header], values: ["marked": ["$host"], "wanted": ["$http_host"]])
+  }
+
+  /// An application that insists on HTTPS redirects for ever if it is told that the scheme is http.
+  private func wrongScheme(_ proxy: ComposeService, _ stack: Stack) -> Finding? {
+    let hasOwnTLS = stack.settings(of: proxy.name).contains { $0.name == "ssl_certificate" }
+    let front = stack.clients(of: proxy).first { $0.ports.contains { $0.target.contains(443) } }
+    guard let front, !hasOwnTLS,
+      let header = header("X-Forwarded-Proto", value: "$scheme", of: proxy, stack)
+    else { return nil }
+    return Self.scheme.finding(
+      .neutral, proxy, "$scheme is http here, since \(front.name) ends the TLS connection",
+      proves: "The application takes each request for an insecure one.", at: [header],
+      values: ["marked": ["$scheme"], "wanted": ["$http_x_forwarded_proto"]])
+  }
+
+  /// The line of a mounted file that sets a forwarded header to a value.
+  private func header(_ name: String, value: String, of proxy: ComposeService, _ stack: Stack)
+    -> Evidence?
+  {
+    let wanted = ["proxy_set_header", name.lowercased(), value]
+    for file in stack.mountedFiles(of: proxy) {
+      for (number, text) in file.lines {
+        let code = text.prefix { $0 != "#" }.lowercased()
+        let words = code.split { $0.isWhitespace || $0 == ";" }.map(String.init)
+        if words.contains(wanted) { return file.evidence(number, text) }
+      }
+    }
+    return nil
+  }
+
+  private func caughtRequests(_ client: ComposeService, _ stack: Stack) -> Finding? {
+    guard let proxy = ProxySettings(client) else { return nil }
+    let hosts = stack.connections(of: client).filter { connection in
+      guard let server = stack.server(of: connection) else { return false }
+      return connection.endpoint.scheme?.hasPrefix("http") == true
+        && !Self.ownChecks.contains(server.productKind)
+    }.map(\.endpoint.host).filter { $0 != proxy.host && !proxy.exempts($0) }
+    return hosts.isEmpty ? nil : proxy.finding(Self.client, missing: Set(hosts).sorted())
+  }
+}

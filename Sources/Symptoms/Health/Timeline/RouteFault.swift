@@ -1,0 +1,20 @@
+/// One route on which a real client keeps failing, while the rest of its service works.
+package struct RouteFault: Equatable, Sendable {
+  package enum Kind: Sendable {
+    /// Each write gets 403.
+    case forbidden
+    /// A body gets 413.
+    case tooLarge
+    case redirectLoop
+    case serverError
+  }
+
+  package let kind: Kind
+  /// A phrase that follows the name of the service: `keeps refusing POST /login with 403`.
+  package let phrase: String
+
+  package init(_ kind: Kind, _ phrase: String) {
+    self.kind = kind
+    self.phrase = phrase
+  }
+}
