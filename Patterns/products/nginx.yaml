@@ -238,6 +238,7 @@ rules:
     match:
       - 'client intended to send too large body: {bytes:int} bytes'
       - 'client intended to send too large chunked body'
+    captures: [bytes]
     proves: 'nginx refused the request with 413; the upstream never saw it.'
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:

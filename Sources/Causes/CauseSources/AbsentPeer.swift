@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
+import Remedies
 import StackModel
 
 /// Finds a service without a container that a failing client needs.
@@ -23,23 +24,20 @@ struct AbsentPeer: CauseSource {
       guard let (peer, link) = needed(by: client, among: absent) else { return nil }
       let profile = peer.isActive ? nil : peer.profiles.first
       let state = profile.map { "whose profile \($0.value) is not active" }
-      var cause = Candidate(
+      var candidate = Candidate(
         profile == nil ? .notStarted : .profileInactive,
         "\(client) needs \(peer.name), \(state ?? "which was not started")", link: link,
         service: client,
         confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
       if let profile {
-        cause.mark(
+        candidate.mark(
           profile.value, in: stack.line(profile.origin.line, of: profile.origin.file),
           "compose starts \(peer.name) only with this profile")
       }
-      let options = profile.map { ["--profile", $0.value] } ?? []
-      let start = Remedy.Step(
-        "Start \(peer.name)" + (profile.map { " with the profile \($0.value)" } ?? ""),
-        command: stack.compose(options + ["up", "-d", "--no-recreate", peer.name, client]))
-      cause.advise([start])
-      (cause.ground, cause.peer) = (.absentPeer, peer.name)
-      return cause
+      let words = ["up", "-d", "--no-recreate", peer.name, client]
+      candidate.advise(stack.advice.start(peer.name, profile: profile?.value, by: words))
+(candidate.ground, candidate.peer) = (.absentPeer, peer.name)
+      return candidate
     }
   }
 

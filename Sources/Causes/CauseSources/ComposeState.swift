@@ -62,7 +62,7 @@ extension Candidate {
   ) {
     self.init(
       ground, link: link,
-      CauseScore(
+      FoundCause(
         observed: id, title, service: service, confidence: confidence, failureClass: failureClass))
     cause.supporting = [id]
     finding = Finding(
@@ -101,8 +101,10 @@ extension Candidate {
     finding?.samples = [line].compactMap { $0 }
   }
 
-  /// Sets steps that a person takes; the first one is the remedy's title.
-  mutating func advise(_ steps: [Remedy.Step], danger: String? = nil) {
-    remedy = Remedy(cause: cause.id, title: steps.first?.action ?? "", danger: danger, steps: steps)
+  /// Takes a remedy that `Remedies` has written for what the source observed.
+  mutating func advise(_ advice: Remedy) {
+    var own = advice
+    own.cause = cause.id
+    remedy = own
   }
 }

@@ -6,7 +6,7 @@ extension FailedBuild {
   private static let maxInstruction = 100
 
   /// The cause; `decisive` is quoted if the step printed it, and else the step's last error.
-  package func cause(decisive: DecisiveLine?) -> Candidate {
+  package func candidate(decisive: DecisiveLine?) -> Candidate {
     let words = instruction.split(separator: " ")
     var length = 0
     let kept = words.prefix { word in
@@ -17,18 +17,14 @@ extension FailedBuild {
     let ofService = service.map { " of \($0)" } ?? ""
     // The program that a step lacks is not the container's start command.
     let failureClass = decisive?.failureClass
-    var cause = Candidate(
+    var candidate = Candidate(
       .buildFailed, "Build step \(position)\(ofService) failed: \(step)",
       failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
     let error =
       output.first { $0.line == decisive?.evidence.line }
       ?? output.last { $0.text.lowercased().contains("error") } ?? output.last
-    cause.quote(error)
-    cause.advise([
-      Remedy.Step(
-        "Correct that step of the Dockerfile, or provide what it lacks in a step before it. Until "
-          + "the build succeeds, containers keep the old image")
-    ])
-    return cause
+    candidate.quote(error)
+    
+return candidate
   }
 }

@@ -24,7 +24,7 @@ struct FailedJobs: CauseSource {
 
   private func halfInitialised(_ code: CodeLocation) -> Candidate {
     let (service, script) = (code.service, code.file ?? code.path)
-    var cause = CauseScore(
+    var cause = FoundCause(
       observed: "failure/database-not-prepared",
       "\(service) is half initialised: \(script.lastPathPart ?? script) failed at its first start",
       service: service, failureClass: .databaseNotPrepared)
@@ -32,25 +32,10 @@ struct FailedJobs: CauseSource {
       "The image runs its scripts only on an empty volume, so neither this one nor those after it "
         + "will run again."
     ]
-    var steps = [
-      Remedy.Step("Correct \(code.location)")
-    ]
-    if stack.container(of: service)?.state.isRunning == false {
-      steps.append(Remedy.Step("Start \(service)", command: stack.compose("start", service)))
-    }
-    // A container keeps a mounted file that an editor has replaced, so the host's is read.
-    let scope = StepScope(stack: stack.known, services: [service], found: ["script": [code.path]])
-    let run = "{sql} -1 -v ON_ERROR_STOP=1 -f "
-    let command =
-      code.file.flatMap(ShellWord.quoted).map { file in
-        scope.command(run + "-").map { "\($0) < \(file)" }
-      } ?? scope.command(run + "{found.script}")
-    steps.append(Remedy.Step("Run it yourself, and any later script", command: command))
-    let danger =
-      "The statements before line \(code.line) have run. Leave them out, or rows may be added twice."
     var candidate = Candidate(.initScript, link: .named, cause)
-    candidate.advise(steps, danger: code.line > 1 ? danger : nil)
-    return candidate
+    let isDown = stack.container(of: service)?.state.isRunning == false
+    candidate.advise(stack.advice.rerunInitScript(code, isServerDown: isDown))
+return candidate
   }
 
   private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?) -> Candidate? {
@@ -62,21 +47,15 @@ struct FailedJobs: CauseSource {
       state.exitCode != 0
     else { return nil }
     let place = code.map { " at \($0.location)" } ?? ""
-    var cause = Candidate(
+    var candidate = Candidate(
       .jobFailed,
       "\(name) failed\(place), and \(waiting.listed(max: 3)) "
         + (waiting.count == 1 ? "waits" : "wait") + " for it", link: code == nil ? .proof : .named,
       service: name,
       failureClass: line.failureClass)
-    cause.quote(line.evidence)
+    candidate.quote(line.evidence)
     let isBuilt = stack.project?[service: name]?.build != nil
-    let known = ([name] + waiting).map { stack.known[$0] ?? DeployedService($0) }
-    let operations =
-      (isBuilt ? [stack.known.operation(.recreate(.built), on: known[0])] : [])
-      + known.dropFirst().map { stack.known.operation(.create, on: $0) }
-    let again = Remedy.Step("Run \(name) again and start what waits for it", operations: operations)
-    let correction = code.map { "Correct \($0.location)" } ?? "Remove the reason that \(name) gives"
-    cause.advise([Remedy.Step(correction), again])
-    return cause
+    candidate.advise(stack.advice.rerun(job: name, failedAt: code, isBuilt: isBuilt, awaitedBy: waiting))
+return candidate
   }
 }

@@ -6,6 +6,7 @@ package import Failures
 package import Findings
 import Health
 package import Intake
+package import Remedies
 package import StackModel
 
 /// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
@@ -89,10 +90,12 @@ package final class ObservedStack {
   }
 
   /// `docker compose` with the project's options and some more; nil if a word is unsafe.
-  package func compose(_ words: String...) -> String? { compose(words) }
+  package func compose(_ words: String...) -> String? { advice.compose(words) }
 
-  package func compose(_ words: [String]) -> String? {
-    let start = workspace?.plan.map { ["docker", "compose"] + $0.options } ?? known.compose
-    return start.isEmpty ? nil : ShellWord.line(start + words)
+  package var advice: ProjectAdvice {
+    let planned = workspace?.plan.map { ["docker", "compose"] + $0.options }
+    return ProjectAdvice(known, compose: planned ?? known.compose, isFresh: planned != nil)
   }
+
+  func advice(for service: String) -> OperatingAdvice { OperatingAdvice(for: service, in: known) }
 }

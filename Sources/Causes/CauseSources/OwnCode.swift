@@ -86,7 +86,7 @@ package struct OwnCode: CauseSource {
     guard hasCrashed || incident.classes.contains(.programBug) || isOwn && trace.isMistakeInCode,
       isOwn || written == nil && stack.known[service]?.product == nil
     else { return nil }
-    let cause = CauseScore(
+    let cause = FoundCause(
       observed: Self.causeID, code.error, service: service, failureClass: .programBug)
     var candidate = Candidate(.ownCode, link: .named, cause)
     let advice = CodeRemedy(stack: stack.known, service: service, cause: cause.id)

@@ -73,9 +73,9 @@ struct PendingEdits: CauseSource {
   /// The edit that the failure concerns, or else all edits as a risk.
   private func settings(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
     if let incident, let change = changes.first(where: { concerns($0, line, incident) }) {
-      var cause = notRecreated(change)
-      cause.cause.failureClass = incident.classes.first ?? line?.failureClass
-      return cause
+      var candidate = notRecreated(change)
+      candidate.cause.failureClass = incident.classes.first ?? line?.failureClass
+      return candidate
     }
     guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
     let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
@@ -97,17 +97,17 @@ struct PendingEdits: CauseSource {
     let isRaised = line.flatMap(stack.code)?.isEditedSince == true
     let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
     let isLinked = incident != nil && failureClass?.mayLieInSource != false
-    var cause = Candidate(
+    var candidate = Candidate(
       .imageOutdated, title, link: isLinked ? .sameClass : nil, service: name,
       failureClass: failureClass)
-    cause.cause.facts = [
+    candidate.cause.facts = [
       newerSources.isEmpty
         ? "The image was built again after the container was created."
         : "The image was built before that was saved, and neither restart nor up builds it again."
     ]
-    cause.remedy = remedy(cause.cause.id, "Build and recreate \(name)", .recreate(.built))
-    cause.risk = Risk(pending: cause.cause.id, title + ".", command: safeCommand(.recreate(.built)))
-    return cause
+    candidate.remedy = remedy(candidate.cause.id, "Build and recreate \(name)", .recreate(.built))
+    candidate.risk = Risk(pending: candidate.cause.id, title + ".", command: safeCommand(.recreate(.built)))
+    return candidate
   }
 
   /// A mounted file that the error names, and that was saved after the last failure.
@@ -153,7 +153,7 @@ struct PendingEdits: CauseSource {
       change.old == nil
       ? "\(name) was created without the new \(change.setting)"
       : "\(name) still has the old \(change.setting)"
-    var cause = Candidate(.notRecreated, title, link: .named, service: name)
+    var candidate = Candidate(.notRecreated, title, link: .named, service: name)
     let path = Self.path(change)
     let setting = service.settings.first { $0.path == path || $0.path.hasPrefix(path + ".") }
     let uses = service[environment: change.setting]?.variables ?? []
@@ -161,13 +161,13 @@ struct PendingEdits: CauseSource {
     if let origin = origins.count == 1 ? origins.first : setting?.origin, origin.line > 0 {
       let shown = Self.shown(change)
       let note = change.old == nil ? "lacks this" : "has \(shown?.old ?? "another value")"
-      cause.mark(
+      candidate.mark(
         shown?.new ?? "", in: stack.line(origin.line, of: origin.file), "the container \(note)")
     }
-    cause.remedy = remedy(
-      cause.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
+    candidate.remedy = remedy(
+      candidate.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
       intended: change)
-    return cause
+    return candidate
   }
 
   private func remedy(

@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
+import Remedies
 
 /// Finds the line for which compose refuses a project's files.
 struct RefusedFiles: CauseSource {
@@ -27,7 +28,7 @@ struct RefusedFiles: CauseSource {
 
   /// The refusal is the failure where it left no container, and else a risk.
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    guard var refusal = cause else { return [] }
+    guard var refusal = candidate else { return [] }
     let reason = refusal.finding.flatMap { finding in
       finding.samples.first.map { "\($0.location): \(finding.title)" }
     }
@@ -40,7 +41,7 @@ struct RefusedFiles: CauseSource {
   }
 
   /// The cause; nil if compose accepts the files, or nothing shows that it does not.
-  var cause: Candidate? {
+  var candidate: Candidate? {
     let workspace = stack.workspace
     // Beside saved logs, or in a paste, a compose file may be an excerpt.
     let isFileAlone = inputs.filter(\.used).allSatisfy { input in
@@ -52,17 +53,17 @@ struct RefusedFiles: CauseSource {
     // Only the project's own machine has the variables of the shell and all files.
     let mistake = parserMistake(project) ?? (workspace == nil ? nil : otherMistake(project))
     guard let mistake else { return workspace?.refusal.map(Self.unlocated) }
-    var cause = Candidate(.fileRefused, "Compose refuses \(mistake.origin.file)")
+    var candidate = Candidate(.fileRefused, "Compose refuses \(mistake.origin.file)")
     let line = stack.line(mistake.origin.line, of: mistake.origin.file)
-    cause.mark(mistake.marked, in: line, mistake.message)
-    cause.advise([Remedy.Step(String(mistake.correction.trimming { $0 == "." }))])
-    return cause
+    candidate.mark(mistake.marked, in: line, mistake.message)
+    candidate.advise(stack.advice.correct(String(mistake.correction.trimming { $0 == "." })))
+    return candidate
   }
 
   private static func unlocated(_ refusal: String) -> Candidate {
-    var cause = Candidate(.fileRefused, "Compose refuses the project's files")
-    cause.cause.facts = [refusal]
-    return cause
+    var candidate = Candidate(.fileRefused, "Compose refuses the project's files")
+    candidate.cause.facts = [refusal]
+    return candidate
   }
 
   private func parserMistake(_ project: ComposeProject) -> Mistake? {

@@ -4,6 +4,7 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
+import Remedies
 
 /// Finds what keeps `docker compose up` from creating the containers that are missing.
 struct StartObstacles: CauseSource {
@@ -27,10 +28,10 @@ struct StartObstacles: CauseSource {
       }
     }
     return (causes.isEmpty ? [notStarted] : causes).map { obstacle in
-      var cause = obstacle
-      (cause.ground, cause.link) = (.noContainer, .proof)
-      cause.remedy?.obstacles += [namesake].compactMap { $0 }
-      return cause
+      var candidate = obstacle
+      (candidate.ground, candidate.link) = (.noContainer, .proof)
+      candidate.remedy?.obstacles += [namesake].compactMap { $0 }
+      return candidate
     }
   }
 
@@ -53,9 +54,9 @@ struct StartObstacles: CauseSource {
   /// The cause for a project without any container and without an obstacle.
   var notStarted: Candidate {
     let name = workspace.plan?.project ?? "the project"
-    var cause = Candidate(.notStarted, "Nothing was started: \(name) has no container")
+    var candidate = Candidate(.notStarted, "Nothing was started: \(name) has no container")
     let lacking = missing.filter { workspace.services[$0.name]?.lacksImage == true }
-    cause.cause.facts = lacking.prefix(3).map { service in
+    candidate.cause.facts = lacking.prefix(3).map { service in
       guard service.build == nil, let image = service.image else {
         return "The image of \(service.name) is not built yet. If its build fails, pipe the output "
           + "of docker compose build 2>&1 into logtriage."
@@ -64,8 +65,8 @@ struct StartObstacles: CauseSource {
       return "\(image.value) (\(image.origin)) is not on this machine and has to be pulled"
         + (similar.map { "; \($0) is here." } ?? ".")
     }
-    cause.advise([start("Start the project")])
-    return cause
+    candidate.advise(stack.advice.startProject)
+    return candidate
   }
 
   /// What a start would do to a project of the same name; only the user can accept that.
@@ -82,23 +83,15 @@ struct StartObstacles: CauseSource {
   func notStarted(_ service: ComposeService) -> Candidate {
     let name = service.name
     guard !service.isActive, let profile = service.profiles.first else {
-      var cause = Candidate(.notStarted, "\(name) was not started", service: name)
-      cause.advise([Remedy.Step("Start \(name)", command: stack.compose(stack.starting(name)))])
-      return cause
+      var candidate = Candidate(.notStarted, "\(name) was not started", service: name)
+      candidate.advise(stack.advice.start(name, by: stack.starting(name)))
+      return candidate
     }
-    var cause = Candidate(
+    var candidate = Candidate(
       .profileInactive, "\(name) was not started: its profile is not active", service: name)
-    cause.mark(profile.value, in: line(profile.origin), "compose starts it only with this profile")
-    let command = stack.compose(["--profile", profile.value] + stack.starting(name))
-    cause.advise([Remedy.Step("Start \(name) with the profile \(profile.value)", command: command)])
-    return cause
-  }
-
-  private func start(_ action: String = "Start what is missing") -> Remedy.Step {
-    let isFresh = workspace.plan != nil
-    return Remedy.Step(
-      action,
-      command: isFresh ? stack.compose("up", "-d") : stack.compose("up", "-d", "--no-recreate"))
+    candidate.mark(profile.value, in: line(profile.origin), "compose starts it only with this profile")
+    candidate.advise(stack.advice.start(name, profile: profile.value, by: stack.starting(name)))
+return candidate
   }
 
   private func line(_ origin: SettingOrigin) -> Evidence {
@@ -109,21 +102,18 @@ struct StartObstacles: CauseSource {
     let (name, known) = (service.name, workspace.services[service.name])
     guard known?.lacksImage == true else { return nil }
     if let file = known?.missingBuildFile, let origin = service.node["build"]?.origin {
-      var cause = Candidate(.buildFailed, "\(name) cannot be built", service: name)
-      cause.mark("build", in: line(origin), "\(file) does not exist")
-      cause.advise([Remedy.Step("Create \(file), or correct the path under build"), start()])
-      return cause
+      var candidate = Candidate(.buildFailed, "\(name) cannot be built", service: name)
+      candidate.mark("build", in: line(origin), "\(file) does not exist")
+      candidate.advise(stack.advice.provideBuildFile(file))
+return candidate
     }
     guard service.build == nil, service.node["pull_policy"]?.text == "never",
       let image = service.image
     else { return nil }
-    var cause = Candidate(.imageMissing, "\(name) has no image", service: name)
-    cause.mark(image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
-    let action =
-      known?.similarImage.map { "Write \($0) there, if that image is meant" }
-      ?? "Build or pull \(image.value), or correct its name"
-    cause.advise([Remedy.Step(action), start()])
-    return cause
+    var candidate = Candidate(.imageMissing, "\(name) has no image", service: name)
+    candidate.mark(image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
+    candidate.advise(stack.advice.provideImage(image.value, similar: known?.similarImage))
+return candidate
   }
 
   private func externals(areNetworks: Bool, _ services: [ComposeService]) -> [Candidate] {
@@ -133,36 +123,33 @@ struct StartObstacles: CauseSource {
     }
     return (areNetworks ? project.networks : project.volumes).compactMap { resource in
       guard let name = absent[resource.name], used.contains(resource.name) else { return nil }
-      var cause = Self.external(name, isNetwork: areNetworks, then: start())
+      var candidate = stack.missingExternal(name, isNetwork: areNetworks, thenStarts: true)
       let origin = (resource.node["external"] ?? resource.node).origin
-      cause.mark("external", in: line(origin), "compose does not create \(name)")
-      return cause
+      candidate.mark("external", in: line(origin), "compose does not create \(name)")
+      return candidate
     }
-  }
-
-  /// The cause for an external network or volume that does not exist.
-  static func external(_ name: String, isNetwork: Bool, then start: Remedy.Step?) -> Candidate {
-    let kind = isNetwork ? "network" : "volume"
-    var cause = Candidate(
-      .externalMissing, "The external \(kind) \(name) does not exist", failureClass: .engine)
-    let create = Remedy.Step(
-      "Create the \(kind), or start the project that creates it",
-      command: ShellWord.quoted(name).map { "docker \(kind) create \($0)" })
-    let danger = "A new volume is empty. If \(name) should hold data, look for its real name first."
-    cause.advise([create] + [start].compactMap { $0 }, danger: isNetwork ? nil : danger)
-    return cause
   }
 
   private func name(_ service: ComposeService) -> Candidate? {
     guard let name = service.containerName, let holder = workspace.nameHolders[name.value] else {
       return nil
     }
-    var cause = Candidate(
+    var candidate = Candidate(
       .nameTaken, "\(service.name) cannot be created: its container name is taken",
       service: service.name)
     let owner = holder.project.map { "of the project \($0)" } ?? "outside of compose"
-    cause.mark(name.value, in: line(name.origin), "a container \(owner) has this name")
-    cause.advise([Remedy.Step("Remove container_name, or choose another name"), start()])
-    return cause
+    candidate.mark(name.value, in: line(name.origin), "a container \(owner) has this name")
+    candidate.advise(stack.advice.renameContainer)
+return candidate
+  }
+}
+
+extension ObservedStack {
+  /// The cause for an external network or volume that does not exist.
+  func missingExternal(_ name: String, isNetwork: Bool, thenStarts: Bool) -> Candidate {
+    let title = "The external \(isNetwork ? "network" : "volume") \(name) does not exist"
+    var candidate = Candidate(.externalMissing, title, failureClass: .engine)
+    candidate.advise(advice.createExternal(name, isNetwork: isNetwork, thenStarts: thenStarts))
+    return candidate
   }
 }

@@ -4,6 +4,7 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Remedies
 import StackModel
 
 /// Proposes causes that a service's own start shows, and not the error by which it is noticed.
@@ -35,7 +36,7 @@ struct StartupCauses: CauseSource {
         failureClass: .settingInvalid)
       candidate.mark(
         "\(probed)", in: stack.line(test.line, of: test.file), "\(service.name) listens on \(port)")
-      candidate.advise([Remedy.Step("Let the health check of \(service.name) ask port \(port)")])
+      candidate.advise(stack.advice.probe(port: port, of: service.name))
       return candidate
     }
     return nil
@@ -56,14 +57,8 @@ struct StartupCauses: CauseSource {
       service: name, confidence: .likely, failureClass: .notReadyYet)
     candidate.quote(attempt)
     let dependency = stack.project?[service: name]?.dependencies.first { $0.service == peer }
-    let prevention =
-      dependency?.condition == .healthy
-      ? "Let \(name) retry: after a reboot, the engine starts containers without depends_on"
-      : "Let \(name) wait for \(peer): depends_on with condition: service_healthy"
-    candidate.advise([
-      stack.known.restarting(name, "Restart \(name)"),
-      Remedy.Step(prevention),
-    ])
-    return candidate
+    let waits = dependency?.condition == .healthy
+    candidate.advise(stack.advice.restart(name, after: peer, waitsAlready: waits))
+return candidate
   }
 }

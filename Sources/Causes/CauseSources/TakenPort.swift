@@ -31,14 +31,14 @@ package struct TakenPort: CauseSource {
         let holder = holder(of: port), stack.project?[service: serviceName(holder)] == nil
       else { return nil }
       holders.insert(holder.name)
-      var cause = observed(port, of: name, holder)
-      guard !isOrphan(holder) else { return cause }
+      var candidate = observed(port, of: name, holder)
+      guard !isOrphan(holder) else { return candidate }
       let then = needsNewContainer(name) ? ", and start \(name) with --force-recreate" : ""
       // Another port harms no other project, so the remedy of the cause file stays.
-      (cause.repair, cause.cause.facts) = (
+      (candidate.repair, candidate.cause.facts) = (
         nil, ["To keep \(port), stop \(holder.name) instead\(then)."]
       )
-      return cause
+      return candidate
     }
     return causes
       + orphans.filter { stack.workspace != nil && !holders.contains($0.name) }.map { orphan in
@@ -50,7 +50,7 @@ package struct TakenPort: CauseSource {
   }
 
   /// What a remedy does that removes the host port, where the cause offers to stop its holder.
-  package static func remark(on remedy: Remedy?, of cause: CauseScore) -> String? {
+  package static func remark(on remedy: Remedy?, of cause: FoundCause) -> String? {
     guard cause.id == causeID, !cause.facts.isEmpty,
       remedy?.edits.contains(where: \.new.isEmpty) == true
     else { return nil }
@@ -96,7 +96,7 @@ package struct TakenPort: CauseSource {
       : holder.isContainer
         ? "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
         : holder.name
-    var cause = Candidate(
+    var candidate = Candidate(
       .portHolder, link: .named, Self.causeID, "\(service) cannot start: \(who) holds port \(port)",
       service: service,
       failureClass: .portTaken)
@@ -104,29 +104,23 @@ package struct TakenPort: CauseSource {
       $0.published.map { "\($0.lowerBound)" } == port
     }
     if let origin = mapping?.origin {
-      cause.mark(port, in: stack.line(origin.line, of: origin.file), "in use")
+      candidate.mark(port, in: stack.line(origin.line, of: origin.file), "in use")
     }
     guard isOrphan(holder) else {
-      cause.advise([
-        Remedy.Step("Write another host port there, or stop \(holder.name)"),
-        Remedy.Step("Start \(service)", command: stack.compose(stack.starting(service))),
-      ])
-      return cause
+      let words = stack.starting(service)
+      candidate.advise(stack.advice.freePort(of: service, heldBy: holder.name, start: words))
+return candidate
     }
-    cause.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
+    candidate.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
     let isNew = needsNewContainer(service)
-    let options = isNew ? ["--force-recreate", "--no-deps"] : ["--no-recreate"]
-    let command = stack.compose(["up", "-d", "--remove-orphans"] + options + [service])
-    cause.advise([Remedy.Step("Remove the orphan and start \(service)", command: command)])
-    let warning =
-      "This deletes \(orphans.map(\.name).listed(max: 4)), and any stopped orphan, with the files "
-      + "that they hold outside of volumes."
-    cause.remedy?.obstacles = [Remedy.Obstacle(.unsavedData, service: serviceName(holder), warning)]
-    if isNew, let project = stack.project, let container = stack.container(of: service) {
-      cause.remedy?.obstacles +=
+    candidate.advise(
+      stack.advice.removeOrphans(
+        orphans.map(\.name), of: serviceName(holder), thenStart: service, isRecreated: isNew))
+if isNew, let project = stack.project, let container = stack.container(of: service) {
+      candidate.remedy?.obstacles +=
         RenewalRemedy(of: container, in: project, stack.known)
         .remedy("", "", .recreate(.named), intended: nil).obstacles
     }
-    return cause
+    return candidate
   }
 }

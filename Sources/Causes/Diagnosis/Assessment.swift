@@ -11,7 +11,7 @@ package struct Assessment: Equatable, Sendable {
   /// The verdict in one or two sentences.
   package var summary: String
   /// Present causes, the most probable first.
-  package var causes: [CauseScore] = []
+  package var causes: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
   package var recovered: [RecoveredEpisode] = []
@@ -35,19 +35,19 @@ package struct Assessment: Equatable, Sendable {
   /// Causes that rest only on a similarity to known messages.
   ///
   /// They are never the answer.
-  package var guesses: [CauseScore] = []
+  package var guesses: [FoundCause] = []
 
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }
 
   /// The remedy of a cause; two incidents with the same cause may each have their own.
-  package func remedy(of cause: CauseScore) -> Remedy? {
+  package func remedy(of cause: FoundCause) -> Remedy? {
     let own = remedies.filter { $0.cause == cause.id }
     return own.first { $0.incident == cause.incident } ?? own.first
   }
 
   /// The cause that a remedy or one of its trials repairs.
-  package func cause(of remedy: Remedy) -> CauseScore? {
+  package func cause(of remedy: Remedy) -> FoundCause? {
     causes.first { $0.id == remedy.cause && $0.incident == remedy.incident }
   }
 }
@@ -71,7 +71,7 @@ package enum Confidence: String, CaseIterable, Comparable, Sendable {
 }
 
 /// One explanation that the evidence supports.
-package struct CauseScore: Equatable, Sendable {
+package struct FoundCause: Equatable, Sendable {
   /// An alternative cause and the check that separates the two.
   package struct Rival: Equatable, Sendable {
     package var id: String

@@ -17,7 +17,7 @@ struct DiagnosisWriter {
     observations = Observations(base)
   }
 
-  private var text: PassageText { PassageText(base: base, observations: observations) }
+  private var text: PassageContext { PassageContext(base: base, observations: observations) }
 
   func diagnosis(of choice: CauseChoice) -> StackDiagnosis {
     var result = StackDiagnosis(base, proving: choice.chosen.map(\.cause).provenFaults)
@@ -69,7 +69,7 @@ struct DiagnosisWriter {
 
   /// The candidates in the order of their incidents, the accepted ones first.
   private static func ranked(_ chosen: [Candidate], by incidents: [Incident]) -> [Candidate] {
-    func rank(_ cause: CauseScore) -> (Int, Int) {
+    func rank(_ cause: FoundCause) -> (Int, Int) {
       let index = incidents.firstIndex { $0.root == cause.incident }
       return (cause.isAccepted ? 0 : 1, index ?? incidents.count)
     }
@@ -98,7 +98,7 @@ struct DiagnosisWriter {
   /// The past faults, beginning with the root of the latest.
   ///
   /// The errors of clients outlast the crash of their server, and only echo it.
-  private func episodes(of past: [CauseScore], _ services: [ServiceStatus]) -> [RecoveredEpisode] {
+  private func episodes(of past: [FoundCause], _ services: [ServiceStatus]) -> [RecoveredEpisode] {
     guard let latest = past.first, !latest.isAboutStop else {
       return services.compactMap(episode) + past.map(episode)
     }
@@ -119,7 +119,7 @@ struct DiagnosisWriter {
       .distinct(by: \.id)
   }
 
-  private func episode(_ cause: CauseScore) -> RecoveredEpisode {
+  private func episode(_ cause: FoundCause) -> RecoveredEpisode {
     RecoveredEpisode(
       id: cause.id, explanation: cause.title, first: cause.first, last: cause.last,
       evidence: cause.supporting,
@@ -136,13 +136,13 @@ struct DiagnosisWriter {
       root: service.name)
   }
 
-  private func risk(after episode: CauseScore) -> Risk? {
+  private func risk(after episode: FoundCause) -> Risk? {
     let explanation = text.joined(library.cause(episode.id)?.afterwards ?? [])
     return explanation.isEmpty
       ? nil : Risk(id: episode.id, explanation: explanation, evidence: episode.supporting)
   }
 
-  private func risks(beside accepted: [CauseScore]) -> [Risk] {
+  private func risks(beside accepted: [FoundCause]) -> [Risk] {
     library.causes.compactMap { cause in
       guard !accepted.contains(where: { $0.id == cause.id }), base.runsProduct(of: cause)
       else { return nil }

@@ -11,7 +11,7 @@ package struct Diagnostician {
   /// Diagnoses a stack by the cause files, the mismatches of its settings, and further sources.
   package func diagnose(
     _ base: EvidenceBase, sources: [any CauseSource] = [],
-    isIgnored: (CauseScore) -> Bool = { _ in false }, refined: (Candidate) -> Candidate = { $0 }
+    isIgnored: (FoundCause) -> Bool = { _ in false }, refined: (Candidate) -> Candidate = { $0 }
   ) -> StackDiagnosis {
     let matches = IncidentScope.all(in: base).map { MatchedCauses($0, library) }
     let known = matches.flatMap { matched in
@@ -61,7 +61,7 @@ package struct Diagnostician {
   }
 }
 
-extension [CauseScore] {
+extension [FoundCause] {
   /// The faults that the accepted causes prove.
   var provenFaults: [ProvenFault] {
     filter(\.isAccepted).compactMap { cause in

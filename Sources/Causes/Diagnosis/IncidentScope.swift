@@ -51,7 +51,7 @@ struct IncidentScope {
   }
 
   /// What connects a cause with a failure; that a service has a risk and also fails does not.
-  func link(_ cause: CauseScore, _ evidence: [Finding]) -> Candidate.Link? {
+  func link(_ cause: FoundCause, _ evidence: [Finding]) -> Candidate.Link? {
     guard evidence.contains(where: \.isSymptom) else {
       // A server that waits for a lock logs nothing; its clients cannot connect.
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
@@ -86,7 +86,7 @@ struct IncidentScope {
   ///
   /// This needs a finding that is a proof, a log line about data or a cluster, or an error together
   /// with the setting that causes it.
-  private func provesHiddenFault(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
+  private func provesHiddenFault(_ cause: FoundCause, _ evidence: [Finding]) -> Bool {
     let observed = evidence.filter { $0.role != .setting }.compactMap(\.service)
     guard isMain, members.isDisjoint(with: observed) else { return false }
     return evidence.filter(\.isSymptom).contains { finding in
@@ -111,7 +111,7 @@ struct IncidentScope {
   }
 
   /// Whether a server of the crashed root logged that it turned a client away during that run.
-  private func isRefusalOfRoot(_ cause: CauseScore, _ evidence: [Finding]) -> Bool {
+  private func isRefusalOfRoot(_ cause: FoundCause, _ evidence: [Finding]) -> Bool {
     guard let root = incident.flatMap({ base.health.services[$0.root] })?.status,
       cause.failureClass?.isAboutClient == true,
       // A client that did not find its server is not the one that was turned away.

@@ -50,7 +50,7 @@ struct IncidentTimeline {
   private static let maxLead = 5.0
 
   /// The dated findings of causes, consequences and ended faults, and other errors.
-  func entries(causes: [CauseScore], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
+  func entries(causes: [FoundCause], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
     let own = Set(causes.flatMap(\.supporting))
     let consequences = causes.flatMap { consequencePatterns(of: $0) }.map(Pattern.init)
     let past = Set(recovered.flatMap(\.evidence))
@@ -156,7 +156,7 @@ struct IncidentTimeline {
   }
 
   /// The finding patterns of a cause's consequences, including the evidence of downstream causes.
-  private func consequencePatterns(of score: CauseScore) -> [String] {
+  private func consequencePatterns(of score: FoundCause) -> [String] {
     guard let cause = library.cause(score.id) else { return [] }
     let downstream = library.downstream(of: cause.id).flatMap { $0.evidence.map(\.finding) }
     return cause.explains + cause.leadsTo + downstream

@@ -9,7 +9,7 @@ import Health
 struct PastOutages {
   let outages: [Outage]
   /// The accepted causes whose symptoms have ended.
-  let causes: [CauseScore]
+  let causes: [FoundCause]
   let library: CauseLibrary
 
   /// The seconds by which the lines of a fault may lie outside of its failed requests.
@@ -71,7 +71,11 @@ struct PastOutages {
         || outage.root != outage.front)
     let echo = during.first { !isOwnReason($0) && $0.id != FailureID.unexplained && isCovered($0) }
     let known = reason ?? (isBehindKnown || lineClass?.isAboutPeer == false ? nil : echo)
-    let (id, explanation) = known.map { ($0.id, $0.explanation) } ?? words(for: outage)
+    var (id, explanation) = known.map { ($0.id, $0.explanation) } ?? words(for: outage)
+    // The front only says that it waited, so its product is no headline.
+    if outage.countsRequests, reason == nil, outage.basis == .unknown, lineClass?.isAboutPeer == true {
+      explanation = "A service behind \(outage.front) did not respond"
+    }
     return RecoveredEpisode(
       id: id, explanation: explanation, first: outage.first, last: outage.last,
       evidence: during.flatMap(\.evidence).distinct(), root: outage.root, outage: outage)

@@ -11,7 +11,7 @@ package struct StackDiagnosis {
   package let incidents: [Incident]
   /// The present causes, the most probable first.
   package var entries: [DiagnosedCause] = []
-  package var guesses: [CauseScore] = []
+  package var guesses: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
   package var recovered: [RecoveredEpisode] = []
@@ -32,7 +32,7 @@ package struct StackDiagnosis {
     (self.base, services, incidents) = (base, health.statuses, health.incidents)
   }
 
-  package var causes: [CauseScore] { entries.map(\.score) }
+  package var causes: [FoundCause] { entries.map(\.score) }
 
   /// The findings on which only a cause rests.
   package var ownFindings: [Finding] { choice.chosen.compactMap(\.finding) }
@@ -49,7 +49,7 @@ package struct StackDiagnosis {
 
 /// A cause, and how it is to be repaired.
 package struct DiagnosedCause {
-  package var score: CauseScore
+  package var score: FoundCause
   /// Nil unless the cause is accepted and a repair is known.
   package var repair: Repair?
   /// Whether the evidence names the service at fault, which otherwise is the likeliest one.
@@ -59,7 +59,7 @@ package struct DiagnosedCause {
 /// What a remedy is made from.
 package enum Repair {
   /// The plan of a cause file, with the score and the texts that fill its placeholders.
-  case planned(Cause.RemedyPlan, CauseScore, PassageText)
+  case planned(Cause.RemedyPlan, FoundCause, PassageContext)
   /// The steps that follow from an observed fact, such as a container that lacks an edit.
   case stated(Remedy)
   /// The reverts in the order of their trials, and a repair that may keep the changes.
@@ -70,10 +70,10 @@ package enum Repair {
 package struct CheckCandidate {
   package let check: Cause.Check
   /// Nil for a cause that is only a rival of the reported ones.
-  package let score: CauseScore?
+  package let score: FoundCause?
   /// The ids of the causes that its output separates.
   let separates: [String]
-  package let text: PassageText
+  package let text: PassageContext
 
   package func nextCheck(running command: String) -> NextCheck {
     NextCheck(command: command, separates: separates, why: text.filled(check.why))

@@ -108,7 +108,7 @@ package struct RemedyAdvisor {
   }
 
   private func completed(
-    _ written: Remedy, for cause: CauseScore, _ plan: Cause.RemedyPlan, after earlier: [Remedy]
+    _ written: Remedy, for cause: FoundCause, _ plan: Cause.RemedyPlan, after earlier: [Remedy]
   ) -> RemedyPlanner.Result {
     let remedy = permitted(written)
     var result =
@@ -123,7 +123,7 @@ package struct RemedyAdvisor {
   }
 
   /// The service whose settings a remedy changes; of several, the root of the incident.
-  private static func service(changedBy remedy: Remedy, of cause: CauseScore) -> String? {
+  private static func service(changedBy remedy: Remedy, of cause: FoundCause) -> String? {
     let changed = remedy.changes.map(\.service).filter { !$0.isEmpty }
     return changed.first { $0 == cause.incident } ?? changed.first
   }

@@ -52,7 +52,7 @@ package struct RemedyPlanner {
   }
 
   /// Completes the steps that were written from the plan of a cause file.
-  func completed(_ written: Remedy, for cause: CauseScore, plan: Cause.RemedyPlan) -> Result {
+  func completed(_ written: Remedy, for cause: FoundCause, plan: Cause.RemedyPlan) -> Result {
     var remedy = written
     var files: [String: [UInt8]] = [:]
     var notice: String?
@@ -66,6 +66,7 @@ package struct RemedyPlanner {
     if files.isEmpty {
       remedy.replaceDiff()
       PlaceEditor.locate(&remedy, for: fault)
+      LimitEditor.pointOutSufficient(&remedy, for: fault)
     }
     let edited = files.isEmpty ? [] : text.servicesChanged(by: files)
     let services = remedy.changes.map(\.service).filter { !$0.isEmpty } + edited
@@ -75,7 +76,7 @@ package struct RemedyPlanner {
   }
 
   /// The first trial with all trials: typing errors, the repair that keeps the changes, reverts.
-  func remedy(_ reversals: [Reversal], forward: Remedy?, for cause: CauseScore) -> Remedy? {
+  func remedy(_ reversals: [Reversal], forward: Remedy?, for cause: FoundCause) -> Remedy? {
     let back = reversals.map { trial($0, for: cause) }
     let ordered =
       back.filter { $0.effect.kind == .corrects } + [forward].compactMap { $0 }
@@ -89,7 +90,7 @@ package struct RemedyPlanner {
     return first
   }
 
-  private func trial(_ reversal: Reversal, for cause: CauseScore) -> Remedy {
+  private func trial(_ reversal: Reversal, for cause: FoundCause) -> Remedy {
     let places = reversal.places.listed(max: 3)
     var step = Remedy.Step(
       reversal.effect.summary.map { "Revert the change of \(places); this \($0)" }
@@ -213,7 +214,7 @@ package struct RemedyPlanner {
 
   // MARK: Automatic remedies
 
-  private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: CauseScore) {
+  private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause) {
     guard !remedy.operations.isEmpty else { return }
     let edited = files.isEmpty ? text.project : text.project(with: files)
     let changed = files.isEmpty ? [] : text.servicesChanged(by: files)

@@ -7,7 +7,7 @@ import StackModel
 
 /// One accepted cause with everything that an editor may consult.
 struct RepairCase {
-  let cause: CauseScore
+  let cause: FoundCause
   @Indirect private(set) var plan: Cause.RemedyPlan?
   let text: ProjectText
   let evidence: RemedyEvidence

@@ -13,7 +13,7 @@ package struct RepairedCause: Sendable {
   }
 
   /// Whether a later cause is this one; its incident may now begin at the server, not the client.
-  package func matches(_ cause: CauseScore) -> Bool {
+  package func matches(_ cause: FoundCause) -> Bool {
     cause.id == id && services.contains(cause.incident)
   }
 }
@@ -112,7 +112,7 @@ package struct RepairProgress {
     return isDown || isUnexplained || !lasting.isEmpty ? .otherFault : .repaired
   }
 
-  private func outlastsRestart(_ cause: CauseScore) -> Bool {
+  private func outlastsRestart(_ cause: FoundCause) -> Bool {
     cause.last.map { $0.seconds(since: since) > startedAfter + Self.settlingSeconds } ?? true
   }
 

@@ -19,3 +19,8 @@ package struct Coverage: Hashable, Sendable {
     self.state = state
   }
 }
+
+extension Coverage {
+  /// The problem of a log without its older lines; bundles store this text, so it never changes.
+  package static let shortenedLog: String = "only its newest lines were read"
+}

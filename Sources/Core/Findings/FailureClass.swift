@@ -31,3 +31,10 @@ package enum FailureClass: String, CaseIterable, Codable, Sendable {
   case clusterMembership = "cluster-membership"
   case clock
 }
+
+extension FailureClass {
+  /// Whether the reason mostly lies in the service that the program tries to reach.
+  package var isAboutPeer: Bool {
+    [.connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet].contains(self)
+  }
+}

@@ -1,3 +1,4 @@
+import Findings
 package import LogStream
 
 /// The newest part of a container's log, bounded in size and time.
@@ -70,7 +71,7 @@ package enum LogTail {
       let (part, end) = run(tail)
       if end == .timeout || end == .failure, var shorter {
         shorter.problem =
-          "only its newest lines were read"
+          Coverage.shortenedLog
           + (end == .timeout ? " in time" : ": \(part.problem ?? "")")
         shorter.isStreamed = false
         return (shorter, end)

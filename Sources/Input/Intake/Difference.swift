@@ -26,7 +26,7 @@ package struct Difference: Codable, Equatable, Sendable {
   }
 
   /// Why a change is shown, and never taken back by `fix --apply`.
-  package enum Hold: String, Codable, Sendable {
+  package enum RevertObstacle: String, Codable, Sendable {
     case source, imageWithData, sameTag, imageGone, dataWritten, adoptedPassword, wholeFile
     case writtenByProgram, clusterNode, secret, job, otherData
   }
@@ -46,7 +46,7 @@ package struct Difference: Codable, Equatable, Sendable {
     package var effective: Timestamp
     /// A saved bundle has it only for lines without a secret.
     package var undo: Undo?
-    package var hold: Hold?
+    package var hold: RevertObstacle?
     /// Whether a part of its lines is hidden.
     package var isHidden: Bool = false
     /// Whether the stack was seen well with it, and the service at work.
@@ -75,7 +75,7 @@ package struct Difference: Codable, Equatable, Sendable {
   }
 
   /// Something that a service does since a change, and did not do while it worked.
-  package struct Departure: Codable, Equatable, Sendable {
+  package struct Deviation: Codable, Equatable, Sendable {
     package var service: String
     /// A phrase that follows the service's name.
     package var phrase: String
@@ -89,7 +89,7 @@ package struct Difference: Codable, Equatable, Sendable {
   }
 
   package var changes: [Change] = []
-  package var departure: Departure?
+  package var departure: Deviation?
   /// By service, one of each kind of line that comes with the refusals that a change asks for.
   package var announced: [String: [String]]?
   /// The services that ran to an end while they worked, or may have.
@@ -130,7 +130,7 @@ package struct Difference: Codable, Equatable, Sendable {
   }
 }
 
-extension Difference.Hold {
+extension Difference.RevertObstacle {
   package var reason: String {
     switch self {
     case .source: "It is source code, which is yours to correct."

@@ -1,4 +1,5 @@
 import Docker
+import Findings
 import JSON
 
 /// The questions that the engine did not answer during a collection, from the bundle's manifest.
@@ -19,7 +20,7 @@ package struct MissingAnswers {
       if name.hasPrefix("logs/") {
         // A log that the engine does not keep is a setting, and old lines do not decide the present.
         let isKnown =
-          reason.contains("does not support reading") || reason.hasPrefix("only its newest")
+          reason.contains("does not support reading") || reason.hasPrefix(Coverage.shortenedLog)
         if isKnown {
           notes.append("\(name): \(reason).")
         } else {

@@ -2,7 +2,7 @@ package import Redaction
 
 /// The last records of one service, which a watch shows around a finding.
 package struct RecentRecords {
-  private var records: [ViewedRecord] = []
+  package private(set) var records: [ViewedRecord] = []
   private var byteCount = 0
   private var keys = PrivateKeys()
 

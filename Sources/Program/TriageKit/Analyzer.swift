@@ -1,6 +1,7 @@
 import Analysis
 import Intake
 import Platform
+import Rendering
 import ReportModel
 import Rules
 import Synchronization
@@ -29,6 +30,8 @@ public struct Analyzer: Sendable {
     /// The folder is looked for in or beside the inputs, else in the current folder. It comes with
     /// the input, so the commands in its fixes are not trusted: show them, and do not run them.
     public var usesProjectRules: Bool = false
+    /// Whether the HTML holds the log lines around each outage, for which the logs are read twice.
+    public var includesLogLines: Bool = false
 
     /// The default options.
     public init() {}
@@ -112,9 +115,12 @@ public struct Analyzer: Sendable {
       var redaction = OutputRedaction(
         isOn: options.redacts, hidesAddresses: options.redactsAddresses)
       redaction.learn(from: reading)
+      let report = redaction.redacted(reading.outcome.report)
+      let outages = HTMLRenderer.outages(of: report)
       return .success(
         Report(
-          redaction.redacted(reading.outcome.report),
+          report,
+          lines: options.includesLogLines ? redaction.addingLines(to: outages, from: reading) : nil,
           problems: redaction.redacted(lines: reading.outcome.problems),
           warnings: redaction.redacted(lines: knowledge.problems + reading.outcome.notices)))
     } catch .cancelled {

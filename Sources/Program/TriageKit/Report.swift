@@ -63,9 +63,11 @@ public struct Report: Sendable {
   /// Mistakes in pattern files, and other things that did not harm the analysis.
   public let warnings: [String]
   private let model: TriageReport
+  private let lines: [OutageLines]?
 
-  init(_ model: TriageReport, problems: [String], warnings: [String]) {
+  init(_ model: TriageReport, lines: [OutageLines]?, problems: [String], warnings: [String]) {
     self.model = model
+    self.lines = lines
     self.problems = problems
     self.warnings = warnings
   }
@@ -101,7 +103,7 @@ public struct Report: Sendable {
     case .terminal(let columns): TerminalRenderer(columns: max(40, columns)).render(model)
     case .markdown: MarkdownRenderer().render(model)
     case .json: JSONRenderer().render(model)
-    case .html: HTMLRenderer().render(model)
+    case .html: HTMLRenderer().render(model, lines: lines)
     case .sarif: SARIFRenderer().render(model)
     case .junit: JUnitRenderer().render(model)
     }

@@ -2,6 +2,7 @@ import Diagnosis
 import Intake
 import Redaction
 package import ReportModel
+import Viewing
 
 /// Redacts all output of one run, with consistent pseudonyms.
 package struct OutputRedaction {
@@ -40,7 +41,8 @@ package struct OutputRedaction {
   package mutating func addingLines(to outages: [OutageLines], from reading: BundleReading)
     -> [OutageLines]
   {
-    reading.addingLines(to: outages) { isOn ? redactor.redact($0) : $0 }
+    outages.addingLines(from: LogView(reading.rereadableIntake).records(of: { _ in true })) {
+ isOn ? redactor.redact($0) : $0 }
   }
 
   /// The report of a compared bundle and the values of its settings, hidden by their names.

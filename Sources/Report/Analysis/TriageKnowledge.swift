@@ -1,5 +1,6 @@
 import BuiltInPatterns
 package import Diagnosis
+package import Docker
 import Failures
 import Intake
 import Platform
@@ -18,6 +19,8 @@ package struct TriageKnowledge: Sendable {
   private(set) var projectFolders: [String] = []
   /// The findings and causes that `--ignore` names.
   package var ignored: [String] = []
+  /// The logins of earlier runs with `--exec` that a server has refused.
+  package var ownLogins: [RefusedLogin] = []
 
   private static let builtIn = TriageKnowledge(RuleLibrary([.builtIn]))
 
@@ -82,7 +85,7 @@ package struct TriageKnowledge: Sendable {
   }
 
   /// The causes of an assessment that a `.logtriage` folder has a part in; their steps are only shown.
-  package func untrustedCauses(among all: [CauseScore]) -> Set<String> {
+  package func untrustedCauses(among all: [FoundCause]) -> Set<String> {
     let causes = all.filter {
       !library.projectIDs.isDisjoint(with: [$0.id] + $0.supporting)
     }

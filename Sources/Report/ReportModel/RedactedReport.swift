@@ -218,7 +218,7 @@ private final class ReportRedaction {
     update(&outage.line) { hide(&$0.evidence) }
   }
 
-  private func redact(_ cause: inout CauseScore) {
+  private func redact(_ cause: inout FoundCause) {
     hide(&cause.title)
     hide(&cause.explanation)
     hide(&cause.missing)
@@ -242,6 +242,7 @@ private final class ReportRedaction {
       if holdsHiddenValue(step.verify) { step.verify = nil }
       guard holdsHiddenValue(step.command) else { return }
       step.command = nil
+      step.clusterCalls = nil
       step.why = "Its command holds a hidden value; --no-redact prints it."
     }
     (remedy.files, remedy.trials) = ([], [])

@@ -14,6 +14,8 @@ package struct ImageHistory: Codable, Equatable, Sendable {
   package var present: Image
   /// When the present image was pulled or tagged.
   package var arrived: Timestamp
+  /// Whether that is only the time of its build, since the classic store does not note a pull.
+  package var isArrivalUnknown: Bool?
   /// The newest image of the same program that was built before the present one.
   package var former: Image?
   /// Whether a volume of the container was created before the image arrived.
@@ -29,6 +31,7 @@ package struct ImageHistory: Codable, Equatable, Sendable {
       $0.built < own.built && (!$0.names.isEmpty || $0.title != nil && $0.title == own.title)
     }
     (present, arrived) = (own.summary, own.arrived)
+    isArrivalUnknown = own.arrived == own.built ? true : nil
     former = earlier.max { $0.built < $1.built }?.summary
     // The time of a volume has no fraction of a second.
     hasOlderData = dataSince.map { own.arrived.seconds(since: $0) > 1 } ?? false

@@ -44,7 +44,7 @@ struct ChangeFacts {
   /// Whether the change can reach the failing service; a running server also reports what its
   /// clients do wrong.
   var isRelated: Bool {
-    if distance != .other || failure.isDeparture { return true }
+    if distance != .other || failure.isDeviation { return true }
     let mayBeAboutClient = failure.decisive?.failureClass?.isAboutClient != false
     let isInvolved =
       failure.affected.contains(shown.service) || errorWords.contains(shown.service)
@@ -154,7 +154,7 @@ struct ChangeFacts {
   }
 
   private var hasLasted: Bool {
-    let isProven = change.isProven && !failure.isDeparture
+    let isProven = change.isProven && !failure.isDeviation
     return !isNamed && (hasSucceeded || isProven)
       || shown.hasWorkedSince && delay > ChangePolicy.maxDelay
   }

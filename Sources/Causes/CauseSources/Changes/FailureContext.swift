@@ -16,7 +16,7 @@ struct FailureContext {
   var onset: Timestamp?
   var lastError: Timestamp?
   /// Whether the service only behaves otherwise than in its good state.
-  var isDeparture: Bool = false
+  var isDeviation: Bool = false
   /// Whether it runs and has never crashed, so that its errors may be about its clients.
   var isServing: Bool = false
   /// Whether a change gave it another image, and its error is one that lies in a program's code.
@@ -48,7 +48,7 @@ extension FailureContext {
     error = texts.compactMap { $0 }.joined(separator: " ")
     onset = departure?.first ?? incident?.since
     lastError = stack.lastError(of: root)
-    isDeparture = departure != nil
+    isDeviation = departure != nil
     isServing = container.phase == .running && container.restarts == 0
     self.servers = servers(root)
     affected = Set(incident?.affected ?? [])

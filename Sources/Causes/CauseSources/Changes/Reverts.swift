@@ -18,7 +18,7 @@ struct Reverts {
   private static let maxTried = (alone: 4, inPairs: 3)
 
   /// What speaks against reverting a change, in any of the services that have it.
-  func hold(of suspect: Suspect) -> Difference.Hold? {
+  func hold(of suspect: Suspect) -> Difference.RevertObstacle? {
     let change = suspect.change
     let same = stack.difference.changes.filter { $0.shown.place == change.shown.place }
     let services = Set(same.map(\.shown.service))

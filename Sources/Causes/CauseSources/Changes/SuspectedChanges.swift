@@ -4,6 +4,7 @@ import Docker
 package import Findings
 import Health
 import Intake
+import Remedies
 import StackModel
 
 /// Proposes the changes since the last good state as the cause of an incident.
@@ -47,7 +48,7 @@ package struct SuspectedChanges: CauseSource {
       let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
       candidate.peer = first.change.shown.service
       if trials.isEmpty || held != nil && first.link == .named || held == .adoptedPassword {
-        candidate.advise([Remedy.Step("Check the change of \(first.change.shown.place)")])
+        candidate.advise(stack.advice.check(changeOf: first.change.shown.place))
         candidate.cause.facts = [held?.reason].compactMap { $0 }
       } else {
         candidate.repair = .reversed(trials, forward: nil)
@@ -56,7 +57,7 @@ package struct SuspectedChanges: CauseSource {
     }
   }
 
-  private func departure(of service: String) -> Difference.Departure? {
+  private func departure(of service: String) -> Difference.Deviation? {
     difference.departure.flatMap { $0.service == service ? $0 : nil }
   }
 

@@ -1,4 +1,5 @@
 import Basics
+import ComposeFile
 package import Diagnosis
 import Docker
 import Failures
@@ -24,9 +25,9 @@ package struct OperatingCauses: CauseSource {
       }
       var proven = standstill?.advised(in: stack.known)
       if standstill?.mayFollow == false { proven?.link = .proof }
-      var cause = proven ?? inferred(in: incident)
-      cause?.cause.incident = incident.root
-      return cause
+      var candidate = proven ?? inferred(in: incident)
+      candidate?.cause.incident = incident.root
+      return candidate
     }
   }
 
@@ -48,13 +49,11 @@ package struct OperatingCauses: CauseSource {
       Set(requests.filter { $0.status == 504 }.map(\.kind))
         .isSubset(of: requests[last...].filter(\.isWork).map(\.kind))
     else { return nil }
-    var cause = Candidate(
+    var candidate = Candidate(
       .timeoutsOver, "The upstream did not answer for a while", of: root,
       observed: "Each kind of request that timed out has succeeded since", confidence: .likely)
-    cause.advise([
-      Remedy.Step("Keep the timeout, and find out what held the upstream up at that time")
-    ])
-    return cause
+    candidate.advise(stack.advice(for: root).keepTimeout)
+return candidate
   }
 
   /// The question to a database that `--exec` would have asked, where clients wait for no known reason.
@@ -76,8 +75,15 @@ package struct OperatingCauses: CauseSource {
     return nil
   }
 
+  /// The note on a server's memory limit in its files; a command can change that limit while it runs.
+  package func note(onLimitOf server: String) -> String {
+    let measured = MeasuredContainer.all(in: stack.evidence.engine).first { $0.name == server }
+    return measured?.reading.answer?.memory.map { "\(server) now has \(ByteSize.text($0.limit))" }
+      ?? "the limit at its start; a command may have changed it since"
+  }
+
   /// Says of a stopped service that it stayed down while those with a restart policy came back.
-  package func facts(on cause: CauseScore) -> [String] {
+  package func facts(on cause: FoundCause) -> [String] {
     let all = stack.evidence.engine.inspections.values
     guard cause.failureClass?.isAboutPeer == true, let own = cause.service.flatMap(stack.container),
       !own.state.isRunning, ["", "no"].contains(own.restartPolicy), let end = own.state.finished,

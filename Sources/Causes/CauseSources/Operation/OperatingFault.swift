@@ -109,14 +109,6 @@ extension Stack {
   }
 }
 
-extension Deployment {
-  /// A step that restarts a service.
-  func restarting(_ service: String, _ task: String) -> Remedy.Step {
-    Remedy.Step(
-      task, operations: [operation(.restart, on: self[service] ?? DeployedService(service))])
-  }
-}
-
 extension Int {
   /// A number of seconds in words.
   var duration: String {

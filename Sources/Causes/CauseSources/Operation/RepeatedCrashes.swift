@@ -6,6 +6,7 @@ import Failures
 import Findings
 import Health
 import Intake
+import Remedies
 import StackModel
 
 /// Compares the runs of a crashed program, which together say more than the last one.
@@ -52,17 +53,13 @@ struct RepeatedCrashes {
     guard let shortest = lengths.min(), let longest = lengths.max(),
       shortest >= OperationPolicy.minLeakingRun, longest <= OperationPolicy.runSpread * shortest
     else { return nil }
-    var cause = Candidate(
+    var candidate = Candidate(
       .memoryGrows, "A memory leak: it grows until it is killed", of: name,
       observed:
         "\(name) works for about \(Int(shortest).duration) after each start, and then reaches its memory limit",
       confidence: .likely)
-    cause.advise([
-      Remedy.Step(
-        "Find what \(name) keeps in memory from each request or job, such as a cache without a bound. A higher limit helps only if the growth ends"
-      )
-    ])
-    return cause
+    candidate.advise(stack.advice(for: name).findMemoryLeak)
+return candidate
   }
 
   /// When a run logged the line with which the next one begins; the engine keeps only 256 events.
@@ -85,19 +82,15 @@ struct RepeatedCrashes {
         && other.mounts.contains { $0.isWritable && $0.identity == mount?.identity }
     }
     guard !isShared else { return nil }
-    var cause = Candidate(
+    var candidate = Candidate(
       .staleFile, "A stale \(path) blocks the start", of: name,
       observed:
         "A run that is killed leaves it behind. No other container of the stack can write there",
       confidence: .likely)
     let removal = stack.compose(
       "run", "--rm", "--no-deps", "--entrypoint", "rm", name, String(path))
-    cause.advise(
-      [
-        Remedy.Step("Remove the file", command: mount == nil ? nil : removal),
-        stack.known.restarting(name, "Restart \(name)"),
-      ], danger: "If a program outside this stack uses the same data, the file protects them.")
-    return cause
+    candidate.advise(stack.advice(for: name).removeStaleFile(by: mount == nil ? nil : removal))
+return candidate
   }
 
   private static func isSameError(_ line: String, as error: String) -> Bool {
@@ -125,17 +118,13 @@ struct RepeatedCrashes {
       || timeline.runs.compactMap(\.end).contains { $0 > last.time && $0 < lines[crashes[0]].time }
     guard !wasRestarted else { return nil }
     let servers = stack.model.dependencies(of: name).sorted()
-    var cause = Candidate(
+    var candidate = Candidate(
       .sameInput, "The same message or item crashes each run", of: name,
       observed:
         "\(name) worked until this error, and has failed on it right after each start since",
       confidence: .likely)
-    let place = stack.code(of: decisive)?.location ?? name
-    let source = servers.isEmpty ? "" : " in \(servers.listed(max: 3))"
-    cause.advise(
-      [Remedy.Step("Move the first waiting item\(source) aside, or make \(place) handle it")],
-      danger: "An item that is deleted is never processed. Keep a copy, and do not empty the queue."
-    )
-    return cause
+    let place = stack.code(of: decisive)?.location
+    candidate.advise(stack.advice(for: name).setItemAside(in: servers, handledAt: place))
+return candidate
   }
 }

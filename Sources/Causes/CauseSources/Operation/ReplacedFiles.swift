@@ -5,6 +5,7 @@ import Failures
 import Findings
 import Health
 import Intake
+import Remedies
 import StackModel
 
 /// Finds edits that never arrived, because the editor replaced a file that is mounted alone.
@@ -48,16 +49,15 @@ struct ReplacedFiles: CauseSource {
     let (name, file) = (container.service, mount.source.lastPathPart ?? mount.destination)
     let title = "\(name) still has the old \(file)"
     let fact = "It was replaced on the host, and a mount keeps the old one until a restart"
-    var cause = Candidate(
+    var candidate = Candidate(
       .notRecreated, title, link: isCause ? .sameClass : nil, service: name, confidence: .likely)
-    cause.cause.facts = [fact]
+    candidate.cause.facts = [fact]
     let holdsData = mount.isWritable && !ConfigurationFile.matches(mount.destination)
-    let loss = holdsData ? "A restart loses what \(name) has written to the old \(file)." : nil
-    let restart = stack.known.restarting(name, "Restart \(name); a reload reads the old file")
-    cause.advise([restart], danger: loss)
-    cause.risk = Risk(
-      pending: cause.cause.id, "\(title). \(fact)." + (loss.map { " " + $0 } ?? ""),
+    candidate.advise(stack.advice.restart(name, toRead: file, mayHaveWritten: holdsData))
+    let loss = candidate.remedy?.caution
+candidate.risk = Risk(
+      pending: candidate.cause.id, "\(title). \(fact)." + (loss.map { " " + $0 } ?? ""),
       command: holdsData ? nil : stack.compose("restart", "--no-deps", name))
-    return cause
+    return candidate
   }
 }

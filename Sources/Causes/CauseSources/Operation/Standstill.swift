@@ -101,46 +101,28 @@ package struct Standstill {
         observed: [held, wait].compactMap { $0 }.joined(separator: ". "))
     case .silent(let silence, let input):
       let item = input.request.map { "request to \($0)" } ?? "item"
-      var cause = Candidate(
+      var candidate = Candidate(
         .silent, "The work is stuck: silent for \(silence.seconds.duration)", of: name,
         observed: "\(name) used to log after each \(item) of \(input.service); "
           + "\(input.unanswered) more have come since", confidence: .likely)
-      cause.cause.first = silence.since
-      return cause
+      candidate.cause.first = silence.since
+      return candidate
     }
   }
 
   /// The cause with steps for a person: somebody may have meant the stop or the lock.
   func advised(in stack: Deployment) -> Candidate {
-    var cause = candidate
-    let (name, container) = (service.name, service.container.name)
+    var candidate = candidate
+    let advice = OperatingAdvice(for: service.name, in: stack)
     switch kind {
     case .stopped:
-      let words =
-        service.reading.processes?.isMainStopped == true
-        ? ["kill", "--signal", "CONT", container]
-        : ["exec", container, "sh", "-c", "kill -CONT -1"]
-      let command = ShellWord.isSafe(container) ? ShellWord.line(["docker"] + words) : nil
-      cause.advise([
-        Remedy.Step("Resume it with SIGCONT, unless it was stopped on purpose", command: command)
-      ])
+      let isMain = service.reading.processes?.isMainStopped == true
+      candidate.advise(advice.resume(container: service.container.name, isMainProcess: isMain))
     case .lock(_, let holder):
       let query = ProductQuery(image: service.container.ownImage)
-      let arguments = holder.map { query?.arguments(ending: $0.id) } ?? query?.check
-      let task =
-        holder.map { "Have the owner of session \($0.id) commit or roll back, or else end it" }
-        ?? "Find the session that holds the lock, and have its owner release it"
-      cause.advise(
-        [Remedy.Step(task, command: stack.sqlCommand(arguments ?? [], in: name))],
-        danger: "Ending a session rolls back all that it has not committed.")
-    case .silent:
-      cause.advise(
-        [
-          Remedy.Step(
-            "Check the item that follows the last line of \(name), at which it may hang again"),
-          stack.restarting(name, "Restart \(name)"),
-        ], danger: "A restart loses the item in progress, unless its queue delivers it again.")
+      candidate.advise(advice.releaseLock(of: holder, asking: query))
+    case .silent: candidate.advise(advice.restartStuckWorker)
     }
-    return cause
+return candidate
   }
 }

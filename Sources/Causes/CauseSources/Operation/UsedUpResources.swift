@@ -32,7 +32,7 @@ package struct UsedUpResources {
     ]
     for rule in rules {
       for service in incident.services {
-        if let cause = rule(service) { return cause }
+        if let candidate = rule(service) { return candidate }
       }
     }
     return nil
@@ -67,14 +67,15 @@ package struct UsedUpResources {
     let states = sessions.filter { $0.client == top.name }.map(\.state.rawValue)
     let state = NameCount.ranking(states).first.map { ", \($0.count) of them \($0.name)" } ?? ""
     let total = server.reading.answer?.maxSessions ?? sockets.accepted
-    var cause = Candidate(
+    var candidate = Candidate(
       .connectionsHeld,
       "\(top.name) holds \(top.count) of \(server.name)'s \(total) connections\(state)",
       of: top.name, observed: "Connections to \(server.name) by client: \(sockets.clients.phrase)")
     if Self.connectionLimits[product(of: server)] != nil {
-      cause.cause.id = product(of: server) + "/connections-exhausted"
+      candidate.cause.id = product(of: server) + "/connections-exhausted"
     }
-    return freed(cause, by: "Make \(top.name) close its connections, or give it a smaller pool")
+    candidate.advise(stack.advice(for: top.name).end(.connections))
+    return candidate
   }
 
   /// Sessions that wait for a lock take all connections too, and only the server can tell.
@@ -84,18 +85,14 @@ package struct UsedUpResources {
     else { return nil }
     let clients = server.reading.connections?.clients ?? []
     let holders = clients.isEmpty ? "" : ". Connections by client: \(clients.phrase)"
-    var cause = Candidate(
+    var candidate = Candidate(
       .connectionsUsedUp, "All of its connections are in use", of: server.name,
       observed: "Whether they work, idle or are blocked is unknown" + holders)
-    cause.cause.id = product(of: server) + "/connections-exhausted"
-    let question = ProductQuery(image: server.container.ownImage)?.check ?? []
-    cause.advise([
-      Remedy.Step(
-        "Free one connection, and see what the others do. Raise \(limit.setting) only if they all work",
-        why: "A restart of \(server.name) loses what it has not saved or committed.",
-        command: stack.known.sqlCommand(question, in: server.name))
-    ])
-    return cause
+    candidate.cause.id = product(of: server) + "/connections-exhausted"
+    let query = ProductQuery(image: server.container.ownImage)
+    let advice = stack.advice(for: server.name)
+    candidate.advise(advice.inspectSessions(limitedBy: limit.setting, asking: query))
+return candidate
   }
 
   // MARK: Open files
@@ -121,25 +118,22 @@ package struct UsedUpResources {
     guard isNamed || ranOutOfFiles(service) || files.use.share >= OperationPolicy.fullShare else {
       return nil
     }
-    let cause = Candidate(
+    var candidate = Candidate(
       .filesLeak, "\(service.name) leaks file descriptors: \(what)", of: service.name,
       observed:
         "A process has \(files.use.used) of the \(files.use.limit) open files that it may have")
-    return freed(cause, by: "Make \(service.name) close what it opens")
+    candidate.advise(stack.advice(for: service.name).end(.files))
+    return candidate
   }
 
   private func unreadFiles(of service: MeasuredContainer) -> Candidate? {
     guard !service.reading.knowsOpenFiles, ranOutOfFiles(service) else { return nil }
-    var cause = Candidate(
+    var candidate = Candidate(
       .filesUsedUp, "\(service.name) ran out of file descriptors", of: service.name,
       observed: "Whether it leaks them or needs more is unknown", confidence: .likely)
-    cause.advise([
-      Remedy.Step(
-        "See what \(service.name) keeps open. Raise the limit only if the number stays level",
-        why: "With a leak, a higher limit only delays the failure.",
-        command: UnreadFacts(stack: stack).fileListing(of: service.container))
-    ])
-    return cause
+    let listing = UnreadFacts(stack: stack).fileListing(of: service.container)
+    candidate.advise(stack.advice(for: service.name).inspectOpenFiles(by: listing))
+return candidate
   }
 
   /// What takes a large part of a process's descriptors without being needed that often.
@@ -182,32 +176,23 @@ package struct UsedUpResources {
     let areZombies = all.zombies > all.count / 2
     guard areZombies || incident.hadWorked(service) else { return nil }
     let name = service.name
-    let (kind, repair) =
+    let (kind, leak): (String, OperatingAdvice.Leak) =
       if areZombies {
-        ("zombie processes", "wait for its children; \"init: true\" reaps those without a parent")
+        ("zombie processes", .zombies)
       } else if top.count > OperationPolicy.ordinaryCount {
-        ("processes", "end the processes that it starts, or bound their number")
+        ("processes", .processes)
       } else if all.hidesZombies == true {
-        ("threads or zombie processes", "end the threads that it starts, and wait for its children")
+        ("threads or zombie processes", .threadsOrZombies)
       } else {
-        ("threads", "end the threads that it starts, or bound their number")
+        ("threads", .threads)
       }
-    let cause = Candidate(
+var candidate = Candidate(
       .tasksPileUp, "A leak of \(kind) uses up the process limit", of: name,
       observed:
         "\(use.used) of the \(use.limit) that pids_limit allows exist, most named \(top.name)",
       confidence: areZombies ? .confirmed : .likely)
-    return freed(cause, by: "Make \(name) \(repair)")
-  }
-
-  private func freed(_ candidate: Candidate, by repair: String) -> Candidate {
-    var cause = candidate
-    let name = cause.cause.service ?? incident.root
-    cause.advise([
-      Remedy.Step(repair, why: "With a leak, a higher limit only delays the failure."),
-      stack.known.restarting(name, "Restart \(name), which frees them for now"),
-    ])
-    return cause
+    candidate.advise(stack.advice(for: name).end(leak))
+    return candidate
   }
 
   private func stoppedProcess(of service: MeasuredContainer) -> Candidate? {
@@ -226,16 +211,12 @@ package struct UsedUpResources {
       let lead = incident.since?.seconds(since: line.time) ?? 0
       return [499, 504].contains(line.status) && lead < OperationPolicy.timeoutLead
     }?.path
-    var cause = Candidate(
+    var candidate = Candidate(
       .throttled, "\(service.name) is throttled at its CPU limit of \(cores)", of: service.name,
       observed: "\(service.name) used to keep up within this limit"
         + (first.map { "; the first request that timed out was \($0)" } ?? ""))
-    cause.advise([
-      Remedy.Step(
-        "Find out why \(first ?? service.name) needs more CPU than before. Raise the limit only if that work is wanted"
-      )
-    ])
-    return cause
+    candidate.advise(stack.advice(for: service.name).findLoad(of: first))
+return candidate
   }
 
   private func waitingRequests(at service: MeasuredContainer) -> Candidate? {
@@ -253,14 +234,11 @@ package struct UsedUpResources {
       processes?.uninterruptible.map { "Its process \($0) waits for a disk or a share (state D)" },
       servers.isEmpty ? nil : "It has \(servers.listed(max: 3))",
     ]
-    var cause = Candidate(
+    var candidate = Candidate(
       .requestsWait, "All workers are stuck or busy", of: name,
       observed: facts.compactMap { $0 }.joined(separator: ". "), confidence: .likely)
-    cause.advise([
-      Remedy.Step(
-        "Find out what the requests in \(name) wait for; a longer timeout only lengthens the queue")
-    ])
-    return cause
+    candidate.advise(stack.advice(for: name).findWhatRequestsWaitFor)
+return candidate
   }
 }
 

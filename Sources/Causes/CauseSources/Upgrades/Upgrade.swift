@@ -19,6 +19,8 @@ struct Upgrade {
 
 extension ObservedStack {
   private static let maxBannerBytes = 512 << 10
+  /// An edit that is so many seconds older than a container was in force in the one before it.
+  private static let settledEdit: Int64 = 86_400
 
   /// Nil also if the settings were edited since, which is then as likely a cause.
   func upgrade(of service: String) -> Upgrade? {
@@ -30,9 +32,12 @@ extension ObservedStack {
 
   /// A former image on the engine, or data that is older than the image.
   private func upgradeInStore(of container: ContainerInspection) -> Upgrade? {
-    guard let known = workspace?.services[container.service], let history = known.imageHistory,
-      known.files.allSatisfy({ $0.saved < history.arrived })
+    guard let known = workspace?.services[container.service], let history = known.imageHistory
     else { return nil }
+    let longBefore = container.created?.adding(seconds: -Self.settledEdit) ?? history.arrived
+    let lastOldEdit =
+      history.isArrivalUnknown == true ? max(history.arrived, longBefore) : history.arrived
+    guard known.files.allSatisfy({ $0.saved < lastOldEdit }) else { return nil }
     // At a first start, an older image of the same name is that of another project.
     let isReplacement = container.labels["com.docker.compose.replace"] != nil
     guard history.hasOlderData || history.former != nil && isReplacement else { return nil }

@@ -5,6 +5,7 @@ import Docker
 package import Findings
 import Health
 import Intake
+import Remedies
 import StackModel
 
 /// Proposes a new image as the cause of a failure that began with it.
@@ -15,9 +16,6 @@ package struct UpgradedImages: CauseSource {
 
   /// A version that has worked for so many seconds did not fail of its arrival.
   private static let maxDelay = 600.0
-  private static let danger =
-    "The new version may have migrated the data, and the former one may then damage it. "
-    + "Back up the data before you pin."
 
   package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     incidents.compactMap { symptoms in
@@ -50,18 +48,15 @@ package struct UpgradedImages: CauseSource {
     candidate.cause.last = stack.lastError(of: service)
     candidate.cause.objects = line?.objects ?? []
     candidate.quote(line?.evidence)
-    let setting = line?.places.first { $0.isWrong }?.location ?? "the settings"
-    let pin =
-      upgrade.pin.map { "pin the former one with image: \($0)" }
-      ?? "set image: to the tag or digest of \(upgrade.from ?? "the version that wrote the data")"
-    let mounts = stack.known[service]?.mounts ?? []
+    let setting = line?.places.first { $0.isWrong }?.location
+let mounts = stack.known[service]?.mounts ?? []
     let mayHaveData =
       stack.container(of: service) == nil || mounts.contains { !$0.isReadOnly }
       || !stack.model.dependencies(of: service).isEmpty
     candidate.advise(
-      [Remedy.Step("Adapt \(setting) to the new version (see its release notes), or \(pin)")],
-      danger: mayHaveData ? Self.danger : nil)
-    return candidate
+      stack.advice.adapt(
+        setting, orPin: upgrade.pin, former: upgrade.from, mayHaveData: mayHaveData))
+return candidate
   }
 
   /// A sentence for an unknown option beside a tag that moves, where nothing proves an upgrade.

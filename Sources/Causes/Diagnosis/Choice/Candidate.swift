@@ -34,7 +34,7 @@ package struct Candidate {
   /// Nil if nothing connects it with a symptom; it is then a risk at most.
   package var link: Link?
   /// Without an incident of its own, it belongs to that of its service.
-  package var cause: CauseScore
+  package var cause: FoundCause
   @Indirect package var repair: Repair?
   /// The finding that a report lists only if the candidate is chosen.
   @Indirect package var finding: Finding?
@@ -47,9 +47,9 @@ package struct Candidate {
   /// The ids of the causes that follow from it or only state its class.
   var explains: Set<String> = []
   /// The findings of its incident, where a cause file describes it.
-  @Indirect var text: PassageText?
+  @Indirect var text: PassageContext?
 
-  package init(_ ground: CauseGround, link: Link?, _ cause: CauseScore) {
+  package init(_ ground: CauseGround, link: Link?, _ cause: FoundCause) {
     (self.ground, self.link, self.cause) = (ground, link, cause)
   }
 
@@ -65,7 +65,7 @@ package struct Candidate {
   }
 }
 
-extension CauseScore {
+extension FoundCause {
   /// A cause that facts about the stack show directly, so that it needs no scoring.
   package init(
     observed id: String, _ title: String, service: String?, confidence: Confidence = .confirmed,

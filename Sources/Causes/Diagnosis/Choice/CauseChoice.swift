@@ -9,7 +9,7 @@ struct CauseChoice {
   /// Applies the rows from the last to the first, each to the candidates that still stand.
   ///
   /// Candidates of one ground keep the order of their source.
-  init(among candidates: [Candidate] = [], isIgnored: (CauseScore) -> Bool = { _ in false }) {
+  init(among candidates: [Candidate] = [], isIgnored: (FoundCause) -> Bool = { _ in false }) {
     let ordered = CauseGround.allCases.flatMap { ground in
       candidates.filter { $0.ground == ground }
     }

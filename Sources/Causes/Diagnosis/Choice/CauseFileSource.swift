@@ -11,11 +11,11 @@ struct CauseFileSource {
 
   var candidates: [Candidate] { matched.present.map(candidate) }
 
-  var guesses: [CauseScore] {
+  var guesses: [FoundCause] {
     matched.guesses.map(candidate).filter { $0.link != nil }.map(\.cause)
   }
 
-  private func candidate(_ match: CauseScore) -> Candidate {
+  private func candidate(_ match: FoundCause) -> Candidate {
     let (link, file) = (matched.link(of: match), library.cause(match.id))
     let scored = link == nil || link == .proof ? match : inIncident(match)
     var candidate = Candidate(.possible, link: link, scored)
@@ -34,13 +34,13 @@ struct CauseFileSource {
     return candidate
   }
 
-  private func evidence(of cause: CauseScore) -> [Finding] { matched.evidence(of: cause) }
+  private func evidence(of cause: FoundCause) -> [Finding] { matched.evidence(of: cause) }
 
   /// Assigns a cause to the incident.
   ///
   /// A cause not seen since a restart is only possible, unless the compose file still has the
   /// error.
-  private func inIncident(_ cause: CauseScore) -> CauseScore {
+  private func inIncident(_ cause: FoundCause) -> FoundCause {
     var cause = cause
     cause.incident = scope.incident?.root
     if library.cause(cause.id)?.isAtServer == true { cause.service = server(of: cause) }
@@ -64,7 +64,7 @@ struct CauseFileSource {
   /// The one peer of the service that reports a cause, or the one that its lines name.
   ///
   /// The product of the cause, or the only address with TLS, also tells peers apart.
-  private func server(of cause: CauseScore) -> String? {
+  private func server(of cause: FoundCause) -> String? {
     let peers = cause.incident.flatMap { scope.base.health.services[$0]?.status.dependsOn } ?? []
     let words = evidence(of: cause).flatMap(\.samples).flatMap { sample in
       sample.text.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }
@@ -82,7 +82,7 @@ struct CauseFileSource {
     return candidates.count == 1 ? candidates[0] : nil
   }
 
-  private func service(of cause: CauseScore) -> String? {
+  private func service(of cause: FoundCause) -> String? {
     let evidence = evidence(of: cause)
     // The client reports it, and the server must listen on another address.
     if cause.failureClass == .listensElsewhere,
@@ -109,7 +109,7 @@ struct CauseFileSource {
   /// The service whose log states a fact about itself that the cause requires.
   ///
   /// A client may crash of what its server says at its start: `Skipping initialization`.
-  private func server(stating cause: CauseScore, _ evidence: [Finding]) -> String? {
+  private func server(stating cause: FoundCause, _ evidence: [Finding]) -> String? {
     let required = Set((library.cause(cause.id)?.requires ?? []).joined())
     return evidence.first { finding in
       finding.kind == .log && finding.severity == .info && required.contains(finding.id)
@@ -132,13 +132,13 @@ struct CauseFileSource {
   }
 }
 
-extension CauseScore {
+extension FoundCause {
   /// Whether it rests on the kill at the end of a stop.
   ///
   /// People stop or restart a service because of a fault, so such a kill is not where it began.
   var isAboutStop: Bool { supporting.contains("container/stop-timeout") }
 }
 
-extension [CauseScore] {
-  var withStopsLast: [CauseScore] { filter { !$0.isAboutStop } + filter(\.isAboutStop) }
+extension [FoundCause] {
+  var withStopsLast: [FoundCause] { filter { !$0.isAboutStop } + filter(\.isAboutStop) }
 }

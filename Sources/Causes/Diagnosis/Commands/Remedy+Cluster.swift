@@ -3,8 +3,18 @@ package struct ClusterCall: Equatable, Sendable {
   package var verb: String
   package var arguments: [String]
 
+  package init(_ verb: String, _ arguments: [String] = []) {
+    self.verb = verb
+    self.arguments = arguments
+  }
+
   /// Its words behind `logtriage`.
   package var words: [String] { ["cluster", verb] + arguments }
+
+  /// Its printed form; nil if a word is unsafe in a command.
+  package var line: String? { ShellWord.line(["logtriage"] + words) }
+
+  package func adding(_ more: [String]) -> ClusterCall { ClusterCall(verb, arguments + more) }
 }
 
 extension Remedy {
@@ -15,16 +25,5 @@ extension Remedy {
       && steps.allSatisfy {
         $0.kind == .edit ? !edits.isEmpty : $0.kind != .manual || $0.clusterCalls != nil
       }
-  }
-}
-
-extension Remedy.Step {
-  /// Its `logtriage cluster` commands; nil if it has others, or none.
-  package var clusterCalls: [ClusterCall]? {
-    guard isResumable, let shell = command.map(ShellCommands.init), shell.isParsed,
-      shell.outputFiles.isEmpty,
-      shell.commands.allSatisfy({ $0.starts(with: ["logtriage", "cluster"]) && $0.count > 2 })
-    else { return nil }
-    return shell.commands.map { ClusterCall(verb: $0[2], arguments: Array($0[3...])) }
   }
 }

@@ -10,7 +10,7 @@ import StackModel
 struct MismatchSource {
   private let matched: MatchedCauses
   /// What the known errors of the incident mean.
-  private let accepted: [CauseScore]
+  private let accepted: [FoundCause]
 
   init(matched: MatchedCauses) {
     self.matched = matched
@@ -153,7 +153,7 @@ struct MismatchSource {
   }
 
   /// Whether a cause says what the mismatch leads to: its class, and no other product's words.
-  private func shows(_ cause: CauseScore, _ mismatch: SettingMismatch) -> Bool {
+  private func shows(_ cause: FoundCause, _ mismatch: SettingMismatch) -> Bool {
     guard cause.failureClass.map(mismatch.kind.failureClasses.contains) == true else {
       return false
     }
@@ -163,12 +163,12 @@ struct MismatchSource {
   }
 
   /// Whether a cause is only a consequence of the mismatch, such as the client's crash.
-  private func follows(_ cause: CauseScore, from mismatch: SettingMismatch) -> Bool {
+  private func follows(_ cause: FoundCause, from mismatch: SettingMismatch) -> Bool {
     cause.failureClass == .programBug && library.cause(cause.id)?.isLastResort == true
       || library.downstream(of: mismatch.causeID).contains { $0.id == cause.id }
   }
 
-  private func restsOnOtherSetting(_ cause: CauseScore, than mismatch: SettingMismatch) -> Bool {
+  private func restsOnOtherSetting(_ cause: FoundCause, than mismatch: SettingMismatch) -> Bool {
     let ids = Set(SettingMismatch.Kind.allCases.map(\.id))
     return !cause.supporting.contains(mismatch.kind.id) && !follows(cause, from: mismatch)
       && cause.id != mismatch.causeID
@@ -190,20 +190,20 @@ struct MismatchSource {
     return line.failureClass != nil && (!isGuess || namesException)
   }
 
-  private func lines(of causes: [CauseScore]) -> [Finding] {
+  private func lines(of causes: [FoundCause]) -> [Finding] {
     observations.findings(causes.flatMap(\.supporting).distinct()).filter { $0.kind == .log }
   }
 
   // MARK: Describing
 
   /// The mismatch as a cause; one that already rests on its finding keeps its id.
-  private func cause(_ index: Int, _ confidence: Confidence, shownBy showing: [CauseScore])
-    -> CauseScore
+  private func cause(_ index: Int, _ confidence: Confidence, shownBy showing: [FoundCause])
+    -> FoundCause
   {
     let mismatch = base.mismatches[index]
     let known = showing.first { $0.supporting.contains(mismatch.kind.id) }
     let id = known?.id ?? mismatch.causeID
-    var cause = CauseScore(
+    var cause = FoundCause(
       id: id, confidence: confidence,
       title: mismatch.headline, explanation: mismatch.kind.reason)
     if let known { cause.confidence = max(confidence, known.confidence) }

@@ -3,12 +3,12 @@ import Findings
 /// Ranks causes by their counted evidence, and describes them.
 struct CauseScorer {
   let library: CauseLibrary
-  let text: PassageText
+  let text: PassageContext
 
   private static let maxSubjects = 12
 
   /// The causes that are at least possible and have evidence of their own, the best first.
-  func scores(_ causes: [Cause]) -> [CauseScore] {
+  func scores(_ causes: [Cause]) -> [FoundCause] {
     let ranked = causes.map { CountedEvidence($0, text.observations, text.base) }
       .sorted { $1.rank.lexicographicallyPrecedes($0.rank) }
     return ranked.enumerated().compactMap { index, own in
@@ -24,7 +24,7 @@ struct CauseScorer {
   private func score(
     _ own: CountedEvidence, _ confidence: Confidence, beside all: [CountedEvidence]
   )
-    -> CauseScore
+    -> FoundCause
   {
     let cause = own.cause
     let findings = text.findings(own.supporting)
@@ -37,7 +37,7 @@ struct CauseScorer {
         && !symptoms.isDisjoint(with: other.supporting)
         && !library.isConsequence(other.cause.id, of: cause.id)
     }
-    return CauseScore(
+    return FoundCause(
       id: cause.id, confidence: confidence,
       title: isGeneral ? findings.first?.title ?? cause.title : cause.title,
       explanation: isGeneral ? findings.first?.proves ?? "" : text.joined(cause.explanation),
@@ -53,7 +53,7 @@ struct CauseScorer {
         return MatchedCauses.mayHold(downstream, text.base, text.observations)
       },
       rivals: rivals.prefix(2).map(\.cause).map { other in
-        CauseScore.Rival(id: other.id, separatedBy: text.filled(other.nextCheck?.why ?? ""))
+        FoundCause.Rival(id: other.id, separatedBy: text.filled(other.nextCheck?.why ?? ""))
       }, failureClass: cause.failureClass,
       objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort,
       group: cause.group)

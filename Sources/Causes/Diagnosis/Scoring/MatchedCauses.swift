@@ -4,19 +4,19 @@ import Findings
 struct MatchedCauses {
   let scope: IncidentScope
   let library: CauseLibrary
-  let text: PassageText
+  let text: PassageContext
   /// The causes whose evidence is current, the best first.
-  let present: [CauseScore]
+  let present: [FoundCause]
   /// Those that rest on nothing but a similarity to known messages.
-  let guesses: [CauseScore]
+  let guesses: [FoundCause]
   /// The accepted causes whose symptoms have ended.
-  let past: [CauseScore]
+  let past: [FoundCause]
   /// The causes with evidence that a finding excludes.
   let refuted: [RuledOutCause]
 
   init(_ scope: IncidentScope, _ library: CauseLibrary) {
     let (base, now) = (scope.base, Observations(scope.base))
-    let (ever, text) = (now.includingEnded, PassageText(base: base, observations: now))
+    let (ever, text) = (now.includingEnded, PassageContext(base: base, observations: now))
     var (current, ended, refuted) = ([Cause](), [Cause](), [RuledOutCause]())
     for cause in library.causes where Self.isSupported(cause, ever) && base.runsProduct(of: cause) {
       let refutations = cause.refutedBy.filter { now.contains($0.finding) }
@@ -31,12 +31,12 @@ struct MatchedCauses {
         current.append(cause)
       }
     }
-    func isGuess(_ cause: CauseScore) -> Bool {
+    func isGuess(_ cause: FoundCause) -> Bool {
       now.findings(cause.supporting).allSatisfy { $0.values["guess"] != nil }
     }
     let scored = CauseScorer(library: library, text: text).scores(current)
     (present, guesses) = (scored.filter { !isGuess($0) }.withStopsLast, scored.filter(isGuess))
-    let earlier = PassageText(base: base, observations: ever)
+    let earlier = PassageContext(base: base, observations: ever)
     past = CauseScorer(library: library, text: earlier).scores(ended).filter {
       $0.isAccepted && ever.findings($0.supporting).contains(where: \.isSymptom)
     }
@@ -44,9 +44,9 @@ struct MatchedCauses {
     self.refuted = refuted.filter { !$0.because.isEmpty }
   }
 
-  func evidence(of cause: CauseScore) -> [Finding] { text.findings(cause.supporting) }
+  func evidence(of cause: FoundCause) -> [Finding] { text.findings(cause.supporting) }
 
-  func link(of cause: CauseScore) -> Candidate.Link? { scope.link(cause, evidence(of: cause)) }
+  func link(of cause: FoundCause) -> Candidate.Link? { scope.link(cause, evidence(of: cause)) }
 
   /// Whether a cause is supported, applies to the stack, and is not refuted.
   static func mayHold(_ cause: Cause, _ base: EvidenceBase, _ observations: Observations) -> Bool {

@@ -3,7 +3,7 @@ import Findings
 
 /// Describes the missing inputs that would decide about a cause, and what each would show.
 struct UnseenEvidence {
-  let text: PassageText
+  let text: PassageContext
 
   private var base: EvidenceBase { text.base }
   private var observations: Observations { text.observations }

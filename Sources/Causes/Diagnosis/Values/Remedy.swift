@@ -18,6 +18,8 @@ package struct Remedy: Equatable, Sendable {
     package var operations: [ContainerOperation] = []
     /// Whether its command continues where an earlier run of it has ended.
     package var isResumable = false
+    /// The `logtriage cluster` commands that `command` prints; nil if it has others, or none.
+    package var clusterCalls: [ClusterCall]?
     /// The diff that makes its change; nil if none does.
     package var diff: DiffPointer?
 

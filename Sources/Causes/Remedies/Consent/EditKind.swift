@@ -28,7 +28,7 @@ extension EditKind {
   private static let routes = ["healthcheck", "depends_on", "extra_hosts"]
 
   /// The kind of the setting changes that a cause file asks for.
-  init(_ changes: [SettingChange], for cause: CauseScore) {
+  init(_ changes: [SettingChange], for cause: FoundCause) {
     let isOfRoute = changes.allSatisfy { Self.routes.contains(where: $0.path.hasPrefix) }
     if [.limitReached, .outOfMemory].contains(cause.failureClass) {
       self = .raisesLimit

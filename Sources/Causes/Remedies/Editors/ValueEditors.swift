@@ -49,6 +49,9 @@ enum LimitEditor: Editor {
         else { return nil }
         return (line, text, amount)
       }
+      if let need = need(of: fault), !found.isEmpty, found.allSatisfy({ $0.amount > need }) {
+        return nil
+      }
       var changed = found.filter { $0.amount < wanted }.map {
         $0.line.replacing([$0.text.startIndex..<$0.text.endIndex], with: limit.value)
       }
@@ -64,6 +67,24 @@ enum LimitEditor: Editor {
         note: isSet ? "too low" : "the default is too low", files: fault.text.files(with: changed))
     }
     return nil
+  }
+
+  /// Replaces the advice to raise a limit whose written value is enough, and so is not in force.
+  static func pointOutSufficient(_ remedy: inout Remedy, for fault: RepairCase) {
+    guard let setting = fault.plan?.limit?.setting, let need = need(of: fault), !remedy.steps.isEmpty
+    else { return }
+    let line = fault.services.flatMap(fault.programLines).first { line in
+      line.amount(after: setting).flatMap { quantity($0, isTime: false) } ?? 0 > need
+    }
+    guard let line else { return }
+    let place = "\(fault.text.shownPath(line.file)):\(line.number)"
+    remedy.title = "\(place) allows enough, but is not in force. Check that it applies to this request"
+    remedy.steps[0] = Remedy.Step(remedy.title)
+  }
+
+  /// The largest size that the errors ask for.
+  private static func need(of fault: RepairCase) -> Int? {
+    fault.values("bytes").compactMap { Int($0) }.max()
   }
 
   /// Adds a setting such as `client_max_body_size 100m;` to each block of files that serve HTTP.

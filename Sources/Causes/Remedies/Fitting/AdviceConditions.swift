@@ -16,7 +16,7 @@ struct AdviceConditions {
     case undecided(NextCheck?)
   }
 
-  private let cause: CauseScore
+  private let cause: FoundCause
   private let scope: StepScope
   private let service: DeployedService
   private let error: String
@@ -27,7 +27,7 @@ struct AdviceConditions {
   private let projectFiles: [String]
 
   /// Nil for a remedy that rests on a wrong value, or that begins with a command.
-  init?(_ remedy: Remedy, of cause: CauseScore, _ text: PassageText, _ evidence: RemedyEvidence?) {
+  init?(_ remedy: Remedy, of cause: FoundCause, _ text: PassageContext, _ evidence: RemedyEvidence?) {
     scope = StepScope(cause.supporting, subjects: cause.subjects, faulty: cause.service, text)
     let first = remedy.steps.first
     guard cause.group != .weaviate, cause.mismatch == nil, first?.kind ?? .manual == .manual,

@@ -59,7 +59,7 @@ package struct SiteAdvice {
   }
 
   /// The limit of the engine's machine that a cause may have met.
-  private func limit(behind cause: CauseScore) -> String? {
+  private func limit(behind cause: FoundCause) -> String? {
     guard let machine = machineSettings else {
       return site.isRemote && cause.failureClass == .diskFull
         ? "The disk is that of the server." : nil

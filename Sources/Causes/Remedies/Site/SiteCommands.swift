@@ -46,6 +46,7 @@ struct SiteCommands {
     if step.operations.isEmpty, let command = step.command, let machine = machine(for: command) {
       step.task += ". Run this \(machine): `\(command.replacing("\n", with: "; "))`"
       step.command = nil
+      step.clusterCalls = nil
     }
     return step
   }

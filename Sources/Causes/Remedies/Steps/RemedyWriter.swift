@@ -6,7 +6,7 @@ import Findings
 /// Writes the remedy of a cause for the stack at hand.
 struct RemedyWriter {
   /// The command of a check; nil if it lacks a name or would change something.
-  func command(of check: Cause.Check, for score: CauseScore?, _ text: PassageText)
+  func command(of check: Cause.Check, for score: FoundCause?, _ text: PassageContext)
     -> String?
   {
     let scope = StepScope(
@@ -16,7 +16,7 @@ struct RemedyWriter {
     return scope.values.apiKey?.prependingExport(to: command, scope) ?? command
   }
 
-  func remedy(_ plan: Cause.RemedyPlan, for score: CauseScore, _ text: PassageText)
+  func remedy(_ plan: Cause.RemedyPlan, for score: FoundCause, _ text: PassageContext)
     -> Remedy
   {
     let scope = StepScope(

@@ -16,6 +16,8 @@ extension Remedy.Step {
     }
     var one = first
     one.command = lines(steps.compactMap(\.command))
+    let calls = steps.compactMap(\.clusterCalls)
+    one.clusterCalls = calls.count == steps.count ? calls.joined().distinct(by: \.words) : nil
     one.verify = lines(steps.compactMap(\.verify))
     one.operations = steps.flatMap(\.operations)
     if steps.contains(where: { $0.kind != first.kind }) { one.kind = .manual }

@@ -8,7 +8,7 @@ extension StepScope {
   /// Collects the placeholder values of one cause: its services, their peer, and captured values.
   ///
   /// `faulty` is the service where the change is to be made, if known.
-  init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageText) {
+  init(_ supporting: [String], subjects: [Subject], faulty: String? = nil, _ text: PassageContext) {
     let findings = text.findings(supporting)
     let named = findings.compactMap(\.subject) + subjects
     var services = named.filter { [.service, .container, .node].contains($0.kind) }

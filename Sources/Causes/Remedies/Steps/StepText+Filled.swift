@@ -39,6 +39,11 @@ extension StepText {
           result += try StepText(text).command(scope)
           continue
         }
+        let known = scope.values.clusterCalls[name]?.line ?? scope.values.options[name].flatMap(ShellWord.line)
+        if let known, !quotes.isOpen {
+          result += known
+          continue
+        }
         guard let piece = scope[name], let value = Self.value(piece, isQuoted: quotes.isOpen) else {
           throw UnknownName(name: name)
         }
@@ -47,6 +52,40 @@ extension StepText {
     }
     while result.last?.isNewline == true { result.removeLast() }
     return result
+  }
+
+  /// The cluster commands of a template whose lines each have only such a command, words and names.
+  static func clusterCalls(in template: String, _ scope: StepScope) -> [ClusterCall]? {
+    let lines = template.split(whereSeparator: \.isNewline)
+    let calls = lines.compactMap { line -> ClusterCall? in
+      let words = words(of: line)
+      guard let name = words?.first.flatMap(onlyName), let call = scope.values.clusterCalls[name],
+        let arguments = words?.dropFirst().map({ values(of: $0, scope) }), !arguments.contains(nil)
+      else { return nil }
+      return call.adding(arguments.flatMap { $0 ?? [] })
+    }
+    return calls.count == lines.count && !calls.isEmpty ? calls : nil
+  }
+
+  /// The words of a template's line, where `'a b'` is one; nil if only a shell can read the line.
+  private static func words(of line: Substring) -> [String]? {
+    guard !line.contains(where: "|&;<>()$`\\\"#*".contains) else { return nil }
+    let pieces = line.split(separator: "'", omittingEmptySubsequences: false)
+    return pieces.enumerated().flatMap { index, piece in
+      index.isMultiple(of: 2) ? piece.split(separator: " ").map(String.init) : [String(piece)]
+    }
+  }
+
+  private static func onlyName(in word: String) -> String? {
+    let parts = StepText(word).parts
+    if parts.count == 1, case .name(let name) = parts[0] { return name }
+    return nil
+  }
+
+  private static func values(of word: String, _ scope: StepScope) -> [String]? {
+    guard let name = onlyName(in: word) else { return StepText(word).names.isEmpty ? [word] : nil }
+    if case .words(let words) = scope[name] { return words }
+    return scope.values.options[name]
   }
 
   private static func value(_ piece: ShellPiece, isQuoted: Bool) -> String? {

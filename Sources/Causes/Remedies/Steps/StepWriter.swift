@@ -75,6 +75,7 @@ package struct StepWriter {
     } else if let command = template.command {
       step.command = try StepText(command).command(scope)
       step.operations = template.commandNames.flatMap(scope.operations(ofPlaceholder:))
+      step.clusterCalls = StepText.clusterCalls(in: command, scope)
       step.isResumable = template.commandNames.contains { $0.hasPrefix("cluster:") }
     } else {
       // Without a command, the action must name everything.

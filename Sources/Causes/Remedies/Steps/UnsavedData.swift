@@ -18,7 +18,7 @@ struct UnsavedData {
   /// Services whose data is on a tmpfs.
   private let inMemory: [String]
 
-  init(_ text: PassageText) {
+  init(_ text: PassageContext) {
     stack = text.base.stack
     let findings = text.findings([
       "compose/data-path-not-on-volume", "compose/weaviate/data-path-not-on-volume",

@@ -17,7 +17,7 @@ final class FileComparison {
     let isHidden: Bool
     let mistake: Difference.Mistake?
     /// What its text says against a revert.
-    let hold: Difference.Hold?
+    let hold: Difference.RevertObstacle?
     /// For a compose or env file, the project with this hunk alone taken back.
     let reverted: ComposeProject?
   }

@@ -194,7 +194,7 @@ struct PresentService {
 
   /// A line may choose a secret or a database through a variable, which only the settings show.
   private static func hold(restoring former: Set<String>, over present: Set<String>)
-    -> Difference.Hold?
+    -> Difference.RevertObstacle?
   {
     let text = ChangedText(
       former: former.sorted().joined(separator: "\n"),
@@ -204,7 +204,7 @@ struct PresentService {
       ? .secret : text.pointsToOtherData ? .otherData : nil
   }
 
-  private func change(_ file: Workspace.File, hold: Difference.Hold?) -> Difference.Change {
+  private func change(_ file: Workspace.File, hold: Difference.RevertObstacle?) -> Difference.Change {
     let created = container.created ?? started
     let start = Timestamp(nanoseconds: max(0, started.nanoseconds) - Self.startDelay)
     // A later edit of a shared file was that of another service.
@@ -216,7 +216,7 @@ struct PresentService {
     return change
   }
 
-  private func hold(_ file: Workspace.File) -> Difference.Hold? {
+  private func hold(_ file: Workspace.File) -> Difference.RevertObstacle? {
     if file.role == .built || ServiceFiles.isSourceCode(file.path) { return .source }
     let isSetting = ServiceFiles.isWrittenByHand(file.path) || !file.path.contains(".")
     let isAlone = service.volumes.contains { $0.projectSource == file.path }
@@ -225,7 +225,7 @@ struct PresentService {
       ? .writtenByProgram : nil
   }
 
-  private func hold(of settings: Set<String>, _ good: GoodState?) -> Difference.Hold? {
+  private func hold(of settings: Set<String>, _ good: GoodState?) -> Difference.RevertObstacle? {
     func has(_ key: String) -> Bool { settings.contains { $0.hasPrefix(key) } }
     if has("build") { return .source }
     if has("image="), !state.mounts.isEmpty { return .imageWithData }

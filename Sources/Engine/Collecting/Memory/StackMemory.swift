@@ -165,7 +165,7 @@ struct StackMemory: Sendable {
 
   /// The first departure of a changed service, or else of any other.
   private mutating func departure(among services: [PresentService], now: Timestamp)
-    -> Difference.Departure?
+    -> Difference.Deviation?
   {
     let recent = difference.changes.filter {
       $0.shown.workedUntil != nil && $0.hold != .writtenByProgram && $0.isOwn != true
@@ -174,15 +174,15 @@ struct StackMemory: Sendable {
     guard let changed = recent.map(\.shown.time).min() else { return nil }
     let running = services.filter(\.container.state.isRunning)
     let settled = (recent.map(\.effective) + running.map(\.started)).reduce(changed, max)
-    let recovered = Departures.recovery(in: running.map(\.log), since: settled)
-    var all: [Departures] = []
+    let recovered = Deviations.recovery(in: running.map(\.log), since: settled)
+    var all: [Deviations] = []
     for service in running {
       let own = recent.filter { $0.shown.service == service.name }
       let (same, before) = memory.states(of: service.name, around: service.state.identity)
       guard let good = own.isEmpty ? same ?? before : before else { continue }
       // What a change does to other services must not become their usual behaviour.
       if own.isEmpty { present[service.name]?.behaviour = good.behaviour }
-      let departures = Departures(
+      let departures = Deviations(
         service: service.name, good: good, log: service.log, changes: own, changed: changed,
         settled: settled, now: now, recovered: recovered)
       all.insert(departures, at: own.isEmpty ? all.count : 0)

@@ -1,4 +1,4 @@
-import Docker
+package import Docker
 import Findings
 import Platform
 
@@ -12,7 +12,7 @@ import Foundation
 ///
 /// A server logs such a refusal like that of any client. The record keeps the login from being tried
 /// again during the container's run, and its line from being taken for a symptom.
-struct OwnLogins: Sendable {
+package struct OwnLogins: Sendable {
   private struct Entry: Codable {
     /// The start of the container's run.
     var run: Timestamp?
@@ -21,13 +21,20 @@ struct OwnLogins: Sendable {
 
   private let folder: String?
 
-  /// The seconds around a query's start in which the server logs its refusal.
-  private static let delay = -1.0...8.0
   private static let maxEntries = 32
+  private static let maxContainers = 256
   private static let replacement = "(a login of logtriage --exec, left out)"
 
-  init(_ environment: [String: String]) {
+  package init(_ environment: [String: String]) {
     folder = StateFolder.path(environment).map { $0 + "/logins" }
+  }
+
+  /// The logins at all containers, for logs that come without their container's id.
+  package var all: [RefusedLogin] {
+    let names = folder.flatMap { try? FileSystem.names(in: $0, limit: Self.maxContainers) } ?? []
+    return names.filter { $0.hasSuffix(".json") }.flatMap { name in
+      entries(of: String(name.dropLast(".json".count))).map(\.login)
+    }
   }
 
   func wasRefused(by container: ContainerInspection) -> Bool {
@@ -72,8 +79,7 @@ struct OwnLogins: Sendable {
     guard let time = Timestamp(rfc3339: String(decoding: stamp, as: UTF8.self)) else {
       return false
     }
-    let start = Timestamp(nanoseconds: Int64(login.second) * 1_000_000_000)
-    return delay.contains(time.seconds(since: start)) && message.contains(login.message.utf8)
+    return login.isLogged(at: time) && message.contains(login.message.utf8)
   }
 
   private static func isDetail(_ message: ArraySlice<UInt8>) -> Bool {

@@ -82,7 +82,7 @@ struct NotificationText {
     return message(lines)
   }
 
-  private func summary(_ cause: CauseScore?, or state: String) -> String {
+  private func summary(_ cause: FoundCause?, or state: String) -> String {
     message([cause.map { "\($0.title) [\($0.id)]" } ?? state])
   }
 
@@ -96,7 +96,7 @@ struct NotificationText {
   }
 
   private func explanation(
-    _ cause: CauseScore?, line: Evidence?, places: [String] = [], _ report: TriageReport
+    _ cause: FoundCause?, line: Evidence?, places: [String] = [], _ report: TriageReport
   )
     -> [String]
   {

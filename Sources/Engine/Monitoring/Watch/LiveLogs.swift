@@ -96,6 +96,11 @@ struct LiveLogs {
 
   // MARK: Recent lines
 
+  /// The last records of all services, in the order of time.
+  var lastRecords: [ViewedRecord] {
+    recent.sorted { $0.key < $1.key }.flatMap(\.value.records).sorted { $0.time ?? 0 < $1.time ?? 0 }
+  }
+
   /// The last lines of a service, the oldest first.
   func lastLines(of service: String, _ redactor: inout Redactor?) -> [String] {
     recent[service]?.lines(&redactor) ?? []

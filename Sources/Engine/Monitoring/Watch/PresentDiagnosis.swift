@@ -11,7 +11,7 @@ package struct PresentDiagnosis {
   var assessment: Assessment { outcome.report.assessment }
 
   /// The causes that are sure enough to report.
-  private var causes: [CauseScore] { assessment.causes.filter { $0.confidence > .possible } }
+  private var causes: [FoundCause] { assessment.causes.filter { $0.confidence > .possible } }
 
   /// The failing services.
   private var inTrouble: [ServiceStatus] { assessment.services.filter(\.state.isTrouble) }

@@ -4,10 +4,12 @@
 enum DigitWord {
   /// A byte mask for a time or date: `0` matches any digit, other bytes match themselves.
   ///
-  /// A digit minus `0` is at most 9, to which 0x76 may be added, and a separator minus itself is 0, to
-  /// which 0x7F may be added, below 128. The words are literals, the first byte lowest, since a
-  /// variable costs an access each time.
-  struct Shape {
+  /// The test of eight bytes takes three operations. First comes an exclusive or with `pattern`, which leaves 0 to 9
+  /// of a digit and 0 of the right separator. Then `slack` is added, 0x76 for a digit and 0x7F for a
+  /// separator, so that any other byte reaches 128. Last, the top bit of each byte must be clear.
+  ///
+  /// The words have the first byte lowest. They are literals, since a variable costs an access each time.
+struct Shape {
     fileprivate let pattern: UInt64
     fileprivate let slack: UInt64
   }

@@ -52,6 +52,7 @@ extension BundleReading {
 extension MinedLogs {
   /// The error where no record was read: an empty list would look like a result.
   var noRecordsOutcome: CommandLineProgram.Outcome? {
+    if let selectionError { return selectionError.outcome }
     guard lines.messages.isEmpty else { return nil }
     return AnalysisError.noEvidence(problems.isEmpty ? ["no record in it"] : problems).outcome
   }

@@ -110,9 +110,11 @@ struct AnalyzeCommand: Command {
     let sources = try TriageKnowledge.sources(
       terminal.environment, adding: patterns, inputs: input.ruleLocations(operands: paths))
     let ignored = words.all("--ignore")
+    let logins = OwnLogins(terminal.environment)
     loading = Background {
       var knowledge = TriageKnowledge(sources)
       knowledge.ignored = ignored
+      knowledge.ownLogins = logins.all
       knowledge.prepareInBackground()
       return knowledge
     }

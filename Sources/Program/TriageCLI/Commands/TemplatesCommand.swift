@@ -15,7 +15,7 @@ enum TemplatesCommand: Command {
       OptionSyntax(
         "--format", .choice("FORMAT", ["terminal", "json"]),
         summary: "output format (default terminal)"),
-    ],
+    ] + LineSelection.syntax,
     discussion: ["<*> marks a variable part, such as a number, ID, address, path or name."],
     examples: ["logtriage templates samples/healthy-cluster --limit 20"],
     statuses: BaselineCommand.syntax.statuses)
@@ -23,7 +23,12 @@ enum TemplatesCommand: Command {
   static func run(
     _ words: CommandWords, _ commandContext: CommandContext
   ) -> CommandLineProgram.Outcome {
-    var mined = MinedLogs(words.sources)
+    var mined: MinedLogs
+    do {
+      mined = MinedLogs(words.sources, selection: try LineSelection(words))
+    } catch {
+      return usageError("\(error)")
+    }
     if let outcome = mined.noRecordsOutcome { return outcome }
     let templates = mined.lines.messages.miner.templates()
     let limit = words["--limit"].flatMap(Int.init) ?? .max

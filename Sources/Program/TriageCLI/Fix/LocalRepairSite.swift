@@ -78,7 +78,7 @@ struct LocalRepairSite: RepairSite {
     if !result.output.isEmpty { user.show(redactor.redact(result.output)) }
     if let failure = result.failure {
       return .failed(
-        "error: \(failure.reason)\nnext: \(failure.wayOn(again: again))", hasAdvice: true)
+        "error: \(failure.reason)\nnext: \(failure.nextStep(again: again))", hasAdvice: true)
     }
     return result.verdict.map {
       $0.isWhole ? .verified($0.line) : .verifiedWithLoss($0.closingWords)

@@ -16,9 +16,10 @@ enum ClusterStep {
 
   struct Failure {
     var reason: String
-    var next: String = "Run this command again"
+    /// With the names of `RepairError.advice`.
+    var next: String = "Run {command} again"
     var status: ExitStatus = .found
-    /// Whether the way on leaves this cluster, so that the same repair is of no use afterwards.
+    /// Whether the next step leaves this cluster, so that the same repair is of no use afterwards.
     private var isFinal = false
 
     init(_ error: any Error, isInterrupted: Bool) {
@@ -32,12 +33,10 @@ enum ClusterStep {
       }
     }
 
-    /// The one way on, for a user who ran `again` and not the step itself.
-    func wayOn(again: String) -> String {
-      let way: String = next.replacing("`logtriage fix --apply`", with: "`\(again)`")
-        .replacing("this command again", with: "`\(again)` again")
-        .replacing("go on with the repair", with: "go on with `\(again)`")
-      return isFinal || way.contains(again) ? "\(way)." : "\(way). Then run `\(again)`."
+    /// The next step for a user who ran `again`, and not the step itself.
+    func nextStep(again: String) -> String {
+      let advice = RepairError.advice(next, resumedBy: again)
+return isFinal || advice != next ? "\(advice)." : "\(advice). Then run `\(again)`."
     }
   }
 

@@ -27,7 +27,7 @@ struct LocalRepairHost: RepairHost {
 
   private static let maxOutput = 256 << 20
   private static let fileAdvice =
-    "Check the free space and the permissions of its folder, and run this command again"
+    "Check the free space and the permissions of its folder, and run {command} again"
 
   func docker(_ call: EngineCall) throws -> String {
     // The variable would make `up` delete the containers of services that the files lack.
@@ -49,7 +49,7 @@ struct LocalRepairHost: RepairHost {
     } catch let error as DockerProgram.Failure {
       let command = call.arguments.prefix { $0 != "-ec" }.joined(separator: " ")
       throw RepairError.failed(
-        "`docker \(command)` failed: \(error.reason)", next: "Fix that, and run this command again"
+        "`docker \(command)` failed: \(error.reason)", next: "Fix that, and run {command} again"
       )
     } catch let error as SystemError {
       throw RepairError.failed(
@@ -130,7 +130,7 @@ struct LocalRepairHost: RepairHost {
     } catch {
       throw RepairError.refused(
         .fileNotEditable, "the compose file cannot be edited (\(error))",
-        next: "Make the edit above by hand, and run this command again")
+        next: "Make the edit above by hand, and run {command} again")
     }
     for file in patch.files { try replace(files.folder + file.path, file.before, by: file.after) }
   }

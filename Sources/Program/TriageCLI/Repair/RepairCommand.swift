@@ -48,7 +48,8 @@ extension RepairCommand {
       return ("nothing was changed: add --yes to \(plan)\n", "", ExitStatus.found.rawValue)
     } catch {
       let failure = ClusterStep.Failure(error, isInterrupted: commandContext.isInterrupted())
-      return (output, "error: \(failure.reason)\nnext: \(failure.next).\n", failure.status.rawValue)
+      let next = RepairError.advice(failure.next)
+      return (output, "error: \(failure.reason)\nnext: \(next).\n", failure.status.rawValue)
     }
   }
 }

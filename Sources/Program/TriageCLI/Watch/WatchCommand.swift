@@ -75,6 +75,7 @@ enum WatchCommand: Command {
     )
     .using(try ClusterKeyOptions(words, commandContext))
     knowledge.ignored = words.all("--ignore")
+    knowledge.ownLogins = OwnLogins(environment).all
     CommandLineProgram.writeError(SanitizedText.lines(knowledge.warnings))
     Interruption.holdAll()
     let session = WatchSession(

@@ -61,6 +61,7 @@ struct RecentActivity {
         "\(Phrase.count(burst.count, "line")) like this\(isAll ? ", and no other," : "")\(start)"
       let isLast = burst.last.record == service.log.end.record
       row.line = (isLast ? service.log.lastLine : nil) ?? String(kind.text.prefix { $0 != "\n" })
+      row.line = row.line.map(Self.withoutHeader)
       row.isNotable = true
     } else if counts.records > 0 {
       let errors = counts.errors > 0 ? Phrase.count(counts.errors, "error") : "no errors"
@@ -70,6 +71,12 @@ struct RecentActivity {
       if service.isPreparing { row.line = service.log.lastLine }
     }
     return row
+  }
+
+  /// The words after a level, if a logger's name and that level still stand before them.
+  private static func withoutHeader(_ line: String) -> String {
+    let level = [" - INFO - ", " - DEBUG - "].compactMap { line.firstRange(of: $0) }.first
+    return level.map { String(line[$0.upperBound...]) } ?? line
   }
 
   private static func totals(of service: ServiceTimeline) -> IntervalCounts.Counts {

@@ -37,7 +37,8 @@ final class ExaminedStack {
     let facts = StackFacts(
       project: evidence.project, inspections: evidence.engine.inspections.values, logs: pass.logs,
       nodes: product.nodes, responding: product.respondingServices)
-    ignored = IgnoreList(knowledge.ignored, evidence.project, knowledge.causes)
+    ignored = IgnoreList(
+      knowledge.ignored, evidence.project, knowledge.causes, ownLogins: knowledge.ownLogins)
     causes = ignored.remaining(of: knowledge.causes)
     (self.evidence, self.pass) = (evidence, pass)
     (self.product, self.facts) = (product, facts)

@@ -2,6 +2,7 @@ import Basics
 import CauseSources
 import ComposeFile
 import Diagnosis
+import Docker
 import Failures
 import Findings
 import Health
@@ -12,11 +13,16 @@ import Health
 /// in a service.
 struct IgnoreList {
   private let written: [String]
+  private let ownLogins: [RefusedLogin]
   /// For each id the services where it is ignored; nil stands for all.
   private var findings: [String: Set<String?>] = [:]
   private var causes: [String: Set<String?>] = [:]
 
-  init(_ options: [String], _ project: ComposeProject?, _ library: CauseLibrary) {
+  init(
+    _ options: [String], _ project: ComposeProject?, _ library: CauseLibrary,
+    ownLogins: [RefusedLogin] = []
+  ) {
+    self.ownLogins = ownLogins
     func entries(_ node: ComposeNode?) -> [String] {
       node?[path: ["x-logtriage", "ignore"]]?.texts.map(\.value) ?? []
     }
@@ -45,7 +51,7 @@ struct IgnoreList {
 
   func covers(_ finding: Finding) -> Bool { covers(finding.id, of: finding.service) }
 
-  func covers(_ cause: CauseScore) -> Bool { covers(cause.id, of: cause.service) }
+  func covers(_ cause: FoundCause) -> Bool { covers(cause.id, of: cause.service) }
 
   /// Whether the finding that a symptom would give is ignored.
   func covers(_ symptom: Symptom, of service: String) -> Bool {
@@ -56,7 +62,15 @@ struct IgnoreList {
       case .refusedRequests: "http/requests-refused"
       default: symptom.failureClass.map(FailureID.of) ?? FailureID.unexplained
       }
-    return !symptom.isSummary && covers(id, of: service)
+    return !symptom.isSummary && (covers(id, of: service) || isOwnLogin(symptom))
+  }
+
+  /// Whether each of a symptom's lines is the refusal of one login of logtriage's own.
+  private func isOwnLogin(_ symptom: Symptom) -> Bool {
+    let times = (symptom.recent + [symptom.first, symptom.last]).map(\.time)
+    let logins = ownLogins.filter { symptom.text.contains($0.message) }
+    return symptom.count <= logins.count
+      && times.allSatisfy { time in logins.contains { time.map($0.isLogged) ?? false } }
   }
 
   /// Whether the container is failing and that finding is ignored.

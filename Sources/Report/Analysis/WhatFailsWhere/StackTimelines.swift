@@ -144,7 +144,7 @@ final class StackTimelines {
   }
 
   /// Adds a silent fault; beside a service that fails openly, it is a mere consequence.
-  private func add(_ departure: Difference.Departure) {
+  private func add(_ departure: Difference.Deviation) {
     let states = StackHealth(ServiceStates(timelines, now: now)).statuses.map(\.state)
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })

@@ -22,6 +22,11 @@ extension ExplainedStack {
       guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
         continue
       }
+      if cause.failureClass == .outOfMemory, let server = cause.service, server != cause.incident,
+        decisive[position].places.first?.isWrong == false
+      {
+        decisive[position].places[0].note = OperatingCauses(stack: stack).note(onLimitOf: server)
+      }
       // The setting that names a folder is right if only the data in it is wrong.
       if cause.failureClass?.persistence == .stored, cause.failureClass != .clusterMembership {
         decisive[position].places.removeAll { !$0.isWrong }
@@ -47,7 +52,7 @@ extension ExplainedStack {
   }
 
   /// A sentence on what only the services that fail in the same way have in common.
-  private func shared(by cause: CauseScore, _ stack: ObservedStack) -> [String] {
+  private func shared(by cause: FoundCause, _ stack: ObservedStack) -> [String] {
     func parts(_ service: ComposeService) -> [String] {
       service.environmentFiles.map { "the env file \($0.path)" }
         + service.volumes.compactMap(\.source).map { "the mount of \($0)" }

@@ -30,7 +30,7 @@ extension TriageConclusion {
 
   /// Prefers the line that proves a cause to a connection error or an unclassified line.
   private static func withProof(
-    of cause: CauseScore?, _ lines: [DecisiveLine], _ assessed: AssessedFindings
+    of cause: FoundCause?, _ lines: [DecisiveLine], _ assessed: AssessedFindings
   ) -> [DecisiveLine] {
     let isWeak = lines.first.map { line in
       line.failureClass.map { $0.isAboutPeer || $0 == .clusterMembership }
@@ -50,7 +50,7 @@ extension TriageConclusion {
   }
 
   /// The strongest warning or error in one service's log that supports a cause.
-  private static func proof(of cause: CauseScore, _ assessed: AssessedFindings) -> DecisiveLine? {
+  private static func proof(of cause: FoundCause, _ assessed: AssessedFindings) -> DecisiveLine? {
     let findings = cause.supporting.lazy.flatMap { assessed.all.all($0) }
     let finding = findings.first { finding in
       finding.kind == .log && finding.severity >= .warning && !assessed.ended.contains(finding)

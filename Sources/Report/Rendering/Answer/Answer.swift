@@ -63,10 +63,13 @@ struct Answer {
 
   private static func withoutFault(_ report: TriageReport) -> [Remark] {
     let assessment = report.assessment
+    // The row of a service that repeats a line says more than a note on its last line.
+    let shown = Set(report.activity.rows.filter { $0.line != nil }.map(\.service))
+    let unexplained = assessment.services.filter { $0.state != .unknown || !shown.contains($0.name) }
     let unsettled = assessment.services
       .filter { [.starting, .recovering, .stopped, .suspect].contains($0.state) }.map(\.sentence)
     func serviceNotes(ofJudged isJudged: Bool) -> [String] {
-      assessment.services.filter { ($0.state != .unknown) == isJudged }.flatMap { service in
+      unexplained.filter { ($0.state != .unknown) == isJudged }.flatMap { service in
         service.notes.map { Wrapping.cut("\(service.name) \($0)", width: 130) }
       }
     }
@@ -76,7 +79,7 @@ struct Answer {
     let risks = assessment.risks.map {
       remark($0)
     }
-    let unjudged = assessment.services.filter { $0.basis == .noSign }.map(\.name)
+    let unjudged = unexplained.filter { $0.basis == .noSign }.map(\.name)
     let verb = unjudged.count == 1 ? "works" : "work"
     let gaps =
       unjudged.isEmpty || assessment.services.count == 1

@@ -27,7 +27,7 @@ struct Fault {
   /// The services that the block covers.
   var services: [String]
   /// The cause, if one is at least likely.
-  var cause: CauseScore?
+  var cause: FoundCause?
   var quotes: [Quote] = []
   /// The lines of the compose or configuration file that are at fault.
   var excerpts: [FileExcerpt] = []

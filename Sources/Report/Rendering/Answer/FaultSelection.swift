@@ -61,7 +61,7 @@ struct FaultSelection {
     return Self.withoutRepeats(faults)
   }
 
-  private static func explains(_ cause: CauseScore, _ incident: Incident) -> Bool {
+  private static func explains(_ cause: FoundCause, _ incident: Incident) -> Bool {
     cause.incident.map { $0 == incident.root }
       ?? cause.subjects.contains { $0.name == incident.root }
   }
@@ -97,7 +97,7 @@ struct FaultSelection {
 
   // MARK: With a cause
 
-  private func fault(of cause: CauseScore, in incident: Incident?) -> Fault {
+  private func fault(of cause: FoundCause, in incident: Incident?) -> Fault {
     let supporting = cause.supporting.compactMap { groups[$0] }.map { group in
       // Each service has its own line in a finding that marks one, or that is a mismatch.
       var group = group
@@ -145,7 +145,7 @@ struct FaultSelection {
 
   /// The service that the headline names.
   private func name(
-    of cause: CauseScore, in incident: Incident?, _ subjects: [String],
+    of cause: FoundCause, in incident: Incident?, _ subjects: [String],
     _ supporting: [FindingGroup]
   ) -> String? {
     // What compose itself states about no service needs no name.
@@ -157,7 +157,7 @@ struct FaultSelection {
     return report.decisive.map(\.service).first(where: subjects.contains) ?? subjects.first
   }
 
-  private func headline(of cause: CauseScore, name: String?) -> String {
+  private func headline(of cause: FoundCause, name: String?) -> String {
     let isConfirmed = cause.confidence == .confirmed
     guard let name else {
       return isConfirmed ? cause.title : "Probably \(Prose.continuing(cause.title))"
@@ -171,7 +171,7 @@ struct FaultSelection {
 
   /// One or two log lines, and the engine's message where that is the strongest evidence.
   private func quotes(
-    for cause: CauseScore, _ services: [String], _ supporting: [FindingGroup]
+    for cause: FoundCause, _ services: [String], _ supporting: [FindingGroup]
   ) -> [Fault.Quote] {
     let logs = supporting.filter { $0.kind == .log }
     let keywords = Prose.words([cause.title] + logs.prefix(1).map(\.title))
@@ -278,7 +278,7 @@ struct FaultSelection {
   }
 
   /// Adds a sentence on the likeliest possible cause; similarity guesses are not among the causes.
-  private func addGuess(among causes: [CauseScore], to fault: inout Fault) {
+  private func addGuess(among causes: [FoundCause], to fault: inout Fault) {
     guard let cause = causes.first(where: { $0.confidence == .possible }) else { return }
     if assessment.incidents.isEmpty, assessment.summary.contains(cause.title) {
       return fault.facts.append("More about it: logtriage explain \(cause.id)")

@@ -35,7 +35,7 @@ struct IncidentFacts {
     let sentence = isQuote ? "\(subject) cannot be started" : status.sentence
     // An outage has one start, which its size states.
     let hasOwnTime = incident.outage == nil || Self.eventRules.contains(status.basis)
-    guard hasOwnTime, let time = status.since ?? incident.since, !sentence.contains("since ") else {
+    guard hasOwnTime, let time = status.since ?? incident.since, status.state != .recovering else {
       return sentence
     }
     let word = Self.eventRules.contains(status.basis) ? "at" : "since"

@@ -22,7 +22,9 @@ struct Story {
     /// Its size, and what limits the knowledge of its cause.
     var facts: [String] {
       guard let outage else { return [] }
-      let isOpen = kind == .past && outage.line?.service != outage.root && !outage.unlogged.isEmpty
+      let hasOwnLine =
+        outage.line?.service == outage.root && outage.line?.failureClass?.isAboutPeer != true
+      let isOpen = kind == .past && !hasOwnLine && !outage.unlogged.isEmpty
       let names = Phrase.list(outage.unlogged, max: 3)
       let gap =
         outage.unlogged.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"

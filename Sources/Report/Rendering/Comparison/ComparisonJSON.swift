@@ -43,7 +43,7 @@ package struct ComparisonJSON: Sendable {
     ])
   }
 
-  private func rating(_ cause: CauseScore?) -> JSONOutput {
+  private func rating(_ cause: FoundCause?) -> JSONOutput {
     guard let cause else { return .null }
     return .members([
       "confidence": .string(cause.confidence.rawValue), "probability": .number(cause.probability),

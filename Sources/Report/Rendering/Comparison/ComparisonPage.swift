@@ -102,7 +102,7 @@ package struct ComparisonPage {
     }
   }
 
-  private static func rating(_ cause: CauseScore) -> String {
+  private static func rating(_ cause: FoundCause) -> String {
     "\(cause.confidence.rawValue), \(Phrase.percent(cause.probability))"
   }
 

@@ -31,8 +31,8 @@ package struct ReportComparison: Sendable {
   struct Cause: Sendable {
     var id: String
     var title: String
-    var before: CauseScore?
-    var after: CauseScore?
+    var before: FoundCause?
+    var after: FoundCause?
   }
 
   /// An observation that is not the same in both.
@@ -91,7 +91,7 @@ package struct ReportComparison: Sendable {
       before.report.assessment, after.report.assessment, causes, lostEvidence: gaps.isLess)
   }
 
-  private static func causes(_ old: [CauseScore], _ new: [CauseScore]) -> [Cause] {
+  private static func causes(_ old: [FoundCause], _ new: [FoundCause]) -> [Cause] {
     let kept = old.map { cause in
       Cause(
         id: cause.id, title: cause.title, before: cause, after: new.first { $0.id == cause.id })

@@ -80,7 +80,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func cause(_ cause: CauseScore, isGuess: Bool) -> JSONOutput {
+  private func cause(_ cause: FoundCause, isGuess: Bool) -> JSONOutput {
     .members([
       "id": .string(cause.id),
       "confidence": .string(cause.confidence.rawValue),

@@ -57,10 +57,16 @@ extension ReportPage {
       let order = step == 0 ? "in" : "not before"
       items.append(Item("\(Inline("The compose change,", .strong)) \(order) \(link): \(rows)"))
     }
-    let tables = fault.effects.compactMap(\.table).prefix(1).map {
-      Block.grid($0.columns, Array($0.rows.prefix(Self.maxRows)))
+    let table = leadingTable(of: fault)
+    return [.list(.bullets, items), .grid(table?.columns ?? [], table?.rows ?? [])]
+  }
+
+  /// The first rows of the table of collections.
+  func leadingTable(of fault: Fault) -> Effect.Table? {
+    guard isOfCluster(fault), fault.cause != nil else { return nil }
+    return fault.effects.compactMap(\.table).first.map {
+      Effect.Table(columns: $0.columns, rows: Array($0.rows.prefix(Self.maxRows)))
     }
-    return [.list(.bullets, items)] + tables
   }
 
   private func isOfCluster(_ fault: Fault) -> Bool {

@@ -32,7 +32,7 @@ extension ReportPage {
   }
 
   /// A cause's absent and missing evidence, its rivals and its consequences.
-  private func reservations(about cause: CauseScore) -> [Inline] {
+  private func reservations(about cause: FoundCause) -> [Inline] {
     let consequences = cause.leadsTo.map { id in
       assessment.causes.first { $0.id == id }.map { Inline($0.title) }
         ?? findings.groups([id]).first.map(findings.title) ?? Inline(id: id)

@@ -176,11 +176,10 @@ struct ReportPage {
   }
 
   private var effects: Section {
+    let shown = answer.faults.first.flatMap(leadingTable)
     let blocks = assessment.effects.flatMap { effect -> [Block] in
-      [
-        .grid(effect.table?.columns ?? [], effect.table?.rows ?? []),
-        .paragraph(Inline(effect.text)),
-      ]
+      let table = effect.table == shown ? nil : effect.table
+      return [.grid(table?.columns ?? [], table?.rows ?? []), .paragraph(Inline(effect.text))]
     }
     return Section("Effects", anchor: "effects", blocks)
   }

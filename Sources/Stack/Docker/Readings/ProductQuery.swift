@@ -1,4 +1,5 @@
 import BuiltInPatterns
+package import Findings
 import YAML
 
 /// A read-only question to a server: the key `query` of its file in `Patterns/products`.
@@ -70,6 +71,14 @@ package struct RefusedLogin: Codable, Equatable, Sendable {
   /// When the query began, in seconds since 1970 by the container's clock.
   package let second: UInt32
   package let message: String
+
+  /// The seconds around a query's start in which the server logs its refusal.
+  private static let delay = -1.0...8.0
+
+  /// Whether the server may have logged the refusal at a time.
+  package func isLogged(at time: Timestamp) -> Bool {
+    Self.delay.contains(time.seconds(since: Timestamp(nanoseconds: Int64(second) * 1_000_000_000)))
+  }
 }
 
 /// What a server answered to its query.

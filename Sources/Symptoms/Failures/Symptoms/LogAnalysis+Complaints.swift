@@ -21,7 +21,9 @@ extension LogAnalysis {
       (1...Self.maxDistance).contains(abs($0.last - line.last)) && $0.recordLevel != .warning
         && (hasEnded || line.isFatal || $0.isError)
     }.prefix(2 * Self.maxDistance)
-    let context = record.map(String.init) + [line.candidate.written] + neighbours.map(\.messageText)
+    // The headers of a logged request are the client's, whichever of them the files name too.
+    let fields = Self.isRequest(line.candidate.written) ? [] : [line.candidate.written]
+    let context = record.map(String.init) + fields + neighbours.map(\.messageText)
     // An unhandled error may be about anything.
     let isKnown = line.quality >= .knownMessage && line.failureClass != .programBug
     var complaint = Complaint(
@@ -29,6 +31,10 @@ extension LogAnalysis {
       failureClass: isKnown ? line.failureClass : nil)
     complaint.isFatal = hasEnded || line.isFatal && line.failureClass?.isAboutClient != true
     return complaint
+  }
+
+  static func isRequest(_ text: String) -> Bool {
+    Array(text.utf8).withUnsafeBytes { LoggedRequest($0) != nil }
   }
 
   /// The warnings and errors since a time that blame a word or a line, each with its symptom.

@@ -112,11 +112,6 @@ package struct Symptom: Equatable, Sendable {
 }
 
 extension FailureClass {
-  /// Whether the reason mostly lies in the service that the program tries to reach.
-  package var isAboutPeer: Bool {
-    [.connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet].contains(self)
-  }
-
   /// Whether a working server logs it when it rejects a client.
   package var isAboutClient: Bool {
     [.databaseNotPrepared, .wrongCredentials, .protocolMismatch, .refusedByPolicy].contains(self)

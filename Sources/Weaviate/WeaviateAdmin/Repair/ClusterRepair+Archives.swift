@@ -93,7 +93,7 @@ extension ClusterRepair {
     let draft = "\(file).part"
     defer { host.remove(draft) }
     try write(draft)
-    let retry = "Keep the container and its volume, stop the clients, and run this command again"
+    let retry = "Keep the container and its volume, stop the clients, and run {command} again"
     guard let size = host.size(of: draft), size > 0 else {
       throw RepairError.failed(
         "\(file) is empty; the data of \(node.service) is not saved", next: retry)
@@ -138,7 +138,7 @@ extension ClusterRepair {
       let save = command("save --from-container --yes", [node.service])
       throw refusal(
         .noArchive, "this folder has no \(files[1])",
-        next: "Bring the archive here, or make it with `\(save)`, and run this command again")
+        next: "Bring the archive here, or make it with `\(save)`, and run {command} again")
     }
     let state = try loadState(of: node, in: folder)
     if state == ["loaded"] { return host.log("\(node.service) has its saved data already") }
@@ -146,7 +146,7 @@ extension ClusterRepair {
       throw refusal(
         .volumeInUse, "the volume of \(node.service) already holds a node's data",
         next: "To unpack \(file), mount a new named volume at \(folder) in the compose file, and "
-          + "run this command again; the other volume stays. To use the data on the volume, "
+          + "run {command} again; the other volume stays. To use the data on the volume, "
           + "keep the archive, and end the repair with `\(try abandonment())`")
     }
     try confirm("unpack \(file) into \(folder) of \(node.service)")

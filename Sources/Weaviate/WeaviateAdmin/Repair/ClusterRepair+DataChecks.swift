@@ -56,7 +56,7 @@ extension ClusterRepair {
     if !collection.hasTenants { check.counts[collection.name] = counts.max() }
     do {
       if collection.factor > 1, nodes.count > 1, let problem = try replicaProblem(of: partition) {
-        check.next[problem] = "Run `\(command("fill --read --yes"))`, and then this command again"
+        check.next[problem] = "Run `\(command("fill --read --yes"))`, and then {command} again"
         return problem
       }
     } catch RepairError.failed(let reason, _) {

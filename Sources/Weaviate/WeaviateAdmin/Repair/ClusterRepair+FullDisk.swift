@@ -83,7 +83,7 @@ extension ClusterRepair {
     guard let first = stillFull.first else { return }
     try stillFull.filter { try disk(of: $0).isInMemory }.forEach { try save([$0]) }
     let advice = try stillFull.compactMap(remountAdvice)
-    var text = "Make room, and run this command again"
+    var text = "Make room, and run {command} again"
     if !advice.isEmpty, full.count == 1, try canBeRefilled(first) {
       text +=
         ". The other nodes hold all its objects, so you can raise the size of the volume in the "

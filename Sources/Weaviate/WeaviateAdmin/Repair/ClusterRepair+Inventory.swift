@@ -43,7 +43,7 @@ extension ClusterRepair {
         .onNoVolume,
         "a new container of \(node.service) would lack \(missing.summary). The data is "
           + "outside volumes, or the compose file names another one by now",
-        next: "Save it with `\(command("save --from-container --yes"))`; `logtriage fix --apply` "
+        next: "Save it with `\(command("save --from-container --yes"))`; {fix} "
           + "then puts it on the volume")
     }
     return own

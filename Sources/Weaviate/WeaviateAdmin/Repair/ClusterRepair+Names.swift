@@ -46,7 +46,7 @@ extension ClusterRepair {
         .wrongName,
         "the data of \(node.service) does not belong to the name \(name), and its objects "
           + "would be missing",
-        next: "Revert the last edit, make it for the other service, and run this command again")
+        next: "Revert the last edit, make it for the other service, and run {command} again")
     }
     host.log("the data of each node matches its name")
   }
@@ -135,7 +135,7 @@ extension ClusterRepair {
         .noVoterVolume,
         "no unused volume of the project has the data of \(missing.joined(separator: ", "))",
         next: "Add their services by hand, with the old names and the RAFT_JOIN and "
-          + "RAFT_BOOTSTRAP_EXPECT of all voters, and run this command again. Mount their old "
+          + "RAFT_BOOTSTRAP_EXPECT of all voters, and run {command} again. Mount their old "
           + "data if you have it: an empty volume gets back only what has a replica")
     }
     let voters = zip(volumes, try freePorts(volumes.count, from: port + 1)).map {
@@ -145,7 +145,7 @@ extension ClusterRepair {
       let list: [String] = voters.map { "\($0.name) with the external volume \($0.volume)" }
       throw refusal(
         .fileNotEditable, "\(nodes[0].service) in \(file) cannot be copied",
-        next: "Add these nodes by hand, and run this command again: "
+        next: "Add these nodes by hand, and run {command} again: "
           + list.joined(separator: ", "))
     }
     let added: [String] = voters.map {

@@ -38,7 +38,7 @@ extension ClusterRepair {
     for port in node.ports where !own.contains(port.number) && host.isTaken(port) {
       throw refusal(
         .portTaken, "\(node.service) cannot start, because its port \(port.number) is taken",
-        next: "Stop the program that has it, or publish another port, and run this command again")
+        next: "Stop the program that has it, or publish another port, and run {command} again")
     }
   }
 

@@ -14,7 +14,7 @@ extension ClusterRepair {
         let pull: String = Self.shellLine(["docker", "pull", image])
         throw refusal(
           .imageMissing, "the engine lacks the image of a node",
-          next: "Run `\(pull)`, and then this command again")
+          next: "Run `\(pull)`, and then {command} again")
       }
     }
     try requireOnDisk(nodes)
@@ -59,7 +59,7 @@ extension ClusterRepair {
         .imageOlder,
         "the compose file gives \(node.service) the older image \(node.image), which can "
           + "destroy the data of a newer release",
-        next: "Set its image back to \(used), and run this command again")
+        next: "Set its image back to \(used), and run {command} again")
     }
   }
 
@@ -137,7 +137,7 @@ extension ClusterRepair {
     return refusal(
       .forgottenFolder,
       "\(node.service) has the folder \(Self.asideFolder) of a repair that is not open "
-        + "in this folder", next: "\(way), and run this command again")
+        + "in this folder", next: "\(way), and run {command} again")
   }
 
   /// Adds the nodes' schemas to a journal, and returns the leader of each service that has one.
@@ -164,7 +164,7 @@ extension ClusterRepair {
   private func requireUnion(_ journal: RepairJournal, leaders: [String: String]) throws {
     func way(_ aside: [String], leaving: [String] = []) -> String {
       let words: [String] = (journal.left + leaving).flatMap { ["--leave", $0] } + aside
-      return "`\(command("set-aside --yes", words))`, and continue with `logtriage fix --apply`"
+      return "`\(command("set-aside --yes", words))`, and continue with {fix}"
     }
     let inventory = journal.inventory
     let kept = nodes.services.filter { !journal.aside.contains($0) && inventory.schemas[$0] != nil }
@@ -219,7 +219,7 @@ extension ClusterRepair {
       throw refusal(
         .noRoom,
         "the repair needs \(needed >> 10 + 1) MB \(place), where \(free >> 10) MB are free",
-        next: "Make room, and run this command again")
+        next: "Make room, and run {command} again")
     }
     var archives = 0
     for node in nodes {

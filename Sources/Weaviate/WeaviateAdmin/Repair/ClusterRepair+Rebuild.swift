@@ -75,7 +75,7 @@ extension ClusterRepair {
       let logs: String = Self.shellLine(["docker"] + prefix + ["logs", index.node.service])
       throw RepairError.failed(
         "\(index.node.service) refuses to rebuild the vector index of \(index.reading.name)",
-        next: "End the error above, or the one in `\(logs)`, and run this command again")
+        next: "End the error above, or the one in `\(logs)`, and run {command} again")
     }
     guard unmended.isEmpty else { throw refusal(ofGaps: unmended) }
     host.log("the rebuild has ended, and the nodes have their own settings")
@@ -149,7 +149,7 @@ extension ClusterRepair {
   }
 
   private func writerFailure(_ reason: String) -> RepairError {
-    .failed(reason, next: "Stop every program that writes to Weaviate, and run this command again")
+    .failed(reason, next: "Stop every program that writes to Weaviate, and run {command} again")
   }
 
   /// Why a queue may still hold objects; a node that is not listed shows no queue either.

@@ -38,7 +38,7 @@ extension ClusterRepair {
       throw refusal(
         .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
         next: begun.isOpen && begun.aside.contains(node.service)
-          ? "Give it the volume that it had when the repair began, and run this command again"
+          ? "Give it the volume that it had when the repair began, and run {command} again"
           : "Name only nodes that were set aside")
     }
     try requireNames(emptied)
@@ -98,7 +98,7 @@ extension ClusterRepair {
     guard journal.isOpen, journal.stage < .moved else { return }
     throw refusal(
       .notSetAside, "the data is not set aside yet",
-      next: "Run `\(command("set-aside --yes", journal.aside))`, and go on with the repair")
+      next: "Run `\(command("set-aside --yes", journal.aside))`, and go on with {repair}")
   }
 
   /// The inventory of data that was set aside without one.
@@ -138,7 +138,7 @@ extension ClusterRepair {
           + "\(differences.prefix(10).joined(separator: "; ")). Auto-schema does that when a "
           + "client writes during the repair",
         next: "Stop that client. To keep all objects, with the new settings, run `\(again)`, and "
-          + "go on with the repair. \(journalPath) has the old settings")
+          + "go on with {repair}. \(journalPath) has the old settings")
     }
   }
 

@@ -18,7 +18,7 @@ extension ClusterRepair {
       next: "Stop the clients, and run `\(command("save --yes"))`. Describe the nodes in a "
         + "compose file, with the same images and settings, and their "
         + "volumes as external volumes. Then run `\(stop) && docker compose up -d`, and "
-        + "`logtriage fix --apply`")
+        + "{fix}")
   }
 
   /// Fails unless these nodes have a name that a new container keeps.
@@ -36,7 +36,7 @@ extension ClusterRepair {
     }
     throw refusal(
       .noNodeName, "CLUSTER_HOSTNAME is not set for \(unnamed.list)",
-      next: "Set it to \(values.joined(separator: ", ")), and run this command again")
+      next: "Set it to \(values.joined(separator: ", ")), and run {command} again")
   }
 
   /// The name of a node in RAFT.
@@ -59,11 +59,11 @@ extension ClusterRepair {
     // Nodes that a repair has stopped need their new settings first.
     return try journal().isOpen && !stopped.isEmpty
       ? refusal(ofOpenRepair: "\(reason), and a repair is open")
-      : refusal(.nodesNotReady, reason, next: "Run `\(line)`, and then this command again")
+      : refusal(.nodesNotReady, reason, next: "Run `\(line)`, and then {command} again")
   }
 
   func refusal(ofOpenRepair reason: String) -> RepairError {
-    refusal(.repairOpen, reason, next: "Continue with `logtriage fix --apply`")
+    refusal(.repairOpen, reason, next: "Continue with {fix}")
   }
 
   func refusalOfUnreadableJournal() -> RepairError {
@@ -107,7 +107,7 @@ extension ClusterRepair {
     throw refusal(
       .countsDiffer, "\(reason), because the counts of the other nodes differ (\(numbers))",
       next: "Stop the clients, and run `\(command("fill --yes"))`. When those nodes have "
-        + "caught up, run this command again")
+        + "caught up, run {command} again")
   }
 
   /// The refusal for a collection that no step can mend where it lies.

@@ -70,7 +70,7 @@ extension ClusterRepair {
       "some replicas of \(undecided.joined(separator: ", ")) have missed deletes, which "
         + "reading does not repair",
       next: "To let the latest change win, set the deletionStrategy with "
-        + "`\(changes.joined(separator: " && "))`, and run this command again")
+        + "`\(changes.joined(separator: " && "))`, and run {command} again")
   }
 
   /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
@@ -152,7 +152,7 @@ extension ClusterRepair {
     guard full.isEmpty else {
       throw refusal(
         .diskFull, "the disk of \(full.list) is still above DISK_USE_READONLY_PERCENTAGE",
-        next: (["Make room, and run this command again"] + (try full.compactMap(remountAdvice)))
+        next: (["Make room, and run {command} again"] + (try full.compactMap(remountAdvice)))
           .joined(separator: ". "))
     }
     let shards = try readOnlyShards()

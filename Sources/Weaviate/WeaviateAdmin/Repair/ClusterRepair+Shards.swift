@@ -89,7 +89,7 @@ extension ClusterRepair {
     if let problem = try replicaProblem(of: CopyPartition(collection: name)) {
       throw refusal(
         .replicasDiffer, problem,
-        next: "Run `\(command("fill --read --yes"))`, and then this command again")
+        next: "Run `\(command("fill --read --yes"))`, and then {command} again")
     }
     let folder = name.lowercased()
     let holders = try placement(of: collection, on: node).holders
@@ -217,7 +217,7 @@ extension ClusterRepair {
       throw refusal(
         .rebuildDisabled, reason,
         next: "Set \(lacking.joined(separator: " and ")) for it in the compose "
-          + "file, and run this command again")
+          + "file, and run {command} again")
     }
     try requireRestartable([node])
     try requireOnVolume([node])

@@ -14,7 +14,7 @@ extension ClusterRepair {
       try waitForCopies(on: node)
       guard try copies(to: name, on: node).isEmpty else {
         throw RepairError.failed(
-          "\(node.service) still lacks shards", next: "Run this command again")
+          "\(node.service) still lacks shards", next: "Run {command} again")
       }
     }
     let steps = [
@@ -55,6 +55,6 @@ extension ClusterRepair {
       let open = list.compactMap(ReplicaOperation.init).count { !$0.hasEnded }
       return open == 0 ? nil : "\(open) copies of shards are not finished"
     }
-    if let problem { throw RepairError.failed(problem, next: "Run this command again") }
+    if let problem { throw RepairError.failed(problem, next: "Run {command} again") }
   }
 }

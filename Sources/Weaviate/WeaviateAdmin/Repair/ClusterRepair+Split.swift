@@ -117,7 +117,7 @@ extension ClusterRepair {
       .oldDataNotCopied,
       "more nodes can be set aside only when the old data of "
         + "\(journal.aside.joined(separator: ", ")) is copied",
-      next: "Run `\(next)`, and then this command again")
+      next: "Run `\(next)`, and then {command} again")
   }
 
   /// The schema that a node holds itself; nil if it does not send it.

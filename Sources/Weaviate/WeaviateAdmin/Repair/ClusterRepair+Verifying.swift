@@ -19,7 +19,7 @@ extension ClusterRepair {
     guard try !areAddressesSwapped() else {
       throw RepairError.failed(
         "the repair is not complete: nodes have each other's IP address",
-        next: "Run `\(command("readdress --yes"))`, and then this command again")
+        next: "Run `\(command("readdress --yes"))`, and then {command} again")
     }
     try endMoveOfSplitCluster(journal)
     var check = DataCheck()
@@ -31,7 +31,7 @@ extension ClusterRepair {
     let strays = try shardsInNoSchema(stored ?? [], journal)
     let recovery: String =
       "To get it back, run `\(command("set-aside --yes", nodes.services))`, and continue with "
-      + "`logtriage fix --apply`"
+      + "{fix}"
     if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
     let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
     var verdict = ClusterVerdict(nodeCount: nodes.count, remarks: try missingAccess(journal))
@@ -46,7 +46,7 @@ extension ClusterRepair {
     verdict.losses = ended.losses + ended.doubtfulLosses + unaccountedOldData(journal)
     try addShortfalls(wholeness, journal, to: &verdict)
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
-    if strays != nil { verdict.next = recovery }
+    if strays != nil { verdict.next = RepairError.advice(recovery) }
     verdict.hasOldFiles = try listLeftovers(
       journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
@@ -160,7 +160,7 @@ extension ClusterRepair {
     try record { $0.stage = .none }
     throw RepairError.failed(
       "the data is on the volumes now, but the nodes follow different leaders",
-      next: "Run `logtriage fix --apply`, which repairs that next")
+      next: "Run {fix}, which repairs that next")
   }
 
   private func unverified(_ problem: String, next: String? = nil) throws -> RepairError {
@@ -185,7 +185,7 @@ extension ClusterRepair {
       .clusterSplit,
       "the nodes follow different leaders (\(leaders.joined(separator: ", "))), and "
         + "joining them would lose collections",
-      next: "Repair the split cluster with `logtriage fix --apply`")
+      next: "Repair the split cluster with {fix}")
   }
 
   /// Names the objects of collections that are in no schema; nil without any.

@@ -132,7 +132,7 @@ struct RecoveryRounds {
         .filter { report.stopped == nil && !CopyReport(collections: [$0]).isRecovered }.map(\.name)
       throw RepairError.failed(
         "not all old data is in the cluster; it stays in \(ClusterRepair.asideFolder)",
-        next: "Fix the errors of the copy, and go on with the repair"
+        next: "Fix the errors of the copy, and go on with {repair}"
           + (try failed.isEmpty ? "" : ". \(repair.wayWithout(failed))"))
     }
     var read: [ShardCopy] = []

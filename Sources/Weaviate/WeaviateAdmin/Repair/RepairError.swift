@@ -8,9 +8,22 @@ package enum RepairError: Error, Equatable {
   case notConfirmed(String)
   case interrupted
 
+  /// The advice of `next` with its names filled in.
+  ///
+  /// `{command}` is the failed command, `{fix}` the one that plans a repair, and `{repair}` all its
+  /// remaining steps. For a user who ran `fix --apply`, all three are that one command.
+  package static func advice(_ next: String, resumedBy command: String? = nil) -> String {
+    let names = [
+      ("{command}", "this command"), ("{fix}", "`logtriage fix --apply`"), ("{repair}", "the repair"),
+    ]
+    return names.reduce(next) { text, name in
+      text.replacing(name.0, with: command.map { "`\($0)`" } ?? name.1)
+    }
+  }
+
   /// A failure of a node or of the engine whose cause the command does not know.
   static func unexpected(_ reason: String) -> Self {
-    .failed(reason, next: "Run `logtriage` to see why, and then this command again")
+    .failed(reason, next: "Run `logtriage` to see why, and then {command} again")
   }
 }
 

@@ -28,7 +28,7 @@ struct CauseOrder {
   ]
 
   /// Nil for a cause that is only possible, or has no bearing on the others.
-  private func stage(of cause: CauseScore) -> Stage? {
+  private func stage(of cause: FoundCause) -> Stage? {
     guard cause.confidence > .possible else { return nil }
     if let stage = Self.stagesByID[cause.id] { return stage }
     if pausedClients.contains(cause.service ?? "") { return .afterwards }

@@ -73,7 +73,7 @@ struct ClusterAnswer {
   }
 
   /// What is lost, and what the cluster shows about the accepted causes.
-  func effects(of causes: [CauseScore]) -> [Effect] {
+  func effects(of causes: [FoundCause]) -> [Effect] {
     let accepted = causes.filter { $0.confidence > .possible }.map(\.id)
     // A node that stalls may still answer gossip, and then no cause is proven.
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }

@@ -36,33 +36,36 @@ package struct ClusterCommands {
 
   /// A command line, or the name without a value that stands for it.
   private enum Command {
-    case line(String)
+    case call(ClusterCall)
     case lacking(String)
   }
 
-  /// The text of each of `names`.
-  var texts: [String: String] {
+  /// The commands that can work on this stack, by their names.
+  var calls: [String: ClusterCall] {
     let composeOptions = composeOptions
-    let texts = Self.verbs.map { verb -> String in
-      switch command(verb, composeOptions) {
+    return zip(Self.names, Self.verbs).reduce(into: [:]) { calls, entry in
+      guard case .call(let call) = command(entry.1, composeOptions) else { return }
       // `{cluster:up}` is a whole command, since compose can stand in for it.
-      case .line(let line): verb == "up" ? line + " --yes" : line
-      case .lacking(let name): verb == "up" ? "{up-all}" : "{\(name)}"
-      }
+      calls[entry.0] = call.verb == "up" ? call.adding(["--yes"]) : call
     }
-    return Dictionary(uniqueKeysWithValues: zip(Self.names, texts))
+  }
+
+  /// What each other name stands for.
+  var fallbacks: [String: String] {
+    let composeOptions = composeOptions
+    return zip(Self.names, Self.verbs).reduce(into: [:]) { texts, entry in
+      guard case .lacking(let name) = command(entry.1, composeOptions) else { return }
+      texts[entry.0] = entry.1 == "up" ? "{up-all}" : "{\(name)}"
+    }
   }
 
   /// The command line of a verb; without options if it cannot work on this stack.
   func line(_ verb: String) -> String {
-    if case .line(let line) = command(verb, composeOptions) {
-      line
-    } else {
-      "logtriage cluster \(verb)"
-    }
+    if case .call(let call) = command(verb, composeOptions), let line = call.line { return line }
+    return "logtriage cluster \(verb)"
   }
 
-  private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
+private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
     let services = nodes.compactMap { stack[$0.service] }
     let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)
@@ -80,16 +83,15 @@ package struct ClusterCommands {
     }
     let losses: [String] =
       verb == "verify" ? lost.prefix(5).flatMap { option("--lost", [$0]) ?? [] } : []
-    return .line((["logtriage", "cluster", verb] + options + losses).joined(separator: " "))
+    return .call(ClusterCall(verb, options + losses))
   }
 
   /// The project, and the services where the command would not find these by images and settings.
   private var composeOptions: [String]? {
-    let words = stack.compose.dropFirst(2)
-    let quoted = words.compactMap {
-      Self.composeFlags.contains($0) ? $0 : ShellWord.quoted($0)
+    let words = Array(stack.compose.dropFirst(2))
+    guard words.allSatisfy({ Self.composeFlags.contains($0) || ShellWord.isSafe($0) }) else {
+      return nil
     }
-    guard quoted.count == words.count else { return nil }
     let byImage = stack.services.filter { RepairNode.isWeaviate(image: $0.image ?? "") }
     let services = nodes.map(\.service)
     let links = byImage.map { node in
@@ -98,12 +100,13 @@ package struct ClusterCommands {
       return links
     }
     guard byImage.map(\.service).sorted() != services || NodeLinks.groups(links).count > 1 else {
-      return quoted
+      return words
     }
-    return option("--services", services).map { quoted + $0 }
+    return option("--services", services).map { words + $0 }
   }
 
   private func option(_ name: String, _ values: [String]) -> [String]? {
-    ShellWord.quoted(values.joined(separator: ",")).map { [name, $0] }
+    let list = values.joined(separator: ",")
+    return ShellWord.isSafe(list) ? [name, list] : nil
   }
 }

@@ -25,7 +25,7 @@ struct ClusterPlan {
   /// A remedy as its cause file has it, with the settings and steps that this cluster needs.
   func completed(_ remedy: Remedy) -> Remedy {
     var remedy = nodes.count == 1 ? forSingleNode(remedy) : withMembership(remedy)
-    if remedy.steps.contains(where: { $0.runs("fill") && $0.command?.contains("--read") == false }),
+    if remedy.steps.contains(where: { $0.clusterCalls?.contains { $0.verb == "fill" && !$0.arguments.contains("--read") } == true }),
       (base.products["weaviate"] ?? []).contains(where: {
         VersionRange("<1.38")?.contains($0) == true
       })
@@ -83,7 +83,7 @@ struct ClusterPlan {
     let indices = remedy.steps.indices.filter {
       remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
     }
-    guard let first = indices.first, let up = command("up") else { return nil }
+    guard let first = indices.first, let up = base.values.clusterCalls["cluster:up"] else { return nil }
     let own = indices.flatMap { remedy.steps[$0].operations }.filter(startsNode)
     var remedy = remedy
     for index in indices.reversed() {
@@ -98,21 +98,20 @@ struct ClusterPlan {
   }
 
   /// The step for some operations on nodes, which also starts the members that are stopped.
-  private func step(running up: String, for operations: [ContainerOperation]) -> Remedy.Step? {
+  private func step(running up: ClusterCall, for operations: [ContainerOperation]) -> Remedy.Step? {
     let stopped = nodes.filter { $0.inspection?.state.isRunning == false }
     let all =
       (operations.filter(\.recreates) + operations
       + stopped.map { base.stack.operation(.start, on: $0) })
       .distinct(by: \.service.service)
     let names: [String] = all.map(\.service.service)
-    guard names.allSatisfy(ShellWord.isSafe), let arguments = ShellWord.line(Self.arguments(all))
-    else { return nil }
-    var lines = ["\(up) \(arguments)"]
+    guard names.allSatisfy(ShellWord.isSafe) else { return nil }
+    var calls = [up.adding(Self.arguments(all))]
     // A node without CLUSTER_JOIN stays alone, unless a peer starts after it.
     if names.count == 1, base.values.services[names[0]]?["fetcher"] != nil,
-      let rejoin = command("rejoin"), let name = ShellWord.quoted(names[0])
+      let rejoin = base.values.clusterCalls["cluster:rejoin"]
     {
-      lines.append("\(rejoin) --yes \(name)")
+      calls.append(rejoin.adding(["--yes", names[0]]))
     }
     let named: [String] = all.filter { $0.verb == all[0].verb }.map(\.service.service)
     let task =
@@ -120,7 +119,8 @@ struct ClusterPlan {
       + (names == named ? "" : ", and start the other nodes")
     var step = Remedy.Step(
       task, why: "the command keeps the IP addresses that RAFT has stored",
-      command: lines.joined(separator: "\n"))
+      command: calls.compactMap(\.line).joined(separator: "\n"))
+    step.clusterCalls = calls
     (step.kind, step.operations, step.isResumable) = (.automatic, all, true)
     return step
   }
@@ -139,10 +139,6 @@ struct ClusterPlan {
     return arguments.isEmpty ? ["--no-recreate"] : arguments
   }
 
-  /// The `logtriage cluster` command of a verb, if it works on this stack.
-  private func command(_ verb: String) -> String? {
-    base.values.shell["cluster:\(verb)"].flatMap { $0.hasPrefix("logtriage ") ? $0 : nil }
-  }
 }
 
 extension Remedy.Step {

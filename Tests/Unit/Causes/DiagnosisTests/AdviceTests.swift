@@ -13,9 +13,9 @@ import Testing
     var finding = Finding(id: "f", kind: .compose, severity: .error, title: "t", subject: nil)
     finding.fixes = service.map { [SettingChange(service: $0, path: "user", value: "1")] } ?? []
     let base = EvidenceBase(findings: FindingSet([finding]))
-    let score = CauseScore(observed: "a/b", "It is broken", service: "app")
+    let score = FoundCause(observed: "a/b", "It is broken", service: "app")
     let plan = Cause.RemedyPlan(title: "Repair it", fixesOf: ["f"])
-    let text = PassageText(base: base, observations: Observations(base))
+    let text = PassageContext(base: base, observations: Observations(base))
     var diagnosis = StackDiagnosis(base)
     diagnosis.entries = [
       DiagnosedCause(

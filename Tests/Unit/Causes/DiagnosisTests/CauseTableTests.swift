@@ -9,7 +9,7 @@ import Testing
     _ ground: CauseGround, in incident: String? = "api", link: Candidate.Link? = .sameClass,
     _ failureClass: FailureClass? = nil
   ) -> Candidate {
-    var cause = CauseScore(
+    var cause = FoundCause(
       observed: ground.rawValue, "", service: "api", failureClass: failureClass)
     cause.incident = incident
     var candidate = Candidate(ground, link: link, cause)

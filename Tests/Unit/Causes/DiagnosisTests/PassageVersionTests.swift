@@ -11,6 +11,6 @@ import Testing
       findings: FindingSet(), products: products.mapValues { $0.compactMap(SoftwareVersion.init) })
     var condition = Cause.Condition()
     (condition.versions, condition.product) = (VersionRange(">=1.36.0"), product)
-    #expect(PassageText(base: base, observations: Observations(base)).holds(condition) == holds)
+    #expect(PassageContext(base: base, observations: Observations(base)).holds(condition) == holds)
   }
 }

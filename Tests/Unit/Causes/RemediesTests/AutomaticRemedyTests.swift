@@ -96,14 +96,14 @@ import Testing
   @Test(arguments: [("a/b", RepairProgress.Outcome.notRepaired), ("c/d", .otherFault)])
   func aFaultWithAnotherCauseIsToldApart(id: String, outcome: RepairProgress.Outcome) {
     var progress = Self.progress(timeout: 60)
-    let cause = CauseScore(id: id, confidence: .likely, title: "", explanation: "")
+    let cause = FoundCause(id: id, confidence: .likely, title: "", explanation: "")
     let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
     #expect([0.0, 30].map { progress.observe(faulty, after: $0) } == [nil, outcome])
   }
 
   @Test(arguments: [("client", true), ("db", true), ("worker", false)])
   func aCauseStaysTheSameInAServiceThatWasRepaired(root: String, isSame: Bool) {
-    var cause = CauseScore(
+    var cause = FoundCause(
       id: "a/b", confidence: .likely, title: "", explanation: "")
     cause.incident = root
     let repaired = RepairedCause(id: "a/b", incident: "client", repairedServices: ["db"])
@@ -115,7 +115,7 @@ import Testing
     -> RepairProgress.Outcome?
   {
     var progress = Self.progress(timeout: 60)
-    let cause = CauseScore(
+    let cause = FoundCause(
       id: "a/b", confidence: .likely, title: "", explanation: "",
       last: Timestamp(nanoseconds: lastError))
     for index in 0...20 {

@@ -66,7 +66,7 @@ struct PlannedStack {
       })
     stack.composeFile = "compose.yaml"
     stack.project = "shop"
-    var cause = CauseScore(
+    var cause = FoundCause(
       id: id, confidence: .likely, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
     let model = model

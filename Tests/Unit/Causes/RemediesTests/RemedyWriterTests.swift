@@ -12,11 +12,11 @@ import Testing
     base.stack.services[0].container = "db"
     base.stack.composeFile = file
     let plan = Cause.RemedyPlan(title: "Repair it", steps: steps)
-    let score = CauseScore(
+    let score = FoundCause(
       id: "db/broken", confidence: .likely, title: "It is broken", explanation: "",
       subjects: [.service("db")])
     return RemedyWriter().remedy(
-      plan, for: score, PassageText(base: base, observations: Observations(base))
+      plan, for: score, PassageContext(base: base, observations: Observations(base))
     ).steps.map(\.command)
   }
 
@@ -50,10 +50,10 @@ import Testing
     base.stack.services[0].isComposed = true
     let plan = Cause.RemedyPlan(
       title: "Repair it", fixesOf: [finding.id], steps: [StepTemplate("Up", command: "{up-all}")])
-    let score = CauseScore(
+    let score = FoundCause(
       id: "a/b", confidence: .likely, title: "", explanation: "")
     let remedy = RemedyWriter().remedy(
-      plan, for: score, PassageText(base: base, observations: Observations(base)))
+      plan, for: score, PassageContext(base: base, observations: Observations(base)))
     #expect(remedy.operations.first?.savesData == true)
   }
 

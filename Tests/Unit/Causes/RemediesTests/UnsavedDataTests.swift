@@ -22,7 +22,7 @@ import Testing
     var base = EvidenceBase(findings: FindingSet([finding]))
     base.stack = Deployment(services: [service])
     var changes = changes
-    let text = PassageText(base: base, observations: Observations(base))
+    let text = PassageContext(base: base, observations: Observations(base))
     var writer = StepWriter(StepScope(stack: base.stack, services: ["db"]))
     let steps = writer.steps(commands.map { StepTemplate("Do it", command: $0) })
     return UnsavedData(text).saved(steps, &changes)

@@ -69,6 +69,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     if kind == .movesData {
       remedy.steps.append(Remedy.Step("Check", command: "logtriage cluster verify"))
       remedy.steps[2].isResumable = true
+      remedy.steps[2].clusterCalls = [ClusterCall("verify")]
     }
     return remedy
   }
@@ -120,7 +121,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
       remedy.trials = trials
       assessment.remedies = [remedy]
       assessment.causes = [
-        CauseScore(
+        FoundCause(
           id: remedy.cause, confidence: .likely, title: "", explanation: "", last: engineTime,
           incident: "app")
       ]

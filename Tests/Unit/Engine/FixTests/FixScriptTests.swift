@@ -25,7 +25,7 @@ import Testing
     -> [Substring]
   {
     let causes = remedies.map {
-      CauseScore(
+      FoundCause(
         id: $0.cause, confidence: .likely, title: "", explanation: "",
         incident: "db")
     }

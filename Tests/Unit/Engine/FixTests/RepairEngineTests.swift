@@ -177,7 +177,7 @@ import Testing
     var progress = RepairProgress(
       of: RepairedCause(id: "a/b", incident: nil), since: Timestamp(nanoseconds: 0), timeout: 60,
       startTimeout: 60)
-    let cause = CauseScore(
+    let cause = FoundCause(
       id: "c/d", confidence: .likely, title: "", explanation: "",
       last: Timestamp(nanoseconds: second * 1_000_000_000), failureClass: .connectionRefused)
     let faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])

@@ -51,7 +51,7 @@ import FoundationXML
       assessment: Assessment(
         verdict: .faulty, summary: "",
         causes: [
-          CauseScore(
+          FoundCause(
             id: "c", confidence: .likely, title: "c", explanation: "",
             supporting: findings.map(\.id))
         ]), findings: findings)

@@ -6,8 +6,8 @@ import Testing
 
 /// Whether the fix helped.
 @Suite struct ReportComparisonTests {
-  private static func cause(_ id: String, _ confidence: Confidence = .likely) -> CauseScore {
-    CauseScore(
+  private static func cause(_ id: String, _ confidence: Confidence = .likely) -> FoundCause {
+    FoundCause(
       id: id, confidence: confidence,
       title: "Cause \(id)", explanation: "")
   }

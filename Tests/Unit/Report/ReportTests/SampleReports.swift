@@ -127,11 +127,11 @@ extension TriageReport {
       assessment: Assessment(
         verdict: .unknown, summary: "Cannot say: " + text,
         causes: [
-          CauseScore(
+          FoundCause(
             id: "app/" + name, confidence: .possible, title: text,
             explanation: text + "\n\n" + text, subjects: [.service(name)],
             supporting: ["app/hostile"],
-            missing: [text], rivals: [CauseScore.Rival(id: name, separatedBy: text)])
+            missing: [text], rivals: [FoundCause.Rival(id: name, separatedBy: text)])
         ],
         ruledOut: [RuledOutCause(id: name, title: name, because: text)],
         remedies: [
@@ -204,8 +204,8 @@ extension TriageReport {
     ]
 }
 
-extension CauseScore {
-  fileprivate static let raftNotJoined = CauseScore(
+extension FoundCause {
+  fileprivate static let raftNotJoined = FoundCause(
     id: "weaviate/raft-not-joined", confidence: .confirmed,
     title: "The nodes never joined one RAFT cluster",
     explanation: """

@@ -14,7 +14,7 @@ extension TriageReport {
       text: "2026-11-23 00:21:28,667 ERROR shop.storage.pool.ConnectionBroken: connection to "
         + "server at \"db\" (172.28.0.2), port 5432, attempt 5 of 5, pool primary, failed: FATAL: "
         + "password authentication failed for user \"orders\"")
-    var cause = CauseScore(
+    var cause = FoundCause(
       id: "postgres/auth-failed", confidence: .confirmed,
       title: "The password for PostgreSQL is wrong", explanation: "The server refuses the login.",
       subjects: [.service("api"), .service("db")],

@@ -30,7 +30,7 @@ import Testing
 
   @Test func aDiagnosisHasVerdictAndCauses() throws {
     var redactor: Redactor?
-    let cause = CauseScore(
+    let cause = FoundCause(
       id: "x/y", confidence: .likely, title: "It is so", explanation: "")
     let assessment = Assessment(verdict: .faulty, summary: "It is so.", causes: [cause])
     let diagnosis = WatchDiagnosis(

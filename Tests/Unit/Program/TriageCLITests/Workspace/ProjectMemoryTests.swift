@@ -26,7 +26,7 @@ import Testing
   }
 
   private func departure(from before: [TailLine], to after: [TailLine]) -> String? {
-    Departures(
+    Deviations(
       service: "api", good: state(0, before), log: after, changes: [], changed: time(100),
       settled: time(100), now: time(160)
     ).first?.phrase
@@ -60,10 +60,10 @@ import Testing
   @Test(arguments: [("/a", false), ("/health", true)])
   func aComplaintEndsWhenTheFailedRequestSucceeds(path: String, counts: Bool) {
     let client = requests("/a", 500, at: 110..<130) + requests(path, 200, at: 131..<160)
-    let departures = Departures(
+    let departures = Deviations(
       service: "db", good: state(0), log: log("ERROR no such table", at: 110..<130), changes: [],
       changed: time(100), settled: time(100), now: time(160),
-      recovered: Departures.recovery(in: [client], since: time(100)))
+      recovered: Deviations.recovery(in: [client], since: time(100)))
     #expect((departures.first != nil) == counts)
   }
 

@@ -26,11 +26,11 @@ import Testing
       assessment: Assessment(
         verdict: .faulty, summary: text,
         causes: [
-          CauseScore(
+          FoundCause(
             id: "app/x", confidence: .likely, title: text, explanation: text,
             subjects: [.service("api")], supporting: ["app/f"], absent: ["app/f"],
             missing: [text],
-            rivals: [CauseScore.Rival(id: "app/y", separatedBy: text)])
+            rivals: [FoundCause.Rival(id: "app/y", separatedBy: text)])
         ],
         ruledOut: [RuledOutCause(id: "app/z", title: text, because: text)],
         risks: [Risk(id: "app/r", explanation: text)],

@@ -4,13 +4,13 @@ import Testing
 @testable import Diagnosis
 
 @Suite struct PassageTextTests {
-  private static var text: PassageText {
+  private static var text: PassageContext {
     let finding = Finding(
       id: "db/f", kind: .log, severity: .info, title: "t", subject: .service("web"),
       values: ["node": ["n2", "n1"]])
     let base = EvidenceBase(
       findings: FindingSet([finding]), facts: ["stack.port": "8080"])
-    return PassageText(base: base, observations: Observations(base))
+    return PassageContext(base: base, observations: Observations(base))
   }
 
   @Test(

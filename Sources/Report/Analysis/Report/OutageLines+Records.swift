@@ -3,28 +3,28 @@ import Findings
 import Intake
 import LogStream
 import Redaction
-import ReportModel
-import Viewing
+package import ReportModel
+package import Viewing
 
-extension BundleReading {
+extension [OutageLines] {
   /// The newest outages get lines; with these bounds they take about 600 KB at most.
   private static let maxOutagesWithLines = 8
   private static let maxBytesOfOutage = 70_000
   /// The bytes of a record's start, and of its end.
   private static let keptRecordBytes = 1200
 
-  /// Reads the logs again for the lines around each outage, in the order of time.
-  func addingLines(to outages: [OutageLines], redactedBy redact: (String) -> String)
-    -> [OutageLines]
-  {
-    var outages = outages
-    let chosen = Array(outages.indices.suffix(Self.maxOutagesWithLines))
+  /// The outages with the lines around each, from records in the order of time.
+  package func addingLines(
+    from all: @autoclosure () -> some Sequence<ViewedRecord>, redactedBy redact: (String) -> String
+  ) -> [OutageLines] {
+    var outages = self
+    let chosen = [Int](outages.indices.suffix(Self.maxOutagesWithLines))
     guard !chosen.isEmpty else { return [] }
     var samples = chosen.map {
       PeriodSample(from: outages[$0].first?.nanoseconds, to: outages[$0].last?.nanoseconds)
     }
     var keys = PrivateKeys()
-    for var record in LogView(rereadableIntake).records(of: { _ in true }) {
+    for var record in all() {
       keys.hide(in: &record)
       for index in samples.indices { samples[index].take(record) }
       if samples.allSatisfy(\.isComplete) { break }
@@ -37,8 +37,8 @@ extension BundleReading {
       outages[index].rows = records.enumerated().map { number, record in
         var record = record
         // Each record may take a few times its share, and the last ones are not lost for the first.
-        let allowed = min(Self.keptRecordBytes, max(100, 2 * room / (records.count - number)))
-        record.text = Array(redact(record.shortText(allowed)).utf8)
+        let allowed = Swift.min(Self.keptRecordBytes, Swift.max(100, 2 * room / (records.count - number)))
+        record.text = [UInt8](redact(record.shortText(allowed)).utf8)
         room -= record.text.count
         let severity: Severity? =
           record.gravity.flatMap { $0 >= .error ? .error : $0 == .warning ? .warning : nil }
@@ -49,9 +49,11 @@ extension BundleReading {
     }
     return outages
   }
+}
 
+extension BundleReading {
   /// Of a pipe, only the last lines can be read again.
-  private var rereadableIntake: EvidenceIntake {
+  var rereadableIntake: EvidenceIntake {
     guard let pipedTail else { return intake }
     return EvidenceIntake([.path("-")], input: EvidenceTree(standardInput: pipedTail))
   }

@@ -4,7 +4,7 @@ import Analysis
 import Findings
 
 /// Finds what a service does since a change, and did not do in its good state.
-struct Departures {
+struct Deviations {
   let service: String
   let good: GoodState
   let log: [TailLine]
@@ -23,7 +23,7 @@ struct Departures {
   /// An edit with one of these may be meant to end the lines of regular work.
   private static let quietingWords = ["log", "debug", "verbos", "quiet", "interval", "sleep"]
 
-  var first: Difference.Departure? { namedComplaint ?? answer ?? repeatedComplaint ?? silence }
+  var first: Difference.Deviation? { namedComplaint ?? answer ?? repeatedComplaint ?? silence }
 
   /// The lines since a time by their kind, the earliest kind first.
   private func kinds(since start: Timestamp) -> [[TailLine]] {
@@ -42,7 +42,7 @@ struct Departures {
   }
 
   /// A request that was served, and has only been refused since.
-  private var answer: Difference.Departure? {
+  private var answer: Difference.Deviation? {
     let lines = kinds(since: settled).first { same in
       // Where some clients were always refused, a few refusals say nothing.
       let needed = good.behaviour.hasRefused(same[0].kind) ? 2 * Self.minRepeats : 2
@@ -62,7 +62,7 @@ struct Departures {
   }
 
   /// A complaint with a changed word counts even once: `unknown key "timout" (ignored)`.
-  private var namedComplaint: Difference.Departure? {
+  private var namedComplaint: Difference.Deviation? {
     guard let start = changes.map(\.effective).max() else { return nil }
     let words = Set(changes.flatMap(\.changedWords).filter { $0.contains(where: \.isLetter) })
     let lines = newComplaints(since: start).first { same in
@@ -73,7 +73,7 @@ struct Departures {
     return departure("warns about a changed setting", lines)
   }
 
-  private var repeatedComplaint: Difference.Departure? {
+  private var repeatedComplaint: Difference.Deviation? {
     let lines = newComplaints(since: settled).first { same in
       let last = same[same.count - 1].time
       let later = log.filter { $0.time.seconds(since: last) > UsualActivity.startSeconds }
@@ -103,14 +103,14 @@ struct Departures {
     return latest
   }
 
-  private var silence: Difference.Departure? {
+  private var silence: Difference.Deviation? {
     let edited = changes.flatMap(\.shown.lines).map { $0.text.lowercased() }.joined()
     guard let period = good.behaviour.period, (0...60).contains(period),
       now.seconds(since: settled) > 2 * UsualActivity.startSeconds + 5 * period,
       !log.contains(where: { $0.time.seconds(since: settled) > UsualActivity.startSeconds }),
       !Self.quietingWords.contains(where: { edited.contains($0) })
     else { return nil }
-    return Difference.Departure(
+    return Difference.Deviation(
       service: service,
       phrase: "no longer logs the work that it did every \(max(1, Int(period.rounded()))) s",
       line: Evidence(source: source, time: now), first: settled)
@@ -118,9 +118,9 @@ struct Departures {
 
   private var source: String { "logs/\(SupportBundle.fileName(service)).log" }
 
-  private func departure(_ phrase: String, _ lines: [TailLine]?) -> Difference.Departure? {
+  private func departure(_ phrase: String, _ lines: [TailLine]?) -> Difference.Deviation? {
     guard let first = lines?.first, let last = lines?.last else { return nil }
-    return Difference.Departure(
+    return Difference.Deviation(
       service: service, phrase: phrase,
       line: Evidence(source: source, time: last.time, text: last.text), first: first.time)
   }

@@ -5,7 +5,7 @@ package import Findings
 ///
 /// `{weaviate.endpoints}` is a fact of the run; `{finding-id:value}` lists the values that a
 /// finding captured; `{finding-id}` lists its subjects. What is not known reads as `…`.
-package struct PassageText {
+package struct PassageContext {
   package let base: EvidenceBase
   let observations: Observations
 

@@ -1,0 +1,167 @@
+import Basics
+package import Diagnosis
+package import Findings
+package import StackModel
+
+/// The remedies for what a project's files, its containers and their changes show directly.
+package struct ProjectAdvice {
+  private let stack: Deployment
+  /// `docker compose` with the project's options; empty if they are not known.
+  private let composeWords: [String]
+  /// Whether the project has no container yet, so that a start can replace none.
+  private let isFresh: Bool
+
+  package init(_ stack: Deployment, compose: [String], isFresh: Bool) {
+    self.stack = stack
+    self.composeWords = compose
+    self.isFresh = isFresh
+  }
+
+  /// `docker compose` with the project's options and some more; nil if a word is unsafe.
+  package func compose(_ words: [String]) -> String? {
+    composeWords.isEmpty ? nil : ShellWord.line(composeWords + words)
+  }
+
+  /// The correction that the parser or a check of the compose files has worded.
+  package func correct(_ correction: String) -> Remedy { Remedy(correction) }
+
+  // MARK: Starts
+
+  package var startProject: Remedy { Remedy([startMissing("Start the project")]) }
+
+  /// Starts a service by the given arguments of compose.
+  package func start(_ service: String, profile: String? = nil, by words: [String]) -> Remedy {
+    let task = "Start \(service)" + (profile.map { " with the profile \($0)" } ?? "")
+    return Remedy(task, command: compose((profile.map { ["--profile", $0] } ?? []) + words))
+  }
+
+  private func startMissing(_ task: String = "Start what is missing") -> Remedy.Step {
+    Remedy.Step(task, command: compose(["up", "-d"] + (isFresh ? [] : ["--no-recreate"])))
+  }
+
+  package func provideBuildFile(_ file: String) -> Remedy {
+    Remedy([Remedy.Step("Create \(file), or correct the path under build"), startMissing()])
+  }
+
+  package var correctBuildStep: Remedy {
+    Remedy(
+      "Correct that step of the Dockerfile, or provide what it lacks in a step before it. Until "
+        + "the build succeeds, containers keep the old image")
+  }
+
+  package func provideImage(_ image: String, similar: String?) -> Remedy {
+    let task =
+      similar.map { "Write \($0) there, if that image is meant" }
+      ?? "Build or pull \(image), or correct its name"
+    return Remedy([Remedy.Step(task), startMissing()])
+  }
+
+  package var correctPulledImage: Remedy {
+    Remedy(
+      "Correct its name and tag under image. If it is private, run docker login; if it is your "
+        + "own, build it first")
+  }
+
+  package func createExternal(_ name: String, isNetwork: Bool, thenStarts: Bool) -> Remedy {
+    let kind = isNetwork ? "network" : "volume"
+    let create = Remedy.Step(
+      "Create the \(kind), or start the project that creates it",
+      command: ShellWord.quoted(name).map { "docker \(kind) create \($0)" })
+    let danger = "A new volume is empty. If \(name) should hold data, look for its real name first."
+    return Remedy([create] + (thenStarts ? [startMissing()] : []), danger: isNetwork ? nil : danger)
+  }
+
+  package var renameContainer: Remedy {
+    Remedy([Remedy.Step("Remove container_name, or choose another name"), startMissing()])
+  }
+
+  // MARK: Ports
+
+  package func freePort(of service: String, heldBy holder: String, start words: [String]) -> Remedy {
+    let free = Remedy.Step("Write another host port there, or stop \(holder)")
+    return Remedy([free] + start(service, by: words).steps)
+  }
+
+  package func removeOrphans(
+    _ names: [String], of former: String, thenStart service: String, isRecreated: Bool
+  ) -> Remedy {
+    let options = isRecreated ? ["--force-recreate", "--no-deps"] : ["--no-recreate"]
+    var remedy = Remedy(
+      "Remove the orphan and start \(service)",
+      command: compose(["up", "-d", "--remove-orphans"] + options + [service]))
+    let warning =
+      "This deletes \(names.listed(max: 4)), and any stopped orphan, with the files that they hold "
+      + "outside of volumes."
+    remedy.obstacles = [Remedy.Obstacle(.unsavedData, service: former, warning)]
+    return remedy
+  }
+
+  package func probe(port: Int, of service: String) -> Remedy {
+    Remedy("Let the health check of \(service) ask port \(port)")
+  }
+
+  // MARK: Jobs and the order of starts
+
+  package func rerunInitScript(_ code: CodeLocation, isServerDown: Bool) -> Remedy {
+    var steps = [Remedy.Step("Correct \(code.location)")]
+    if isServerDown { steps += start(code.service, by: ["start", code.service]).steps }
+    // A container keeps a mounted file that an editor has replaced, so the host's is read.
+    let scope = StepScope(stack: stack, services: [code.service], found: ["script": [code.path]])
+    let run = "{sql} -1 -v ON_ERROR_STOP=1 -f "
+    let command =
+      code.file.flatMap(ShellWord.quoted).map { file in
+        scope.command(run + "-").map { "\($0) < \(file)" }
+      } ?? scope.command(run + "{found.script}")
+    steps.append(Remedy.Step("Run it yourself, and any later script", command: command))
+    let danger =
+      "The statements before line \(code.line) have run. Leave them out, or rows may be added twice."
+    return Remedy(steps, danger: code.line > 1 ? danger : nil)
+  }
+
+  package func rerun(job: String, failedAt code: CodeLocation?, isBuilt: Bool, awaitedBy: [String])
+    -> Remedy
+  {
+    func operation(_ action: ContainerOperation.Action, _ name: String) -> ContainerOperation {
+      stack.operation(action, on: stack[name] ?? DeployedService(name))
+    }
+    let build = isBuilt ? [operation(.recreate(.built), job)] : []
+    let again = Remedy.Step(
+      "Run \(job) again and start what waits for it",
+      operations: build + awaitedBy.map { operation(.create, $0) })
+    let correction = code.map { "Correct \($0.location)" } ?? "Remove the reason that \(job) gives"
+    return Remedy([Remedy.Step(correction), again])
+  }
+
+  package func restart(_ service: String, after peer: String, waitsAlready: Bool) -> Remedy {
+    let prevention =
+      waitsAlready
+      ? "Let \(service) retry: after a reboot, the engine starts containers without depends_on"
+      : "Let \(service) wait for \(peer): depends_on with condition: service_healthy"
+    return Remedy([stack.restarting(service), Remedy.Step(prevention)])
+  }
+
+  // MARK: Changes
+
+  package func check(changeOf place: String) -> Remedy { Remedy("Check the change of \(place)") }
+
+  package func restart(_ service: String, toRead file: String, mayHaveWritten: Bool) -> Remedy {
+    Remedy(
+      [stack.restarting(service, "Restart \(service); a reload reads the old file")],
+      danger: mayHaveWritten ? "A restart loses what \(service) has written to the old \(file)." : nil)
+  }
+
+  /// `pin` is what `image:` needs to run the `former` version.
+  package func adapt(_ setting: String?, orPin pin: String?, former: String?, mayHaveData: Bool)
+    -> Remedy
+  {
+    let back =
+      pin.map { "pin the former one with image: \($0)" }
+      ?? "set image: to the tag or digest of \(former ?? "the version that wrote the data")"
+    let task =
+      "Adapt \(setting ?? "the settings") to the new version (see its release notes), or \(back)"
+    let danger =
+      "The new version may have migrated the data, and the former one may then damage it. "
+      + "Back up the data before you pin."
+    return Remedy([Remedy.Step(task)], danger: mayHaveData ? danger : nil)
+  }
+}

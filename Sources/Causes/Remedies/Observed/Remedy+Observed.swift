@@ -1,0 +1,19 @@
+import Diagnosis
+import StackModel
+
+extension Remedy {
+  /// A remedy whose first step is its title; the candidate that takes it gives it its cause.
+  init(_ steps: [Step], danger: String? = nil) {
+    self.init(cause: "", title: steps.first?.action ?? "", danger: danger, steps: steps)
+  }
+
+  init(_ task: String, command: String? = nil) { self.init([Step(task, command: command)]) }
+}
+
+extension Deployment {
+  /// A step that restarts a service.
+  func restarting(_ service: String, _ task: String? = nil) -> Remedy.Step {
+    let restart = operation(.restart, on: self[service] ?? DeployedService(service))
+    return Remedy.Step(task ?? "Restart \(service)", operations: [restart])
+  }
+}
