@@ -243,8 +243,8 @@ let package = Package(
     tests(
       "Causes/CauseSourcesTests",
       [
-        "CauseSources", "Diagnosis", "Docker", "Failures", "Findings", "Health", "Intake",
-        "StackModel",
+        "CauseSources", "ComposeFile", "Diagnosis", "Docker", "Failures", "Findings", "Health",
+        "Intake", "StackModel",
       ]),
     tests(
       "Causes/RemediesTests",

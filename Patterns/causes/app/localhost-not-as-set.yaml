@@ -1,4 +1,4 @@
-title: 'A client uses localhost against its settings'
+title: 'A client uses localhost, though its settings name another host'
 explanation: >-
   No setting has localhost. Either the server announces localhost as its own address, as the member
   of a cluster may, or the program does not read the setting that names the server.

@@ -1,7 +1,7 @@
 title: 'The program crashes'
 explanation: >-
-  The process ends with an unhandled error or a fatal signal. No rule knows this error, so its
-  own words are the best lead.
+  The process ends with an unhandled error or a fatal signal. logtriage knows no cause for this
+  error, so read the error's own text first.
 class: program-bug
 last-resort: true
 evidence:

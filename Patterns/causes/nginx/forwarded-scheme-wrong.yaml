@@ -1,4 +1,4 @@
-title: 'It tells the application the scheme is http'
+title: 'The forwarded scheme is http, not https'
 explanation: >-
   The application redirects to HTTPS, which the browser uses already, and so it does for ever.
 class: refused-by-policy

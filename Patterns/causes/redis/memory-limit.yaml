@@ -26,7 +26,7 @@ next-check:
   command: '{redis.redis-cli} info memory'
   why: 'compare used_memory with maxmemory, and check maxmemory_policy'
 remedy:
-  title: 'Give it more memory'
+  title: 'Give Redis more memory'
   danger: >-
     An eviction policy deletes keys. That is fine for a cache, but not for a queue or a database.
   steps:

@@ -24,7 +24,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/memory/*
-afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+afterwards: Objects that were rejected during the fault are not stored. Import them again.
 remedy:
   title: Give Weaviate a larger heap
   danger: Check that the host has this much free memory. If not, compress the vectors instead.

@@ -18,11 +18,12 @@ risk-when:
     explanation: memory usage exceeded MEMORY_READONLY_PERCENTAGE; no shard is read-only now.
 leads-to: [weaviate/replicas-diverged]
 explains: [weaviate/memory/*, weaviate/shard/*, weaviate/replication/*]
-afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+afterwards: Objects that were rejected during the fault are not stored. Import them again.
 remedy:
   title: Remove the limit, or give the node more memory
   danger:
-    - text: Data on tmpfs is lost when the container is recreated.
+    - unless: [weaviate/data-on-disk]
+      text: Data on a tmpfs is lost when the container is recreated.
   steps:
     - do: Remove MEMORY_READONLY_PERCENTAGE, or raise GOMEMLIMIT
       for-each: weaviate.read-only
@@ -31,7 +32,7 @@ remedy:
         - do: Remove MEMORY_READONLY_PERCENTAGE, or raise GOMEMLIMIT
           set: {environment.MEMORY_READONLY_PERCENTAGE: null}
     - do: Recreate the container; the start sets the shards to READY
-      why: a node with its data on tmpfs would be emptied, so there the shards are only set to READY
+      why: a node that would lose its data this way is not recreated, and its shards are only set to READY
       command: '{cluster:writable} --yes {weaviate.read-only.services}'
       otherwise:
         - do: Recreate the container; the start sets the shards to READY

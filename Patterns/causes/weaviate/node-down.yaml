@@ -1,8 +1,8 @@
 title: A node is down or unreachable
 explanation:
-  - text: >-
-      The others have a quorum and serve requests, but without this node's replicas. Collections
-      with replication factor 1 cannot be read if they have shards on it.
+  - text: The others have a quorum and serve requests, but without this node's replicas.
+  - unless: [weaviate/api/all-replicated]
+    text: Collections with replication factor 1 cannot be read if they have shards on it.
   - when: [weaviate/api/node-missing]
     text: "Missing: {weaviate/api/node-missing:node}."
   - versions: ">=1.31.0"
@@ -50,9 +50,9 @@ next-check:
 remedy:
   title: Start the node again with its volume
   danger:
-    - text: >-
-        Do not empty its volume: shards of collections with replication factor 1 exist nowhere else.
-        Do not stop another node meanwhile.
+    - text: Do not empty its volume, and do not stop another node meanwhile.
+    - unless: [weaviate/api/all-replicated]
+      text: Shards of collections with replication factor 1 exist nowhere else.
   steps:
     - do: >-
         If `docker stats` shows {weaviate/silent-with-memory-limit} at its memory limit, raise the

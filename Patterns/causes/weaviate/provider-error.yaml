@@ -1,7 +1,7 @@
 title: A module's provider fails with a server error
 explanation: >-
-  The provider of the model responds with a status of 500 or above, which mostly passes. Objects that
-  needed a vector were not stored.
+  The provider of the model responds with a status of 500 or above, which is usually temporary.
+  Objects that needed a vector were not stored.
 class: peer-unreachable
 applies-to: weaviate
 evidence:
@@ -14,7 +14,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/module/*
-afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+afterwards: Objects that were rejected during the fault are not stored. Import them again.
 remedy:
   title: Send the rejected objects again
   steps:

@@ -14,7 +14,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/module/*
-afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+afterwards: Objects that were rejected during the fault are not stored. Import them again.
 remedy:
   title: Make the module's host known to Weaviate
   apply-fixes-of:

@@ -12,7 +12,7 @@ explains:
   - weaviate/api/request-failed
   - weaviate/client/*
   - weaviate/module/*
-afterwards: The objects that were rejected meanwhile are not stored. Import them again.
+afterwards: Objects that were rejected during the fault are not stored. Import them again.
 remedy:
   title: Import more slowly, or raise the account's quota
   steps:

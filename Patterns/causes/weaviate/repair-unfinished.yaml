@@ -11,7 +11,7 @@ explains: [weaviate/*, container/*, a-stopped-service]
 remedy:
   title: Go on with the repair, unless it still runs; what is done is skipped
   danger: >-
-    Do not start nodes or clients by hand, and keep the folders before-repair. The nodes start with
+    Do not start nodes or clients by hand, and keep the folders named before-repair. The nodes start with
     the compose file as it is now.
   apply-fixes-of:
     - compose/weaviate/raft-join-unset

@@ -8,8 +8,11 @@ explanation:
   - when: [weaviate/api/counts-differ]
     text: "Counts per node: {weaviate/api/counts-differ:counts}."
   - when: [weaviate/api/replica-empty]
+    text: 'Empty replicas on {weaviate/api/replica-empty:nodes}.'
+  - when: [weaviate/api/replica-empty]
+    unless: [weaviate/api/all-replicated]
     text: >-
-      Empty replicas on {weaviate/api/replica-empty:nodes}: if that node got a new volume, its
+      If that node got a new volume, its
       shards with replication factor 1 exist only on the old volume or in a backup.
   - versions: ">=1.26.0 <1.38.0"
     text: >-

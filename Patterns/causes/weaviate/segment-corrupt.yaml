@@ -43,9 +43,12 @@ next-check:
 remedy:
   title: Move the damaged files aside, and refill them where a replica exists
   danger:
-    - text: >-
+    - unless: [weaviate/api/all-replicated]
+      text: >-
         Do not move away a whole shard of a collection with replication factor 1: all its objects
-        would be gone. Do not stop a node whose data is on a tmpfs: that empties it.
+        would be gone.
+    - unless: [weaviate/data-on-disk]
+      text: 'Do not stop a node whose data is on a tmpfs: that empties it.'
   steps:
     - do: Move the damaged replica aside, or only the damaged file if there is no other copy
       when: [weaviate/storage/segment-of-shard]

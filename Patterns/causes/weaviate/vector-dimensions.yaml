@@ -13,7 +13,7 @@ requires: [weaviate/api/vector-length, weaviate/storage/wrong-dimensions-discard
 explains: [weaviate/api/request-failed]
 remedy:
   title: Use one embedding model per collection
-  danger: Vectors of two models do not match even if their lengths do. Go back to the model too.
+  danger: Vectors of two models do not match even if their lengths do. Go back to the former model, too.
   apply-fixes-of:
     - compose/weaviate/for-error/vector-length
   steps:

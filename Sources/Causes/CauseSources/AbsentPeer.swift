@@ -36,7 +36,7 @@ struct AbsentPeer: CauseSource {
       }
       let words = ["up", "-d", "--no-recreate", peer.name, client]
       candidate.advise(stack.advice.start(peer.name, profile: profile?.value, by: words))
-(candidate.ground, candidate.peer) = (.absentPeer, peer.name)
+      (candidate.ground, candidate.peer) = (.absentPeer, peer.name)
       return candidate
     }
   }

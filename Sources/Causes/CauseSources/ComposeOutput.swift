@@ -29,7 +29,9 @@ struct ComposeOutput: CauseSource {
     guard var candidate = built ?? failure.first else {
       return []
     }
-    (candidate.ground, candidate.link) = (build.first == nil ? .composeOutput : .failedBuild, .proof)
+    (candidate.ground, candidate.link) = (
+      build.first == nil ? .composeOutput : .failedBuild, .proof
+    )
     candidate.cause.incident = incidents.first?.root
     return [candidate]
   }
@@ -52,7 +54,7 @@ struct ComposeOutput: CauseSource {
       candidate = Candidate(
         .imageMissing, "The image \(name) cannot be pulled", failureClass: .engine)
       candidate.advise(stack.advice.correctPulledImage)
-let images = (stack.project?.services ?? []).compactMap(\.image)
+      let images = (stack.project?.services ?? []).compactMap(\.image)
       let wanted = ImageReference(name).repository
       if let image = images.first(where: { ImageReference($0.value).repository == wanted }) {
         let written = stack.line(image.origin.line, of: image.origin.file)

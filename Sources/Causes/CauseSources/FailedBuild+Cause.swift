@@ -24,7 +24,7 @@ extension FailedBuild {
       output.first { $0.line == decisive?.evidence.line }
       ?? output.last { $0.text.lowercased().contains("error") } ?? output.last
     candidate.quote(error)
-    
-return candidate
+
+    return candidate
   }
 }

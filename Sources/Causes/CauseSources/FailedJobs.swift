@@ -35,7 +35,7 @@ struct FailedJobs: CauseSource {
     var candidate = Candidate(.initScript, link: .named, cause)
     let isDown = stack.container(of: service)?.state.isRunning == false
     candidate.advise(stack.advice.rerunInitScript(code, isServerDown: isDown))
-return candidate
+    return candidate
   }
 
   private func job(_ name: String, _ line: DecisiveLine, _ code: CodeLocation?) -> Candidate? {
@@ -55,7 +55,8 @@ return candidate
       failureClass: line.failureClass)
     candidate.quote(line.evidence)
     let isBuilt = stack.project?[service: name]?.build != nil
-    candidate.advise(stack.advice.rerun(job: name, failedAt: code, isBuilt: isBuilt, awaitedBy: waiting))
-return candidate
+    candidate.advise(
+      stack.advice.rerun(job: name, failedAt: code, isBuilt: isBuilt, awaitedBy: waiting))
+    return candidate
   }
 }

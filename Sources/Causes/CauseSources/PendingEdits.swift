@@ -103,10 +103,11 @@ struct PendingEdits: CauseSource {
     candidate.cause.facts = [
       newerSources.isEmpty
         ? "The image was built again after the container was created."
-        : "The image was built before that was saved, and neither restart nor up builds it again."
+        : "The image was built before that file was saved, and neither restart nor up builds it again."
     ]
     candidate.remedy = remedy(candidate.cause.id, "Build and recreate \(name)", .recreate(.built))
-    candidate.risk = Risk(pending: candidate.cause.id, title + ".", command: safeCommand(.recreate(.built)))
+    candidate.risk = Risk(
+      pending: candidate.cause.id, title + ".", command: safeCommand(.recreate(.built)))
     return candidate
   }
 

@@ -89,9 +89,10 @@ struct StartObstacles: CauseSource {
     }
     var candidate = Candidate(
       .profileInactive, "\(name) was not started: its profile is not active", service: name)
-    candidate.mark(profile.value, in: line(profile.origin), "compose starts it only with this profile")
+    candidate.mark(
+      profile.value, in: line(profile.origin), "compose starts it only with this profile")
     candidate.advise(stack.advice.start(name, profile: profile.value, by: stack.starting(name)))
-return candidate
+    return candidate
   }
 
   private func line(_ origin: SettingOrigin) -> Evidence {
@@ -105,15 +106,16 @@ return candidate
       var candidate = Candidate(.buildFailed, "\(name) cannot be built", service: name)
       candidate.mark("build", in: line(origin), "\(file) does not exist")
       candidate.advise(stack.advice.provideBuildFile(file))
-return candidate
+      return candidate
     }
     guard service.build == nil, service.node["pull_policy"]?.text == "never",
       let image = service.image
     else { return nil }
     var candidate = Candidate(.imageMissing, "\(name) has no image", service: name)
-    candidate.mark(image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
+    candidate.mark(
+      image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
     candidate.advise(stack.advice.provideImage(image.value, similar: known?.similarImage))
-return candidate
+    return candidate
   }
 
   private func externals(areNetworks: Bool, _ services: [ComposeService]) -> [Candidate] {
@@ -140,7 +142,7 @@ return candidate
     let owner = holder.project.map { "of the project \($0)" } ?? "outside of compose"
     candidate.mark(name.value, in: line(name.origin), "a container \(owner) has this name")
     candidate.advise(stack.advice.renameContainer)
-return candidate
+    return candidate
   }
 }
 

@@ -59,6 +59,6 @@ struct StartupCauses: CauseSource {
     let dependency = stack.project?[service: name]?.dependencies.first { $0.service == peer }
     let waits = dependency?.condition == .healthy
     candidate.advise(stack.advice.restart(name, after: peer, waitsAlready: waits))
-return candidate
+    return candidate
   }
 }

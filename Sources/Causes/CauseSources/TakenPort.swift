@@ -109,14 +109,16 @@ package struct TakenPort: CauseSource {
     guard isOrphan(holder) else {
       let words = stack.starting(service)
       candidate.advise(stack.advice.freePort(of: service, heldBy: holder.name, start: words))
-return candidate
+      return candidate
     }
-    candidate.cause.facts = ["Its service, \(serviceName(holder)), is no longer in the compose file."]
+    candidate.cause.facts = [
+      "Its service, \(serviceName(holder)), is no longer in the compose file."
+    ]
     let isNew = needsNewContainer(service)
     candidate.advise(
       stack.advice.removeOrphans(
         orphans.map(\.name), of: serviceName(holder), thenStart: service, isRecreated: isNew))
-if isNew, let project = stack.project, let container = stack.container(of: service) {
+    if isNew, let project = stack.project, let container = stack.container(of: service) {
       candidate.remedy?.obstacles +=
         RenewalRemedy(of: container, in: project, stack.known)
         .remedy("", "", .recreate(.named), intended: nil).obstacles

@@ -73,7 +73,9 @@ struct PastOutages {
     let known = reason ?? (isBehindKnown || lineClass?.isAboutPeer == false ? nil : echo)
     var (id, explanation) = known.map { ($0.id, $0.explanation) } ?? words(for: outage)
     // The front only says that it waited, so its product is no headline.
-    if outage.countsRequests, reason == nil, outage.basis == .unknown, lineClass?.isAboutPeer == true {
+    if outage.countsRequests, reason == nil, outage.basis == .unknown,
+      lineClass?.isAboutPeer == true
+    {
       explanation = "A service behind \(outage.front) did not respond"
     }
     return RecoveredEpisode(
@@ -104,10 +106,10 @@ struct PastOutages {
         "\(root) ended when the failures began" + (isRestarted ? ", and was started again" : "")
       case .named where isRestarted: "\(root) could not be reached until it was started again"
       case .named where outage.line?.failureClass?.isAboutPeer == true: "\(root) did not respond"
-      case .named: "\(root) is named by the errors of its clients"
+      case .named: "\(root) is named in the errors of its clients"
       case .logged: "\(root) logged an error that began with the failures"
       case .restarted:
-        "\(Phrase.list(outage.restarted, max: 3)) started anew, and the failures ended"
+        "\(Phrase.list(outage.restarted, max: 3)) was restarted, and the failures ended"
       case .failedRequests: "\(root) failed the requests, and logged no reason"
       case .unknown: "Requests failed, and the logs do not show why"
       }

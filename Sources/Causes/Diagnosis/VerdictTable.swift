@@ -135,7 +135,8 @@ extension Assessment {
       let past = recovered.prefix(2).map(\.explanation).joined(separator: "; ")
       summary =
         (past.isEmpty
-          ? "No fault in the lines that were chosen" : "Resolved in the chosen lines: \(past)")
+          ? "No fault in the lines that the filter selects"
+          : "Resolved in the selected lines: \(past)")
         + ". Whether the stack works does not show in a part of its logs."
     }
     verdict = .unknown

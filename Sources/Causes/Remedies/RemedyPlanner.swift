@@ -24,7 +24,8 @@ package struct RemedyPlanner {
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
-      AllowedHostEditor.self, ForwardedHeaderEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
+      AllowedHostEditor.self, ForwardedHeaderEditor.self, SpellingEditor.self, PlaceEditor.self,
+      DirectiveEditor.self,
     ]
   }
   /// The editors that correct a mismatch or a misspelling, and so keep what the user meant.

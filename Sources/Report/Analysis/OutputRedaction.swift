@@ -42,7 +42,8 @@ package struct OutputRedaction {
     -> [OutageLines]
   {
     outages.addingLines(from: LogView(reading.rereadableIntake).records(of: { _ in true })) {
- isOn ? redactor.redact($0) : $0 }
+      isOn ? redactor.redact($0) : $0
+    }
   }
 
   /// The report of a compared bundle and the values of its settings, hidden by their names.

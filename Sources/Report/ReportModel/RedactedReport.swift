@@ -223,6 +223,7 @@ private final class ReportRedaction {
     hide(&cause.explanation)
     hide(&cause.missing)
     hide(&cause.facts)
+    hide(&cause.afterwards)
     hide(&cause.objects)
     update(&cause.subjects, hideTenant)
     update(&cause.rivals) { hide(&$0.separatedBy) }

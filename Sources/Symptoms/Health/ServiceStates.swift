@@ -48,7 +48,8 @@ package struct ServiceStates {
       SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
     }
     // Error lines that end with failed requests share the status of those requests.
-    for requests in all where requests.symptom.kind == .failedRequests || requests.symptom.route != nil {
+    for requests in all
+    where requests.symptom.kind == .failedRequests || requests.symptom.route != nil {
       let status = SymptomTable.decision(for: requests).status
       for index in all.indices where all[index].symptom.level > .note {
         let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)

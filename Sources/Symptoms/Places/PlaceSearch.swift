@@ -166,7 +166,7 @@ package struct PlaceSearch {
   /// The place of a match, with the definition of its variable or the other spelling of its word.
   func places(of match: Match, _ terms: [Term], _ complaint: Complaint) -> [Place] {
     let (hit, blame) = (match.hit, match.term.blame)
-    if hit.isInSecret { return [hit.line.place(nil, "the error has a part of this value")] }
+    if hit.isInSecret { return [hit.line.place(nil, "the error message has a part of this value")] }
     if hit.isEmptyKey {
       return [hit.line.place(hit.text, "this is empty", isWrong: complaint.mayBeOfSettings)]
     }

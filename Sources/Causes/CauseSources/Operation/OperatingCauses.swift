@@ -53,7 +53,7 @@ package struct OperatingCauses: CauseSource {
       .timeoutsOver, "The upstream did not answer for a while", of: root,
       observed: "Each kind of request that timed out has succeeded since", confidence: .likely)
     candidate.advise(stack.advice(for: root).keepTimeout)
-return candidate
+    return candidate
   }
 
   /// The question to a database that `--exec` would have asked, where clients wait for no known reason.

@@ -30,7 +30,8 @@ package enum OperatingFault: String, CaseIterable, Sendable {
     case .silent: "A service runs, and no longer does the work that it used to log"
     case .requestsWait: "Connections reach a server, which does not accept or read them"
     case .connectionsHeld: "One client holds most of the connections that a server allows"
-    case .connectionsUsedUp: "A server refuses connections, and did not say what the others do"
+    case .connectionsUsedUp:
+      "A server refuses connections, and it is unknown what the open connections do"
     case .filesLeak: "A program opens files or connections and does not close them"
     case .filesUsedUp: "A program ran out of descriptors, and what it keeps open was not readable"
     case .tasksPileUp: "Processes or threads have piled up to the container's limit"

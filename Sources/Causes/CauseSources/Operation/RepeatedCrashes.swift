@@ -59,7 +59,7 @@ struct RepeatedCrashes {
         "\(name) works for about \(Int(shortest).duration) after each start, and then reaches its memory limit",
       confidence: .likely)
     candidate.advise(stack.advice(for: name).findMemoryLeak)
-return candidate
+    return candidate
   }
 
   /// When a run logged the line with which the next one begins; the engine keeps only 256 events.
@@ -85,12 +85,12 @@ return candidate
     var candidate = Candidate(
       .staleFile, "A stale \(path) blocks the start", of: name,
       observed:
-        "A run that is killed leaves it behind. No other container of the stack can write there",
+        "A run that is killed leaves this file behind. No other container of the stack can write there",
       confidence: .likely)
     let removal = stack.compose(
       "run", "--rm", "--no-deps", "--entrypoint", "rm", name, String(path))
     candidate.advise(stack.advice(for: name).removeStaleFile(by: mount == nil ? nil : removal))
-return candidate
+    return candidate
   }
 
   private static func isSameError(_ line: String, as error: String) -> Bool {
@@ -125,6 +125,6 @@ return candidate
       confidence: .likely)
     let place = stack.code(of: decisive)?.location
     candidate.advise(stack.advice(for: name).setItemAside(in: servers, handledAt: place))
-return candidate
+    return candidate
   }
 }

@@ -48,14 +48,14 @@ struct ReplacedFiles: CauseSource {
   {
     let (name, file) = (container.service, mount.source.lastPathPart ?? mount.destination)
     let title = "\(name) still has the old \(file)"
-    let fact = "It was replaced on the host, and a mount keeps the old one until a restart"
+    let fact = "The file was replaced on the host, and a mount keeps the old file until a restart"
     var candidate = Candidate(
       .notRecreated, title, link: isCause ? .sameClass : nil, service: name, confidence: .likely)
     candidate.cause.facts = [fact]
     let holdsData = mount.isWritable && !ConfigurationFile.matches(mount.destination)
     candidate.advise(stack.advice.restart(name, toRead: file, mayHaveWritten: holdsData))
     let loss = candidate.remedy?.caution
-candidate.risk = Risk(
+    candidate.risk = Risk(
       pending: candidate.cause.id, "\(title). \(fact)." + (loss.map { " " + $0 } ?? ""),
       command: holdsData ? nil : stack.compose("restart", "--no-deps", name))
     return candidate

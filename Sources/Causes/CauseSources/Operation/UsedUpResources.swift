@@ -92,7 +92,7 @@ package struct UsedUpResources {
     let query = ProductQuery(image: server.container.ownImage)
     let advice = stack.advice(for: server.name)
     candidate.advise(advice.inspectSessions(limitedBy: limit.setting, asking: query))
-return candidate
+    return candidate
   }
 
   // MARK: Open files
@@ -133,7 +133,7 @@ return candidate
       observed: "Whether it leaks them or needs more is unknown", confidence: .likely)
     let listing = UnreadFacts(stack: stack).fileListing(of: service.container)
     candidate.advise(stack.advice(for: service.name).inspectOpenFiles(by: listing))
-return candidate
+    return candidate
   }
 
   /// What takes a large part of a process's descriptors without being needed that often.
@@ -186,7 +186,7 @@ return candidate
       } else {
         ("threads", .threads)
       }
-var candidate = Candidate(
+    var candidate = Candidate(
       .tasksPileUp, "A leak of \(kind) uses up the process limit", of: name,
       observed:
         "\(use.used) of the \(use.limit) that pids_limit allows exist, most named \(top.name)",
@@ -216,7 +216,7 @@ var candidate = Candidate(
       observed: "\(service.name) used to keep up within this limit"
         + (first.map { "; the first request that timed out was \($0)" } ?? ""))
     candidate.advise(stack.advice(for: service.name).findLoad(of: first))
-return candidate
+    return candidate
   }
 
   private func waitingRequests(at service: MeasuredContainer) -> Candidate? {
@@ -238,7 +238,7 @@ return candidate
       .requestsWait, "All workers are stuck or busy", of: name,
       observed: facts.compactMap { $0 }.joined(separator: ". "), confidence: .likely)
     candidate.advise(stack.advice(for: name).findWhatRequestsWaitFor)
-return candidate
+    return candidate
   }
 }
 

@@ -49,14 +49,14 @@ package struct UpgradedImages: CauseSource {
     candidate.cause.objects = line?.objects ?? []
     candidate.quote(line?.evidence)
     let setting = line?.places.first { $0.isWrong }?.location
-let mounts = stack.known[service]?.mounts ?? []
+    let mounts = stack.known[service]?.mounts ?? []
     let mayHaveData =
       stack.container(of: service) == nil || mounts.contains { !$0.isReadOnly }
       || !stack.model.dependencies(of: service).isEmpty
     candidate.advise(
       stack.advice.adapt(
         setting, orPin: upgrade.pin, former: upgrade.from, mayHaveData: mayHaveData))
-return candidate
+    return candidate
   }
 
   /// A sentence for an unknown option beside a tag that moves, where nothing proves an upgrade.

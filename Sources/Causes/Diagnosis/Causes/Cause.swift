@@ -30,6 +30,8 @@ package struct Cause: Sendable {
     package var versions: VersionRange?
     /// The product that the cause applies to, whose versions are meant.
     package var product: String?
+
+    var isEmpty: Bool { when.isEmpty && unless.isEmpty && versions == nil }
   }
 
   /// A finding that supports the cause.

@@ -55,7 +55,10 @@ struct CauseScorer {
       rivals: rivals.prefix(2).map(\.cause).map { other in
         FoundCause.Rival(id: other.id, separatedBy: text.filled(other.nextCheck?.why ?? ""))
       }, failureClass: cause.failureClass,
-      objects: findings.flatMap { $0.values["object"] ?? [] }, isLastResort: cause.isLastResort,
+      objects: findings.flatMap { $0.values["object"] ?? [] },
+      // A passage with a condition depends on the state after the repair, which is unknown yet.
+      afterwards: text.joined(cause.afterwards.filter(\.condition.isEmpty)),
+      isLastResort: cause.isLastResort,
       group: cause.group)
   }
 }

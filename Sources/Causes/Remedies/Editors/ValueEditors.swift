@@ -71,14 +71,16 @@ enum LimitEditor: Editor {
 
   /// Replaces the advice to raise a limit whose written value is enough, and so is not in force.
   static func pointOutSufficient(_ remedy: inout Remedy, for fault: RepairCase) {
-    guard let setting = fault.plan?.limit?.setting, let need = need(of: fault), !remedy.steps.isEmpty
+    guard let setting = fault.plan?.limit?.setting, let need = need(of: fault),
+      !remedy.steps.isEmpty
     else { return }
     let line = fault.services.flatMap(fault.programLines).first { line in
       line.amount(after: setting).flatMap { quantity($0, isTime: false) } ?? 0 > need
     }
     guard let line else { return }
     let place = "\(fault.text.shownPath(line.file)):\(line.number)"
-    remedy.title = "\(place) allows enough, but is not in force. Check that it applies to this request"
+    remedy.title =
+      "\(place) allows enough, but is not in force. Check that it applies to this request"
     remedy.steps[0] = Remedy.Step(remedy.title)
   }
 

@@ -27,7 +27,8 @@ struct AdviceConditions {
   private let projectFiles: [String]
 
   /// Nil for a remedy that rests on a wrong value, or that begins with a command.
-  init?(_ remedy: Remedy, of cause: FoundCause, _ text: PassageContext, _ evidence: RemedyEvidence?) {
+  init?(_ remedy: Remedy, of cause: FoundCause, _ text: PassageContext, _ evidence: RemedyEvidence?)
+  {
     scope = StepScope(cause.supporting, subjects: cause.subjects, faulty: cause.service, text)
     let first = remedy.steps.first
     guard cause.group != .weaviate, cause.mismatch == nil, first?.kind ?? .manual == .manual,

@@ -38,7 +38,8 @@ package struct OperatingAdvice {
   }
 
   package var restartStuckWorker: Remedy {
-    let check = "Check the item that follows the last line of \(service), at which it may hang again"
+    let check =
+      "Check the item that follows the last line of \(service), at which it may hang again"
     return Remedy(
       [Remedy.Step(check), stack.restarting(service)],
       danger: "A restart loses the item in progress, unless its queue delivers it again.")
@@ -50,7 +51,8 @@ package struct OperatingAdvice {
 
   package var findWhatRequestsWaitFor: Remedy {
     Remedy(
-      "Find out what the requests in \(service) wait for; a longer timeout only lengthens the queue")
+      "Find out what the requests in \(service) wait for; a longer timeout only lengthens the queue"
+    )
   }
 
   // MARK: Used up
@@ -78,7 +80,7 @@ package struct OperatingAdvice {
 
   package func inspectSessions(limitedBy setting: String, asking query: ProductQuery?) -> Remedy {
     let step = Remedy.Step(
-      "Free one connection, and see what the others do. Raise \(setting) only if they all work",
+      "Free one connection, and see what the open connections do. Raise \(setting) only if they all work",
       why: "A restart of \(service) loses what it has not saved or committed.",
       command: stack.sqlCommand(query?.check ?? [], in: service))
     return Remedy([step])
@@ -106,7 +108,7 @@ package struct OperatingAdvice {
   package func removeStaleFile(by command: String?) -> Remedy {
     Remedy(
       [Remedy.Step("Remove the file", command: command), stack.restarting(service)],
-      danger: "If a program outside this stack uses the same data, the file protects them.")
+      danger: "If a program outside this stack uses the same data, the file protects that data.")
   }
 
   package func setItemAside(in queues: [String], handledAt place: String?) -> Remedy {
@@ -114,6 +116,7 @@ package struct OperatingAdvice {
     let task = "Move the first waiting item\(source) aside, or make \(place ?? service) handle it"
     return Remedy(
       [Remedy.Step(task)],
-      danger: "An item that is deleted is never processed. Keep a copy, and do not empty the queue.")
+      danger: "An item that is deleted is never processed. Keep a copy, and do not empty the queue."
+    )
   }
 }

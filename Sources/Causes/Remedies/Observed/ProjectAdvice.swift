@@ -77,7 +77,8 @@ package struct ProjectAdvice {
 
   // MARK: Ports
 
-  package func freePort(of service: String, heldBy holder: String, start words: [String]) -> Remedy {
+  package func freePort(of service: String, heldBy holder: String, start words: [String]) -> Remedy
+  {
     let free = Remedy.Step("Write another host port there, or stop \(holder)")
     return Remedy([free] + start(service, by: words).steps)
   }
@@ -128,7 +129,7 @@ package struct ProjectAdvice {
     let again = Remedy.Step(
       "Run \(job) again and start what waits for it",
       operations: build + awaitedBy.map { operation(.create, $0) })
-    let correction = code.map { "Correct \($0.location)" } ?? "Remove the reason that \(job) gives"
+    let correction = code.map { "Correct \($0.location)" } ?? "Correct what \(job) reports"
     return Remedy([Remedy.Step(correction), again])
   }
 
@@ -147,7 +148,8 @@ package struct ProjectAdvice {
   package func restart(_ service: String, toRead file: String, mayHaveWritten: Bool) -> Remedy {
     Remedy(
       [stack.restarting(service, "Restart \(service); a reload reads the old file")],
-      danger: mayHaveWritten ? "A restart loses what \(service) has written to the old \(file)." : nil)
+      danger: mayHaveWritten
+        ? "A restart loses what \(service) has written to the old \(file)." : nil)
   }
 
   /// `pin` is what `image:` needs to run the `former` version.

@@ -39,7 +39,9 @@ extension StepText {
           result += try StepText(text).command(scope)
           continue
         }
-        let known = scope.values.clusterCalls[name]?.line ?? scope.values.options[name].flatMap(ShellWord.line)
+        let known =
+          scope.values.clusterCalls[name]?.line
+          ?? scope.values.options[name].flatMap(ShellWord.line)
         if let known, !quotes.isOpen {
           result += known
           continue

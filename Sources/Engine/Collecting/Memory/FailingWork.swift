@@ -32,7 +32,8 @@ struct FailingWork {
     if hasCrashed { return stretches.contains(where: Self.hasLasted) }
     // A service that runs and refuses no request fails at the work that it no longer logs.
     guard let stretch = stretches.last(where: Self.hasLasted),
-      let end = lines.last(where: isTrouble)?.time ?? (served.isEmpty && !good.servesRequests ? now : nil),
+      let end = lines.last(where: isTrouble)?.time
+        ?? (served.isEmpty && !good.servesRequests ? now : nil),
       let lastWork = stretches.joined().reversed().first
     else { return nil }
     let pause = zip(stretch.dropFirst(), stretch).map { $0.time.seconds(since: $1.time) }.max()

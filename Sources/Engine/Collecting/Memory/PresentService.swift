@@ -204,7 +204,8 @@ struct PresentService {
       ? .secret : text.pointsToOtherData ? .otherData : nil
   }
 
-  private func change(_ file: Workspace.File, hold: Difference.RevertObstacle?) -> Difference.Change {
+  private func change(_ file: Workspace.File, hold: Difference.RevertObstacle?) -> Difference.Change
+  {
     let created = container.created ?? started
     let start = Timestamp(nanoseconds: max(0, started.nanoseconds) - Self.startDelay)
     // A later edit of a shared file was that of another service.

@@ -84,7 +84,8 @@ struct UsualActivity: Equatable, Sendable {
   /// Whether a kind of line is ordinary and has come at two times; two looks may count one line twice.
   func isWork(_ kind: UInt64) -> Bool {
     activity.kinds(hash: kind).contains { kind in
-      kind.role == .ordinary && kind.bursts.kept.first?.first.time != kind.bursts.kept.last?.last.time
+      kind.role == .ordinary
+        && kind.bursts.kept.first?.first.time != kind.bursts.kept.last?.last.time
     }
   }
 

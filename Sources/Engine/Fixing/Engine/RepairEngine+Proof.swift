@@ -19,7 +19,9 @@ extension RepairEngine {
     guard let (outcome, sentences) = observe(remedy) else { return nil }
     // Only a proven state may be remembered as good.
     let fresh = try? site.diagnose(isTrial: outcome == .notShownYet)
-    if outcome == .repaired { return (RepairResult(.repaired, sentences), nil) }
+    if outcome == .repaired {
+      return (RepairResult(.repaired, sentences + rest(after: remedy)), nil)
+    }
     guard !site.isInterrupted else { return nil }
     guard let fresh else { return (RepairResult(.notRepaired, sentences), nil) }
     let root = remedy.incident ?? ""
@@ -47,6 +49,12 @@ extension RepairEngine {
     return (RepairResult(continues ? .nextFault : .notRepaired, sentences), fresh)
   }
 
+  /// What a successful remedy leaves to the user, as its cause says.
+  private func rest(after remedy: Remedy) -> [String] {
+    let cause = diagnosis.shown.causes.first(where: remedy.repairedCause.matches)
+    return [cause?.afterwards ?? ""].filter { !$0.isEmpty }
+  }
+
   /// The services that ran before a remedy started them anew, and do not now.
   func stopped(by remedy: Remedy, in fresh: FixDiagnosis) -> [String] {
     diagnosis.running.intersection(remedy.started).subtracting(fresh.running)
@@ -62,7 +70,7 @@ extension RepairEngine {
     guard let (outcome, sentences) = observe(remedy) else { return nil }
     if outcome == .notRepaired { return RepairResult(.notRepaired, sentences) }
     if outcome == .notShownYet { return RepairResult(.notShown, sentences) }
-    var end = RepairResult(.repaired, [line])
+    var end = RepairResult(.repaired, [line] + rest(after: remedy))
     end.otherFault = outcome == .otherFault ? sentences.first : nil
     return end
   }

@@ -98,7 +98,9 @@ struct LiveLogs {
 
   /// The last records of all services, in the order of time.
   var lastRecords: [ViewedRecord] {
-    recent.sorted { $0.key < $1.key }.flatMap(\.value.records).sorted { $0.time ?? 0 < $1.time ?? 0 }
+    recent.sorted { $0.key < $1.key }.flatMap(\.value.records).sorted {
+      $0.time ?? 0 < $1.time ?? 0
+    }
   }
 
   /// The last lines of a service, the oldest first.

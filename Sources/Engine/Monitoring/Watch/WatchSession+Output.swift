@@ -186,7 +186,8 @@ extension WatchSession {
     conclude()
     guard let report = present?.outcome.report else { return }
     do {
-      try WatchReport.text(report, records: logs.lastRecords, for: path, redactor).writeDefused(to: path)
+      try WatchReport.text(report, records: logs.lastRecords, for: path, redactor).writeDefused(
+        to: path)
       display.note("the report is in \(path)")
     } catch {
       problem = "\(path): the report cannot be written"

@@ -234,7 +234,8 @@ package enum EvidenceKind: Equatable, Sendable {
       || !lower.contains(".") && !buildFiles.contains(lower)
     if lower.hasSuffix(".json"), startsLikeResponse(text) { return .apiResponse }
     let ending = lower.split(separator: ".").dropFirst().last.map(String.init) ?? ""
-    if StackFrame.fileEndings.contains(ending) { return .other(why: "source code") }
+    let isScript = text.hasPrefix("#!/") && !lower.contains(".")
+    if StackFrame.fileEndings.contains(ending) || isScript { return .other(why: "source code") }
     if isLogName || isNamed { return .log }
     if lower.hasSuffix(".json") { return .other(why: unknownJSON) }
     return .other(why: unknown)

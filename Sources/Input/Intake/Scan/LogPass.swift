@@ -103,7 +103,7 @@ package struct LogPass {
     }
     inputs += doubled.map { file in
       EvidenceIntake.unused(
-        file.path, "log", "the same part of the log lies there unpacked", bytes: file.entry.size)
+        file.path, "log", "the input has the same part of the log unpacked", bytes: file.entry.size)
     }
   }
 
@@ -180,7 +180,7 @@ package struct LogPass {
       input.note = EvidenceIntake.empty
       problems.append("\(file.path): \(EvidenceIntake.empty)")
     } else if !isUsed, leftOut > 0 {
-      input.note = "none of its lines was chosen"
+      input.note = "the filter selects none of its lines"
     } else if !isUsed, !covered.isEmpty {
       input.note = "the logs of its services are read from files of their own"
     } else if !isUsed {

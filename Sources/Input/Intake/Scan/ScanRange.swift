@@ -25,7 +25,7 @@ package struct ScanRange {
         reason: file.entry.isRewritten
           ? "--range is for a log as its program wrote it; \(file.path) was numbered, quoted, wrapped "
             + "or exported: leave out --range, and it is read whole"
-          : "--range is for a text as it lies there; \(file.path) is packed or in UTF-16: unpack or "
+          : "--range needs a plain text file; \(file.path) is packed or in UTF-16: unpack or "
             + "convert it, or leave out --range")
     }
     let ends = text.split(separator: "-", omittingEmptySubsequences: false)
@@ -52,7 +52,7 @@ package struct ScanRange {
       throw .refused(
         path: file.path,
         reason: "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
-          + "byte \(range.lowerBound); read it in one range with what stands before")
+          + "byte \(range.lowerBound); read it in one range with the bytes before it")
     } catch {
       throw Invalid(reason: "\(file.path): \(error.reason)")
     }

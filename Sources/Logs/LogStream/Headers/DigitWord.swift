@@ -9,7 +9,7 @@ enum DigitWord {
   /// separator, so that any other byte reaches 128. Last, the top bit of each byte must be clear.
   ///
   /// The words have the first byte lowest. They are literals, since a variable costs an access each time.
-struct Shape {
+  struct Shape {
     fileprivate let pattern: UInt64
     fileprivate let slack: UInt64
   }

@@ -3,6 +3,7 @@ import Basics
 import Docker
 import Live
 import Collecting
+import WeaviateTriage
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -19,8 +20,9 @@ enum AnalyzeInput {
   /// Finds out what the operands mean.
   ///
   /// Without any it is what is piped in, or the stack that `docker compose` would find. `.` is that
-  /// stack too if it has containers. A service of that stack wins over a folder of its name. Any
-  /// other word that is no file is taken for the name of a container, a service or a project.
+  /// stack too if it has containers or an open repair. A service of that stack wins over a folder of
+  /// its name. Any other word that is no file is taken for the name of a container, a service or a
+  /// project.
   static func of(
     _ operands: [String], _ terminal: Terminal, options: ProjectChoice.Options = .init(),
     in folder: String = FileManager.default.currentDirectoryPath
@@ -38,10 +40,11 @@ enum AnalyzeInput {
       }
       return try selected(project, options, terminal)
     }
-    if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder),
-      hasContainers(folder, terminal)
-    {
-      return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
+    if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder) {
+      if hasContainers(folder, terminal) {
+        return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
+      }
+      if hasOpenRepair(folder) { return try selected(project, options, terminal) }
     }
     if operands.isEmpty {
       // CI runners and cron give every command a pipe that nothing is written to.
@@ -109,6 +112,14 @@ enum AnalyzeInput {
     guard let listing = try? program.query(.list(ContainerChoice())) else { return false }
     return ProjectChoice(folder: folder).name(
       among: ListedContainer.list(listing), terminal.environment) != nil
+  }
+
+  /// Whether a cluster's repair was begun in a folder; its containers may have been removed since.
+  private static func hasOpenRepair(_ folder: String) -> Bool {
+    let names = (try? FileSystem.names(in: folder)) ?? []
+    return names.contains { name in
+      RepairEvidence.isOpenJournal(name) { try? CommandLineProgram.readFile(folder + "/" + name) }
+    }
   }
 
   /// Whether a word may be the name of a container: it is no file, and no path.

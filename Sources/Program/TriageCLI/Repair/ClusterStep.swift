@@ -36,7 +36,7 @@ enum ClusterStep {
     /// The next step for a user who ran `again`, and not the step itself.
     func nextStep(again: String) -> String {
       let advice = RepairError.advice(next, resumedBy: again)
-return isFinal || advice != next ? "\(advice)." : "\(advice). Then run `\(again)`."
+      return isFinal || advice != next ? "\(advice)." : "\(advice). Then run `\(again)`."
     }
   }
 

@@ -37,7 +37,8 @@ extension [OutageLines] {
       outages[index].rows = records.enumerated().map { number, record in
         var record = record
         // Each record may take a few times its share, and the last ones are not lost for the first.
-        let allowed = Swift.min(Self.keptRecordBytes, Swift.max(100, 2 * room / (records.count - number)))
+        let allowed = Swift.min(
+          Self.keptRecordBytes, Swift.max(100, 2 * room / (records.count - number)))
         record.text = [UInt8](redact(record.shortText(allowed)).utf8)
         room -= record.text.count
         let severity: Severity? =

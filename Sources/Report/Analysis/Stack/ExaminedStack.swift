@@ -84,7 +84,7 @@ final class ExaminedStack {
     else { return nil }
     return Finding(
       id: "container/mount-over-workdir", kind: .compose, severity: .neutral,
-      title: "This hides what the build put there", subject: .service(service.name),
+      title: "This mount hides the files that the image has there", subject: .service(service.name),
       samples: [mount.origin.evidence(text: "- \(context):\(mount.target)")],
       values: ["value": [mount.target], "marked": [mount.target]])
   }

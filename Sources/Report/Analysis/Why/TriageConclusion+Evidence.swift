@@ -80,7 +80,7 @@ extension TriageConclusion {
   ) -> [Coverage] {
     let logged = Set(logs.map(\.service))
     let missing =
-      isPart ? Coverage.State.notObservable(why: "no line of it was chosen") : .absent
+      isPart ? Coverage.State.notObservable(why: "the filter selects none of its lines") : .absent
     var result = stack.services.map { service in
       Coverage("logs/\(service.service)", logged.contains(service.service) ? .present : missing)
     }

@@ -24,7 +24,7 @@ struct EvidenceCaveats {
     if isShort {
       texts.append(
         "The logs of AFTER cover \(Self.span(after.seconds)), those of BEFORE "
-          + "\(Self.span(before.seconds)): what takes long to show may not be there yet.")
+          + "\(Self.span(before.seconds)): a fault that takes long to appear may be missing.")
     }
     isLess = !lostKinds.isEmpty || (!lostLogs.isEmpty && !after.logs.isEmpty) || isShort
     if before.report.patternsDigest != after.report.patternsDigest {

@@ -113,7 +113,7 @@ struct ActivityFigure: Figure {
     let ends = "<i>\(chart.ends.first)</i><i>\(chart.ends.last) UTC</i>"
     let legend =
       "Bars are failed requests or errors, shaded periods are outages, and a dashed line is a start. "
-      + "The words count the time \(period)." + (folded.map { " Not shown: \($0)." } ?? "")
+      + "The counts are those of the time \(period)." + (folded.map { " Not shown: \($0)." } ?? "")
     return "\(lanes.joined())<div class=\"lane\"><div>\(ends)</div></div>\n"
       + "<p class=\"faint\">\(HTMLText.escaped(legend))</p>\n"
   }

@@ -6,7 +6,7 @@ import StackModel
 struct DataPersistence: ComposeCheck {
   static let notOnVolume = CheckRule(
     "compose/data-path-not-on-volume",
-    "A server's data lies on no named volume or host folder.")
+    "A server's data is on no named volume or host folder.")
   static let besidePath = CheckRule(
     "compose/data-mount-beside-path",
     "A volume is mounted near, but not at, the path where the server keeps its data.")
@@ -42,7 +42,7 @@ struct DataPersistence: ComposeCheck {
       .info, service, "\(product.title) keeps its data in \(path), which is on no named volume",
       proves: product.declaresVolume
         ? "The image makes a volume without a name; `down` and a new container leave it behind."
-        : "The data lies in the container and goes with it.",
+        : "The data is in the container, and is deleted with it.",
       at: [service.evidence(of: "image")],
       values: product.declaresVolume
         ? ["path": [path]] : ["path": [path], "in-container": [path]])
@@ -103,7 +103,8 @@ struct DataPersistence: ComposeCheck {
     return Self.owner.finding(
       service.user == nil ? .info : .warning, service,
       "\(product.title) runs as \(user) and keeps its data in the host folder \(mount.source ?? "")",
-      proves: "A host folder that does not exist is made as root's; the process then may not write "
+      proves:
+        "A host folder that does not exist is created with root as its owner; the process then may not write "
         + "to it. A named volume gets the image's owner.",
       at: [mount.evidence, service.user.map { $0.origin.evidence(text: "user: \($0.value)") }],
       values: ["user": [user], "source": [mount.source ?? ""]])

@@ -33,8 +33,9 @@ struct Healthchecks: ComposeCheck {
     else { return nil }
     return Self.command.finding(
       .error, service, "The health check calls \(program), which the image does not have",
-      proves: "The check fails for ever while the service works; what waits for it to be healthy "
-        + "never starts.",
+      proves:
+        "The check always fails although the service works, and services that wait for it never "
+        + "start.",
       at: [check.evidence], values: ["program": [program]], fixes: weaviateFix(service))
   }
 

@@ -8,7 +8,7 @@ struct Hygiene: ComposeCheck {
   static let latest = CheckRule(
     "compose/latest-tag", "An image has no fixed tag, so another release can come with any pull.")
   static let secret = CheckRule(
-    "compose/secret-in-environment", "A secret stands in the compose file as plain text.")
+    "compose/secret-in-environment", "A secret is written in the compose file as plain text.")
   static let logs = CheckRule(
     "compose/no-log-rotation", "A service's log grows without a limit under the engine's default.")
   static let driver = CheckRule(
@@ -90,7 +90,7 @@ struct Hygiene: ComposeCheck {
     else { return nil }
     return Self.published.finding(
       .neutral, service, "\(product.title) is reachable from outside the host",
-      proves: "The engine publishes on every address and past most host firewalls.",
+      proves: "The engine publishes on every address, and bypasses most host firewalls.",
       at: [port.evidence])
   }
 }

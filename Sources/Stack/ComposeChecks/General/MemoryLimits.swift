@@ -11,7 +11,7 @@ struct MemoryLimits: ComposeCheck {
     "compose/memory-limit-low", "A container's memory limit is below what its server needs.")
   static let noMaximum = CheckRule(
     "compose/redis-limit-without-maxmemory",
-    "Redis has a container memory limit and no maxmemory, so the kernel ends it when it is full.")
+    "Redis has a container memory limit and no maxmemory, so the kernel kills it when it is full.")
   static let order = CheckRule(
     "compose/memory-limits-disagree",
     "The reserved memory, or memory with swap, does not fit the memory limit.")
@@ -31,7 +31,8 @@ struct MemoryLimits: ComposeCheck {
     guard let heap = service.heapLimit, heap.bytes < 128 << 20, heap.isRuntime else { return nil }
     return Self.small.finding(
       .info, service, "\(heap.name) is \(RuntimeSize.text(heap.bytes))",
-      proves: "A runtime that reaches its own heap limit ends with its own message, not with 137.",
+      proves:
+        "A runtime that reaches its heap limit exits with its own error, not with status 137.",
       at: [heap.evidence], values: ["heap": ["\(heap.bytes)"]])
   }
 

@@ -9,12 +9,12 @@ struct ParserWarnings: ComposeCheck {
   static let keyTwice = CheckRule(
     "compose/key-twice", "A key is written twice in one place, which compose refuses.")
   static let unknownKey = CheckRule(
-    "compose/key-unknown", "A key is none that compose knows: misspelt or at the wrong depth.")
+    "compose/key-unknown", "Compose does not know a key: it is misspelt, or indented wrongly.")
   static let wrongType = CheckRule(
     "compose/value-type",
-    "A value has another form than compose takes: a text for a list and so on.")
+    "A value has the wrong type, such as a string where compose expects a list.")
   static let wrongValue = CheckRule(
-    "compose/value-invalid", "A value cannot be read as what the key wants.")
+    "compose/value-invalid", "A value is not valid for its key.")
   static let reference = CheckRule(
     "compose/reference-missing",
     "An included file or an extended service is not there, or leads back to itself.")

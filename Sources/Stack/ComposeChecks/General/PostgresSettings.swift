@@ -9,7 +9,7 @@ struct PostgresSettings: ComposeCheck {
     "The clients' connection pools together are larger than the server's max_connections.")
   static let tls = CheckRule(
     "compose/tls-mode-differs",
-    "A client demands TLS of a server that does not offer it, or the other way round.")
+    "A client requires TLS of a server that does not offer it, or the other way round.")
   static let password = CheckRule(
     "compose/database-password-unset",
     "A database image gets no superuser password and refuses to make a new data directory.")
@@ -95,7 +95,7 @@ struct PostgresSettings: ComposeCheck {
     Self.tls.finding(
       .error, client, "\(text) demands TLS; \(server.name) does not offer it",
       proves: "The image's server has no certificate unless one is configured, so the client "
-        + "breaks the connection off.",
+        + "closes the connection.",
       at: [evidence, server.evidence], values: ["peer": [server.name]], fixes: fixes)
   }
 
@@ -126,8 +126,8 @@ struct PostgresSettings: ComposeCheck {
       !unset.isEmpty || hasUnreadFile || hasOldData ? .warning : .error, server,
       "\(server.officialProduct?.title ?? "The image") gets no superuser password"
         + (unset.first.map { ": \($0) is not set" } ?? ""),
-      proves: "On an empty data directory the image prints how to set one and ends; with a "
-        + "restart policy it does so for ever.",
+      proves: "On an empty data directory the image prints how to set one and exits; with a "
+        + "restart policy it keeps doing so.",
       at: given.map { $0.evidence }, values: ["variable": unset])
   }
 

@@ -7,7 +7,7 @@ import StackModel
 struct ProductSettings: ComposeCheck {
   static let discovery = CheckRule(
     "compose/elasticsearch-discovery-unset",
-    "Elasticsearch has no discovery setting, so its start-up checks end it.")
+    "Elasticsearch has no discovery setting, so it exits at its start-up checks.")
   static let kafka = CheckRule(
     "compose/kafka-advertises-localhost",
     "Kafka tells clients of other containers to come to localhost.")
@@ -117,7 +117,7 @@ struct ProductSettings: ComposeCheck {
     else { return nil }
     return Self.packet.finding(
       .info, service, "The largest packet is \(RuntimeSize.text(bytes))",
-      proves: "A row or statement that is larger breaks the connection off; the default is 16 MiB "
+      proves: "A row or statement that is larger closes the connection; the default is 16 MiB "
         + "or more.",
       at: [service.evidence(of: "command")], values: ["size": [text]])
   }

@@ -7,7 +7,7 @@ import StackModel
 struct ProjectVariables: ComposeCheck {
   static let unset = CheckRule(
     "compose/variable-unset",
-    "A value is made of a variable that nothing sets, so an empty text takes its place.")
+    "A value is made of a variable that nothing sets, so an empty string takes its place.")
   static let required = CheckRule(
     "compose/variable-required",
     "A required variable (`${NAME:?}`) is not set, so compose refuses to start anything.")
@@ -70,7 +70,7 @@ struct ProjectVariables: ComposeCheck {
     return [
       Finding(
         id: Self.unset.id, kind: .compose, severity: .info,
-        title: "\(Self.listed(unset.map(\.name))) not set; an empty text is taken",
+        title: "\(Self.listed(unset.map(\.name))) not set; compose uses an empty string",
         proves: "Neither .env nor an env_file sets it; the shell that starts the stack may.",
         samples: unset.map { $0.origin.evidence(text: "${\($0.name)}") },
         values: ["variable": unset.map(\.name)])

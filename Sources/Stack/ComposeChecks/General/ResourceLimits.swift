@@ -11,7 +11,7 @@ struct ResourceLimits: ComposeCheck {
     "compose/pids-limit-low", "The limit of processes is below 64.")
   static let grace = CheckRule(
     "compose/stop-grace-short",
-    "A server that writes its state at the end gets less time for it than it needs.")
+    "A server that saves its state when it stops gets too little time for that.")
   static let signal = CheckRule(
     "compose/stop-signal-kill", "The stop signal is SIGKILL, which no program can handle.")
   static let rules = [files, cpu, processes, grace, signal]
@@ -70,7 +70,8 @@ struct ResourceLimits: ComposeCheck {
     guard grace.value < .seconds(5) else { return nil }
     return Self.grace.finding(
       .warning, service, "stop_grace_period is \(grace.value)",
-      proves: "The engine kills it then; a database recovers at its next start, at best.",
+      proves:
+        "After that time the engine kills it, and a database has to recover at its next start.",
       at: [grace.origin.evidence(text: "stop_grace_period: \(grace.value)")])
   }
 

@@ -9,7 +9,7 @@ struct SettingConflicts: ComposeCheck {
   static let together = CheckRule(
     "compose/settings-contradict", "Two settings of a service contradict each other.")
   static let restart = CheckRule(
-    "compose/restart-unknown", "The restart policy is none that the engine knows.")
+    "compose/restart-unknown", "The engine does not know the restart policy.")
   static let source = CheckRule(
     "compose/secret-without-source", "A secret or config does not say where its content is.")
   static let rules = [image, together, restart, source]

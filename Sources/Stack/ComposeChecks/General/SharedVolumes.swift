@@ -54,8 +54,9 @@ struct SharedVolumes: ComposeCheck {
     return Self.shared.finding(
       .error, service,
       "\(service.name) and \(other.service.name) keep their data on one volume, \(mount.source ?? "")",
-      proves: "Only one server process may use the data: the second waits for a lock without a "
-        + "word, refuses to start, or damages it.",
+      proves:
+        "Only one server process may use the data: the second waits for a lock without logging "
+        + "it, refuses to start, or damages it.",
       at: [mount.evidence, other.mount.evidence],
       values: values)
   }
@@ -80,7 +81,7 @@ struct SharedVolumes: ComposeCheck {
     }
     return Self.tiny.finding(
       .warning, service, "The data volume \(name) holds \(RuntimeSize.text(bytes))",
-      proves: "A server with a full data volume refuses writes or ends.",
+      proves: "A server with a full data volume refuses writes or exits.",
       at: [volume.origin.evidence(text: "\(name): size=\(size)"), mount.evidence],
       values: ["size": [size]])
   }

@@ -17,7 +17,7 @@ struct StartOrder: ComposeCheck {
   static let inactive = CheckRule(
     "compose/depends-on-inactive", "A service depends on one whose profile is not active.")
   static let cycle = CheckRule(
-    "compose/depends-on-cycle", "Services depend on each other in a circle.")
+    "compose/depends-on-cycle", "Services depend on each other in a cycle.")
   static let rules = [condition, restart, oneShot, unknown, inactive, cycle]
 
   func findings(in stack: Stack) -> [Finding] {
@@ -98,7 +98,7 @@ struct StartOrder: ComposeCheck {
     return Self.condition.finding(
       isFinal ? .warning : .info, service,
       "depends_on waits for \(target.name)'s container, not for it to be ready",
-      proves: "A program that does not try again ends when the database is still starting"
+      proves: "A program that does not retry exits if the database is still starting"
         + (isFinal ? ", and nothing starts it again." : "; the restart policy starts it again."),
       at: [evidence], values: ["peer": [target.name]])
   }
@@ -110,7 +110,7 @@ struct StartOrder: ComposeCheck {
     else { return nil }
     return Self.restart.finding(
       .neutral, service, "\(service.name) has no restart policy",
-      proves: "When its process ends, or the host starts anew, it stays down.",
+      proves: "After its process exits or the host reboots, it stays down.",
       at: [service.restart.map { $0.origin.evidence(text: "restart: \($0.value)") }])
   }
 
@@ -124,7 +124,7 @@ struct StartOrder: ComposeCheck {
       proves: isAwaited
         ? "Another service waits for it to complete, which a service that is always restarted "
           + "never does for good."
-        : "The command does its work and ends with 0; the engine then starts it anew, for ever.",
+        : "The command does its work and ends with 0; the engine then restarts it, again and again.",
       at: [
         restart.origin.evidence(text: "restart: \(restart.value)"), service.evidence(of: "command"),
       ],

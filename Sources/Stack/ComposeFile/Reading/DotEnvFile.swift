@@ -76,7 +76,7 @@ package struct DotEnvFile: Sendable {
     let name = String(decoding: Self.trimmed(head[..<separator]), as: UTF8.self)
     guard Self.isName(name) else {
       warn(
-        line, "what stands before the \"=\" is no name of a variable",
+        line, "the text before the \"=\" is no valid variable name",
         "Use letters, digits, _, - and dots only.")
       return next
     }

@@ -119,7 +119,7 @@ struct ShapeReading {
     if isService, path.isEmpty || path.first == "services" && path.count == 2 {
       warn(
         entry.value, .unknownKey,
-        "\(key) is no key of \(holder); it looks like a service at the wrong depth",
+        "\(key) is no key of \(holder); it looks like a service with the wrong indentation",
         "Indent it like the other services, directly below `services:`.")
       return
     }
@@ -130,7 +130,7 @@ struct ShapeReading {
       "\(key) is no key of \(holder)" + (near.map { "; did you mean \($0)?" } ?? ""),
       near.map { "Write \($0) in place of \(key)." }
         ?? (isTopLevel
-          ? "It belongs to the left margin, beside `services:`."
+          ? "It belongs at the top level, beside `services:`."
           : "Remove it, correct its indentation, or let its name begin with x-."),
       near)
   }

@@ -18,7 +18,7 @@ extension ComposeText {
     case .mapping where node.isFlow: return [insertingFlow(key, value, into: node, style)]
     case .mapping: return [insertingLine(key, value, into: node, style)]
     case .sequence: return [try insertingItem(Self.assignment(key, value), into: node)]
-    case .scalar: throw EditError("a text stands where a map should be")
+    case .scalar: throw EditError("there is a string where a map should be")
     }
   }
 
@@ -54,7 +54,7 @@ extension ComposeText {
     switch value {
     case .scalar(let text), .quoted(let text): .scalar("\(key)=\(text)")
     case .null: .scalar(key)
-    case .verbatim, .map, .list: throw EditError("a map cannot stand in a list of NAME=VALUE")
+    case .verbatim, .map, .list: throw EditError("a list of NAME=VALUE cannot hold a map")
     }
   }
 

@@ -42,7 +42,7 @@ enum DotEnvEdit {
 
   private static func written(_ value: String, quote: UInt8?) throws(EditError) -> String {
     guard !value.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) else {
-      throw EditError("a control character cannot stand in a .env file")
+      throw EditError("a .env file cannot hold a control character")
     }
     let isLiteral = !value.utf8.contains { "'\\$\"`".utf8.contains($0) }
     let isPlain = isLiteral && !value.contains("#") && value.first != " " && value.last != " "

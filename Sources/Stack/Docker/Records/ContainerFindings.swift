@@ -134,7 +134,7 @@ struct ContainerFindings {
     if state.status == "running", !runs.contains(where: { $0.wasOutOfMemory && $0.end != nil }),
       let latest, let now, now.seconds(since: latest) > Self.recentKillSeconds
     {
-      let title = "The kernel has killed a process in it at some time, and it runs on"
+      let title = "The kernel has killed one of its processes for lack of memory, and it still runs"
       return [finding("memory-limit-once-reached", .warning, title, values: values, text: text)]
     }
     let (id, victim) = killed ? ("oom-killed", "it") : ("memory-limit-reached", "a process in it")

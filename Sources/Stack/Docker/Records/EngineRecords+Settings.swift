@@ -21,7 +21,7 @@ extension EngineRecords {
       add("cpu-limit", "It has a CPU limit", "\(processors) cores")
       // A busy service then runs for less than 30 ms of every 100 ms.
       if processors < 0.3 {
-        add("cpu-limit-low", "It may use very little CPU time", "\(processors) cores")
+        add("cpu-limit-low", "Its CPU limit is very low", "\(processors) cores")
       }
     }
     if let processes = limits.processes {

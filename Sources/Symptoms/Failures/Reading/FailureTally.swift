@@ -307,7 +307,8 @@ extension FailureTally {
     }
     tail = LastLines(try values.decode([CandidateLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
-    requests = try values.decodeIfPresent(RecentRequests.self, forKey: .requests) ?? RecentRequests()
+    requests =
+      try values.decodeIfPresent(RecentRequests.self, forKey: .requests) ?? RecentRequests()
     occurrences =
       try values.decodeIfPresent(RecentItems.self, forKey: .occurrences) ?? RecentItems()
     requests.numberOldRequests(before: records)

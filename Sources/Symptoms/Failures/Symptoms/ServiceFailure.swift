@@ -253,7 +253,8 @@ extension LogAnalysis {
       Finding(
         id: "container/restart-loop", kind: .log, severity: .error,
         title: "It starts again and again",
-        proves: "Its log begins anew each time, so it ended before.", subject: subject,
+        proves: "Its log shows several starts, so the program has ended in between.",
+        subject: subject,
         count: line.count,
         samples: [
           Evidence(source: line.source, line: line.line, time: line.time, text: line.written)

@@ -32,7 +32,9 @@ package struct StackTrace: Equatable, Sendable {
 
   /// `/app/shop.py:9`: the innermost frame.
   package var place: String { frames.first.map { "\($0.path):\($0.line)" } ?? "" }
+}
 
+extension StackTrace {
   /// Finds the trace of a line among the records of its log; nil without a frame of its own code.
   init?(of line: ClassifiedLine, among records: [CandidateLine]) {
     guard let number = line.evidence.line, !line.isHarmless else { return nil }

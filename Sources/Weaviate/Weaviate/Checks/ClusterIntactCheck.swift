@@ -54,7 +54,7 @@ enum ClusterIntactCheck: Equatable {
     return [
       ClusterFindings.finding(
         "whole", .info, "All nodes are ready, see each other and are one cluster",
-        proves: "What the logs say about lost peers, elections or joins is over.",
+        proves: "The logged errors about lost peers, elections or joins are over.",
         samples: cluster.views.map {
           ($0.source(.ready), "\($0.service): ready, \($0.nodes?.count ?? 0) nodes")
         },

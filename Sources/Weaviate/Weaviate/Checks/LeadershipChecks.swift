@@ -58,7 +58,7 @@ enum LeadershipChecks {
     return alone.map { member in
       ClusterFindings.finding(
         "only-voter", .error, "The node leads a RAFT cluster of which it is the only member",
-        proves: "Whatever it decides about the schema, no other node hears of it.",
+        proves: "Its schema changes reach no other node.",
         about: ClusterFindings.subject(member.name, in: cluster),
         samples: samples(cluster, [member]), values: ["node": [member.name]])
     }

@@ -40,7 +40,7 @@ package enum LogChecks {
           "several-bootstrapped-alone", .warning,
           "\(alone.count) nodes each bootstrapped a RAFT cluster of one",
           proves: "Each made a cluster of its own at its first start, and this version asks only "
-            + "the members of RAFT_JOIN to be let in elsewhere.", from: alone))
+            + "the members of RAFT_JOIN to join another.", from: alone))
     }
     let replicaSignatures = ["replication/async-disabled", "replication/schema-never-arrives"]
     let peerSignatures = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]

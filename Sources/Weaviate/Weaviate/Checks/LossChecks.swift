@@ -61,6 +61,9 @@ enum LossChecks {
         let part: String = share(lost, of: total, in: collection)
         if odds?.isCertain == false { doubtful.append(part) } else { parts.append(part) }
       }
+      doubtful += goneCollections(of: start, before: time, placement, found).map {
+        "\($0) (a collection that it had loaded, and that no schema has now)"
+      }
       guard !(parts + doubtful).isEmpty else { return nil }
       let names = placement.collections.map(\.name).listed(max: 5)
       let loss =
@@ -81,6 +84,32 @@ enum LossChecks {
           parts.isEmpty ? "possible-loss" : "loss": [sentence],
         ].filter { !$0.value.isEmpty })
     }
+  }
+
+  /// The collections that only this node knew before its empty start, in lower case as it logs them.
+  ///
+  /// A collection that a peer with its old state has loaded too was deleted by a client.
+  private static func goneCollections(
+    of start: Finding, before time: Timestamp, _ placement: Placement, _ found: FindingSet
+  ) -> [String] {
+    let loaded = found.all("weaviate/shard/loaded")
+    let ofPeers = loaded.filter { finding in
+      let peerStart = found.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?.last
+      guard let peerStart else { return true }
+      // Every node starts empty once, before it loads its first shard.
+      return finding.first.map { peerStart < $0 } ?? false
+    }
+    // A log names a shard `collection_shard`, and both parts may hold underscores.
+    let known = placement.collections.map { $0.name.lowercased() + "_" }
+    func collection(of shard: String) -> String {
+      String(shard[..<(shard.lastIndex(of: "_") ?? shard.endIndex)])
+    }
+    let shared = Set(ofPeers.flatMap { ($0.mentions?.last ?? [:]).keys }.map(collection))
+    let own = loaded.first { $0.subject == start.subject }?.mentions?.last ?? [:]
+    let gone = own.filter { shard, loadTime in
+      loadTime < time.nanoseconds && !known.contains(where: shard.hasPrefix)
+    }
+    return Set(gone.keys.map(collection)).subtracting(shared).sorted()
   }
 
   /// A part of a collection, in shards: how many objects they held is unknown.

@@ -37,15 +37,15 @@ enum MembershipChecks {
       result.append(
         ClusterFindings.finding(
           "node-missing", .error, "No other node sees this node in gossip",
-          proves: "It is down, cannot be reached, or never joined. A dead node leaves this list "
-            + "instead of turning red in it.", about: .service(node.service),
+          proves: "It is down, cannot be reached, or never joined. A node that is down disappears "
+            + "from this list.", about: .service(node.service),
           samples: samples(others), values: ["node": [name]]))
     }
     guard cluster.expected.count > 1 else { return result }
     return result
       + lists.filter { names($0).count == 1 }.map { view in
         ClusterFindings.finding(
-          "alone-in-gossip", .error, "The node sees nobody but itself in gossip",
+          "alone-in-gossip", .error, "The node sees no other node in gossip",
           proves: "It joined no other node, or lost them all.", about: .service(view.service),
           samples: samples([view]), values: ["node": names(view)])
       }

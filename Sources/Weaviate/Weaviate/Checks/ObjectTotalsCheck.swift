@@ -21,7 +21,7 @@ enum ObjectTotalsCheck {
     return [
       ClusterFindings.finding(
         "files-without-objects", .info, "There are collections, and no files with objects",
-        proves: "No object was written to disk some minutes ago.",
+        proves: "As of some minutes ago, no object was on disk.",
         samples: [(view.source(.nodesVerbose), "\(names): 0")])
     ]
   }

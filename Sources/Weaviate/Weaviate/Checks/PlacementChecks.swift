@@ -11,7 +11,19 @@ enum PlacementChecks {
     // A cluster that was shrunk to one node keeps its factors, and works.
     let isOneNode = cluster.views.count == 1 && !ClusterIntactCheck.findings(cluster).isEmpty
     return (isOneNode ? [] : underReplicated(placement)) + readOnly(cluster) + notLoaded(cluster)
-      + failedRequests(cluster)
+      + failedRequests(cluster) + allReplicated(placement)
+  }
+
+  /// Every collection has several replicas, so warnings about a factor of 1 do not apply.
+  private static func allReplicated(_ placement: Placement) -> [Finding] {
+    guard let first = placement.collections.first,
+      placement.collections.allSatisfy({ $0.factor > 1 })
+    else { return [] }
+    return [
+      ClusterFindings.finding(
+        "all-replicated", .info, "Every collection has a replication factor above 1",
+        samples: [(first.source, "\(first.name): factor \(first.factor)")])
+    ]
   }
 
   private static func underReplicated(_ placement: Placement) -> [Finding] {

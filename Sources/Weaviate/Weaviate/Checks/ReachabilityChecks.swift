@@ -46,7 +46,7 @@ enum ReachabilityChecks {
     return [
       ClusterFindings.finding(
         "unauthorized", .info, "The API refused the request (401 or 403)",
-        proves: "Only that the collector had no valid key; it says nothing about the cluster.",
+        proves: "logtriage had no valid key; this says nothing about the cluster.",
         about: .service(view.service), samples: refused.prefix(1).map { ($0.source, $0.message) })
     ]
   }

@@ -55,8 +55,8 @@ enum RejoinChecks {
         id: isMutual ? severalID : "weaviate/rejoin/one-without-end",
         kind: .log, severity: isMutual ? .error : .warning,
         title: isMutual
-          ? "\(joining.count) nodes have a leader and still ask to be let into its cluster"
-          : "A node has a leader and still asks to be let into its cluster",
+          ? "\(joining.count) nodes have a leader and still ask to join its cluster"
+          : "A node has a leader and still asks to join its cluster",
         proves: "The leader cannot register them: an address that it stores is another node's "
           + "now. They exit after RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.",
         subject: isMutual ? nil : first.subject, count: joining.reduce(0) { $0 + $1.count },

@@ -14,7 +14,8 @@ package enum RepairError: Error, Equatable {
   /// remaining steps. For a user who ran `fix --apply`, all three are that one command.
   package static func advice(_ next: String, resumedBy command: String? = nil) -> String {
     let names = [
-      ("{command}", "this command"), ("{fix}", "`logtriage fix --apply`"), ("{repair}", "the repair"),
+      ("{command}", "this command"), ("{fix}", "`logtriage fix --apply`"),
+      ("{repair}", "the repair"),
     ]
     return names.reduce(next) { text, name in
       text.replacing(name.0, with: command.map { "`\($0)`" } ?? name.1)

@@ -53,9 +53,11 @@ package struct RepairJournal: Equatable, Sendable {
 
   package init() {}
 
+  package static let fileSuffix: String = "-repair.json"
+
   /// The file's name: a folder can hold several projects, and a project several clusters.
   package static func path(project: String, firstService: String) -> String {
-    "\(project)-\(firstService)-repair.json"
+    "\(project)-\(firstService)" + fileSuffix
   }
 
   /// The text without the inventory, as evidence for a report.

@@ -65,7 +65,7 @@ package struct ClusterCommands {
     return "logtriage cluster \(verb)"
   }
 
-private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
+  private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
     let services = nodes.compactMap { stack[$0.service] }
     let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)

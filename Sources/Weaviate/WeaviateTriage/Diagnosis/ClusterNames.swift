@@ -43,10 +43,14 @@ struct ClusterNames {
       mayHaveReplicas: repair?.progress != nil || collections.isEmpty
         || collections.contains { $0.factor > 1 },
       lost: findings.all("weaviate/shards-emptied").flatMap { $0.values["parts"] ?? [] })
-    steps.shell = ClusterShell.texts(wantsKey: steps.apiKey != nil).merging(commands.fallbacks) { $1 }
+    steps.shell = ClusterShell.texts(wantsKey: steps.apiKey != nil).merging(commands.fallbacks) {
+      $1
+    }
     steps.clusterCalls = commands.calls
     if let files = steps.names["weaviate.damaged.segments"] {
-      steps.options["weaviate.segment-options"] = files.filter(ShellWord.isSafe).flatMap { ["--segment", $0] }
+      steps.options["weaviate.segment-options"] = files.filter(ShellWord.isSafe).flatMap {
+        ["--segment", $0]
+      }
     }
     return commands
   }

@@ -29,7 +29,8 @@ struct ClusterNode {
       return ClusterNode(
         service: expected.service, name: expected.node,
         port: member?.restPort.map(String.init) ?? published,
-        dataPath: member?.dataPath ?? container?.variable("PERSISTENCE_DATA_PATH"),
+        dataPath: member?.dataPath
+          ?? container?.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath),
         hasJoin: member?.hasJoin ?? (container?.variable("CLUSTER_JOIN") != nil),
         isFounder: member?.isFounder ?? false)
     }

@@ -25,7 +25,9 @@ struct ClusterPlan {
   /// A remedy as its cause file has it, with the settings and steps that this cluster needs.
   func completed(_ remedy: Remedy) -> Remedy {
     var remedy = nodes.count == 1 ? forSingleNode(remedy) : withMembership(remedy)
-    if remedy.steps.contains(where: { $0.clusterCalls?.contains { $0.verb == "fill" && !$0.arguments.contains("--read") } == true }),
+    if remedy.steps.contains(where: {
+      $0.clusterCalls?.contains { $0.verb == "fill" && !$0.arguments.contains("--read") } == true
+    }),
       (base.products["weaviate"] ?? []).contains(where: {
         VersionRange("<1.38")?.contains($0) == true
       })
@@ -83,7 +85,9 @@ struct ClusterPlan {
     let indices = remedy.steps.indices.filter {
       remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
     }
-    guard let first = indices.first, let up = base.values.clusterCalls["cluster:up"] else { return nil }
+    guard let first = indices.first, let up = base.values.clusterCalls["cluster:up"] else {
+      return nil
+    }
     let own = indices.flatMap { remedy.steps[$0].operations }.filter(startsNode)
     var remedy = remedy
     for index in indices.reversed() {
@@ -138,7 +142,6 @@ struct ClusterPlan {
     let arguments = options.distinct() + operations.filter(\.recreates).map(\.service.service)
     return arguments.isEmpty ? ["--no-recreate"] : arguments
   }
-
 }
 
 extension Remedy.Step {

@@ -51,7 +51,7 @@ enum ClusterShell {
   /// The name of a collection is read from the RAFT log, since folders are in lower case.
   private static let adopt = #"""
     adopt() { d={weaviate.data-path}/before-repair; s=$({weaviate.curl} -s localhost:{weaviate.free-port}/v1/schema)
-      case $s in *'"classes":'*) ;; *) echo "the old data of ${1%:*} does not tell its schema"; return 1;; esac
+      case $s in *'"classes":'*) ;; *) echo "the old data of ${1%:*} does not send its schema"; return 1;; esac
       s=" $(printf '%s' "$s" | grep -o '"class":"[^"]*"' | cut -d '"' -f 4 | tr 'A-Z\n' 'a-z ')"
       for l in $(docker exec {weaviate.old-container} sh -c "cd $d && ls -d */*/lsm" 2>/dev/null | cut -d / -f 1 | sort -u); do
         case "$s" in *" $l "*) continue;; esac; case $l in *.lost) continue;; esac

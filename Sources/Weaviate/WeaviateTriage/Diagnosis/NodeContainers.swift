@@ -32,7 +32,7 @@ struct NodeContainers {
   var findings: [Finding] {
     let checks = [wrongPort, randomTLSPort, dataInContainer, stalled, starting]
     return containers.flatMap { container in checks.compactMap { $0(container) } }
-      + [freedDisks, readdressing].compactMap { $0 }
+      + [freedDisks, dataOnDisk, readdressing].compactMap { $0 }
   }
 
   private func finding(
@@ -45,7 +45,7 @@ struct NodeContainers {
   }
 
   private func dataPath(_ container: ContainerInspection) -> String? {
-    container.variable("PERSISTENCE_DATA_PATH")
+    container.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath)
   }
 
   private static func holds(_ folder: String, _ path: String) -> Bool {
@@ -175,6 +175,22 @@ struct NodeContainers {
   }
 
   // MARK: All containers
+
+  /// Every node has its data on a volume or in a folder of the host, so warnings about a tmpfs do not apply.
+  private var dataOnDisk: Finding? {
+    let isMounted = containers.allSatisfy { container in
+      guard let path = dataPath(container) else { return false }
+      return container.mounts.contains { $0.type != "tmpfs" && Self.holds($0.destination, path) }
+    }
+    // Only the compose file says whether a named volume is a tmpfs.
+    guard !containers.isEmpty, isMounted, !layout.members.isEmpty,
+      !found.contains("compose/volume-size-small")
+    else { return nil }
+    let title = "The data of all nodes is on a disk"
+    return Finding(
+      id: "weaviate/data-on-disk", kind: .container, severity: .info, title: title,
+      samples: [Evidence(source: engine.inspections.source, text: title)])
+  }
 
   /// Every disk that was above its limit is below it now, and the shards are writable.
   private var freedDisks: Finding? {

@@ -23,6 +23,12 @@ package struct RepairEvidence: Sendable {
       .map { SavedResponse(.repair, text: $0.progress, service: service, source: path) }
   }
 
+  /// Whether a file of a project's folder is the journal of a repair that has not ended.
+  package static func isOpenJournal(_ name: String, read: () -> [UInt8]?) -> Bool {
+    guard name.hasSuffix(RepairJournal.fileSuffix), let bytes = read() else { return false }
+    return RepairJournal(String(decoding: bytes, as: UTF8.self))?.isOpen == true
+  }
+
   /// Nil unless the responses have a journal.
   init?(_ responses: [SavedResponse]) {
     guard let saved = responses.first(where: { $0.request == .repair }),

@@ -51,6 +51,7 @@ import Testing
       "named": facts { _, failure in failure.error = "error in app.conf:3" },
       "ended-an-error": facts { _, failure in failure.errors = [exception(at: 50)] },
       "attempted-repair": facts { _, failure in failure.refusedSince = time(40) },
+      "beside-new-image": facts { _, failure in failure.mayLieInNewImage = true },
       "hides-data": facts { change, failure in
         change.dropsMount = true
         failure.decisive = DecisiveLine(

@@ -161,6 +161,14 @@ import Testing
     #expect(lines[4].hasPrefix("304 records, 53 kinds"))
   }
 
+  @Test(arguments: [("weaviate-node1", true), ("nosuch", false)])
+  func templatesTakeTheFiltersOfAReport(service: String, exists: Bool) {
+    let healthy = Repository.samples.appending(path: "healthy-cluster").path()
+    let outcome = TemplatesCommand.run(arguments: [healthy, "--service", service])
+    #expect((outcome.status == 0) == exists, "\(outcome.errors)")
+    #expect(!outcome.output.contains("304 records"))
+  }
+
   @Test func secretsAreNotInABaseline() throws {
     try Self.withFolder { folder in
       let log = folder.appending(path: "app.log")

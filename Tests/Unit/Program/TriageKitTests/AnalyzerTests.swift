@@ -24,6 +24,15 @@ import TriageKit
     #expect(report.verdict == .healthy && !report.isBroken && report.causes.isEmpty)
   }
 
+  @Test(arguments: [true, false])
+  func theHTMLHasLogLinesOnRequest(isRequested: Bool) async throws {
+    var options = Analyzer.Options()
+    options.includesLogLines = isRequested
+    let report = try await Self.analyzer.get().analyze(
+      Self.sample("three-outages"), options: options)
+    #expect(report.text(.html).contains("id=\"lines-1\"") == isRequested)
+  }
+
   @Test func secretsAreHiddenUnlessAskedFor() async throws {
     let paths = Self.sample("postgres-wrong-password")
     var options = Analyzer.Options()

@@ -45,6 +45,12 @@ import Testing
       .logs(.error, at: [3]).logs(.work, at: [16, 19])
   }
 
+  private static func importer(exitCode: Int) -> MadeTimeline {
+    MadeTimeline.container("import", .exited) {
+      ($0.exitCode, $0.finished) = (exitCode, MadeTimeline.time(150))
+    }.needs("api")
+  }
+
   private static func client(endedAt end: Double) -> MadeTimeline {
     .container("client", .running) {
       ($0.finished, $0.started) = (MadeTimeline.time(end), MadeTimeline.time(end + 0.3))
@@ -72,7 +78,9 @@ import Testing
     Case(
       "a route that is always refused",
       server.logs(
-        .bad("POST /login") { ($0.kind, $0.route) = (.refusedRequests, RouteFault(.forbidden, "refuses it")) },
+        .bad("POST /login") {
+          ($0.kind, $0.route) = (.refusedRequests, RouteFault(.forbidden, "refuses it"))
+        },
         at: [100, 110]),
       at: 120, .current, "route-refused"),
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
@@ -89,6 +97,13 @@ import Testing
     Case(
       "work after the restart of a service that it does not need",
       slow.logs(.work, every: 4, 412...420), readyServer, at: 420, .current, "repeats"),
+    Case(
+      "errors, and then a job that uses it ends with success",
+      server.logs(.error, every: 1, 100...105), importer(exitCode: 0), at: 200, .past,
+      "job-completed-since"),
+    Case(
+      "the same errors, and the job fails", server.logs(.error, every: 1, 100...105),
+      importer(exitCode: 1), at: 200, .unconfirmed, "error-at-end"),
     Case("the restart alone", slow, .running("db", since: 410), at: 413, .current, "repeats"),
     Case(
       "a logged state stays", server.logs(down, at: [9]).logs(.work, every: 1, 10...99), at: 99,

@@ -81,6 +81,38 @@ struct LossAndLagTests {
     #expect(hasEmptiedShards(made: 50, factor: 1, raft: raft) == isLost)
   }
 
+  @Test(arguments: [(["b"], true), (["a", "b"], false)])
+  func `A collection that only an emptied node had loaded may be lost`(
+    loadedBy: [String], isLost: Bool
+  ) {
+    var found = loadedBy.map { service in
+      var loaded = Finding(
+        id: "weaviate/shard/loaded", kind: .log, severity: .info, title: "",
+        subject: .service(service))
+      loaded.mentions = Mentions()
+      for shard in ["old_drafts_q", "notes_z"] { loaded.mentions?.add(shard, at: 50) }
+      return loaded
+    }
+    found.append(
+      Finding(
+        id: "weaviate/raft/no-state-on-disk", kind: .log, severity: .info, title: "",
+        subject: .service("b"), last: Timestamp(nanoseconds: 100)))
+    let view = cluster([Node(name: "a", leader: "a"), Node(name: "b", leader: "a")], factor: 2)
+    let parts = LossChecks.emptied(view, Placement(view), FindingSet(found))
+      .flatMap { $0.values["doubtful-parts"] ?? [] }
+    #expect(parts.map { $0.prefix { $0 != " " } } == (isLost ? ["old_drafts"] : []))
+  }
+
+  @Test(arguments: [(1, false), (3, true)])
+  func `Warnings about a factor of 1 end only where no collection has it`(
+    factor: Int, isReplicated: Bool
+  ) {
+    let view = cluster(
+      [Node(name: "a", leader: "a"), Node(name: "b", leader: "a")], factor: factor)
+    let ids = PlacementChecks.findings(view, Placement(view)).map(\.id)
+    #expect(ids.contains("weaviate/api/all-replicated") == isReplicated)
+  }
+
   /// The node b starts without state at second 100; `raft` has the seconds of its other findings.
   private func hasEmptiedShards(made: Int64, factor: Int, raft: [String: Int64] = [:]) -> Bool {
     let nodes = [

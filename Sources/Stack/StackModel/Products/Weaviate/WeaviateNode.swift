@@ -95,9 +95,13 @@ package final class WeaviateNode {
     return Int(text)
   }
 
-  /// Where the server keeps its data; a relative path starts at the image's root.
+  /// Where the server keeps its data.
   package var dataPath: String {
-    let written = setting("PERSISTENCE_DATA_PATH")?.text ?? "./data"
+    Self.absoluteDataPath(setting("PERSISTENCE_DATA_PATH")?.text ?? "./data")
+  }
+
+  /// A value of PERSISTENCE_DATA_PATH as an absolute path; a relative one starts at the image's root.
+  package static func absoluteDataPath(_ written: String) -> String {
     var path = written.hasPrefix("/") ? written : "/" + written.drop { "./".contains($0) }
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
     return path

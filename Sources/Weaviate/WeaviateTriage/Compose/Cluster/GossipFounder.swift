@@ -20,7 +20,7 @@ struct GossipFounder: WeaviateCheck {
     "The founding node has no CLUSTER_JOIN: restarted alone, it does not look for the others.")
   static let rejoin = CheckRule(
     "compose/weaviate/founder-joins-nobody",
-    "What lets the founding node find the others again when it alone was restarted.")
+    "With CLUSTER_JOIN, the founding node finds the others again after its own restart.")
   static let rules = [unsetEverywhere, unset, selfOnly, founder, rejoin]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
@@ -102,8 +102,8 @@ struct GossipFounder: WeaviateCheck {
       Self.founder.finding(
         .info, node.service, "The founding node has no CLUSTER_JOIN",
         proves: rejoinsByItself
-          ? "Usual and working; after a restart alone, the others take it in again within a minute."
-          : "Usual and working; restarted alone it can stay apart in gossip until another node is "
+          ? "This is usual. If only this node restarts, the others reconnect to it within a minute."
+          : "This is usual. Restarted alone, it can stay outside of gossip until another node is "
             + "restarted.",
         at: [node.hostnameEvidence])
     ]

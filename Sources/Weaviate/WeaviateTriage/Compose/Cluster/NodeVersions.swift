@@ -58,7 +58,7 @@ struct NodeVersions: WeaviateCheck {
         isPatch ? .warning : .error, node.service,
         "\(node.service.name) runs \(version), \(newestNode.service.name) runs \(newest)",
         proves: "An older node does not know the commands and queries of newer ones and skips "
-          + "them; a mix is meant for the minutes of a rolling upgrade. Downgrading the newer "
+          + "them; mixed releases are meant only for a rolling upgrade. Downgrading the newer "
           + "nodes would lose data.",
         at: [node.service.evidence(of: "image"), newestNode.service.evidence(of: "image")],
         values: ["version": versions.map(\.description), "wanted": [image]],
@@ -82,7 +82,7 @@ struct NodeVersions: WeaviateCheck {
       .info, node.service, "Release \(version) has known faults that \(fixed) repairs",
       proves: version.minor == 25
         ? "It is the first release with RAFT; bootstrap and recovery were repaired soon after."
-        : "The replication factor of a collection can be taken wrongly.",
+        : "It may apply a wrong replication factor to a collection.",
       at: [node.service.evidence(of: "image")], values: ["fixed": [fixed]])
   }
 }

@@ -7,10 +7,10 @@ import StackModel
 struct RaftBootstrapExpect: WeaviateCheck {
   static let invalid = CheckRule(
     "compose/weaviate/raft-expect-invalid",
-    "RAFT_BOOTSTRAP_EXPECT is not a positive number, which ends the process at start.")
+    "RAFT_BOOTSTRAP_EXPECT is not a positive number, so the process exits at startup.")
   static let aboveList = CheckRule(
     "compose/weaviate/raft-expect-above-list",
-    "RAFT_BOOTSTRAP_EXPECT is above the number of names in RAFT_JOIN, which ends the process.")
+    "RAFT_BOOTSTRAP_EXPECT is above the number of names in RAFT_JOIN, so the process exits.")
   static let aboveNodes = CheckRule(
     "compose/weaviate/raft-expect-above-nodes",
     "RAFT_BOOTSTRAP_EXPECT is above the number of nodes that the file starts.")
@@ -98,7 +98,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
       isIntended ? .info : .warning, node.service,
       "RAFT_BOOTSTRAP_EXPECT is \(isSet ? "\(expect)" : "unset (1)"), RAFT_JOIN has \(listed) names",
       proves: "Only the first \(expect) of RAFT_JOIN vote: \((expect - 1) / 2) of them may fail, "
-        + "and with one voter nobody takes over the lead.",
+        + "and with one voter no other node can become leader.",
       at: [node.setting("RAFT_BOOTSTRAP_EXPECT")?.evidence ?? node.setting("RAFT_JOIN")?.evidence],
       values: ["expect": ["\(expect)"], "listed": ["\(listed)"], "wanted": ["\(listed)"]],
       fixes: isIntended

@@ -20,7 +20,7 @@ struct RaftJoinContent: WeaviateCheck {
     "RAFT_JOIN has blanks, quotes, empty entries or a port that is not a number.")
   static let repeated = CheckRule(
     "compose/weaviate/raft-join-repeats",
-    "RAFT_JOIN lists a name twice, which ends the process at start.")
+    "RAFT_JOIN lists a name twice, so the process exits at startup.")
   static let rules = [names, differs, incomplete, malformed, repeated]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
@@ -37,7 +37,7 @@ struct RaftJoinContent: WeaviateCheck {
     return Self.malformed.finding(
       .error, node.service, "RAFT_JOIN has an entry that is not a node name: \"\(bad)\"",
       proves: "The list is split at commas only: blanks and quotes become part of a name that no "
-        + "node has, and a port that is not a number ends the process.",
+        + "node has, and a port that is not a number makes the process exit.",
       at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node, cluster))
   }
 

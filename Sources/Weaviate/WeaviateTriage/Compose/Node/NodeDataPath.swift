@@ -34,7 +34,7 @@ struct NodeDataPath: WeaviateCheck {
       "Data is kept in \(node.dataPath)\(isSet ? "" : " (the default)"), which is not on a volume",
       proves: (mount?.kind == .tmpfs
         ? "A tmpfs is emptied when the container stops. "
-        : "The container's own layer goes when the container is re-created: schema and objects "
+        : "The container's own layer is deleted when the container is re-created: schema and objects "
           + "are lost. ")
         + "What is there now has to be copied before the path is changed.",
       at: [

@@ -7,10 +7,10 @@ import StackModel
 struct NodeMemory: WeaviateCheck {
   static let unlimited = CheckRule(
     "compose/weaviate/memory-limit-without-gomemlimit",
-    "The container has a memory limit that the server does not know of.")
+    "The container has a memory limit, and the server is not told about it.")
   static let invalid = CheckRule(
     "compose/weaviate/gomemlimit-invalid",
-    "GOMEMLIMIT is not a size that Go can read, which ends the process at start.")
+    "GOMEMLIMIT is not a size that Go can read, so the process exits at startup.")
   static let disk = CheckRule(
     "compose/weaviate/disk-threshold-off",
     "The disk threshold for read-only is off, above 95 % or not above the warning's.")

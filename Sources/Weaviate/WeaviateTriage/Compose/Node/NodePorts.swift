@@ -7,7 +7,7 @@ import StackModel
 struct NodePorts: WeaviateCheck {
   static let dataClash = CheckRule(
     "compose/weaviate/data-port-clash",
-    "CLUSTER_DATA_BIND_PORT is also another port of the node, which no log line tells.")
+    "CLUSTER_DATA_BIND_PORT is also another port of the node, and no log line says so.")
   static let dataNotNext = CheckRule(
     "compose/weaviate/data-port-not-next",
     "CLUSTER_DATA_BIND_PORT is not gossip port + 1 on a release (before 1.32.0) that demands it.")

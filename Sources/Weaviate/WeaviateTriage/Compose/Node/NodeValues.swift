@@ -11,7 +11,7 @@ struct NodeValues: WeaviateCheck {
   )
   static let boolean = CheckRule(
     "compose/weaviate/boolean-not-read",
-    "A switch has a value that the server reads the other way round.")
+    "A boolean has a value that the server reads as its opposite.")
   static let ignored = CheckRule(
     "compose/weaviate/ignored-variable", "A variable has no effect on this release.")
   static let rules = [invalid, boolean, ignored]

@@ -22,6 +22,12 @@ import Testing
     #expect(kind(text) == .events)
   }
 
+  @Test(arguments: [("#!/bin/sh\necho error\n", false), ("starting\nerror\n", true)])
+  func aScriptWithoutAnEndingIsNoLog(text: String, isLog: Bool) {
+    let kind = EvidenceKind(path: "bin/entrypoint", head: Array(text.utf8), isNamed: false)
+    #expect(kind.isLog == isLog)
+  }
+
   @Test func aLogThatSpeaksOfContainersIsALog() {
     #expect(kind("2026-11-22T20:22:58.5Z starting container e1 (attempt 1)\n") == .log)
     #expect(kind("2026-11-22T20:22:58.5Z the container die is cast\n") == .log)

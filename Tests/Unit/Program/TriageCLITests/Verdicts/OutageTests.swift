@@ -67,6 +67,18 @@ import Testing
     }
   }
 
+  @Test(arguments: [(500, "FAULTY"), (200, "RECOVERED")])
+  func aRouteStaysBrokenUntilItSucceeds(lastStatus: Int, verdict: String) throws {
+    var night = Night(seconds: 0)
+    for second in 0..<600 {
+      night.request("GET /items", 200, at: second)
+      if second < 50 { night.request("POST /checkout", 200, at: second) }
+      if (100..<120).contains(second) { night.request("POST /checkout", 500, at: second) }
+      if (120..<125).contains(second) { night.request("POST /checkout", lastStatus, at: second) }
+    }
+    #expect(try night.json().verdict.uppercased() == verdict)
+  }
+
   private static let fullDisk = #"ERROR:  could not extend file "base/1": No space left on device"#
 
   @Test(arguments: 0..<5) func everyCountAndTimeEqualsANaiveCount(seed: Int) throws {

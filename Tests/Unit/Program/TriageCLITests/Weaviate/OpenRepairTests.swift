@@ -26,6 +26,18 @@ struct OpenRepairTests {
     #expect(json.contains("--to weaviate-node2 --orphans --yes weaviate-node1") == isOpen)
   }
 
+  @Test(arguments: [("moved", true), ("finished", false)])
+  func `A folder with an open repair is its stack, also without containers`(
+    stage: String, isStack: Bool
+  ) throws {
+    let project = try MadeProject("services: {node1: {image: 'weaviate:1.32.5'}}")
+    try project.save(
+      "shop-node1-repair.json", #"{"format":1,"stage":"\#(stage)","aside":[],"shards":[]}"#)
+    let input = try AnalyzeInput.of(["."], project.terminal, in: project.path)
+    let isRunning = if case .running = input { true } else { false }
+    #expect(isRunning == isStack)
+  }
+
   @Test(arguments: [([], "FAULTY"), (["--ignore", "weaviate/objects-lost"], "HEALTHY")])
   func `A loss is a fault until it is accepted`(options: [String], verdict: String) throws {
     let text = try report(stage: "finished", losses: #""A has lost 1 of its 3 shards""#, options)

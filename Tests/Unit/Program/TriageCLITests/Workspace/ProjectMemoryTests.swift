@@ -21,7 +21,8 @@ import Testing
   private func state(_ identity: UInt64, _ log: [TailLine] = []) -> GoodState {
     GoodState(
       identity: identity, files: [:], container: "", image: "", imageID: "", imageContent: "",
-      mounts: [], behaviour: UsualActivity(log, now: time(20)), firstSeen: time(20), lastSeen: time(20),
+      mounts: [], behaviour: UsualActivity(log, now: time(20)), firstSeen: time(20),
+      lastSeen: time(20),
       isProven: identity == 0)
   }
 
@@ -68,7 +69,8 @@ import Testing
   }
 
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
-    let good = UsualActivity(requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
+    let good = UsualActivity(
+      requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))
     return FailingWork(log: lines, good: good, hasCrashed: hasCrashed, banner: nil, now: time(160))
       .hasSucceeded(since: time(100))
   }

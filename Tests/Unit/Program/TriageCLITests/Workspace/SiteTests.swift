@@ -88,6 +88,20 @@ import Testing
     #expect(found.map(\.kind) == kinds)
   }
 
+  @Test(arguments: [("always", true), ("daily", true), ("missing", false)])
+  func `Under podman-compose a policy that pulls is an obstacle`(policy: String, isRefused: Bool) {
+    let text = "services: {api: {image: shop, pull_policy: \(policy)}}"
+    var service = DeployedService("api")
+    service.written =
+      ComposeProject { $0 == "compose.yaml" ? Array(text.utf8) : nil }.services.first
+    var stack = Deployment(services: [service])
+    stack.site.deployer = .podmanCompose
+    let step = Remedy.Step("", operations: [stack.operation(.recreate(.same), on: service)])
+    let found = SiteObstacles(stack: stack, model: Stack(nil)).obstacles(
+      to: Remedy(cause: "", title: "", steps: [step]))
+    #expect(found.contains { $0.warning.contains("pull_policy") } == isRefused)
+  }
+
   // MARK: Containers and contexts
 
   @Test(arguments: ["", "a: b #c", "p$w${x}", "\"q\\", "one\ntwo\u{1B}", "null", "no", "007", "é"])

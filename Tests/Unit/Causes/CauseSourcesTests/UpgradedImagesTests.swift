@@ -1,0 +1,47 @@
+import Diagnosis
+import Findings
+import Intake
+import Testing
+
+@testable import CauseSources
+@testable import Docker
+
+/// A service fails after its image was replaced; its volume is older than the image.
+@Suite struct UpgradedImagesTests {
+  private static let day = 86_400
+
+  /// The image was built thirty days ago; `tagged` is the second of its pull, if the engine notes it.
+  private func causes(tagged: Int?, editedAt edit: Int, _ failureClass: FailureClass? = nil)
+    -> [String]
+  {
+    var stack = SourceStack("db: {image: 'postgres:latest'}")
+    stack.add("db", exit: 1) { ($0.image, $0.imageID) = ("postgres:latest", "sha256:aa") }
+    let pull = tagged.map { #","Metadata":{"LastTagTime":"\#(SourceStack.time($0))"}"# } ?? ""
+    let images = """
+      [{"Id":"sha256:aa","Created":"\(SourceStack.time(-30 * Self.day))",\
+      "RepoTags":["postgres:latest","postgres:18"]\(pull)}]
+      """
+    var known = Workspace.Service()
+    known.imageHistory = ImageHistory(
+      of: stack.containers[0], images: Array(images.utf8),
+      dataSince: SourceStack.time(-90 * Self.day))
+    known.files = [.init(path: "compose.yaml", role: .settings, saved: SourceStack.time(edit))]
+    stack.workspace?.services["db"] = known
+    stack.fail("db", "FATAL: unrecognized configuration parameter", failureClass)
+    return stack.causes { UpgradedImages(stack: $0) }
+  }
+
+  @Test(arguments: [90, nil])
+  func anOldEditDoesNotSpeakAgainstTheImage(tagged: Int?) {
+    #expect(causes(tagged: tagged, editedAt: -10 * Self.day) == ["The update to 18 broke it"])
+  }
+
+  @Test(arguments: [90, nil])
+  func aFreshEditIsAsLikelyACause(tagged: Int?) {
+    #expect(causes(tagged: tagged, editedAt: 95) == [])
+  }
+
+  @Test func aFullDiskDoesNotFollowFromAVersion() {
+    #expect(causes(tagged: 90, editedAt: -10 * Self.day, .diskFull) == [])
+  }
+}
