@@ -126,5 +126,5 @@ package enum HealthPolicy {
   /// The maximum time between the lines of one event, also across containers.
   ///
   /// nginx's `connect() failed (111: Connection refused)` and the 502 in its access log.
-  static let sameEvent = 2.0
+  package static let sameEvent = 2.0
 }

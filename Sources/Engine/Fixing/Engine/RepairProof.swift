@@ -1,6 +1,7 @@
 import Collecting
 import Diagnosis
 import Findings
+import Remedies
 import ReportModel
 
 /// The work that failed before a repair, and that has to succeed after it.
@@ -20,8 +21,11 @@ struct RepairProof {
     let members = before.members(ofIncident: remedy.incident ?? "").intersection(before.running)
     let own = members.flatMap(before.requests(of:))
     let errors = own.filter { $0.status >= 500 }
-    // A refusal is an ordinary answer, unless it is all that shows a change to be wrong.
-    requests = errors.isEmpty && doubtsChanges ? own.filter { $0.status >= 400 } : errors
+    let cause = before.assessment.causes.first(where: remedy.repairedCause.matches)
+    let restsOnRefusals = cause?.supporting.contains("http/requests-refused") == true
+    // A refusal is an ordinary answer, unless it is what shows the fault, or a change to be wrong.
+    let countsRefusals = restsOnRefusals || errors.isEmpty && doubtsChanges
+    requests = countsRefusals ? own.filter { $0.status >= 400 } : errors
   }
 
   /// A sentence on what a diagnosis does not show yet; nil if it shows all.

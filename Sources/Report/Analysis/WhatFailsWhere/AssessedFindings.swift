@@ -137,7 +137,12 @@ struct AssessedFindings {
         service.status.state != .stopped, let log = timelines.logs[timeline.name]
       else { continue }
       let statuses = service.symptoms.map(\.status)
-      for finding in log.findings(statuses: statuses) { all.insert(finding) }
+      let reason = RefusalReason(behind: timeline, timelines.logs)
+      // The application's own reason outweighs a guess from the proxy's headers.
+      for finding in log.findings(statuses: statuses)
+      where finding.id != "http/writes-forbidden" || reason?.isAboutAddress != false {
+        all.insert(finding)
+      }
       failures[timeline.name] = ServiceFailure(log, statuses: statuses)
       // The settings of a service that only waits for another are right.
       let isSearched =
@@ -146,6 +151,7 @@ struct AssessedFindings {
       let isFailing = service.status.state == .failing
       if let search { failures[timeline.name]?.locate(with: search, isFailing: isFailing) }
       decisive[timeline.name] = failures[timeline.name]?.decisive ?? log.failedRequest(statuses)
+      if let reason { decisive[timeline.name]?.also.insert(reason.line, at: 0) }
       if isFailing, let line = decisive[timeline.name], line.places.first?.isWrong != true,
         failures[timeline.name]?.namesOwnFault != true
           || line.failureClass?.mayFollowFromTypingError == true,

@@ -49,7 +49,12 @@ struct IgnoreList {
     findings[id].map { $0.contains(nil) || $0.contains(service) } ?? false
   }
 
-  func covers(_ finding: Finding) -> Bool { covers(finding.id, of: finding.service) }
+  func covers(_ finding: Finding) -> Bool {
+    covers(finding.id, of: finding.service)
+      || finding.kind == .log
+        && areOwnLogins(
+          finding.count, finding.samples.first?.text ?? "", at: [finding.first, finding.last])
+  }
 
   func covers(_ cause: FoundCause) -> Bool { covers(cause.id, of: cause.service) }
 
@@ -62,14 +67,16 @@ struct IgnoreList {
       case .refusedRequests: "http/requests-refused"
       default: symptom.failureClass.map(FailureID.of) ?? FailureID.unexplained
       }
-    return !symptom.isSummary && (covers(id, of: service) || isOwnLogin(symptom))
+    let times = (symptom.recent + [symptom.first, symptom.last]).map(\.time)
+    return !symptom.isSummary
+      && (covers(id, of: service) || areOwnLogins(symptom.count, symptom.text, at: times))
   }
 
-  /// Whether each of a symptom's lines is the refusal of one login of logtriage's own.
-  private func isOwnLogin(_ symptom: Symptom) -> Bool {
-    let times = (symptom.recent + [symptom.first, symptom.last]).map(\.time)
-    let logins = ownLogins.filter { symptom.text.contains($0.message) }
-    return symptom.count <= logins.count
+  /// Whether each of some equal lines is the refusal of one login of logtriage's own.
+  private func areOwnLogins(_ count: Int, _ text: String, at times: [Timestamp?]) -> Bool {
+    // A parsed line lacks the level with which the server's message may begin.
+    let logins = ownLogins.filter { text.contains($0.message.split(separator: ":  ").last ?? "") }
+    return count <= logins.count
       && times.allSatisfy { time in logins.contains { time.map($0.isLogged) ?? false } }
   }
 

@@ -18,18 +18,18 @@ struct Story {
     var headline: String
     var id: String?
     var evidence: [String] = []
+    /// The services whose logs begin after it and might explain it; a story names each once.
+    var missingLogs: [String] = []
 
     /// Its size, and what limits the knowledge of its cause.
     var facts: [String] {
       guard let outage else { return [] }
-      let hasOwnLine =
-        outage.line?.service == outage.root && outage.line?.failureClass?.isAboutPeer != true
-      let isOpen = kind == .past && !hasOwnLine && !outage.unlogged.isEmpty
-      let names = Phrase.list(outage.unlogged, max: 3)
+      let names = Phrase.list(missingLogs, max: 3)
       let gap =
-        outage.unlogged.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"
+        missingLogs.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"
       let untried = outage.isRouteUntried ? ["No such request has succeeded since; try one"] : []
-      return [outage.size] + untried + (isOpen ? [gap + " only after this outage"] : [])
+      return [outage.size] + untried
+        + (missingLogs.isEmpty ? [] : [gap + " only after this outage"])
     }
 
     /// The line that shows the cause; an interruption has none.
@@ -74,6 +74,11 @@ struct Story {
       || assessment.verdict == .recovered && !past.contains { $0.outage?.countsRequests == true }
     for index in events.indices {
       events[index].period = Self.period(of: events[index], showsDays: showsDays)
+      guard events[index].kind == .past, let outage = events[index].outage else { continue }
+      let hasOwnLine =
+        outage.line?.service == outage.root && outage.line?.failureClass?.isAboutPeer != true
+      let named = events[..<index].flatMap(\.missingLogs)
+      events[index].missingLogs = hasOwnLine ? [] : outage.unlogged.filter { !named.contains($0) }
     }
     self.events = events
   }

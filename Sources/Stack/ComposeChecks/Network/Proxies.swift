@@ -42,7 +42,10 @@ struct Proxies: ComposeCheck {
   /// An application that insists on HTTPS redirects for ever if it is told that the scheme is http.
   private func wrongScheme(_ proxy: ComposeService, _ stack: Stack) -> Finding? {
     let hasOwnTLS = stack.settings(of: proxy.name).contains { $0.name == "ssl_certificate" }
-    let front = stack.clients(of: proxy).first { $0.ports.contains { $0.target.contains(443) } }
+    let front = stack.services.first { client in
+      client.ports.contains { $0.target.contains(443) }
+        && stack.dependencies(of: client.name).contains(proxy.name)
+    }
     guard let front, !hasOwnTLS,
       let header = header("X-Forwarded-Proto", value: "$scheme", of: proxy, stack)
     else { return nil }

@@ -1,5 +1,6 @@
 import Findings
 import Health
+import Matching
 import Redaction
 import Rules
 import YAML
@@ -133,8 +134,11 @@ struct LineClassifier {
 
   /// Uses the most similar known messages if the words give only a hint, or no class.
   private func guess(_ line: ClassifiedLine) -> ClassifiedLine {
-    guard line.quality <= .hint,
-      let guess = similarity.value.guess(line.messageText, adding: line.weights),
+    guard line.quality <= .hint else { return line }
+    // The name of a wrapping exception resembles messages of another class.
+    let wrapper = FoldedText(line.messageText).endOfWrappingException
+    let message = String(decoding: line.messageText.utf8.dropFirst(wrapper), as: UTF8.self)
+    guard let guess = similarity.value.guess(message, adding: line.weights),
       guess.failureClass != line.failureClass
     else { return line }
     var line = line

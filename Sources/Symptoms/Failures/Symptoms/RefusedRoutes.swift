@@ -44,7 +44,7 @@ struct RefusedRoutes {
     let phrase = "keeps refusing \(route.text) with \(status): \(Phrase.count(count, "time"))"
     var all = burst
     all.first.time = responses.first
-    let fault = RouteFault(status == 413 ? .tooLarge : .forbidden, phrase)
+    let fault = RouteFault(status == 413 ? .tooLarge : .forbidden, phrase, path: String(route.path))
     return isRefused ? Self.symptom(fault, all, responses) : nil
   }
 

@@ -73,9 +73,9 @@ extension SymptomFacts {
       || successes >= HealthPolicy.workPerError * occurrences
   }
 
-  /// Whether a refused route was tried lately, and since the last start that may have repaired it.
-  var isRouteStillRefused: Bool {
-    guard symptom.route != nil, !isBeforeRestart else { return false }
+  /// Whether it is a route that has not succeeded since it failed, and that was tried lately.
+  var isRouteRefused: Bool {
+    guard symptom.route != nil else { return false }
     return secondsSince.map { $0 < HealthPolicy.longTime } ?? !isFarBack
   }
 

@@ -75,10 +75,11 @@ extension SymptomFacts {
       || seconds(from: symptom.last.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.minQuiet
   }
 
-  var isBeforeRestart: Bool {
+  var isBeforeLastStart: Bool {
     seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
-      || hasStopped && followsRestart
   }
+
+  var isBeforeRestart: Bool { isBeforeLastStart || hasStopped && followsRestart }
 
   /// Whether something besides silence shows that a series is over.
   var isShownOver: Bool {

@@ -70,7 +70,9 @@ enum SymptomTable {
     // MARK: Requests that have not succeeded since they failed
 
     // Each `POST /login` gets 403, while the page of its form is served.
-    Row("route-refused", .current) { $0.isRouteStillRefused },
+    Row("route-refused", .current) { $0.isRouteRefused && !$0.isBeforeLastStart },
+    // The proxy was restarted since, and nobody has sent the form again.
+    Row("route-not-retried", .awaitingRetry) { $0.isRouteRefused },
     // `"POST /items HTTP/1.1" 502`, only twice.
     Row("few-requests", .background) { $0.isRequests && !$0.failsEnoughRequests },
     // A proxy returns 502 in its first seconds, then serves other requests.

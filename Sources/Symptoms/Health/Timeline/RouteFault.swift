@@ -12,8 +12,11 @@ package struct RouteFault: Equatable, Sendable {
   package let kind: Kind
   /// A phrase that follows the name of the service: `keeps refusing POST /login with 403`.
   package let phrase: String
+  /// The path of a refused request, by which the log of the service behind a proxy names it.
+  package let path: String?
 
-  package init(_ kind: Kind, _ phrase: String) {
+  package init(_ kind: Kind, _ phrase: String, path: String? = nil) {
+    self.path = path
     self.kind = kind
     self.phrase = phrase
   }

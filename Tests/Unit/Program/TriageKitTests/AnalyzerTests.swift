@@ -30,7 +30,7 @@ import TriageKit
     options.includesLogLines = isRequested
     let report = try await Self.analyzer.get().analyze(
       Self.sample("three-outages"), options: options)
-    #expect(report.text(.html).contains("id=\"lines-1\"") == isRequested)
+    #expect(report.text(.html).contains("<div data-level") == isRequested)
   }
 
   @Test func secretsAreHiddenUnlessAskedFor() async throws {

@@ -40,6 +40,10 @@ import Testing
   private static let readyServer = MadeTimeline.running("db", since: 410).logs(.ready, at: [411])
   private static let down = MadeTimeline.Entry.bad("server is DOWN") { $0.persistence = .state }
 
+  private static let refusedForm = MadeTimeline.Entry.bad("POST /login") {
+    ($0.kind, $0.route) = (.refusedRequests, RouteFault(.forbidden, "refuses it"))
+  }
+
   private static func job(startedAt start: Double) -> MadeTimeline {
     MadeTimeline.container("api", .exited) { $0.started = MadeTimeline.time(start) }
       .logs(.error, at: [3]).logs(.work, at: [16, 19])
@@ -76,13 +80,15 @@ import Testing
         .bad("no space", .error, .diskFull) { $0.endedWithOutage = true }, every: 1, 100...130),
       at: 900, .past, "work-succeeds-again"),
     Case(
-      "a route that is always refused",
-      server.logs(
-        .bad("POST /login") {
-          ($0.kind, $0.route) = (.refusedRequests, RouteFault(.forbidden, "refuses it"))
-        },
-        at: [100, 110]),
+      "a route that is always refused", server.logs(refusedForm, at: [100, 110]),
       at: 120, .current, "route-refused"),
+    Case(
+      "it is refused after a restart too, and then nobody tries",
+      server.logs(refusedForm, at: [100, 101, 210, 212, 214]).logs(.success, every: 1, 215...260),
+      .running("db", since: 205), at: 260, .current, "route-refused"),
+    Case(
+      "nobody has tried it since a restart", server.logs(refusedForm, at: [100, 110]),
+      .running("db", since: 205), at: 260, .awaitingRetry, "route-not-retried"),
     Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
     Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "cannot-go-on"),
     Case(

@@ -2,7 +2,7 @@ import Testing
 
 /// Everything runs behind nginx, and each form is refused.
 @Suite struct ForwardedHeaderTests {
-  private func report(host: String, status: Int) throws -> String {
+  private func report(host: String, status: Int, reason: String? = nil) throws -> String {
     var stack = MadeStack()
     stack.files["compose.yaml"] = """
       services:
@@ -23,6 +23,7 @@ import Testing
     stack.add("app")
     stack.add("web", image: "nginx")
     for second in stride(from: 10, to: 130, by: 20) {
+      if let reason { stack.log("app", at: second + 11, "WARNING Forbidden (\(reason)): /login") }
       for (request, answer) in [("GET /login", 200), ("POST /login", status)] {
         stack.log(
           "web", at: second + request.count,
@@ -37,6 +38,13 @@ import Testing
     let text = try report(host: "$host", status: 403)
     #expect(
       text.contains("[nginx/forwarded-host-lacks-port]") && text.contains("site.conf:4"), "\(text)")
+  }
+
+  @Test(arguments: [("Origin checking failed", true), ("the form has no token", false)])
+  func theApplicationsOwnReasonIsShownAndDecides(reason: String, isHeader: Bool) throws {
+    let text = try report(host: "$host", status: 403, reason: reason)
+    #expect(text.contains(reason), "\(text)")
+    #expect(text.contains("[nginx/forwarded-host-lacks-port]") == isHeader, "\(text)")
   }
 
   @Test func theRightHeaderIsNotBlamed() throws {

@@ -32,7 +32,7 @@ import Testing
     let found = try incidents([
       "mailer": "KeyError: 'subject'", "worker": "ZeroDivisionError: division by zero",
     ])
-    #expect(found.count == 2 && found.allSatisfy { $0["server"] == nil })
+    #expect(found.count == 2 && found.allSatisfy { $0["server"] as? String == nil })
   }
 
   @Test func aDatabasesRemarkDoesNotHideItsClientsCrash() throws {
