@@ -68,7 +68,7 @@ enum HTMLStyle {
     .lane rect{stroke:none}.lane i{font-style:normal}
     .lane span{grid-area:name;overflow-wrap:anywhere}.lane .faint{grid-area:counts}
     .lane div{grid-area:bars;display:flex;justify-content:space-between;color:var(--muted)}
-    @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/minmax(0,1fr) auto}\
+    @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/auto minmax(0,1fr)}\
     table{font-size:.75rem}th,td{padding:.2rem .25rem}}
     footer{margin-top:2.5rem;padding-bottom:2rem}
     @media (prefers-reduced-motion:no-preference){html{scroll-behavior:smooth}}
