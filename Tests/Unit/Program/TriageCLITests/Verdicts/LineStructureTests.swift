@@ -35,7 +35,7 @@ import Testing
   func theInnermostExceptionDecidesTheClass(inner: String, isRefused: Bool) throws {
     var stack = MadeStack()
     stack.add("api", exit: 1)
-    stack.log("api", at: 1, "ConnectionRefusedError: the ledger said no" + inner)
+    stack.log("api", at: 1, "ConnectionRefusedError: an error occurred\(inner): rate exceeded")
     let causes = try stack.json()["causes"] as? [[String: Any]] ?? []
     #expect((causes.first?["class"] as? String == "connection-refused") == isRefused, "\(causes)")
   }
