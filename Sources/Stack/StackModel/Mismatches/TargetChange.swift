@@ -33,6 +33,9 @@ struct TargetChange {
     switch mismatch.kind {
     case .unknownHost:
       guard !isTypingError else { return nil }
+      guard stack.site.deployer != .run else {
+        return "No container on its network is called \(wrong). Start or connect it, \(orElse)"
+      }
       return "No service is called \(wrong); the stack has \(right). Add \(wrong), or the compose "
         + "file that has it, \(orElse)"
     case .localhost, .hostGateway:
