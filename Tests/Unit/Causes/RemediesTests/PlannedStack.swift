@@ -15,6 +15,7 @@ struct PlannedStack {
   /// The one port on which a service is seen to listen.
   var listening: [String: Int] = [:]
   var limit: Cause.Limit?
+  var site = Site()
   /// The changes that the cause file asks for.
   var changes: [SettingChange] = []
 
@@ -46,7 +47,7 @@ struct PlannedStack {
     }
     return Stack(
       ComposeProject(readFile: read), files: InputFiles(paths: Array(files.keys), readFile: read),
-      engine: engine, logged: findings)
+      engine: engine, logged: findings, site: site)
   }
 
   func remedy(_ failureClass: FailureClass, of service: String) -> Remedy {

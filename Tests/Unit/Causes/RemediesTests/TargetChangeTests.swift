@@ -68,6 +68,15 @@ import Testing
     #expect(remedy.effect.kind == .corrects)
   }
 
+  @Test(arguments: [(Site.Deployer.compose, true), (.run, false)])
+  func onlyAComposeProjectIsToldOfComposeFiles(deployer: Site.Deployer, isTold: Bool) throws {
+    let app = "app: {image: shop, environment: {DATABASE_URL: 'postgres://db-test/tenant_a'}}"
+    var stack = PlannedStack(Self.database + "\n" + app)
+    stack.site.deployer = deployer
+    let danger = try #require(stack.remedy(.nameNotResolved, of: "app").danger)
+    #expect(danger.contains("compose file") == isTold, "\(danger)")
+  }
+
   @Test func creatingWhatIsMissingComesFirst() throws {
     let remedy = try Self.remedy("postgres:Right-one-7@db/tenant_b", .databaseNotPrepared)
     #expect(remedy.danger?.hasPrefix("tenant_b does not exist; db has tenant_a. Create it") == true)
