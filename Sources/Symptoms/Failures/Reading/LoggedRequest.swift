@@ -36,8 +36,7 @@ struct LoggedRequest: Equatable {
     let path = method.flatMap { Self.path(in: line, after: $0.upperBound) }
     let status =
       path.flatMap { Self.status(in: line, after: $0.upperBound) }
-      ?? method.flatMap { _ in Self.keys.lazy.compactMap { Self.status(in: line, behind: $0) }.first
-      }
+      ?? method.flatMap { _ in Self.statusOfField(in: line) }
       ?? Self.status(in: line, behind: "URL returned error:")
       ?? method.flatMap { Self.statusAfterTimers(in: line, before: $0.lowerBound) }
     guard let status else { return nil }
@@ -78,11 +77,15 @@ struct LoggedRequest: Equatable {
     "\"path\":", "\"uri\":", "\"url\":", "\"request_uri\":", "\"RequestPath\":", " path=", " uri=",
     " url=", ".uri=",
   ]
-  /// What stands before the status in a line that has a method.
-  private static let keys: [StaticString] = [
+  /// What stands before the status in a line that has a method; all have `statusStem`.
+  private static let statusKeys: [StaticString] = [
     "\"status\":", " status=", "\"status_code\":", " status_code=", "\"statusCode\":",
-    "\"DownstreamStatus\":", "\"response_code\":", ".status=", ".status\":", " | ",
+    "\"DownstreamStatus\":", ".status=", ".status\":",
   ]
+  private static let statusStem: StaticString = "tatus"
+  /// The most bytes that one of those keys has before the stem.
+  private static let maxBytesBeforeStem = 12
+  private static let otherStatusKeys: [StaticString] = ["\"response_code\":", " | "]
 
   private static func method(in line: UnsafeRawBufferPointer) -> Range<Int>? {
     let line = ByteText(line)
@@ -120,6 +123,20 @@ struct LoggedRequest: Equatable {
     if rest.starts(with: "HTTP/".utf8) { rest = rest.drop { !isGap($0) } }
     rest = rest.drop { isGap($0) || $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ">") }
     return status(in: line, at: rest.startIndex)
+  }
+
+  private static func statusOfField(in line: UnsafeRawBufferPointer) -> Int? {
+    // One search for the stem saves a search of the whole line for each key.
+    if let stem = ByteText(line).firstIndex(of: statusStem) {
+      let rest = UnsafeRawBufferPointer(rebasing: line[max(0, stem - maxBytesBeforeStem)...])
+      for key in statusKeys {
+        if let status = status(in: rest, behind: key) { return status }
+      }
+    }
+    for key in otherStatusKeys {
+      if let status = status(in: line, behind: key) { return status }
+    }
+    return nil
   }
 
   private static func status(in line: UnsafeRawBufferPointer, behind key: StaticString) -> Int? {
