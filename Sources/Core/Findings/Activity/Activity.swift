@@ -4,11 +4,12 @@
 /// of the whole. The outages, their counts and times, and the charts of a report are read from it.
 package struct Activity: Equatable, Sendable, Codable {
   /// The records, requests and errors by interval of time; empty for a log without times.
-  package private(set) var intervals = IntervalCounts()
+  package var intervals: IntervalCounts = IntervalCounts()
   /// The requests with a server error, on any route.
   package private(set) var failures = Bursts()
   /// The requests with any other status.
   package private(set) var answered: Int = 0
+  package var lastRequests: LastRequests = LastRequests()
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
   /// Apart, so that a flood of one sort does not push out the others.
@@ -22,9 +23,6 @@ package struct Activity: Equatable, Sendable, Codable {
   private static let rankOfNotFound = 31
 
   package init() {}
-
-  /// The activity of a part that an earlier release stored, which has only the intervals.
-  package init(intervals: IntervalCounts) { self.intervals = intervals }
 
   package var kinds: [Kind] { troubleKinds.values + otherKinds.values }
   package var routes: [Route] { routeTable.values }
@@ -61,6 +59,8 @@ package struct Activity: Equatable, Sendable, Codable {
     status: Int, hash: UInt64, segments: Int, at place: Occurrence, route: () -> String,
     sample: () -> Evidence
   ) {
+    lastRequests.add(
+      Request(kind: hash, status: status, record: place.record, time: place.time), line: sample)
     var place = place
     place.successes = answered
     if status >= 500 {
@@ -82,6 +82,7 @@ package struct Activity: Equatable, Sendable, Codable {
     failures.append(
       later.failures, after: afterRequests, pause: .work, limit: Self.maxFailureBursts)
     answered += later.answered
+    lastRequests.append(later.lastRequests, after: start)
     hasReplicas = hasReplicas || later.hasReplicas
     Self.append(later.troubleKinds, to: &troubleKinds, after: start)
     Self.append(later.otherKinds, to: &otherKinds, after: start)
@@ -104,7 +105,7 @@ package struct Activity: Equatable, Sendable, Codable {
 
   /// Whether the numbers of a stored activity are ones that a log can have.
   package var isPlausible: Bool {
-    answered.isPlausibleCount && failures.isPlausible
+    answered.isPlausibleCount && failures.isPlausible && lastRequests.isPlausible
       && troubleKinds.isPlausible && otherKinds.isPlausible && routeTable.isPlausible
       && kinds.allSatisfy(\.bursts.isPlausible) && routes.allSatisfy(\.isPlausible)
   }

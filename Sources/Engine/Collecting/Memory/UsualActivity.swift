@@ -48,6 +48,8 @@ struct UsualActivity: Equatable, Sendable {
     activity.addRequest(
       status: status, hash: kind, segments: 0, at: Occurrence(record: 0, line: 0, time: nil),
       route: { "" }, sample: { Evidence(source: "") })
+    // A good state is made of several looks at a log, so the order of its requests means nothing.
+    activity.lastRequests.skipLines()
   }
 
   private static func period(of lines: [TailLine], now: Timestamp) -> Double? {

@@ -111,7 +111,7 @@ package struct PartFile: Codable {
       part.add(coded.spans.map(\.log))
       for span in coded.spans {
         guard let troubles = span.troubles else { continue }
-        part.failures[span.log.service]?.activity = Activity(intervals: troubles)
+        part.failures[span.log.service]?.activity.intervals = troubles
       }
       part.restricted = coded.restricted.map { errors in
         LogPart.Restricted(

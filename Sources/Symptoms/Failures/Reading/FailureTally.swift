@@ -80,7 +80,6 @@ package struct FailureTally: Codable, Sendable {
   package var activity: Activity = Activity()
   private var tail = LastLines()
   package internal(set) var ends: [End] = []
-  private(set) var requests = RecentRequests()
   /// The last suspicious records of any kind: they tell how each kind has repeated lately.
   private var occurrences = RecentItems<Occurrence>()
   /// Whether it is one of very many, of which each may keep only little.
@@ -128,7 +127,7 @@ package struct FailureTally: Codable, Sendable {
   /// Counts a record that a filter left out.
   package mutating func skipRecord() {
     records += 1
-    requests.skipLines()
+    activity.lastRequests.skipLines()
   }
 
   /// Notes how the container ended.
@@ -149,7 +148,6 @@ package struct FailureTally: Codable, Sendable {
       ends[ends.count - 1].record = records
     }
     let request = isOneOfMany ? nil : LoggedRequest(record.firstLine)
-    if let request { requests.take(request, in: record, number: records) }
     activity.take(record, request, number: records)
     if Self.isAddition(ByteText(record.message)),
       failures.add(to: records - 1, { record.message.bounded(500) })
@@ -215,25 +213,6 @@ package struct FailureTally: Codable, Sendable {
     return first &* 31 &+ shape(of: UnsafeRawBufferPointer(rebasing: message[(last + 1)...]))
   }
 
-  /// The same for lines that differ in numbers and ids only: words with a digit do not count.
-  package static func shape(of message: UnsafeRawBufferPointer) -> UInt64 {
-    var hash = FNV.offsetBasis
-    var word: UInt64 = 0
-    var hasDigit = false
-    for byte in UnsafeRawBufferPointer(rebasing: message.prefix(240)) {
-      if byte.isLetter {
-        word = FNV.combine(word, UInt64(byte))
-      } else if byte.isDigit {
-        hasDigit = true
-      } else {
-        if byte == 0x0A { break }
-        if !hasDigit { hash = FNV.combine(hash, word) }
-        (word, hasDigit) = (0, false)
-      }
-    }
-    return hasDigit ? hash : FNV.combine(hash, word)
-  }
-
   // MARK: Merging
 
   /// Appends what the later part of the same log, or another log of the service, says.
@@ -264,7 +243,6 @@ package struct FailureTally: Codable, Sendable {
       return end
     }
     ends = Array(ends.suffix(Self.maxEnds))
-    requests.append(next.requests, records: records, lines: lines)
     for var occurrence in next.occurrences.items {
       occurrence.record += records
       occurrences.append(occurrence)
@@ -277,9 +255,11 @@ package struct FailureTally: Codable, Sendable {
 extension FailureTally {
   /// Kinds of lines are written in the order of their numbers, so that equal tallies are equal bytes.
   private enum CodingKeys: String, CodingKey {
-    case records, failures, latest, ready, tail, ends, requests, occurrences, isOneOfMany
+    case records, failures, latest, ready, tail, ends, occurrences, isOneOfMany
     case starts = "activity"
     case activity = "counts"
+    /// Parts of earlier releases have these, and no activity.
+    case lastRequests = "requests"
   }
 
   private struct KindOfLine: Codable {
@@ -301,17 +281,18 @@ extension FailureTally {
     ready = LastLines(try values.decode([CandidateLine].self, forKey: .ready))
     starts = LastLines(try values.decodeIfPresent([CandidateLine].self, forKey: .starts) ?? [])
     activity = try values.decodeIfPresent(Activity.self, forKey: .activity) ?? Activity()
+    if let old = try values.decodeIfPresent(Activity.LastRequests.self, forKey: .lastRequests) {
+      activity.lastRequests = old
+    }
     guard activity.isPlausible, (0..<1 << 40).contains(records) else {
       throw DecodingError.dataCorruptedError(
         forKey: .activity, in: values, debugDescription: "counts that no log has")
     }
+    activity.lastRequests.numberOldRequests(before: records)
     tail = LastLines(try values.decode([CandidateLine].self, forKey: .tail))
     ends = try values.decode([End].self, forKey: .ends)
-    requests =
-      try values.decodeIfPresent(RecentRequests.self, forKey: .requests) ?? RecentRequests()
     occurrences =
       try values.decodeIfPresent(RecentItems.self, forKey: .occurrences) ?? RecentItems()
-    requests.numberOldRequests(before: records)
   }
 
   package func encode(to encoder: any Encoder) throws {
@@ -328,7 +309,6 @@ extension FailureTally {
     try values.encode(activity, forKey: .activity)
     try values.encode(tail.lines(maxCount: maxLast), forKey: .tail)
     try values.encode(ends, forKey: .ends)
-    if requests != RecentRequests() { try values.encode(requests, forKey: .requests) }
     if !occurrences.items.isEmpty { try values.encode(occurrences, forKey: .occurrences) }
   }
 }

@@ -56,7 +56,7 @@ package struct LogAnalysis: Sendable {
     (self.service, self.classifier) = (service, classifier)
     let suspects = tally.suspects.map { $0.continued(in: tally.activity) }
     let ready = classifier.lastReady(of: tally)
-    let requests = RequestSymptoms(tally.requests, tally.activity)
+    let requests = RequestSymptoms(tally.activity)
     log = ServiceTimeline.Log(end: Moment(record: tally.records))
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
     log.starts = ready?.count ?? 0
@@ -108,7 +108,7 @@ package struct LogAnalysis: Sendable {
       }
     }
     // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.
-    let accessLines = Set(tally.requests.requests.items.map(\.record))
+    let accessLines = Set(tally.activity.lastRequests.all.map(\.record))
     entries.removeAll { entry in
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error

@@ -14,14 +14,15 @@ struct RequestSymptoms {
   /// The success follows within so many requests and seconds; a client may send several at once.
   private static let maxStep = (requests: 12, seconds: 5.0)
 
-  init(_ tally: RecentRequests, _ activity: Activity = Activity()) {
-    let all = tally.requests.items
+  init(_ activity: Activity) {
+    let last = activity.lastRequests
+    let all = last.all
     successes = all.filter(\.isSuccess).map(\.moment)
-    if let request = all.last(where: \.isServerError), let line = tally.lastFailure {
+    if let request = all.last(where: \.isServerError), let line = last.lastFailure {
       lastServerError = Symptom(.error, line.text, first: request.moment)
       lastServerError?.kind = .failedRequests
     }
-    var unresolved: [UInt64: [RecentRequests.Request]] = [:]
+    var unresolved: [UInt64: [Activity.Request]] = [:]
     for (index, request) in all.enumerated() {
       if request.isSuccess {
         unresolved[request.kind] = nil
@@ -36,39 +37,24 @@ struct RequestSymptoms {
     // A busy site fails single requests all day. Where others succeed, the same one must fail again.
     let othersSucceed = successes.contains { $0.record > start }
     let repeated = failed.filter { !othersSucceed || $0.count >= HealthPolicy.minRequestFailures }
-    add(.failedRequests, repeated, tally.lastFailure)
+    add(.failedRequests, repeated, last.lastFailure, in: activity)
     // A scanner requests each path once.
     let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
-    add(.refusedRequests, refused, tally.lastRefusal)
+    add(.refusedRequests, refused, last.lastRefusal, in: activity)
     // The successes may be among the lines that a filter has skipped.
-    guard !tally.hasGaps else { return }
-    countFailures(of: activity, lastRecords: Set(repeated.compactMap(\.last?.record)))
+    guard !last.hasGaps else { return }
     let isFailing = symptoms.contains {
       $0.symptom.count >= HealthPolicy.minRepeats && $0.symptom.kind == .failedRequests
     }
     if !isFailing, let route = RefusedRoutes(activity: activity).latest { symptoms.append(route) }
   }
 
-  /// Gives the failing requests their count and start in the whole log, of which the tally has the end.
-  private mutating func countFailures(of activity: Activity, lastRecords: Set<Int>) {
-    let runs = activity.routes.compactMap(\.openFailures).filter {
-      lastRecords.contains($0.last.record)
-    }
-    let count = runs.reduce(0) { $0 + $1.count }
-    guard let index = symptoms.firstIndex(where: { $0.symptom.kind == .failedRequests }),
-      count > symptoms[index].symptom.count,
-      let first = runs.map(\.first).min(by: { $0.record < $1.record })
-    else { return }
-    symptoms[index].symptom.count = count
-    symptoms[index].symptom.first = Moment(first)
-  }
-
   /// Whether it is a 404 before an upload, or a 401 before a login.
   ///
   /// Any success would not do, since a health check succeeds beside a client that is refused.
   private static func isProtocolStep(
-    _ request: RecentRequests.Request, before later: ArraySlice<RecentRequests.Request>
+    _ request: Activity.Request, before later: ArraySlice<Activity.Request>
   ) -> Bool {
     guard [401, 404, 407].contains(request.status) else { return false }
     return later.prefix(maxStep.requests).contains { next in
@@ -79,8 +65,9 @@ struct RequestSymptoms {
     }
   }
 
+  /// Adds the symptom of the last requests of some routes, counted over the whole log.
   private mutating func add(
-    _ kind: Symptom.Kind, _ groups: [[RecentRequests.Request]], _ line: Evidence?
+    _ kind: Symptom.Kind, _ groups: [[Activity.Request]], _ line: Evidence?, in activity: Activity
   ) {
     let requests = groups.joined().sorted { $0.record < $1.record }
     guard let first = requests.first, let last = requests.last else { return }
@@ -88,10 +75,20 @@ struct RequestSymptoms {
       .error, line?.text ?? "status \(last.status)", count: requests.count, first: first.moment,
       last: last.moment, recent: requests.map(\.moment))
     symptom.kind = kind
+    // The 404s of a missing icon come all day, and must not date a series of 401s back.
+    let usualStatus = groups.max { ($0.count, $0[0].record) < ($1.count, $1[0].record) }?[0].status
+    for group in groups where kind == .failedRequests || group[0].status == usualStatus {
+      guard let series = FailedSeries(ending: group, in: activity) else {
+        symptom.isCountPartial = true
+        continue
+      }
+      symptom.count += series.count - group.count
+      if series.first.record < symptom.first.record { symptom.first = series.first }
+    }
     symptoms.append((symptom, line))
   }
 }
 
-extension RecentRequests.Request {
-  fileprivate var moment: Moment { Moment(record: record, time: time) }
+extension Activity.Request {
+  var moment: Moment { Moment(record: record, time: time) }
 }

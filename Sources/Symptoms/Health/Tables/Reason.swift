@@ -93,9 +93,9 @@ struct Reason {
     let text =
       switch symptom.kind {
       case .failedRequests:
-        symptom.route?.phrase ?? "logs \(symptom.count.counting("failed request"))"
+        symptom.route?.phrase ?? "logs \(symptom.counting("failed request"))"
       case .refusedRequests:
-        symptom.route?.phrase ?? "logs \(symptom.count.counting("refused request"))"
+        symptom.route?.phrase ?? "logs \(symptom.counting("refused request"))"
       case .departure: symptom.text
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:

@@ -82,7 +82,10 @@ extension SymptomFacts {
   /// Whether server errors form a series, or 4xx responses continue and outweigh successes.
   var failsEnoughRequests: Bool {
     guard symptom.kind == .refusedRequests else { return symptom.count >= HealthPolicy.minRepeats }
-    return symptom.route == nil && symptom.count >= HealthPolicy.minRefusals && !hasStopped
-      && symptom.count >= HealthPolicy.workPerError * service.successes(after: symptom.first.record)
+    // Only the last successes are known, so they are compared with the last refusals.
+    guard symptom.route == nil, let first = symptom.recent.first else { return false }
+    let refusals = symptom.recent.count
+    return refusals >= HealthPolicy.minRefusals && !hasStopped
+      && refusals >= HealthPolicy.workPerError * service.successes(after: first.record)
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 
 /// One kind of bad line or failing request of one service, known or not.
@@ -44,6 +45,8 @@ package struct Symptom: Equatable, Sendable {
   package var failureClass: FailureClass?
   package var persistence = Persistence.attempt
   package var count: Int
+  /// It may have begun before `first`, and come more often than `count`.
+  package var isCountPartial = false
   package var first: Moment
   package var last: Moment
   /// The last occurrences, oldest first; empty where they were not kept.
@@ -89,6 +92,11 @@ package struct Symptom: Equatable, Sendable {
     self.first = first
     self.last = last ?? first
     self.recent = recent
+  }
+
+  /// The count with a noun: `3 failed requests`, `at least 128 failed requests`.
+  func counting(_ noun: String) -> String {
+    (isCountPartial ? "at least " : "") + count.counting(noun)
   }
 
   /// Whether the reason lies in another service or on the way there.

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Failures
 
-@Suite struct RecentRequestsTests {
+@Suite struct RequestSymptomsTests {
   private static func request(_ line: String) -> LoggedRequest? {
     Array(line.utf8).withUnsafeBytes { LoggedRequest($0) }
   }
@@ -15,7 +15,9 @@ import Testing
     (#"a - - [t] "GET /x HTTP/1.1" 502 7"#, 502), (#"INFO: a - "POST / HTTP/2.0" 500"#, 500),
     (#"{"request":{"method":"GET","uri":"/x"},"status":404}"#, 404),
     (#"{"method": "PUT", "path": "/x", "status_code": "201"}"#, 201),
-    ("level=info method=GET path=/x status=503", 503), ("GET /x 200 3.8 ms", 200),
+    ("level=info method=GET path=/x status=503", 503),
+    (#"{"RequestMethod":"GET","RequestPath":"/x","DownstreamStatus":502}"#, 502),
+    (#"{"method":"GET","path":"/status","response_code":503}"#, 503), ("GET /x 200 3.8 ms", 200),
     ("GET http://api:8000/x -> 502", 502),
     (#"[GIN] 2026/01/02 - 03:04:05 | 500 | 1ms | 10.0.0.1 | GET "/x""#, 500),
     (#"10.0.0.1:5 [t] web app/<NOSRV> 0/-1/-1/-1/0 503 217 - - SC-- "GET / HTTP/1.1""#, 503),
@@ -47,7 +49,7 @@ import Testing
   }
 
   private static func kinds(_ lines: [String]) -> [Symptom.Kind] {
-    RequestSymptoms(SampleLog.tally(lines).requests).symptoms.map(\.symptom.kind)
+    RequestSymptoms(SampleLog.tally(lines).activity).symptoms.map(\.symptom.kind)
   }
 
   @Test(arguments: [("GET /a 200", true), ("GET /health 200", false)])
@@ -61,18 +63,46 @@ import Testing
     #expect(Self.kinds(lines) == (isScanner ? [] : [.refusedRequests]))
   }
 
+  private static func symptom(_ runs: (line: String, count: Int)...) -> Symptom? {
+    let lines = runs.flatMap { Array(repeating: $0.line, count: $0.count) }
+    return RequestSymptoms(SampleLog.tally(lines).activity).symptoms.first?.symptom
+  }
+
+  @Test(arguments: [401, 413, 429, 500])
+  func aLongSeriesIsCountedFromTheLastSuccess(status: Int) {
+    let failure = "GET /a \(status)"
+    let symptom = Self.symptom((failure, 7), ("GET /a 200", 100), (failure, 1000))
+    #expect(symptom?.count == 1000 && symptom?.first.record == 108)
+    #expect(symptom?.isCountPartial == false)
+  }
+
+  @Test(arguments: [0, 5])
+  func notFoundIsCountedWholeOnlyIfNoSuccessMayLieBetween(successes: Int) {
+    let symptom = Self.symptom(("GET /a 404", 9), ("GET /a 200", successes), ("GET /a 404", 300))
+    #expect(symptom?.count == (successes == 0 ? 309 : 128))
+    #expect(symptom?.isCountPartial == (successes > 0))
+  }
+
+  @Test func aMissingIconDoesNotDateOtherRefusalsBack() {
+    let icon = "GET /favicon.ico 404"
+    let symptom = Self.symptom((icon, 50), ("GET /a 401", 300), (icon, 3))
+    #expect(symptom?.count == 303 && symptom?.first.record == 51)
+  }
+
   @Test func failuresBeforeFilteredRecordsAreForgotten() {
     var tally = SampleLog.tally(["GET /a 500", "GET /a 500"])
     tally.skipRecord()
-    #expect(RequestSymptoms(tally.requests).symptoms.isEmpty)
+    #expect(RequestSymptoms(tally.activity).symptoms.isEmpty)
   }
 
   @Test func theRequestsOfAnEarlierReleaseAreRead() throws {
     let stored =
       #"{"failed":[{"kind":1,"time":9}],"served":[{"kind":2,"time":5}],"failures":4,"hasGaps":false}"#
-    var tally = try JSONDecoder().decode(RecentRequests.self, from: Data(stored.utf8))
-    tally.numberOldRequests(before: 20)
-    let symptom = RequestSymptoms(tally).symptoms.first?.symptom
+    var activity = Activity()
+    activity.lastRequests = try JSONDecoder().decode(
+      Activity.LastRequests.self, from: Data(stored.utf8))
+    activity.lastRequests.numberOldRequests(before: 20)
+    let symptom = RequestSymptoms(activity).symptoms.first?.symptom
     #expect(symptom?.count == 4 && symptom?.last.record == 20)
   }
 
@@ -86,6 +116,6 @@ import Testing
     var merged = try JSONDecoder().decode(
       FailureTally.self, from: JSONEncoder().encode(SampleLog.tally(Array(lines[..<cut]))))
     merged.append(SampleLog.tally(Array(lines[cut...])), lines: cut)
-    #expect(merged.requests == SampleLog.tally(lines).requests)
+    #expect(merged.activity.lastRequests == SampleLog.tally(lines).activity.lastRequests)
   }
 }

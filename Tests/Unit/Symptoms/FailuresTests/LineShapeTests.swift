@@ -1,0 +1,27 @@
+import Basics
+import TestSupport
+import Testing
+
+@testable import Failures
+
+@Suite struct LineShapeTests {
+  /// The hash as stored parts and good states have it, written for clarity.
+  private static func storedShape(_ line: [UInt8]) -> UInt64 {
+    let words = line.prefix(240).prefix { $0 != 0x0A }
+      .split(omittingEmptySubsequences: false) { !$0.isAlphanumeric }
+    return words.filter { !$0.contains(where: \.isDigit) }.reduce(FNV.offsetBasis) { hash, word in
+      FNV.combine(hash, word.reduce(0) { FNV.combine($0, UInt64($1)) })
+    }
+  }
+
+  @Test(arguments: 0..<4)
+  func theShapeIsTheStoredOne(seed: Int) {
+    var random = SeededGenerator(seed: seed)
+    let alphabet = Array("abcXYZefgh07 /-é".utf8)
+    for _ in 0..<200 {
+      var line = (0..<random.below(300)).map { _ in alphabet[random.below(alphabet.count)] }
+      if random.below(4) == 0 { line.insert(0x0A, at: random.below(line.count + 1)) }
+      #expect(line.withUnsafeBytes(FailureTally.shape) == Self.storedShape(line))
+    }
+  }
+}
