@@ -24,6 +24,7 @@ rules:
     object: timeout
     meaning: A request took longer than the time limit, so the worker was ended.
     fix: Raise --timeout, or make the slow call asynchronous; look for a database or service that does not answer.
+    raises: --timeout
     source: benoitc/gunicorn gunicorn/arbiter.py @65ac1a3a
   - match: 'Connection in use: {address}'
     class: port-taken

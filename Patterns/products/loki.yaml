@@ -47,6 +47,7 @@ rules:
     object: ingestion_rate_mb
     meaning: A client sends more than allowed, often after a long pause.
     fix: Raise limits_config.ingestion_rate_mb and ingestion_burst_size_mb.
+    raises: ingestion_rate_mb
     source: grafana/loki pkg/validation/validate.go @65e30f84
   - match: 'has timestamp too old'
     class: limit-reached

@@ -64,6 +64,7 @@ rules:
     class: limit-reached
     meaning: Memory or disk set aside for streams is full.
     fix: Raise max_mem or max_file, or set limits on the streams.
+    raises: max_mem
     source: nats-io/nats-server server/jetstream.go @1787eee0
   - match: 'Client parser ERROR, state={}, i={}: proto=''{}'''
     role: noise

@@ -401,6 +401,7 @@ rules:
         object: worker_connections
         meaning: All connections are in use; a proxy that calls itself in a loop is a frequent reason.
         fix: Raise worker_connections, or correct the loop.
+        raises: worker_connections
         source: nginx/nginx src/core/ngx_connection.c @3f6f7824
     source: 'nginx/nginx src, and recordings of 1.22'
     examples:

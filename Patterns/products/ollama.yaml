@@ -34,12 +34,14 @@ rules:
     object: OLLAMA_LOAD_TIMEOUT
     meaning: Loading took too long, as from a slow disk.
     fix: Raise OLLAMA_LOAD_TIMEOUT.
+    raises: OLLAMA_LOAD_TIMEOUT
     source: ollama/ollama llm/llama_server.go @v0.33.0-rc2
   - match: 'server busy, please try again.  maximum pending requests exceeded'
     class: limit-reached
     object: OLLAMA_MAX_QUEUE
     meaning: More requests wait than allowed.
     fix: Raise OLLAMA_MAX_QUEUE, or send fewer requests at once.
+    raises: OLLAMA_MAX_QUEUE
     source: ollama/ollama server/sched.go @v0.33.0-rc2
   - match: 'could not create directory {cause}'
     class: path-not-permitted

@@ -54,12 +54,14 @@ rules:
     object: max_client_conn
     meaning: More clients want a connection than allowed.
     fix: Raise MAX_CLIENT_CONN, or close unused connections in the clients.
+    raises: MAX_CLIENT_CONN
     source: pgbouncer/pgbouncer src/client.c @13a344f2
   - match: 'query_wait_timeout'
     class: limit-reached
     object: query_wait_timeout
     meaning: A client waited too long for a free connection.
     fix: Raise DEFAULT_POOL_SIZE, or look for long transactions.
+    raises: DEFAULT_POOL_SIZE
     source: pgbouncer/pgbouncer src/janitor.c @13a344f2
   - match: 'unsupported startup parameter: {name}'
     class: setting-invalid

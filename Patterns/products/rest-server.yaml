@@ -24,6 +24,7 @@ rules:
     object: '--max-size'
     meaning: The store has used up the size given with --max-size.
     fix: Raise --max-size in OPTIONS.
+    raises: --max-size
     source: restic/rest-server quota/quota.go @2f31e10c
   - match: 'rest-server expects no arguments - unknown argument: {argument}'
     class: setting-invalid

@@ -29,8 +29,7 @@ package struct OwnCode: CauseSource {
     let decisive = lines.compactMap(stack.code)
     let noted = services.compactMap { service -> CodeLocation? in
       guard !decisive.contains(where: { $0.service == service.name }) else { return nil }
-      let trace = traces(of: service).first { Self.note(on: $0, in: service) != nil }
-      return trace.map { location(of: $0, in: service.name) }
+      return notedTraces(of: service).first.map { location(of: $0, in: service.name) }
     }
     return decisive + noted
   }
@@ -38,21 +37,17 @@ package struct OwnCode: CauseSource {
   /// A service as a report shows it: its notes name places in the project, not in the container.
   package func withProjectPaths(_ service: ServiceStatus) -> ServiceStatus {
     var shown = service
-    for trace in traces(of: service) {
-      guard let note = Self.note(on: trace, in: shown) else { continue }
+    for trace in notedTraces(of: service) {
       let code = location(of: trace, in: service.name)
-      shown.notes[note].replace("(\(trace.place))", with: "(\(code.location))")
+      shown.notes = shown.notes.map { $0.replacing("(\(trace.place))", with: "(\(code.location))") }
     }
     return shown
   }
 
-  private func traces(of service: ServiceStatus) -> [StackTrace] {
-    (stack.traces[service.name] ?? []).map(\.trace)
-  }
-
-  /// The position of the note on a single error, which ends with the place in the container.
-  private static func note(on trace: StackTrace, in service: ServiceStatus) -> Int? {
-    service.notes.firstIndex { $0.contains("(\(trace.place))") }
+  private func notedTraces(of service: ServiceStatus) -> [StackTrace] {
+    (stack.traces[service.name] ?? []).map(\.trace).filter {
+      service.notedPlaces.contains($0.place)
+    }
   }
 
   /// The innermost frame that lies in a project file, or else the innermost one.

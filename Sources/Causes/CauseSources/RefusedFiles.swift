@@ -1,5 +1,5 @@
 import Basics
-package import ComposeFile
+import ComposeFile
 import Diagnosis
 import Docker
 import Findings
@@ -73,13 +73,12 @@ struct RefusedFiles: CauseSource {
         && (stack.workspace != nil || warning.kind != .reference)
     }
     guard let warning = refused else { return nil }
-    let parts = warning.message.split(separator: "; ", maxSplits: 1).map(String.init)
-    let advice = parts.dropFirst().first.map { $0.prefix(1).uppercased() + $0.dropFirst() }
+    let advice = warning.detail.map { $0.prefix(1).uppercased() + $0.dropFirst() }
     let text = stack.line(warning.line, of: warning.file).text
     let marked = text.trimmingBlanks.trimmingPrefix("- ").prefix { $0 != ":" }
     return Mistake(
       origin: (warning.file, warning.line), marked: warning.kind == .unreadable ? "" : "\(marked)",
-      message: parts.first ?? "",
+      message: warning.problem,
       correction: warning.wanted.map { "Write \($0) there" }
         ?? (warning.remedy.isEmpty ? advice : warning.remedy)
         ?? "Correct line \(warning.line) of \(warning.file)")
@@ -111,16 +110,8 @@ struct RefusedFiles: CauseSource {
       let finding = stack.findings.all.first(where: { Self.refusing.contains($0.id) }),
       let sample = finding.samples.first, let line = sample.line
     else { return nil }
-    let advice = finding.proves.split(separator: ". ").dropFirst().last.map(String.init)
     return Mistake(
       origin: (sample.source, line), marked: "", message: finding.title,
-      correction: advice ?? "Correct line \(line) of \(sample.source)")
-  }
-}
-
-extension ComposeWarning {
-  /// Whether it is about an included file of a registry or a repository, which only compose reads.
-  package var isOfRemoteFile: Bool {
-    kind == .reference && [":/", "git@"].contains { message.contains($0) }
+      correction: finding.correction ?? "Correct line \(line) of \(sample.source)")
   }
 }

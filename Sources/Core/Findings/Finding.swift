@@ -17,6 +17,8 @@ package struct Finding: Equatable, Sendable {
   package var title: String
   /// What it proves and what it does not; empty if the title is enough.
   package var proves: String
+  /// For a mistake in a file: what to write there, as a sentence.
+  package var correction: String?
   /// What it is about; nil when it concerns the whole stack.
   package var subject: Subject?
   package var count: Int

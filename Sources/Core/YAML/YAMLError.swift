@@ -4,8 +4,13 @@ package struct YAMLError: Error, Equatable, CustomStringConvertible {
   package var line: Int
   /// 1-based, counted in bytes.
   package var column: Int
-  /// The problem, and what was expected.
-  package var message: String
+  /// What is wrong there: `'[' is never closed`.
+  package var problem: String
+  /// What corrects it: `add ']'`; nil where the problem says that already.
+  package var advice: String?
+
+  /// The problem with its advice.
+  package var message: String { problem + (advice.map { "; \($0)" } ?? "") }
 
   package var description: String { "\(line):\(column): \(message)" }
 }

@@ -6,7 +6,7 @@ extension YAMLStream {
   /// - Returns: Whether all is printable ASCII, so that `requirePrintable` has nothing to find.
   static func checkEncoding(of source: [UInt8]) throws(YAMLError) -> Bool {
     if source.starts(with: [0xFE, 0xFF]) || source.starts(with: [0xFF, 0xFE]) {
-      throw YAMLError(line: 1, column: 1, message: "the text is UTF-16; save it as UTF-8")
+      throw YAMLError(line: 1, column: 1, problem: "the text is UTF-16", advice: "save it as UTF-8")
     }
     var isPrintable = true
     var offset = 0
@@ -20,12 +20,14 @@ extension YAMLStream {
         length = 0
       }
       guard length > 0 else {
+        guard byte < 0x80 else {
+          throw failure(
+            at: offset, of: source, "the text is not UTF-8 here", advice: "save it as UTF-8")
+        }
+        let escape = "\\x" + byte.zeroPadded(to: 2, radix: 16)
         throw failure(
-          at: offset, of: source,
-          byte < 0x80
-            ? "a control character; write it as \\x\(byte.zeroPadded(to: 2, radix: 16)) "
-              + "in double quotes"
-            : "the text is not UTF-8 here; save it as UTF-8")
+          at: offset, of: source, "a control character",
+          advice: "write it as \(escape) in double quotes")
       }
       offset += length
     }
@@ -33,7 +35,7 @@ extension YAMLStream {
   }
 
   private static func failure(
-    at offset: Int, of source: [UInt8], _ message: String
+    at offset: Int, of source: [UInt8], _ problem: String, advice: String? = nil
   ) -> YAMLError {
     let before = source[..<offset]
     let lineStart = before.lastIndex(where: \.isBreak).map { $0 + 1 } ?? 0
@@ -43,7 +45,7 @@ extension YAMLStream {
     }
     return YAMLError(
       line: before.count { $0 == .lineFeed } + returns + 1, column: offset - lineStart + 1,
-      message: message)
+      problem: problem, advice: advice)
   }
 
   /// Requires that DEL, C1 controls and noncharacters occur only in quotes, where JSON allows them.
@@ -68,7 +70,7 @@ extension YAMLStream {
     guard let offset = range.first(where: { isUnprintable(at: $0, of: source) }) else { return }
     throw failure(
       at: offset, of: source,
-      "a character that is not printable; write it as \\x or \\u in double quotes")
+      "a character that is not printable", advice: "write it as \\x or \\u in double quotes")
   }
 
   private static func isUnprintable(at offset: Int, of source: [UInt8]) -> Bool {

@@ -45,7 +45,7 @@ package struct YAMLStream: Sendable {
     _ source: [UInt8], limits: Limits, dialect: YAMLDialect
   ) throws(YAMLError) -> YAMLParser {
     guard source.count <= limits.bytes else {
-      throw YAMLError(line: 1, column: 1, message: "the text is larger than \(limits.bytes) bytes")
+      throw YAMLError(line: 1, column: 1, problem: "the text is larger than \(limits.bytes) bytes")
     }
     let isPrintable = try checkEncoding(of: source)
     var parser = YAMLParser(source, limits: limits, dialect: dialect)

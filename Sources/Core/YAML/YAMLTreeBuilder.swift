@@ -122,22 +122,25 @@ struct YAMLTreeBuilder {
     frames[last].depth = max(frames[last].depth, measure.depth)
     guard frames[last].count <= limits.nodes else {
       throw failure(
-        "more than \(limits.nodes) nodes, aliases expanded; split the text or use fewer aliases",
+        "more than \(limits.nodes) nodes, aliases expanded",
+        advice: "split the text or use fewer aliases",
         at: event)
     }
     guard frames[last].bytes <= limits.expandedBytes else {
       throw failure(
-        "more than \(limits.expandedBytes) bytes of text, aliases expanded; use fewer aliases",
+        "more than \(limits.expandedBytes) bytes of text, aliases expanded",
+        advice: "use fewer aliases",
         at: event)
     }
     guard frames.count + measure.depth <= limits.depth else {
       throw failure(
-        "collections are nested deeper than \(limits.depth), aliases expanded; flatten the text",
+        "collections are nested deeper than \(limits.depth), aliases expanded",
+        advice: "flatten the text",
         at: event)
     }
   }
 
-  private func failure(_ message: String, at event: YAMLEvent) -> YAMLError {
-    YAMLError(line: event.line, column: event.column, message: message)
+  private func failure(_ problem: String, advice: String? = nil, at event: YAMLEvent) -> YAMLError {
+    YAMLError(line: event.line, column: event.column, problem: problem, advice: advice)
   }
 }

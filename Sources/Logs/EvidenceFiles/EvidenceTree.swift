@@ -254,7 +254,7 @@ package struct EvidenceTree: Sendable {
       let part = EvidenceEntry.Location.part(
         location, offset: member.offset, size: member.packedSize)
       guard member.size <= unpackedLimit(member.packedSize, nesting) else {
-        skip(name, "unpacks to \(member.size) bytes, which is no log")
+        skip(name, "unpacks to \(member.size) bytes, too many for a log")
         continue
       }
       addFile(

@@ -53,7 +53,7 @@ package final class ProgramSource: ByteSource {
         total += count
         guard total > limit else { return count }
         throw .refused(
-          path: program, reason: "unpacks to more than \(limit) bytes, which is no log")
+          path: program, reason: "unpacks to more than \(limit) bytes, too many for a log")
       case .end:
         child.wait(timeout: .seconds(60))
         if let failure = feed?.failure { throw failure }

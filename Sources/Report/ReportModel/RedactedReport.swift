@@ -162,6 +162,7 @@ private final class ReportRedaction {
   private func redact(_ finding: inout Finding) {
     hide(&finding.title)
     hide(&finding.proves)
+    hide(&finding.correction)
     update(&finding.samples, hide)
     for name in finding.values.keys.sorted() {
       update(&finding.values[name, default: []]) { hide(&$0, named: name) }
@@ -181,6 +182,7 @@ private final class ReportRedaction {
     update(&assessment.services) { service in
       hide(&service.why.text)
       hide(&service.notes)
+      hide(&service.notedPlaces)
     }
     update(&assessment.ruledOut) { cause in
       hide(&cause.title)

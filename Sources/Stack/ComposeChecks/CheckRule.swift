@@ -16,15 +16,19 @@ package struct CheckRule: Hashable, Sendable {
 
   /// A finding of this rule about one service; without evidence it points at the service's key.
   ///
-  /// Nil items of `evidence` and `fixes` are left out.
+  /// Nil items of `evidence` and `fixes` are left out. A `correction` is shown after `proves`, too.
   package func finding(
     _ severity: Severity, _ service: ComposeService, _ title: String, proves: String,
-    at evidence: [Evidence?] = [], values: [String: [String]] = [:], fixes: [SettingChange?] = []
+    correction: String? = nil, at evidence: [Evidence?] = [], values: [String: [String]] = [:],
+    fixes: [SettingChange?] = []
   ) -> Finding {
     let samples = evidence.compactMap { $0 }
-    return Finding(
-      id: id, kind: .compose, severity: severity, title: title, proves: proves,
+    let explanation = proves + (correction.map { " " + $0 } ?? "")
+    var finding = Finding(
+      id: id, kind: .compose, severity: severity, title: title, proves: explanation,
       subject: .service(service.name), samples: samples.isEmpty ? [service.evidence] : samples,
       values: values, fixes: fixes.compactMap { $0 })
+    finding.correction = correction
+    return finding
   }
 }

@@ -18,11 +18,13 @@ package struct ServiceStates {
       let row = ServiceTable.row(for: facts)
       let reason = row.result.reason(facts)
       let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
-      let status = ServiceStatus(
+      let notes = ServiceNotes(facts: facts)
+      var status = ServiceStatus(
         name: timeline.name, state: row.result.state, reason: reason.text,
         isFaultTitle: reason.isFaultTitle, since: reason.since,
         rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
-        notes: ServiceNotes(facts: facts).all + ending(of: timeline, in: row.result.state))
+        notes: notes.all + ending(of: timeline, in: row.result.state))
+      status.notedPlaces = notes.places
       services[timeline.name] = ServiceHealth(
         status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
         isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,

@@ -120,11 +120,11 @@ enum LimitEditor: Editor {
   }
 }
 
-/// Doubles the setting that a product's `fix` names, if the project sets it once.
+/// Doubles the setting that a rule's `raises` names, if the project sets it once.
 enum NamedLimitEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.limitReached), let service = fault.services.first,
-      let name = fault.values("fix").first.flatMap(setting)
+      let name = fault.values("raises").first
     else { return nil }
     let lines = fault.programLines(of: service)
     // Images take the settings of a configuration file as variables in capitals.
@@ -139,14 +139,6 @@ enum NamedLimitEditor: Editor {
       kind: .raisesLimit,
       action: "Double \(match.name) of \(service.name)", note: "too low",
       files: fault.text.files(with: [changed]))
-  }
-
-  /// The setting in a fix such as `Raise OLLAMA_LOAD_TIMEOUT.`; a plain word is no setting.
-  private static func setting(in fix: String) -> String? {
-    guard fix.hasPrefix("Raise ") else { return nil }
-    let word = fix.dropFirst("Raise ".count).prefix { !" ,;".contains($0) }
-    let name = word.hasPrefix("-") ? word.prefix { $0 != "." } : word.split(separator: ".").last
-    return name.flatMap { $0.contains("_") || $0.hasPrefix("-") ? String($0) : nil }
   }
 }
 

@@ -80,13 +80,13 @@ extension YAMLParser {
     case .dash where isAtBlockIndicator(.dash):
       try requireCollectionStart(frame, "a block sequence")
       guard inner == nil else {
-        throw failure("an anchor or a tag of a block sequence stands on the line before it")
+        throw failure("an anchor or a tag of a block sequence must stand on the line before it")
       }
       try parseBlockSequence(properties: outer)
     case .questionMark where isAtBlockIndicator(.questionMark):
       try requireCollectionStart(frame, "a block mapping")
       guard inner == nil else {
-        throw failure("an anchor or a tag of a block mapping stands on the line before it")
+        throw failure("an anchor or a tag of a block mapping must stand on the line before it")
       }
       let mappingColumn = column
       try startMapping(properties: outer, at: events.count, from: mark)
@@ -119,7 +119,8 @@ extension YAMLParser {
     try requireImplicitKey(from: frame.nodeStart, firstLine: firstLine)
     guard !frame.isCompact || frame.context.allowsCompact else {
       throw failure(
-        "': ' inside a value; put the value in quotes, or the mapping on the next line, indented")
+        "': ' inside a value",
+        advice: "put the value in quotes, or the mapping on the next line, indented")
     }
     let colon = mark
     restore(frame.nodeStart)
@@ -149,15 +150,16 @@ extension YAMLParser {
   private func requireCollectionStart(_ frame: NodeFrame, _ what: String) throws(YAMLError) {
     if frame.isCompact {
       guard frame.context.allowsCompact else {
-        throw failure("\(what) may not begin on this line; put it on the next one, indented")
+        throw failure(
+          "\(what) may not begin on this line", advice: "put it on the next one, indented")
       }
       let gap = source[frame.indicatorEnd.position..<frame.nodeStart.position]
       guard !gap.contains(.tab) else {
-        throw failure("a tab stands where indentation is; use a space before \(what)")
+        throw failure("a tab is used for indentation", advice: "use a space before \(what)")
       }
     } else {
       guard !isIndentedByTab else {
-        throw failure("a tab stands where indentation is; indent with spaces")
+        throw failure("a tab is used for indentation", advice: "indent with spaces")
       }
     }
   }
@@ -166,14 +168,16 @@ extension YAMLParser {
   func requireImplicitKey(from start: Mark, firstLine: Int) throws(YAMLError) {
     guard line == firstLine else {
       throw failure(
-        "this line continues the value of line \(start.line), so it cannot have a key; align "
+        "this line continues the value of line \(start.line), so it cannot have a key",
+        advice: "align "
           + "this line with the key above it, or put the text in quotes")
     }
     guard position - start.position > 1024 else { return }
     let text = source[start.position..<position]
     // Bytes of the form 10xxxxxx continue a character.
     guard text.count(where: { $0 & 0xC0 != 0x80 }) <= 1024 else {
-      throw failure("a key is longer than 1024 characters; write it behind '? '", at: start)
+      throw failure(
+        "a key is longer than 1024 characters", advice: "write it behind '? '", at: start)
     }
   }
 }

@@ -41,12 +41,12 @@ extension YAMLParser {
     skipSeparation()
     if isAtEnd || isAtDocumentMarker { return false }
     guard !isIndentedByTab else {
-      throw failure("a tab stands where indentation is; indent with spaces")
+      throw failure("a tab is used for indentation", advice: "indent with spaces")
     }
     guard lineIndent <= column else {
       throw failure(
-        "this line is indented by \(Self.spaces(lineIndent)), the entries around it by \(column); "
-          + "align it with them")
+        "this line is indented by \(Self.spaces(lineIndent)), the entries around it by \(column)",
+        advice: "align it with them")
     }
     return lineIndent == column
   }
@@ -72,13 +72,14 @@ extension YAMLParser {
     case .colon where isAtBlockIndicator(.colon):
       emitEmpty(at: properties == nil ? mark : contentEnd)
     case .dash where isAtBlockIndicator(.dash):
-      throw failure("a list entry among the keys of a mapping; indent it under its key")
+      throw failure("a list entry among the keys of a mapping", advice: "indent it under its key")
     default: try parseFlowContentInBlock(indent: column + 1)
     }
     try apply(properties, to: first)
     skipBlanks()
     guard isAtBlockIndicator(.colon) else {
-      throw failure("a key needs ': ' behind it; write 'key: value' or indent the line", at: start)
+      throw failure(
+        "a key needs ': ' behind it", advice: "write 'key: value' or indent the line", at: start)
     }
     try requireImplicitKey(from: start, firstLine: start.line)
     position += 1

@@ -77,15 +77,15 @@ extension YAMLParser {
     guard isText, lineIndent > parent else {
       guard byte(at: lineStart + lineIndent) != .tab else {
         position = lineStart + lineIndent
-        throw failure("a tab stands where indentation is; indent with spaces")
+        throw failure("a tab is used for indentation", advice: "indent with spaces")
       }
       return max(maxBlank, lineIndent, parent + 1)
     }
     guard maxBlank <= lineIndent else {
       position = lineStart + lineIndent
       throw failure(
-        "a blank line above has more spaces than this first line of a block text; "
-          + "remove them or give the indentation behind '|' or '>'")
+        "a blank line above has more spaces than this first line of a block text",
+        advice: "remove them or give the indentation behind '|' or '>'")
     }
     return lineIndent
   }

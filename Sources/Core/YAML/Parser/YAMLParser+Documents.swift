@@ -53,7 +53,7 @@ extension YAMLParser {
   private func trailingContent() -> YAMLError {
     switch byte {
     case .closeBracket, .closeBrace: failure("a closing bracket without an opening one")
-    case .tab: failure("a tab stands where indentation is; indent with spaces")
+    case .tab: failure("a tab is used for indentation", advice: "indent with spaces")
     default:
       failure(
         "this text belongs to no node: indent it like the entries it belongs to, or begin a new "
@@ -92,7 +92,7 @@ extension YAMLParser {
       switch readDirectiveWord() {
       case "YAML":
         guard !hasVersion else {
-          throw failure("a second %YAML directive; keep one", at: start)
+          throw failure("a second %YAML directive", advice: "keep one", at: start)
         }
         hasVersion = true
         try parseVersion()
@@ -127,7 +127,8 @@ extension YAMLParser {
       && parts.allSatisfy { !$0.isEmpty && $0.utf8.allSatisfy(\.isDigit) }
     guard isVersion else { throw failure("%YAML needs a version such as 1.2", at: start) }
     guard parts[0] == "1" else {
-      throw failure("YAML \(parts.joined(separator: ".")) is not known; use 1.2", at: start)
+      throw failure(
+        "YAML \(parts.joined(separator: ".")) is not known", advice: "use 1.2", at: start)
     }
   }
 
@@ -143,7 +144,7 @@ extension YAMLParser {
       throw failure("%TAG needs a handle such as !e! and a prefix", at: start)
     }
     guard known.insert(handle).inserted else {
-      throw failure("the handle \(handle) is given twice; keep one", at: start)
+      throw failure("the handle \(handle) is given twice", advice: "keep one", at: start)
     }
     tagHandles[handle] = prefix
   }

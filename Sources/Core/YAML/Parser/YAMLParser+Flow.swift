@@ -25,7 +25,9 @@ extension YAMLParser {
       try skipFlowSeparation(indent: frame.indent, from: frame.open)
       if byte == close { break }
       guard !isAtEnd else { throw unclosed(open, isSequence: isSequence) }
-      guard byte != .comma else { throw failure("an entry is missing before ','; remove one ','") }
+      guard byte != .comma else {
+        throw failure("an entry is missing before ','", advice: "remove one ','")
+      }
       if isSequence {
         try parseFlowSequenceEntry(in: frame)
       } else {
@@ -46,7 +48,8 @@ extension YAMLParser {
 
   private func unclosed(_ open: Mark, isSequence: Bool) -> YAMLError {
     failure(
-      isSequence ? "'[' is never closed; add ']'" : "'{' is never closed; add '}'", at: open)
+      isSequence ? "'[' is never closed" : "'{' is never closed",
+      advice: isSequence ? "add ']'" : "add '}'", at: open)
   }
 
   /// Whether `:` here ends a key: at once behind a quoted or bracketed key, else only before a

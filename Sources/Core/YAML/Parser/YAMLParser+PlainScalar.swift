@@ -32,19 +32,24 @@ extension YAMLParser {
     let isText =
       (byte == .dash || byte == .questionMark || byte == .colon)
       && !isBlankOrEnd(at: position + 1) && !(inFlow && next.isFlowIndicator)
-    guard isText else { throw failure(adviceForIndicator()) }
+    guard isText else { throw indicatorFailure() }
   }
 
-  private func adviceForIndicator() -> String {
+  private func indicatorFailure() -> YAMLError {
     let character = String(UnicodeScalar(byte))
     switch byte {
-    case .hash: return "a comment needs a blank before '#'; a text that begins so needs quotes"
-    case .closeBracket, .closeBrace: return "'\(character)' closes nothing here"
+    case .hash:
+      return failure(
+        "a comment needs a blank before '#'", advice: "put a text that begins with it in quotes")
+    case .closeBracket, .closeBrace: return failure("'\(character)' closes nothing here")
     case .percent where column == 0:
-      return "a directive needs '...' on the line before it"
+      return failure("a directive needs '...' on the line before it")
     case .dash, .questionMark:
-      return "'\(character)' may not begin an entry here; put it on a line of its own or in quotes"
-    default: return "a plain text may not begin with '\(character)'; put it in quotes"
+      return failure(
+        "'\(character)' may not begin an entry here",
+        advice: "put it on a line of its own or in quotes")
+    default:
+      return failure("a plain text may not begin with '\(character)'", advice: "put it in quotes")
     }
   }
 

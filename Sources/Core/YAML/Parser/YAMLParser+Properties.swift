@@ -10,13 +10,13 @@ extension YAMLParser {
       var (anchor, tag) = (properties?.anchor, properties?.tag)
       if byte == .ampersand {
         guard anchor == nil else {
-          throw failure("a node has one anchor; remove one of the two", at: start)
+          throw failure("a node has two anchors", advice: "remove one of the two", at: start)
         }
         position += 1
         anchor = try readAnchorName()
       } else {
         guard tag == nil else {
-          throw failure("a node has one tag; remove one of the two", at: start)
+          throw failure("a node has two tags", advice: "remove one of the two", at: start)
         }
         tag = try readTag()
       }
@@ -37,10 +37,10 @@ extension YAMLParser {
     guard let outer, let outerRange = outer.range else { return inner }
     guard let inner, let innerRange = inner.range else { return outer }
     guard outer.anchor == nil || inner.anchor == nil else {
-      throw failure("a node has one anchor; remove one of the two")
+      throw failure("a node has two anchors", advice: "remove one of the two")
     }
     guard outer.tag == nil || inner.tag == nil else {
-      throw failure("a node has one tag; remove one of the two")
+      throw failure("a node has two tags", advice: "remove one of the two")
     }
     return YAMLProperties(
       anchor: outer.anchor ?? inner.anchor, tag: outer.tag ?? inner.tag,
@@ -53,7 +53,7 @@ extension YAMLParser {
     if case .alias = events[index].kind {
       throw YAMLError(
         line: events[index].line, column: events[index].column,
-        message: "an alias takes no anchor and no tag; remove them")
+        problem: "an alias takes no anchor and no tag", advice: "remove them")
     }
     events[index].written = properties
   }
@@ -94,7 +94,7 @@ extension YAMLParser {
     let suffixStart = position
     while !isBlankOrEnd(at: position), !byte.isFlowIndicator {
       guard byte != .exclamation else {
-        throw failure("'!' inside a tag; write it as %21")
+        throw failure("'!' inside a tag", advice: "write it as %21")
       }
       position += 1
     }
@@ -113,7 +113,7 @@ extension YAMLParser {
     let first = position
     while !isBlankOrEnd(at: position), byte != .greater { position += 1 }
     guard byte == .greater, position > first else {
-      throw failure("a tag that begins with '!<' ends with '>'", at: start)
+      throw failure("a tag that begins with '!<' must end with '>'", at: start)
     }
     let tag = String(decoding: source[first..<position], as: UTF8.self)
     guard tag != "!" else { throw failure("'!<!>' is no tag", at: start) }

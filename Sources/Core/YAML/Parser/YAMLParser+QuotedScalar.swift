@@ -8,7 +8,9 @@ extension YAMLParser {
     var text: [UInt8] = []
     while true {
       let run = skipQuotedRun(to: .singleQuote)
-      guard !isAtEnd else { throw failure("this quote is never closed; add \"'\"", at: start) }
+      guard !isAtEnd else {
+        throw failure("this quote is never closed", advice: "add \"'\"", at: start)
+      }
       if byte.isBreak {
         try foldQuoted(run, into: &text, indent: indent, from: start)
         continue
@@ -30,7 +32,9 @@ extension YAMLParser {
     var text: [UInt8] = []
     while true {
       let run = skipQuotedRun(to: .doubleQuote)
-      guard !isAtEnd else { throw failure("this quote is never closed; add '\"'", at: start) }
+      guard !isAtEnd else {
+        throw failure("this quote is never closed", advice: "add '\"'", at: start)
+      }
       if byte.isBreak {
         try foldQuoted(run, into: &text, indent: indent, from: start)
       } else if byte == .backslash {
@@ -83,13 +87,14 @@ extension YAMLParser {
       skipBreak()
       breaks += 1
       guard !isAtDocumentMarker else {
-        throw failure("a document marker inside quotes; close the quote before it")
+        throw failure("a document marker inside quotes", advice: "close the quote before it")
       }
       position = lineLead
     }
     guard isAtEnd || lineIndent >= indent else {
       throw failure(
-        "this line continues the quote that opens on line \(open.line); close it there, or indent "
+        "this line continues the quote that opens on line \(open.line)",
+        advice: "close it there, or indent "
           + "it by at least \(Self.spaces(indent))")
     }
     return breaks
@@ -118,7 +123,8 @@ extension YAMLParser {
     default:
       guard let bytes = Self.meaning(ofEscape: code) else {
         throw failure(
-          "'\\' before this character means nothing in double quotes; write '\\\\' or use single "
+          "'\\' before this character means nothing in double quotes",
+          advice: "write '\\\\' or use single "
             + "quotes", at: start)
       }
       text.append(contentsOf: bytes)
@@ -155,7 +161,8 @@ extension YAMLParser {
     if digits == 4, value & 0xFC00 == 0xD800, byte == .backslash, byte(at: position + 1) == 0x75 {
       position += 2
       guard let low = readHex(digits: 4), low & 0xFC00 == 0xDC00 else {
-        throw failure("this escape is half a character; write it as \\U and 8 digits", at: start)
+        throw failure(
+          "this escape is half a character", advice: "write it as \\U and 8 digits", at: start)
       }
       value = 0x10000 + (value & 0x3FF) << 10 + low & 0x3FF
     }

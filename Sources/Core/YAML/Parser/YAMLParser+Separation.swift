@@ -23,12 +23,14 @@ extension YAMLParser {
     skipSeparation()
     guard line != before, !isAtEnd else { return }
     if isAtDocumentMarker {
-      throw failure("a document marker inside a flow collection; close it with ']' or '}' first")
+      throw failure(
+        "a document marker inside a flow collection", advice: "close it with ']' or '}' first")
     }
     // go-yaml and PyYAML take a closing bracket at any column, and compose files are written so.
     guard lineIndent >= indent || byte == .closeBracket || byte == .closeBrace else {
       throw failure(
-        "this line continues the brackets that open on line \(open.line); close them there, or "
+        "this line continues the brackets that open on line \(open.line)",
+        advice: "close them there, or "
           + "indent it by at least \(Self.spaces(indent))")
     }
   }
@@ -39,7 +41,8 @@ extension YAMLParser {
     if byte == .hash, isCommentAllowedHere { readComment() }
     guard isAtEnd || byte.isBreak else {
       if byte == .hash { throw failure("a comment needs a blank before '#'") }
-      throw failure("unexpected text after \(what); put it on a line of its own or quote the whole")
+      throw failure(
+        "unexpected text after \(what)", advice: "put it on a line of its own or quote the whole")
     }
   }
 

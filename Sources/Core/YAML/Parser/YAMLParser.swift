@@ -120,14 +120,14 @@ extension YAMLParser {
 
 extension YAMLParser {
   /// Returns an error at the position.
-  func failure(_ message: String) -> YAMLError {
-    YAMLError(line: line, column: column + 1, message: message)
+  func failure(_ problem: String, advice: String? = nil) -> YAMLError {
+    YAMLError(line: line, column: column + 1, problem: problem, advice: advice)
   }
 
   /// Returns an error at an earlier position.
-  func failure(_ message: String, at mark: Mark) -> YAMLError {
+  func failure(_ problem: String, advice: String? = nil, at mark: Mark) -> YAMLError {
     YAMLError(
-      line: mark.line, column: mark.position - mark.lineStart + 1, message: message)
+      line: mark.line, column: mark.position - mark.lineStart + 1, problem: problem, advice: advice)
   }
 
   /// Adds an event whose bytes run from a mark to an offset.
@@ -152,7 +152,7 @@ extension YAMLParser {
   /// Rejects a text of too many nodes before they take memory; two events count as one node.
   func checkNodeLimit() throws(YAMLError) {
     guard events.count / 2 <= limits.nodes else {
-      throw failure("more than \(limits.nodes) nodes; split the text")
+      throw failure("more than \(limits.nodes) nodes", advice: "split the text")
     }
   }
 
@@ -162,7 +162,8 @@ extension YAMLParser {
   mutating func enterCollection() throws(YAMLError) {
     depth += 1
     guard depth <= limits.depth else {
-      throw failure("collections are nested deeper than \(limits.depth); flatten the text")
+      throw failure(
+        "collections are nested deeper than \(limits.depth)", advice: "flatten the text")
     }
   }
 }

@@ -93,3 +93,19 @@ extension RuleReader {
     return (text.hasPrefix("^") ? "^" : "") + body + (text.hasSuffix("$") ? "$" : "")
   }
 }
+
+extension Rule {
+  /// The setting of `raises`, or that of its former form.
+  ///
+  /// Files of earlier releases name it at the start of `fix`: `Raise OLLAMA_LOAD_TIMEOUT.` A plain
+  /// word there is no setting.
+  package var settingToRaise: String? {
+    if let raises { return raises }
+    guard [nil, .limitReached].contains(failureClass), let fix, fix.hasPrefix("Raise ") else {
+      return nil
+    }
+    let word = fix.dropFirst("Raise ".count).prefix { !" ,;".contains($0) }
+    let name = word.hasPrefix("-") ? word.prefix { $0 != "." } : word.split(separator: ".").last
+    return name.flatMap { $0.contains("_") || $0.hasPrefix("-") ? String($0) : nil }
+  }
+}

@@ -6,7 +6,7 @@ import YAML
 /// Parses the rules of a file, and collects all problems.
 struct RuleReader {
   private enum Key: String, CaseIterable {
-    case match, `class`, object, meaning, fix, mode, versions, source, examples
+    case match, `class`, object, meaning, fix, raises, mode, versions, source, examples
     case role
     case anyProgram = "any-program"
     case usualFix = "usual-fix"
@@ -40,7 +40,9 @@ struct RuleReader {
 
   /// Reads a rule; with an id it is a signature.
   mutating func read(_ node: YAMLNode, id: String?) {
-    guard node.isMapping else { return report(node.line, "a rule has keys, such as match") }
+    guard node.isMapping else {
+      return report(node.line, "expected a rule with keys, such as match")
+    }
     var rule = newRule(id == nil ? .failure : .signature, at: node.line)
     if let id { (rule.id, rule.product) = (id, String(id.prefix { $0 != "/" })) }
     var seen: [Key] = []
@@ -86,6 +88,7 @@ struct RuleReader {
     case .meaning: rule.meaning = sentence(node, "meaning", "what went wrong")
     case .fix: rule.fix = sentence(node, "fix", "what to do")
     case .usualFix: rule.isFixUsual = flag(node, key.rawValue)
+    case .raises: rule.raises = text(node, "raises")
     case .mode:
       rule.mode = text(node, "mode")
       if !["go-rwx", "o-rwx", "go-w", "o-w"].contains(rule.mode) {
@@ -139,7 +142,7 @@ struct RuleReader {
     case .role:
       let roles = Rule.Role.allCases.filter { $0 != .signature }
       rule.role = choice(node, "role", of: roles) ?? .failure
-    default: report(node.line, "\(key.rawValue): only a rule with an id has it")
+    default: report(node.line, "\(key.rawValue): allowed only in a rule with an id")
     }
   }
 
@@ -157,7 +160,10 @@ struct RuleReader {
   private mutating func readSignature(_ key: Key, _ node: YAMLNode, into rule: inout Rule) {
     let name = key.rawValue
     switch key {
-    case .id: if node.text != rule.id { report(node.line, "id: a file of one rule has its path") }
+    case .id:
+      if node.text != rule.id {
+        report(node.line, "id: remove it; the id of a file with one rule is its path")
+      }
     case .severity:
       rule.severity = choice(node, name, of: [.error, .warning, .info, .neutral]) ?? .warning
     case .in: rule.scope = choice(node, name, of: Rule.Scope.allCases) ?? .message
@@ -175,7 +181,7 @@ struct RuleReader {
     case .provesNot: rule.provesNot = text(node, name) ?? ""
     case .shows: rule.condition = choice(node, name, of: LoggedCondition.allCases)
     case .also: rule.also = list(node, name)
-    default: report(node.line, "\(name): a rule with an id has none; it has a severity")
+    default: report(node.line, "\(name): not allowed in a rule with an id; give it a severity")
     }
   }
 
@@ -194,7 +200,7 @@ struct RuleReader {
       report(line("about"), "about: needs a placeholder with a name")
     }
     if [!rule.about.isEmpty, rule.rate != nil, rule.sequence != nil].count(where: \.self) > 1 {
-      report(node.line, "only one of about, rate and sequence")
+      report(node.line, "use only one of about, rate and sequence")
     }
     if seen.contains(.meaning) || seen.contains(.fix) {
       if !seen.contains(.meaning) { report(node.line, "meaning is missing") }
@@ -207,7 +213,7 @@ struct RuleReader {
     }
     if seen.contains(.examples), rule.matchExamples.isEmpty || rule.noMatchExamples.isEmpty {
       let key = rule.matchExamples.isEmpty ? "match" : "no-match"
-      report(line("examples"), "examples: at least one line under \(key)")
+      report(line("examples"), "examples: add at least one line under \(key)")
     }
     return !rule.title.isEmpty && seen.contains(.severity)
   }
@@ -215,7 +221,7 @@ struct RuleReader {
   private mutating func title(_ node: YAMLNode) -> String {
     let title = text(node, "title") ?? ""
     if title.isEmpty || title.utf8.contains(0x0A) { report(node.line, "title: one line") }
-    if title.utf8.last == 0x2E { report(node.line, "title: no full stop at the end") }
+    if title.utf8.last == 0x2E { report(node.line, "title: remove the full stop at the end") }
     if title.count > Self.maxTitleLength {
       report(node.line, "title: more than \(Self.maxTitleLength) characters")
     }
@@ -240,7 +246,7 @@ struct RuleReader {
     checkKeys(node, ["count", "within"], of: "rate")
     guard let count = node["count"]?.text.flatMap({ Int($0) }), (2...Self.maxRate).contains(count)
     else {
-      report(node.line, "rate: count is a number from 2 to \(Self.maxRate)")
+      report(node.line, "rate: count must be a number from 2 to \(Self.maxRate)")
       return nil
     }
     return window(node).map { Rule.Rate(count: count, within: $0) }
@@ -261,7 +267,7 @@ struct RuleReader {
 
   private mutating func window(_ node: YAMLNode) -> Int64? {
     let nanoseconds = node["within"]?.text.flatMap(RuleDuration.nanoseconds)
-    if nanoseconds == nil { report(node.line, "within: a time such as 30s, 5m or 500ms") }
+    if nanoseconds == nil { report(node.line, "within: expected a time such as 30s, 5m or 500ms") }
     return nanoseconds
   }
 
@@ -308,7 +314,8 @@ struct RuleReader {
   /// The text of a scalar, without the line break that a YAML block ends with.
   mutating func text(_ node: YAMLNode, _ key: String) -> String? {
     guard var text = node.text else {
-      report(node.line, "\(key): a text; quote it when it begins with { or [, or holds : or #")
+      report(
+        node.line, "\(key): expected a text; quote it when it begins with { or [, or holds : or #")
       return nil
     }
     while let last = text.utf8.last, last <= 0x20 { text.removeLast() }
@@ -328,11 +335,12 @@ struct RuleReader {
   mutating func strings(_ node: YAMLNode, _ key: String) -> [(text: String, line: Int)] {
     if let text = node.text, !node.isNull { return [(text, node.line)] }
     if node.items.isEmpty {
-      report(node.line, "\(key): a text or a list of texts; quote a text that holds : or #")
+      report(
+        node.line, "\(key): expected a text or a list of texts; quote a text that holds : or #")
     }
     return node.items.compactMap { item in
       if let text = item.text, !text.isEmpty { return (text, item.line) }
-      report(item.line, "\(key): a text; quote it when it holds : or #")
+      report(item.line, "\(key): expected a text; quote it when it holds : or #")
       return nil
     }
   }

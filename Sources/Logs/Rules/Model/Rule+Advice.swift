@@ -33,6 +33,7 @@ extension Rule {
     }
     finding.title = headline.hasSuffix(".") ? String(headline.dropLast()) : headline
     finding.values["fix"] = rule.fix.map { [$0] }
+    finding.values["raises"] = rule.settingToRaise.map { [$0] }
     if isFixUsual { finding.values["usual-fix"] = ["yes"] }
     return finding
   }

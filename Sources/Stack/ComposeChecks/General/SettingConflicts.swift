@@ -29,7 +29,8 @@ struct SettingConflicts: ComposeCheck {
     return Self.image.finding(
       .error, service, "\(service.name) has neither image nor build",
       proves:
-        "Compose refuses the whole file. Add `image:` with a name, or `build:` with a folder.",
+        "Compose refuses the whole file.",
+      correction: "Add `image:` with a name, or `build:` with a folder.",
       at: [service.origin.evidenceWithColumn("\(service.name):")])
   }
 

@@ -39,7 +39,9 @@ struct StartOrder: ComposeCheck {
         guard dependency.isRequired else { return nil }
         return Self.inactive.finding(
           .warning, service, "depends_on names \(target.name), which is in no active profile",
-          proves: "compose refuses to start it, or starts it without what it needs.",
+          proves: "Compose refuses to start it, or starts it without what it needs.",
+          correction:
+            "Give both services the same profiles, or start with the profile of \(target.name).",
           at: [evidence, target.evidence])
       }
       return started(service, dependency, target, evidence)
@@ -55,9 +57,11 @@ struct StartOrder: ComposeCheck {
     return Self.unknown.finding(
       .error, service,
       "\(key) names \(name), which does not exist" + (near.map { "; did you mean \($0)?" } ?? ""),
-      proves: "Compose refuses the whole file."
-        + (near.map { " Write \($0)." }
-          ?? " The services are \(others.prefix(8).joined(separator: ", "))."),
+      proves: "Compose refuses the whole file.",
+      correction: near.map { "Write \($0)." }
+        ?? (others.isEmpty
+          ? "Remove it."
+          : "Remove it, or name one of \(others.prefix(8).joined(separator: ", "))."),
       at: [origin.evidenceWithColumn("\(key): \(name)")],
       values: ["wanted": near.map { [$0] } ?? []])
   }
@@ -165,7 +169,8 @@ struct StartOrder: ComposeCheck {
     return Self.cycle.finding(
       .error, services[0],
       "depends_on leads back to itself: " + (names + [services[0].name]).joined(separator: " → "),
-      proves: "compose refuses a file whose services wait for each other.",
+      proves: "Compose refuses a file whose services wait for each other.",
+      correction: "Remove one of these services from the depends_on of another.",
       at: [services[0].evidence(of: "depends_on")], values: ["cycle": names])
   }
 }

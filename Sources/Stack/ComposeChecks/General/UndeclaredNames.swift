@@ -90,8 +90,9 @@ struct UndeclaredNames: ComposeCheck {
     return rule.finding(
       .error, service,
       "The \(kind) \(name) is not declared" + (near.map { "; did you mean \($0)?" } ?? ""),
-      proves: "Compose refuses the whole file. "
-        + (near.map { "Write \($0), or add" } ?? "Add") + " `\(name):` below `\(section):` at the "
+      proves: "Compose refuses the whole file.",
+      correction: (near.map { "Write \($0), or add" } ?? "Add")
+        + " `\(name):` below `\(section):` at the "
         + "left margin.",
       at: [origin.evidenceWithColumn(name)],
       values: [kind: [name], "wanted": near.map { [$0] } ?? []])

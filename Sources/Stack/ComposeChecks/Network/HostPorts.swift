@@ -129,6 +129,7 @@ struct HostPorts: ComposeCheck {
       return Self.name.finding(
         .error, service, "Container name \(name.value) is also that of \(other.name)",
         proves: "The engine refuses the second container: the name is already in use.",
+        correction: "Give one of them another container_name, or none.",
         at: [name.origin.evidence(text: "container_name: \(name.value)")],
         values: ["other": [other.name]])
     }

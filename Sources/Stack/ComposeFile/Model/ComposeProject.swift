@@ -93,7 +93,7 @@ package struct ComposeProject: Sendable {
     if services.isEmpty, !isExplained, let file = files.first {
       warnings.append(
         ComposeWarning(
-          file: file, line: 1, message: "no service is in the file", kind: .noServices,
+          file: file, line: 1, problem: "no service is in the file", kind: .noServices,
           remedy: "Describe the containers below `services:`."))
     }
     for entry in root.entries where !entry.key.hasPrefix("x-") { entry.value.collect(&variables) }
@@ -127,6 +127,6 @@ extension VariableUse {
     case .set, .defaulted, .replaced: return nil
     }
     return ComposeWarning(
-      file: origin.file, line: max(origin.line, 1), message: message, kind: .variable)
+      file: origin.file, line: max(origin.line, 1), problem: message, kind: .variable)
   }
 }

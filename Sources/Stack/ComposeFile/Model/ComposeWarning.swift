@@ -23,26 +23,35 @@ package struct ComposeWarning: Hashable, Sendable, CustomStringConvertible {
   package var line: Int
   /// 1-based, in bytes; nil when the line is all that is known.
   package var column: Int?
-  package var message: String
+  /// What is wrong: `imge is no key of a service`.
+  package var problem: String
+  /// What follows the problem in the message: `did you mean image?`.
+  package var detail: String?
   package var kind: Kind = .notRead
-  /// The correction, as a sentence; empty if the message includes it.
+  /// The correction, as a sentence; empty if there is none but the detail.
   package var remedy: String = ""
   /// The service that it is about; nil when it concerns the file.
   package var service: String?
   /// The word that was probably meant.
   package var wanted: String?
+  /// Whether it is about an included file of a registry or a repository, which only compose reads.
+  package var isOfRemoteFile: Bool = false
+
+  package var message: String { problem + (detail.map { "; \($0)" } ?? "") }
 }
 
 extension ComposeWarning {
   /// A warning about a file as a whole.
-  package init(file: String, message: String) { self.init(file: file, line: 1, message: message) }
+  package init(file: String, message: String) { self.init(file: file, line: 1, problem: message) }
 
   init(
-    at origin: SettingOrigin, kind: Kind, message: String, remedy: String = "",
+    at origin: SettingOrigin, kind: Kind, message: String, detail: String? = nil,
+    remedy: String = "",
     service: String? = nil, wanted: String? = nil
   ) {
     self.init(
-      file: origin.file, line: max(origin.line, 1), column: origin.column, message: message,
+      file: origin.file, line: max(origin.line, 1), column: origin.column, problem: message,
+      detail: detail,
       kind: kind, remedy: remedy, service: service, wanted: wanted)
   }
 

@@ -21,7 +21,7 @@ struct ComposeFileReader {
       warnings.append(
         ComposeWarning(
           file: file, line: error.line, column: error.column,
-          message: "invalid YAML: \(error.message)",
+          problem: "invalid YAML: \(error.problem)", detail: error.advice,
           kind: .unreadable))
       return []
     }

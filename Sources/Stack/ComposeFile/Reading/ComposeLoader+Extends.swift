@@ -49,9 +49,10 @@ extension ComposeLoader {
         Spelling.nearest(name, in: candidates.entries.map(\.key).filter { $0 != entry.key })
       }
       warn(
-        extends.origin,
-        "extends \(name), which is not there" + (near.map { "; did you mean \($0)?" } ?? ""),
-        .reference)
+        ComposeWarning(
+          at: extends.origin, kind: .reference, message: "extends \(name), which is not there",
+          detail: near.map { "did you mean \($0)?" },
+          remedy: near.map { "Write \($0) in place of \(name)." } ?? ""))
       return own
     }
     let whole = extended(

@@ -60,7 +60,9 @@ struct ComposeLoader {
       return nil
     }
     guard let bytes = readFile(path) else {
-      warn(origin, "\(path) cannot be read", .reference)
+      var warning = ComposeWarning(at: origin, kind: .reference, message: "\(path) cannot be read")
+      warning.isOfRemoteFile = path.contains(":/") || path.contains("git@")
+      warn(warning)
       return nil
     }
     if !files.contains(path) { files.append(path) }
@@ -87,7 +89,10 @@ struct ComposeLoader {
   mutating func warn(
     _ origin: SettingOrigin, _ message: String, _ kind: ComposeWarning.Kind = .notRead
   ) {
-    guard warnings.count < 200 else { return }
-    warnings.append(ComposeWarning(at: origin, kind: kind, message: message))
+    warn(ComposeWarning(at: origin, kind: kind, message: message))
+  }
+
+  mutating func warn(_ warning: ComposeWarning) {
+    if warnings.count < 200 { warnings.append(warning) }
   }
 }

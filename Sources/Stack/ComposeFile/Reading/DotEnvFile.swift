@@ -158,7 +158,7 @@ package struct DotEnvFile: Sendable {
     guard warnings.count < 20 else { return }
     warnings.append(
       ComposeWarning(
-        file: file, line: line, message: message, kind: remedy.isEmpty ? .notRead : .wrongValue,
+        file: file, line: line, problem: message, kind: remedy.isEmpty ? .notRead : .wrongValue,
         remedy: remedy))
   }
 

@@ -19,7 +19,9 @@ struct ShapeReading {
     defer { if path.count == 2 { service = nil } }
 
     guard shape.holds(node) else {
-      warn(node, .wrongType, Self.mismatch(node, shape, path), Self.rewriting(node, shape, path))
+      warn(
+        node, .wrongType, Self.mismatch(node, path), detail: "compose takes \(shape.phrase)",
+        Self.rewriting(node, shape, path))
       return
     }
     let shapes = if case .either(let shapes) = shape { shapes } else { [shape] }
@@ -67,7 +69,7 @@ struct ShapeReading {
       let near = Spelling.nearest(text, in: words.sorted())
       warn(
         node, .wrongValue,
-        "\(Self.name(path)) is \(text.prefix(60))" + (near.map { "; did you mean \($0)?" } ?? ""),
+        "\(Self.name(path)) is \(text.prefix(60))", detail: near.map { "did you mean \($0)?" },
         "Write \(shape.phrase).", near)
     case .form(let form):
       // An interpolated value may differ where compose runs.
@@ -119,7 +121,8 @@ struct ShapeReading {
     if isService, path.isEmpty || path.first == "services" && path.count == 2 {
       warn(
         entry.value, .unknownKey,
-        "\(key) is no key of \(holder); it looks like a service with the wrong indentation",
+        "\(key) is no key of \(holder)",
+        detail: "it looks like a service with the wrong indentation",
         "Indent it like the other services, directly below `services:`.")
       return
     }
@@ -127,7 +130,7 @@ struct ShapeReading {
     let isTopLevel = !path.isEmpty && ValueShape.topLevelKeys.contains(entry.key)
     warn(
       entry.value, .unknownKey,
-      "\(key) is no key of \(holder)" + (near.map { "; did you mean \($0)?" } ?? ""),
+      "\(key) is no key of \(holder)", detail: near.map { "did you mean \($0)?" },
       near.map { "Write \($0) in place of \(key)." }
         ?? (isTopLevel
           ? "It belongs at the top level, beside `services:`."
@@ -136,12 +139,14 @@ struct ShapeReading {
   }
 
   private mutating func warn(
-    _ node: ComposeNode, _ kind: ComposeWarning.Kind, _ message: String, _ remedy: String,
+    _ node: ComposeNode, _ kind: ComposeWarning.Kind, _ message: String, detail: String? = nil,
+    _ remedy: String,
     _ wanted: String? = nil
   ) {
     warnings.append(
       ComposeWarning(
-        at: node.origin, kind: kind, message: message, remedy: remedy, service: service,
+        at: node.origin, kind: kind, message: message, detail: detail, remedy: remedy,
+        service: service,
         wanted: wanted))
   }
 }
@@ -154,9 +159,7 @@ extension ShapeReading {
     String((path.last { Int($0) == nil } ?? "the file").prefix(60))
   }
 
-  private static func mismatch(
-    _ node: ComposeNode, _ shape: ValueShape, _ path: [String]
-  ) -> String {
+  private static func mismatch(_ node: ComposeNode, _ path: [String]) -> String {
     let given =
       switch node.content {
       case .null: "is empty"
@@ -169,7 +172,7 @@ extension ShapeReading {
         default: "is one text"
         }
       }
-    return "\(name(path)) \(given); compose takes \(shape.phrase)"
+    return "\(name(path)) \(given)"
   }
 
   private static func rewriting(

@@ -166,6 +166,7 @@ package struct ServiceFailure: Sendable {
     var values = ["object": objects]
     values["fix"] = line.knownError?.fix.map { [$0] }
     if line.knownError?.isFixUsual == true { values["usual-fix"] = ["yes"] }
+    values["raises"] = line.knownError?.settingToRaise.map { [$0] }
     values["wanted-mode"] = line.knownError?.mode.map { [$0] }
     if analysis.hasEnded { values["ended"] = ["yes"] }
     if line.quality < .knownMessage { values["guess"] = ["yes"] }

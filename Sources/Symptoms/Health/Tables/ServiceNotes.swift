@@ -7,8 +7,13 @@ struct ServiceNotes {
 
   private static let maxNotes = 2
 
+  var all: [String] { notedErrors.map(Self.note) + healthCheck + stop }
+
+  /// The places in the code that the notes name.
+  var places: [String] { notedErrors.compactMap(\.symptom.place) }
+
   /// Fresh failures first, then the errors that the service works in spite of.
-  var all: [String] {
+  private var notedErrors: [SymptomFacts] {
     let errors = zip(facts.symptomFacts, facts.decisions).filter { symptom, decision in
       symptom.symptom.level >= .error && !symptom.symptom.endedWithOutage
         && [.minor, .background].contains(decision.status)
@@ -22,8 +27,8 @@ struct ServiceNotes {
     // The exception says more than the status of the request that it ended.
     let exceptions = fresh.filter { $0.symptom.kind == .line }
     let failures = [exceptions, fresh, loneRequest].first { !$0.isEmpty } ?? []
-    return (failures + (series + tail).map(\.0))
-      .distinct(by: \.symptom.last.record).prefix(Self.maxNotes).map(Self.note) + healthCheck + stop
+    let noted = (failures + (series + tail).map(\.0)).distinct(by: \.symptom.last.record)
+    return Array(noted.prefix(Self.maxNotes))
   }
 
   /// The error that the service's own health check causes, with a check that does not.
@@ -66,7 +71,7 @@ struct ServiceNotes {
     let symptom = facts.symptom
     let what =
       if symptom.kind == .failedRequests {
-        "has logged \(symptom.count.counting("failed request")) lately"
+        "has logged \(symptom.counting("failed request")) lately"
       } else if (1..<HealthPolicy.minRepeats).contains(facts.cadence?.attempts ?? 0),
         symptom.recent.count == symptom.count
       {

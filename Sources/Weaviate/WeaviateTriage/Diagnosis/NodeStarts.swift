@@ -51,8 +51,8 @@ struct NodeStarts {
 
   /// Past errors of a node, with their explanation if they ended when the cluster came together.
   func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode {
-    guard episode.id == "failure/unexplained",
-      order.contains(where: { episode.explanation.hasPrefix($0 + " ") }),
+    guard episode.id == "failure/unexplained", episode.outage == nil,
+      episode.root.map(order.contains) == true,
       let rejoined, let last = episode.last, abs(last.seconds(since: rejoined)) < Self.settlingTime
     else { return episode }
     var episode = episode

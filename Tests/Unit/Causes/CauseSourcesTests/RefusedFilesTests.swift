@@ -30,6 +30,30 @@ import Testing
     #expect(candidates(stack).map { $0.link == nil && $0.risk != nil } == [true])
   }
 
+  @Test(arguments: [
+    ("  ports: [80", "Add ']'"), ("  extends: apj", "Correct line 4 of compose.yaml"),
+  ])
+  func theAdviceIsThatOfTheParserOrNamesTheLine(line: String, advice: String) {
+    var stack = SourceStack("api:", "  image: shop", line)
+    stack.workspace?.isAccepted = false
+    #expect(candidates(stack).first?.remedy?.title == advice)
+  }
+
+  @Test(arguments: ["Write db.", nil])
+  func theAdviceIsTheCorrectionOfACheckAndNotItsExplanation(correction: String?) {
+    var stack = SourceStack("api:", "  image: shop", "  depends_on: [bd]")
+    stack.workspace?.isAccepted = false
+    stack.workspace?.refusal = "service api depends on undefined service bd"
+    var finding = Finding(
+      id: "compose/depends-on-unknown", kind: .compose, severity: .error, title: "bd is unknown",
+      proves: "Compose refuses the whole file. Nothing starts.",
+      samples: [Evidence(source: "compose.yaml", line: 4)])
+    finding.correction = correction
+    stack.findings = [finding]
+    let expected = correction == nil ? "Correct line 4 of compose.yaml" : "Write db"
+    #expect(candidates(stack).first?.remedy?.title == expected)
+  }
+
   @Test func whatComposeAcceptsIsNoMistake() {
     #expect(candidates(stack(isAccepted: true)).isEmpty)
   }

@@ -151,15 +151,14 @@ import Testing
   }
 
   @Test(arguments: [
-    ("Raise POOL_SIZE, or wait.", "pool_size = 5\n", "pool_size = 10\n"),
-    ("Raise limits.rate_mb.", "limits:\n  rate_mb: 4\n", "limits:\n  rate_mb: 8\n"),
-    ("Raise POOL_SIZE.", "pool_size = 0\n", ""), ("Raise POOL_SIZE.", "min_pool_size = 5\n", ""),
-    ("Raise the queue.", "the = 5\n", ""), ("Lower POOL_SIZE.", "pool_size = 5\n", ""),
+    ("POOL_SIZE", "pool_size = 5\n", "pool_size = 10\n"),
+    ("rate_mb", "limits:\n  rate_mb: 4\n", "limits:\n  rate_mb: 8\n"),
+    ("POOL_SIZE", "pool_size = 0\n", ""), ("POOL_SIZE", "min_pool_size = 5\n", ""),
   ])
-  func theLimitThatAProductsFixNamesIsDoubled(fix: String, before: String, after: String) {
+  func theLimitThatARuleRaisesIsDoubled(setting: String, before: String, after: String) {
     var stack = PlannedStack(
       "pool: {image: pool, volumes: ['./a.ini:/a.ini']}", files: ["a.ini": before])
-    stack.found("failure/limit-reached", "pool", ["fix": [fix]])
+    stack.found("failure/limit-reached", "pool", ["raises": [setting]])
     #expect(stack.remedy(.limitReached, of: "pool").after == after)
   }
 

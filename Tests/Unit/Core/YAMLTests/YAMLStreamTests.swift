@@ -100,7 +100,7 @@ struct YAMLStreamTests {
     #expect(
       error
         == YAMLError(
-          line: 1, column: 2, message: "the text is not UTF-8 here; save it as UTF-8"))
+          line: 1, column: 2, problem: "the text is not UTF-8 here", advice: "save it as UTF-8"))
   }
 
   @Test(arguments: ["\u{7F}", "\u{80}", "\u{9F}", "\u{FFFE}", "\u{FFFF}"])

@@ -36,6 +36,17 @@ import Testing
     #expect(RuleFile(file).rules.map(\.condition) == [condition])
   }
 
+  @Test(
+    arguments: [
+      ("raises: queue", "queue"), ("fix: Raise POOL_SIZE, or wait.", "POOL_SIZE"),
+      ("fix: Raise limits.rate_mb.", "rate_mb"), ("fix: Raise --timeout.", "--timeout"),
+      ("fix: Raise the queue.", nil), ("fix: Lower POOL_SIZE.", nil),
+    ] as [(String, String?)])
+  func theSettingToRaiseIsStatedOrBeginsTheFix(key: String, setting: String?) {
+    let file = PatternFile(path: "a", id: "x/a", bytes: Array((Self.sound + "\n" + key).utf8))
+    #expect(RuleFile(file).rules.map(\.settingToRaise) == [setting])
+  }
+
   @Test func readsASoundFile() throws {
     #expect(Self.problems("", "") == [])
   }
@@ -43,7 +54,7 @@ import Testing
   @Test(
     arguments: [
       ("title: A title\n", "", "1: title is missing"),
-      ("A title", "A title.", "1: title: no full stop at the end"),
+      ("A title", "A title.", "1: title: remove the full stop at the end"),
       ("error", "bad", "2: severity: \"bad\" is none of error, warning, info, neutral"),
       ("match: some text", "match: abc", "3: match: needs literal text of at least 4 bytes"),
       ("match: some text", "match: [some text, '{b']", "3: match: a placeholder is not closed"),
@@ -60,15 +71,23 @@ import Testing
       ("source:", "where: {a: ['{']}\nsource:", "4: a: a placeholder is not closed"),
       ("source:", "captures: [nix]\nsource:", "4: captures: no placeholder \"nix\""),
       ("source:", "identifies: yes\nsource:", "4: identifies: true or false"),
-      ("source:", "rate: {count: 1, within: 1s}\nsource:", "4: rate: count is a number from 2"),
-      ("source:", "rate: {count: 5}\nsource:", "4: within: a time such as 30s, 5m or 500ms"),
+      (
+        "source:", "rate: {count: 1, within: 1s}\nsource:", "4: rate: count must be a number from 2"
+      ),
+      (
+        "source:", "rate: {count: 5}\nsource:",
+        "4: within: expected a time such as 30s, 5m or 500ms"
+      ),
       ("source:", "rate: {count: 5, within: 5 s}\nsource:", "4: within: a time"),
       ("source:", "rate: {n: 5}\nsource:", "4: unknown key \"n\"; rate has count, within"),
       ("source:", "sequence: {within: 5s}\nsource:", "4: sequence: either then or without"),
       ("source:", "sequence: {then: abcd, within: 0s}\nsource:", "4: within: a time"),
       ("source:", "unless: ab\nsource:", "4: unless: needs literal text"),
-      ("  no-match:\n    - other", "", "6: examples: at least one line under no-match"),
-      ("    - other", "    - other: x", "9: no-match: a text; quote it when it holds : or #"),
+      ("  no-match:\n    - other", "", "6: examples: add at least one line under no-match"),
+      (
+        "    - other", "    - other: x",
+        "9: no-match: expected a text; quote it when it holds : or #"
+      ),
       ("title: A title", "title: [", "2:"),
       ("source:", "meaning:\nsource:", "4: meaning: say in one sentence what went wrong"),
       ("source:", "fix: Do it.\nsource:", "1: meaning is missing"),

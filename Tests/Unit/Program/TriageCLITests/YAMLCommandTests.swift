@@ -54,7 +54,7 @@ struct YAMLCommandTests {
     #expect(result.output == "")
     #expect(
       result.errors
-        == "bad.yaml:2:2: a tab stands where indentation is; indent with spaces\n")
+        == "bad.yaml:2:2: a tab is used for indentation; indent with spaces\n")
     #expect(result.status == 3)
   }
 
