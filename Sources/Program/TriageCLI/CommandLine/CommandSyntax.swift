@@ -101,7 +101,7 @@ package struct CommandSyntax: Sendable {
   func problem(ofFile path: String) -> String? {
     let ending = Self.ending(of: path)
     guard formats.contains("html"), Self.foreignEndings.contains(ending) else { return nil }
-    return "--output \(path): no report has the format .\(ending); use .html, .md, .json or .txt"
+    return "--output \(path): unknown report format .\(ending); use .html, .md, .json or .txt"
   }
 
   /// The command's name after `logtriage`.

@@ -41,7 +41,7 @@ struct AnalyzeCommand: Command {
         summary: "analyse piped lines alone, even if they are those of this folder's project"),
       OptionSyntax(
         "--wait", .text("TIME"), impliedValue: "2m",
-        summary: "wait until the running stack is well (status 0), keeps failing, or TIME is "
+        summary: "wait until the running stack is healthy (status 0), keeps failing, or TIME is "
           + "over (status 1); default 2m"),
       OptionSyntax.ignore,
       OptionSyntax(
@@ -159,7 +159,7 @@ struct AnalyzeCommand: Command {
     let result = wait.run(stack, knowledge, terminal.environment)
     var outcome = run(stack, orElse: composeFile, terminal)
     if result == .timedOut {
-      outcome.errors += "error: the stack was not well after \(Int(timeout)) s\n"
+      outcome.errors += "error: the stack was not healthy after \(Int(timeout)) s\n"
     }
     if result != .healthy { outcome.status = max(outcome.status, ExitStatus.found.rawValue) }
     return outcome

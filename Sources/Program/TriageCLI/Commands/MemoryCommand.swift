@@ -11,7 +11,7 @@ enum MemoryCommand: Command {
     options: [OptionSyntax("--forget", summary: "delete them, with the copies of their files")],
     discussion: [
       "When logtriage sees a service work, it keeps its compose, env and small mounted files, with "
-        + "their secrets, to show and take back a later change. PROJECT is a name or a folder; "
+        + "their secrets, to show and revert a later change. PROJECT is a name or a folder; "
         + "without it, all projects are meant. \(MemoryStore.offVariable)=1 switches this off."
     ],
     examples: ["logtriage memory", "logtriage memory --forget shop"],

@@ -70,7 +70,7 @@ struct ViewCommand: Command {
 
   private init(_ words: CommandWords, _ context: CommandContext) throws {
     guard !words.has("--raw") || words["--format"] != "json" else {
-      throw UsageError("--raw and --json are two forms; choose one")
+      throw UsageError("--raw and --json cannot be combined")
     }
     self.words = words
     self.context = context

@@ -89,7 +89,7 @@ extension MCPTool {
       answer.notes = ["The plan was carried out. Call plan_fix for the next fault."]
     case .notApplied, .noRemedy:
       answer.notes = ["The plan no longer fits the stack, so nothing was changed. Call plan_fix."]
-    case .notRepaired: answer.notes = ["The plan has not ended the fault; do not apply it again."]
+    case .notRepaired: answer.notes = ["The plan did not fix the fault; do not apply it again."]
     default: break
     }
     return answer

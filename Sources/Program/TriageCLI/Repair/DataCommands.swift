@@ -53,8 +53,9 @@ enum ClusterSetAsideCommand: RepairCommand {
     discussion: "Lists each collection and each shard with objects in PROJECT-SERVICE-repair.json, "
       + "stops the project's clients, saves each schema as schema-PORT.json, stops all nodes, and "
       + "moves the data of the named ones into the folder before-repair of their volumes. Nothing "
-      + "is deleted. The other nodes are saved as SERVICE-data.tar. It refuses a cluster that is "
-      + "whole, and a repair that could not be finished. `cluster verify` starts the clients again.",
+      + "is deleted. The other nodes are saved as SERVICE-data.tar. It refuses a cluster that "
+      + "needs no repair, and a repair that could not be finished. `cluster verify` starts the "
+      + "clients again.",
     example: "--yes node2 node3")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
@@ -124,7 +125,7 @@ enum ClusterRebuildIndexCommand: RepairCommand {
     options: [
       OptionSyntax(
         "--collection", .text("NAME"), isRepeatable: true,
-        summary: "only this one, also where a difference is only a note")
+        summary: "only this collection, even if its test gave only a note")
     ],
     discussion:
       "Tests the indexes, stops the project's clients, recreates the nodes that hold a gap "

@@ -28,7 +28,8 @@ enum ClusterVerifyCommand: RepairCommand {
     options: [
       OptionSyntax("--orphans", summary: "keep the repair open if a collection is in no schema"),
       OptionSyntax(
-        "--lost", .text("PART"), isRepeatable: true, summary: "a known loss, for the last line"),
+        "--lost", .text("PART"), isRepeatable: true,
+        summary: "name this known loss in the last line"),
       OptionSyntax("--no-split", summary: "only check that there is at most one leader"),
       OptionSyntax("--names", summary: "only check that each volume fits the name of its node"),
     ],

@@ -35,8 +35,8 @@ enum WatchCommand: Command {
         + "program name are passed as arguments. The limits are 4 runs at once, 10 seconds per "
         + "run and 60 runs per minute.",
       "--notify runs a program without a shell; quotes keep the words of an argument together. A "
-        + "crash loop is one message, and a deployment is none. A delivery that fails or takes more "
-        + "than 30 seconds is tried again.",
+        + "crash loop sends one message, and a deployment sends none. A delivery that fails or takes "
+        + "more than 30 seconds is tried again.",
       "To read standard input, use: docker compose up | logtriage watch -",
       "watch sends only read-only commands to the engine.",
     ],
