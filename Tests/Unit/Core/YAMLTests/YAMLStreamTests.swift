@@ -72,7 +72,7 @@ struct YAMLStreamTests {
       ("a: |‸x\n", "unexpected text"),
       ("a: |\n    \n  ‸x\n", "blank line above"),
       ("a: ‸!e!x y\n", "%TAG"),
-      ("a: &x ‸&y b\n", "one anchor"),
+      ("a: &x ‸&y b\n", "two anchors"),
       ("a: &x ‸*y\n", "alias takes no anchor"),
       ("a: b\n‸%YAML 1.2\n---\n", "'...'"),
       ("%YAML 1.2\n‸a: b\n", "'---'"),

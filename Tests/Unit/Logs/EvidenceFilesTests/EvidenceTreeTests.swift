@@ -173,7 +173,7 @@ struct EvidenceTreeTests {
     #expect(throws: LogStreamError.self) { try packed.open(bomb).bytes(limit: .max >> 8) }
     #expect(packed.entries.contains { $0.path == "ok.log" })
     let whole = try EvidenceTree(path: folder.path + "/b.tar.gz")
-    #expect(whole.skipped.contains { $0.reason.contains("which is no log") })
+    #expect(whole.skipped.contains { $0.reason.contains("too many for a log") })
   }
 
   @Test(

@@ -43,7 +43,8 @@ import Testing
       ("fix: Raise the queue.", nil), ("fix: Lower POOL_SIZE.", nil),
     ] as [(String, String?)])
   func theSettingToRaiseIsStatedOrBeginsTheFix(key: String, setting: String?) {
-    let file = PatternFile(path: "a", id: "x/a", bytes: Array((Self.sound + "\n" + key).utf8))
+    let text = Self.sound + "\nmeaning: A queue is full.\n" + key
+    let file = PatternFile(path: "a", id: "x/a", bytes: Array(text.utf8))
     #expect(RuleFile(file).rules.map(\.settingToRaise) == [setting])
   }
 
@@ -59,7 +60,7 @@ import Testing
       ("match: some text", "match: abc", "3: match: needs literal text of at least 4 bytes"),
       ("match: some text", "match: [some text, '{b']", "3: match: a placeholder is not closed"),
       ("match: some text", "match:\n  - some text\n  - ab", "5: match: needs literal text"),
-      ("match: some text", "match: {a: b}", "3: match: a text or a list of texts"),
+      ("match: some text", "match: {a: b}", "3: match: expected a text or a list of texts"),
       ("match: some text\n", "", "1: match is missing"),
       ("source: a test\n", "", "1: source is missing"),
       ("source:", "sauce: x\nsource:", "4: unknown key \"sauce\"; a rule has about, "),
@@ -78,10 +79,10 @@ import Testing
         "source:", "rate: {count: 5}\nsource:",
         "4: within: expected a time such as 30s, 5m or 500ms"
       ),
-      ("source:", "rate: {count: 5, within: 5 s}\nsource:", "4: within: a time"),
+      ("source:", "rate: {count: 5, within: 5 s}\nsource:", "4: within: expected a time"),
       ("source:", "rate: {n: 5}\nsource:", "4: unknown key \"n\"; rate has count, within"),
       ("source:", "sequence: {within: 5s}\nsource:", "4: sequence: either then or without"),
-      ("source:", "sequence: {then: abcd, within: 0s}\nsource:", "4: within: a time"),
+      ("source:", "sequence: {then: abcd, within: 0s}\nsource:", "4: within: expected a time"),
       ("source:", "unless: ab\nsource:", "4: unless: needs literal text"),
       ("  no-match:\n    - other", "", "6: examples: add at least one line under no-match"),
       (
@@ -91,7 +92,7 @@ import Testing
       ("title: A title", "title: [", "2:"),
       ("source:", "meaning:\nsource:", "4: meaning: say in one sentence what went wrong"),
       ("source:", "fix: Do it.\nsource:", "1: meaning is missing"),
-      ("source:", "role: ready\nsource:", "4: role: a rule with an id has none"),
+      ("source:", "role: ready\nsource:", "4: role: not allowed in a rule with an id"),
     ])
   func saysWhatIsWrongAndWhere(old: String, new: String, expected: String) {
     let problems = Self.problems(old, new)
@@ -167,7 +168,7 @@ import Testing
   @Test(arguments: [
     ("{match: till is jammed}", "class is missing"),
     ("{match: a till, role: loud}", "role: \"loud\" is none of"),
-    ("{match: a till, role: noise, unless: open}", "unless: only a rule with an id"),
+    ("{match: a till, role: noise, unless: open}", "unless: allowed only in a rule with an id"),
   ])
   func saysWhatIsWrongWithARuleWithoutAnID(rule: String, message: String) {
     let problems = Self.read("rules: [\(rule)]", id: "mine").problems
