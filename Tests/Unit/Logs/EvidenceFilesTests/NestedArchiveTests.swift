@@ -60,7 +60,9 @@ struct NestedArchiveTests {
       "rm -r outer/*; cp deep.zip outer/; echo ok > outer/ok.log; zip -r y.zip outer")
     let bomb = try EvidenceTree(path: folder.path + "/y.zip")
     #expect(
-      bomb.skipped.contains { $0.path == "deep.zip/zero.log" && $0.reason.contains("no log") })
+      bomb.skipped.contains {
+        $0.path == "deep.zip/zero.log" && $0.reason.contains("too many for a log")
+      })
     #expect(bomb.entries.contains { $0.path == "ok.log" })
   }
 

@@ -72,7 +72,7 @@ import Testing
   @Test(arguments: [
     (["--service", "dn"], 2, "available: api, db"),
     (["--since", "2027-01-01"], 3, "the logs go from"),
-    (["--raw", "--json"], 2, "choose one"),
+    (["--raw", "--json"], 2, "cannot be combined"),
   ])
   func aChoiceOfNothingIsExplained(options: [String], status: Int, words: String) throws {
     let outcome = try Self.run(Self.shop, options)
