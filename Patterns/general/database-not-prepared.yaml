@@ -1,5 +1,5 @@
 class: database-not-prepared
-title: A database, table or user is missing
+title: A database, table, column or user is missing
 rules:
   - class: database-not-prepared
     match:

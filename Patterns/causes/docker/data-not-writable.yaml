@@ -11,8 +11,8 @@ requires: [check/data-not-writable]
 remedy:
   title: "Make the workers' user the owner of the folder"
   steps:
-    - do: 'Let {writer} write to {closed-mounts}'
+    - do: 'Let the user {writer} write to {closed-mounts}'
       operation: make-writable
       otherwise:
-        - do: 'Let {found.user} write to {found.path} of {service}: correct its owner and mode'
+        - do: 'Let the user {found.user} write to {found.path} of {service}: correct its owner and mode'
 source: 'the folders that product files mark as written'

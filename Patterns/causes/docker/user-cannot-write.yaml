@@ -40,7 +40,7 @@ next-check:
 remedy:
   title: "Make the container's user the owner of the folder"
   steps:
-    - do: 'Let {writer} write to {closed-mounts}'
+    - do: 'Let the user {writer} write to {closed-mounts}'
       operation: make-writable
       otherwise:
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'

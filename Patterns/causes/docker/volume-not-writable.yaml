@@ -85,7 +85,7 @@ remedy:
           set: {read_only: null}
         - do: 'Remove ":ro" or read_only from the mount or container that {service} writes to'
           when: [app/read-only, weaviate/disk/read-only-file-system]
-        - do: 'Let {writer} write to {closed-mounts}'
+        - do: 'Let the user {writer} write to {closed-mounts}'
           operation: make-writable
         - do: 'Make the user that {service} runs as the owner of the folder that it cannot write to'
     - do: 'Make the root file system {read-only-root} writable'

@@ -1,4 +1,4 @@
-title: A database, table or user is missing
+title: A database, table, column or user is missing
 explanation: >-
   A database, user, schema or table does not exist. A migration or init script has not run, or the
   client uses a wrong name.

@@ -14,7 +14,7 @@ remedy:
       operation: change-mode
       with: ['{found.wanted-mode}', '{changeable-path}']
       otherwise:
-        - do: 'Let {writer} write to {closed-mounts}'
+        - do: 'Let the user {writer} write to {closed-mounts}'
           operation: make-writable
         - do: 'Give the container''s user access to {found.path}, and check that its mount is not read-only'
     - do: 'Restart {service}'

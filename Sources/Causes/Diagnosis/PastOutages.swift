@@ -96,9 +96,9 @@ struct PastOutages {
       return (FailureID.of(known), title)
     }
     guard outage.countsRequests else {
-      return (
-        FailureID.unexplained, "\(outage.front) logged an error \(outage.failures.count) times"
-      )
+      let errors = "\(outage.front) logged an error \(outage.failures.count) times"
+      let isOfPeer = root != outage.front && outage.basis != .unknown
+      return (FailureID.unexplained, isOfPeer ? "\(errors), probably because of \(root)" : errors)
     }
     let explanation =
       switch outage.basis {
@@ -107,9 +107,10 @@ struct PastOutages {
       case .named where isRestarted: "\(root) could not be reached until it was started again"
       case .named where outage.line?.failureClass?.isAboutPeer == true: "\(root) did not respond"
       case .named: "\(root) is named in the errors of its clients"
-      case .logged: "\(root) logged an error that began with the failures"
+      case .logged: "\(root) began to log an error when the requests began to fail"
       case .restarted:
-        "\(Phrase.list(outage.restarted, max: 3)) was restarted, and the failures ended"
+        "\(Phrase.list(outage.restarted, max: 3)) \(outage.restarted.count == 1 ? "was" : "were") "
+          + "restarted, and the failures ended"
       case .failedRequests: "\(root) failed the requests, and logged no reason"
       case .unknown: "Requests failed, and the logs do not show why"
       }

@@ -145,6 +145,7 @@ package struct RemedyPlanner {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
         remedy.steps += writer.steps([template])
       }
+      remedy.limitMemoryWarning(keeping: fault.cause.service)
       // The warning of such a cause is about changing the server's password.
       let changesServer = text.servicesChanged(by: files).contains {
         evidence.stack[$0]?.dataFolder != nil

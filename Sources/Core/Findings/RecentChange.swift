@@ -45,6 +45,8 @@ package struct RecentChange: Equatable, Sendable, Codable {
   package var isCleared: Bool?
   /// The added line that the error names.
   package var namedLine: Int?
+  /// Whether the error names the change, or is of the kind that it causes.
+  package var matchesError: Bool?
   /// The status with which some requests are now refused, as the change asks.
   package var newStatus: Int?
 
@@ -67,7 +69,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
 
   /// `nginx.conf:12, saved 8 s before the failure; worked until 14:02 UTC`.
   package var sentence: String {
-    let what = "\(place), \(kind == .file ? "saved" : kind == .image ? "new" : "created")"
+    let what = "\(place), \(verb)"
     guard let secondsBefore else {
       let result =
         newStatus.map { "now answers some requests with \($0), as this change asks" }
@@ -80,6 +82,22 @@ package struct RecentChange: Equatable, Sendable, Codable {
       ? "; what fails now has worked with it"
       : workedUntil.map { "; worked until \(clock($0))" } ?? ofGit
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
+  }
+
+  /// The sentence for a change beside a cause that does not involve it.
+  package var coincidence: String {
+    let when =
+      secondsBefore.map { "\(Self.duration($0)) before the failure" } ?? "at \(clock(time))"
+    let setting = lines.lazy.compactMap(\.setting).first.map { " (\($0))" } ?? ""
+    return "\(place)\(setting) was \(verb) \(when), but only that time links it to this fault"
+  }
+
+  private var verb: String {
+    switch kind {
+    case .file: "saved"
+    case .image: "deployed"
+    case .container: "created"
+    }
   }
 
   /// A time to the minute, with its day unless that is the day of the change.

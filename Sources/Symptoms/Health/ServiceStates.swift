@@ -39,7 +39,7 @@ package struct ServiceStates {
     guard state == .unknown, timeline.container == nil, !timeline.isAccepted,
       let line = timeline.log.lastLine
     else { return [] }
-    return ["ends its log with: \(line)"]
+    return ["last logged: \(line)"]
   }
 
   private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)

@@ -67,7 +67,7 @@ package struct ComposeKeys {
       }
       for key in row.keys {
         let line = lines(key).first { key != "ports" || !named.isDisjoint(with: numbers($0.text)) }
-        if let line { return line.place(nil, "the error is about this setting") }
+        if let line { return line.place(nil, "this kind of failure depends on this setting") }
       }
       if row.isNeeded { return lines("").first?.place(nil, "this service has no \(row.keys[0])") }
     }

@@ -87,6 +87,7 @@ extension SuspectedChanges.Suspect {
   /// What a report shows; a new block is cited at the line that the error names.
   package var shown: RecentChange {
     var shown = change.shown
+    shown.matchesError = link == .named || link == .sameClass
     if shown.lines.allSatisfy(\.isAdded), shown.lines.contains(where: { $0.number == line }) {
       shown.namedLine = line
     }

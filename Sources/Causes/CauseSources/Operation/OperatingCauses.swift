@@ -70,7 +70,7 @@ package struct OperatingCauses: CauseSource {
       let offer = server.reading.missingAnswer == nil ? "; logtriage --exec asks this itself" : ""
       return NextCheck(
         command, separates: [cause?.id, OperatingFault.lockHeld.rawValue].compactMap { $0 },
-        why: "shows whether a lock in \(server.name) blocks them" + offer)
+        why: "this command shows whether a lock in \(server.name) blocks them" + offer)
     }
     return nil
   }

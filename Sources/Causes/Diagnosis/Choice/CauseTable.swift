@@ -231,6 +231,16 @@ extension FailureClass {
     [.programBug, .moduleMissing, .startCommandBroken, .fileMissing].contains(self)
   }
 
+  /// Whether a failure of this class seldom begins without an edit, unlike a full disk or a timeout.
+  package var commonlyFollowsAnEdit: Bool {
+    let ofSettings: [FailureClass] = [
+      .wrongCredentials, .settingMissing, .settingInvalid, .nameNotResolved, .refusedByPolicy,
+      .listensElsewhere, .protocolMismatch, .pathNotPermitted, .portTaken, .databaseNotPrepared,
+      .moduleMissing, .startCommandBroken, .fileMissing,
+    ]
+    return ofSettings.contains(self)
+  }
+
   /// Whether a client fails in this way when its server has no container.
   package var followsFromAbsentPeer: Bool { self == .nameNotResolved || self == .peerUnreachable }
 }

@@ -1,5 +1,6 @@
 package import Basics
 package import Findings
+import StackModel
 
 /// The steps that repair one cause, in an order that loses no data.
 package struct Remedy: Equatable, Sendable {
@@ -40,6 +41,12 @@ package struct Remedy: Equatable, Sendable {
 
     /// Whether the remedy's edits are written in this step.
     package var appliesEdits: Bool { kind == .edit || diff == .below }
+
+    /// Whether it may stop a service; only an edit, and operations on others, certainly do not.
+    fileprivate func mayStop(_ name: String) -> Bool {
+      guard !operations.isEmpty else { return kind != .edit }
+      return operations.contains { $0.service.service == name || $0.service.sharers.contains(name) }
+    }
   }
 
   /// Where a report has the diff of a step; the raw value ends the step's action.
@@ -96,6 +103,8 @@ package struct Remedy: Equatable, Sendable {
   package var title: String
   /// A warning about what the obvious repair would lose or break; nil if nothing.
   package var caution: String?
+  /// The services whose data is on a tmpfs, and which somebody who follows the steps may stop.
+  package var servicesInMemory: [String] = []
   package var obstacles: [Obstacle] = []
   package var steps: [Step]
   /// The settings to change; the compose module turns them into a diff.
@@ -142,8 +151,21 @@ package struct Remedy: Equatable, Sendable {
   /// The warnings of the obstacles and concerns, and then the caution; nil if there is none.
   package var danger: String? {
     let warnings = obstacles.map(\.warning) + effect.concerns.map(\.text)
-    let texts = warnings.distinct() + [caution].compactMap { $0 }
+    let texts = warnings.distinct() + [memoryWarning, caution].compactMap { $0 }
     return texts.isEmpty ? nil : texts.joined(separator: " ")
+  }
+
+  private var memoryWarning: String? {
+    guard !servicesInMemory.isEmpty else { return nil }
+    return "The data of \(servicesInMemory.joined(separator: ", ")) is on a tmpfs: a stop, a "
+      + "restart or a new container deletes it. Have a copy before any such step."
+  }
+
+  /// Drops the warning about data on a tmpfs for the services that no step can stop.
+  package mutating func limitMemoryWarning(keeping faulty: String?) {
+    servicesInMemory.removeAll { [steps] name in
+      name != faulty && !steps.contains { $0.mayStop(name) }
+    }
   }
 
   /// What the steps that the repair needs do to containers, in order.

@@ -44,7 +44,7 @@ extension EditKind {
       Spelling.isTypingError(wrong, for: right)
       ? .keepsTarget
       : .changesTarget(
-        "\(wrong) and \(right) may be two things. Provide \(wrong), or use \(right) if that was meant."
+        "\(wrong) may be intended, and no misspelling of \(right). If so, provide \(wrong) instead."
       )
   }
 }

@@ -47,11 +47,12 @@ struct OperationTable {
       return ([name] + dependencies).filter { !isUp($0) }.flatMap(starting)
     case .unpause:
       return isNeeded(name) ? [] : [Concern("Somebody has paused \(name), perhaps for a backup.")]
-    case .changeOwner(_, let path), .changeMode(_, let path):
-      let mounts = service.mounts.filter { $0.target.isWithin(path) }
-      if mounts.contains(where: { $0.target == path }), mounts.allSatisfy(\.isEmpty) { return [] }
+    case .changeOwner, .changeMode:
+      let own = remedy.operations.filter { $0.service.service == name }
+      let paths = own.compactMap(Self.filledPath).distinct().joined(separator: ", ")
+      guard !paths.isEmpty else { return [] }
       let text =
-        "This changes the owner or mode of all files in \(path) of \(name). Other programs may "
+        "This changes the owner or mode of all files in \(paths) of \(name). Other programs may "
         + "lose access to them, and fix --undo cannot restore that."
       return [Concern(text)]
     case .run(let words):
@@ -59,9 +60,23 @@ struct OperationTable {
       return [Concern("This changes what \(name) has stored, which fix --undo cannot restore.")]
     case .useVolumes:
       let all = remedy.operations.filter { $0.action == .useVolumes }.map(\.service.service)
-      return [Concern("This works on the data in the volumes of \(all.distinct().listed(max: 5)).")]
+      return [
+        Concern(
+          "This reads or changes the data in the volumes of \(all.distinct().listed(max: 5)).")
+      ]
     // Only a command for a person updates a whole project; the others change nothing.
     case .update, .copyOut, .keepCopy, .verify: return []
+    }
+  }
+
+  /// The path whose owner or mode an operation changes, unless that is an empty mount.
+  private static func filledPath(of operation: ContainerOperation) -> String? {
+    switch operation.action {
+    case .changeOwner(_, let path), .changeMode(_, let path):
+      let mounts = operation.service.mounts.filter { $0.target.isWithin(path) }
+      let isEmptyMount = mounts.contains { $0.target == path } && mounts.allSatisfy(\.isEmpty)
+      return isEmptyMount ? nil : path
+    default: return nil
     }
   }
 
@@ -80,8 +95,8 @@ struct OperationTable {
     }
     if evidence.model.holdsState(name) {
       let text =
-        "Interrupting \(name) ends its sessions, and loses open transactions and all that it has "
-        + "only in memory."
+        "Interrupting \(name) ends its sessions. Open transactions, and data that is only in "
+        + "memory, are lost."
       return [Concern(text)]
     }
     if let job = repeating(name) { return [job] }

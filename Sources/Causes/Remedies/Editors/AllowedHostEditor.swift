@@ -26,7 +26,7 @@ enum AllowedHostEditor: Editor {
       else { continue }
       var proposal = Proposal(
         kind: .changesTarget(
-          "\(service.name) may refuse these names on purpose; it would answer them."),
+          "\(service.name) may refuse these names on purpose; after the fix it accepts them."),
         action: "Add \(names.joined(separator: ", ")) to \(list.name)",
         note: "clients use other names")
       if list.value.contains(where: { "\"'".contains($0) }) {

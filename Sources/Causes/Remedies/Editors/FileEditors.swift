@@ -92,7 +92,8 @@ enum MountTargetEditor: Editor {
           else { continue }
           return Proposal(
             kind: .keepsTarget,
-            action: "Mount \(mount.source ?? "it") at \(target)", note: "\(right) is read",
+            action: "Mount \(mount.source ?? "it") at \(target)",
+            note: "the program reads \(right)",
             files: files,
             followUp: isDatabase ? (service.name, runOnce(target, service)) : nil)
         }

@@ -64,7 +64,8 @@ enum LimitEditor: Editor {
       return Proposal(
         kind: .raisesLimit,
         action: "Raise \(limit.setting) of \(service.name)",
-        note: isSet ? "too low" : "the default is too low", files: fault.text.files(with: changed))
+        note: isSet ? "this limit was reached" : "the default limit was reached",
+        files: fault.text.files(with: changed))
     }
     return nil
   }
@@ -137,7 +138,7 @@ enum NamedLimitEditor: Editor {
     else { return nil }
     return Proposal(
       kind: .raisesLimit,
-      action: "Double \(match.name) of \(service.name)", note: "too low",
+      action: "Double \(match.name) of \(service.name)", note: "this limit was reached",
       files: fault.text.files(with: [changed]))
   }
 }

@@ -63,7 +63,8 @@ struct AdviceConditions {
       case .startCommandBroken where cause.supporting.contains("shell/exec-format"):
         check(
           "docker image inspect --format '{{.Architecture}}' {image}; uname -m",
-          "shows whether the image is for another CPU. If it is not, the script lacks its #! line")
+          "this command shows whether the image is for another CPU. If it is not, the script lacks its #! line"
+        )
       // Without a path, the refusal may as well be that of a login or a system call.
       case .pathNotPermitted where isGeneral && !namesFile:
         .undecided(nil)
@@ -97,7 +98,8 @@ struct AdviceConditions {
 
   private var ofRefusal: Outcome? {
     if isOfEngine {
-      return check("ss -ltn", "shows whether the port that the engine needs is open on its host")
+      return check(
+        "ss -ltn", "this command shows whether the port that the engine needs is open on its host")
     }
     let address = cause.objects.joined(separator: " ")
     if ["localhost", "127.0.0.1", "::1"].contains(where: { address.contains($0) }) { return nil }
@@ -107,12 +109,12 @@ struct AdviceConditions {
     {
       return check(
         "{exec} getent hosts {found.word}", of: server,
-        "shows the address of \(server). If there is none, \(server) is down. If the error has "
+        "this command shows the address of \(server). If there is none, \(server) is down. If the error has "
           + "another, restart \(name). If it has the same, \(server) does not listen on that port")
     }
     return check(
       "docker ps --all",
-      "shows whether \(namedPeer ?? "the server") is down, started after the error, or has another port"
+      "this command shows whether \(namedPeer ?? "the server") is down, started after the error, or has another port"
     )
   }
 
@@ -120,7 +122,7 @@ struct AdviceConditions {
     if let peer = namedPeer {
       return check(
         "docker ps --all --format '{{.Names}} {{.Status}} {{.Networks}}'",
-        "shows whether \(peer) is down, or on another network than \(name)")
+        "this command shows whether \(peer) is down, or on another network than \(name)")
     }
     let hosts = cause.objects.map { String($0.prefix { $0 != ":" }) }.filter {
       $0.contains(".") && $0.last?.isLetter == true
@@ -128,7 +130,7 @@ struct AdviceConditions {
     guard hosts.count == 1 else { return nil }
     return check(
       "nslookup {found.word}", of: hosts[0],
-      "shows whether the name is wrong, or only the DNS of the container fails")
+      "this command shows whether the name is wrong, or only the DNS of the container fails")
   }
 
   private var ofEarlyStart: Outcome? {
@@ -152,7 +154,8 @@ struct AdviceConditions {
     guard namedPeer != nil || isGeneral && hasNoLimit else { return nil }
     return check(
       "docker stats --no-stream",
-      "shows which container is at its limit, or uses up the memory of the host or virtual machine")
+      "this command shows which container is at its limit, or uses up the memory of the host or virtual machine"
+    )
   }
 
   private var ofDevice: Outcome? {
@@ -161,7 +164,7 @@ struct AdviceConditions {
     let device = cause.objects.first { $0.hasPrefix("/dev/") }
     return check(
       device == nil ? "ls /dev" : "ls -l {found.word}", of: device,
-      "shows whether the host has the device. If not, it lacks the driver. If so, \(name) requests "
+      "this command shows whether the host has the device. If not, it lacks the driver. If so, \(name) requests "
         + "another device, or too few of its capabilities")
   }
 

@@ -47,15 +47,16 @@ struct RemedyWriter {
     } else if isAdvice, let first = steps.first {
       title = first.action
     }
-    let unsaved = UnsavedData(text)
-    steps = unsaved.saved(steps, &changes)
+    steps = UnsavedData(text).saved(steps, &changes)
     steps = Self.applyingDiffOnce(scope.values.apiKey?.prependingExport(to: steps, scope) ?? steps)
     let shared = score.failureClass == .pathNotPermitted ? scope.sharedFolderWarning : nil
-    let danger = [unsaved.warning, shared ?? "", text.joined(plan.danger)].filter { !$0.isEmpty }
+    let danger = [shared ?? "", text.joined(plan.danger)].filter { !$0.isEmpty }
       .joined(separator: " ")
-    return Remedy(
+    var remedy = Remedy(
       cause: score.id, title: title, danger: danger.isEmpty ? nil : danger,
       steps: steps, changes: changes)
+    remedy.servicesInMemory = text.base.stack.services.filter(\.keepsDataInMemory).map(\.service)
+    return remedy
   }
 
   /// Restarts a service whose folders get a new owner, in place of recreating it unchanged.

@@ -15,8 +15,6 @@ struct UnsavedData {
 
   private let locations: [DataLocation]
   private let stack: Deployment
-  /// Services whose data is on a tmpfs.
-  private let inMemory: [String]
 
   init(_ text: PassageContext) {
     stack = text.base.stack
@@ -31,14 +29,6 @@ struct UnsavedData {
       else { return nil }
       return DataLocation(service: service, path: path, fixes: finding.fixes)
     }.distinct(by: \.service.service)
-    inMemory = stack.services.filter(\.keepsDataInMemory).map(\.service)
-  }
-
-  /// A warning about data on a tmpfs, which a mere stop deletes; empty if there is none.
-  var warning: String {
-    guard !inMemory.isEmpty else { return "" }
-    return "The data of \(inMemory.joined(separator: ", ")) is on a tmpfs: a stop, a restart or a "
-      + "new container deletes it. Have a copy before any such step."
   }
 
   /// Inserts a step that copies the data out and mounts it, before the first recreation.

@@ -228,7 +228,7 @@ package struct EvidenceIntake {
       add(known.entry, known.kind, found, isNamed: found.isNamed)
     } catch {
       let (entry, why) = (found.entry, error.reason)
-      problems.append("\(entry.path): \(why); the rest is analysed without it")
+      problems.append("\(entry.path): \(why); it is skipped")
       refused.append(Self.unused(entry.path, "unreadable", why, bytes: entry.size))
     }
   }

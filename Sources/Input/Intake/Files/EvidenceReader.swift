@@ -135,7 +135,7 @@ package struct EvidenceReader {
         let reason =
           error as? EngineInputError == .notJSON ? "its JSON is damaged or cut off" : "\(error)"
         let why = "cannot be read as \(file.kind.format): \(reason)"
-        problems.append("\(file.path): \(why); the rest is analysed without it")
+        problems.append("\(file.path): \(why); it is skipped")
         inputs.append(EvidenceIntake.unused(file.path, file.kind.format, why, bytes: bytes.count))
       }
     }

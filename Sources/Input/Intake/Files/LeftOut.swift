@@ -17,9 +17,8 @@ struct LeftOut {
       let names = group.map(\.path).sorted()
       let list = names.listed(max: Self.maxNames)
       return names.count == 1
-        ? "\(list): not read (\(reason)); the rest is analysed without it"
-        : "\(names.count) files or folders were not read (\(reason)): \(list); the rest is analysed "
-          + "without them"
+        ? "\(list): not read (\(reason))"
+        : "\(names.count) files or folders were not read (\(reason)): \(list)"
     }
   }
 

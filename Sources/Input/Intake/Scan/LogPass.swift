@@ -175,7 +175,7 @@ package struct LogPass {
     if let refusal = statistics.refusal {
       input.note = refusal
       input.skipped = [InputSummary.Region(offset: 0, bytes: statistics.bytes, why: refusal)]
-      problems.append("\(file.path): \(refusal), so it is no log; the rest is analysed without it")
+      problems.append("\(file.path): \(refusal), so it is no log; it is skipped")
     } else if statistics.records == 0, statistics.bytes == 0 {
       input.note = EvidenceIntake.empty
       problems.append("\(file.path): \(EvidenceIntake.empty)")

@@ -120,7 +120,7 @@ struct PipeAnalysis: Sendable {
         let paths = reading.outcome.containers.isEmpty ? paths : []
         let answer = command.deliver(reading, of: paths, terminal).output
         if let screen { return screen.show(answer, of: reading) }
-        writeHeading("so far; Ctrl-C ends with the report")
+        writeHeading("the answer so far; Ctrl-C ends with the report")
         // Standard output that goes elsewhere gets only the report.
         if terminal.outputIsTerminal {
           CommandLineProgram.writeOutput(answer)

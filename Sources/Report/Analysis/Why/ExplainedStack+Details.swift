@@ -38,7 +38,8 @@ extension ExplainedStack {
         continue
       } else if let suspicion = UpgradedImages(stack: stack).suspicion(about: line) {
         diagnosis.entries[index].score.facts.append(suspicion)
-        decisive[position].places += places.keys(of: line.service).image("this names no version")
+        decisive[position].places += places.keys(of: line.service).image(
+          "this tag is no fixed version")
       } else if line.places.isEmpty, cause.group != .weaviate {
         let complaint = Complaint(line.evidence.text, failureClass: cause.failureClass)
         // The output of compose may be about any service.
@@ -69,7 +70,8 @@ extension ExplainedStack {
     let common = members[0].filter { part in
       !others.contains(part) && members.allSatisfy { $0.contains(part) }
     }
-    return common.isEmpty
-      ? [] : ["The failing services share \(common.prefix(2).joined(separator: " and "))"]
+    guard !common.isEmpty else { return [] }
+    let list = common.prefix(2).joined(separator: " and ")
+    return ["Only the failing services use \(list), which may or may not be the reason"]
   }
 }

@@ -40,9 +40,41 @@ struct Fault {
   var effects: [Effect] = []
   /// What changed before the service began to fail.
   var changes: [RecentChange] = []
+  /// The changes that only their time connects with a fault whose cause is known.
+  var coincidences: [RecentChange] = []
   /// A command that would decide what is still open.
   var check: NextCheck?
   var remedy: Remedy?
+
+  /// One sentence on the coincidences; nil without any.
+  var coincidenceNote: String? {
+    guard let first = coincidences.first else { return nil }
+    let others = coincidences.dropFirst().map(\.place)
+    return first.coincidence + first.removal
+      + (others.isEmpty ? "" : ". Also changed: \(Phrase.list(others))")
+  }
+
+  /// Moves the changes out of the evidence that have no part in a known cause.
+  ///
+  /// Without such a cause, or beside one that edits commonly bring about, any change is a lead. So is
+  /// a new image beside every cause, since it replaces the whole program and no error would name it.
+  mutating func setCoincidencesAside() {
+    guard let cause, !cause.isComposeState, !cause.isLastResort else { return }
+    let isReverted = remedy?.takenBack.isEmpty == false
+    guard !isReverted, cause.failureClass?.commonlyFollowsAnEdit != true else { return }
+    let isLead = { [self] (change: RecentChange) in
+      change.matchesError == true || change.isOfImage || showsLine(of: change)
+    }
+    coincidences = changes.filter { !isLead($0) }
+    changes = changes.filter(isLead)
+  }
+
+  /// Whether an excerpt has a changed line, or is of a file whose changed lines are not known.
+  private func showsLine(of change: RecentChange) -> Bool {
+    let shown = Set(excerpts.filter { $0.file == change.name }.flatMap(\.lines).map(\.number))
+    if change.lines.isEmpty { return !shown.isEmpty }
+    return change.lines.contains { shown.contains($0.number) }
+  }
 
   /// Adds a decisive line, unless a quote has its words.
   mutating func quote(_ line: DecisiveLine) {

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -52,6 +53,7 @@ struct FaultSelection {
       if let line, hasCrashed { faults[index].quote(line) }
       faults[index].addWorkspace(of: report, status)
       faults[index].mark(line?.places ?? [])
+      faults[index].setCoincidencesAside()
       if let incident = assessment.incidents.first(where: { $0.root == root }),
         let server = incident.server
       {
@@ -122,7 +124,7 @@ struct FaultSelection {
     let isPlain =
       cause.supporting == [cause.id] && cause.isComposeState || !fault.excerpts.isEmpty
       || fault.quotes.contains { $0.evidence.line == nil }
-    let apiTitle = supporting.first { $0.kind == .api }?.title
+    let apiTitle = supporting.first { $0.kind == .api }.map { Self.title(of: $0, below: name) }
     let reason = apiTitle ?? (isPlain ? "" : Prose.sentences(cause.explanation, fitting: 150))
     // The marked port says what the engine's long message says.
     let isQuoted =
@@ -141,6 +143,12 @@ struct FaultSelection {
     let shown = ([cause.title] + states).joined(separator: " ")
     fault.facts = (Prose.repeats(reason, shown) ? [] : [reason]) + cause.facts + states
     return fault
+  }
+
+  /// A finding's title, with its services unless it is about the one in the headline.
+  private static func title(of group: FindingGroup, below name: String?) -> String {
+    let services = group.findings.compactMap(\.service).distinct()
+    return services == [name] ? group.title : Prose.naming(services, in: group.title)
   }
 
   /// The service that the headline names.
@@ -240,6 +248,10 @@ struct FaultSelection {
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread, facts.size].compactMap { $0 }
     addGuess(among: assessment.causes.filter { Self.explains($0, incident) }, to: &fault)
+    // The headline already says that the program crashes.
+    if status?.basis == .crashLoop || status?.basis == .crashed {
+      fault.facts.removeAll { [guess = fault.guessOfBug] in $0 == guess }
+    }
     return fault
   }
 

@@ -82,6 +82,7 @@ struct ReportPage {
     let blocks: [Block] =
       [.list(.places, quotes + excerpts), .bullets(facts(of: fault))]
       + fault.blamedChanges.flatMap(\.blocks)
+      + fault.coincidenceNote.asList.map { Block.paragraph("Note: \($0).") }
     guard answer.faults.count > 1,
       let index = assessment.remedies.firstIndex(where: { $0 == fault.remedy })
     else { return blocks }

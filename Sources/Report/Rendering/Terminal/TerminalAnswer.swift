@@ -28,6 +28,7 @@ struct TerminalAnswer {
       evidence(of: fault, on: &page)
       page.blank()
       advice(for: fault, on: &page)
+      if let note = fault.coincidenceNote { page.remark("note", .note, note) }
     }
     if answer.faults.count > Self.maxFaults {
       let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)

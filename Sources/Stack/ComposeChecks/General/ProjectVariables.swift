@@ -35,7 +35,7 @@ struct ProjectVariables: ComposeCheck {
       Self.unset.finding(
         isEmpty ? .warning : .info, service,
         "\(Self.listed(names)) \(Set(names).count == 1 ? "is" : "are") not set; "
-          + "\(Self.listed(settings)) \(uses.count == 1 ? "gets" : "get") an empty text",
+          + "\(Self.listed(settings)) \(uses.count == 1 ? "gets" : "get") an empty string",
         proves: "Nothing beside the compose file sets it, neither .env nor an env_file; the shell "
           + "that starts the stack may.",
         at: uses.map { $0.origin.evidence(text: "\($0.shortName): \($0.shownText)") },
@@ -51,7 +51,8 @@ struct ProjectVariables: ComposeCheck {
       else { return nil }
       return Self.dollar.finding(
         .error, service, "\(variable.name) has a dollar sign that compose takes for a variable",
-        proves: "$\(variable.unsetVariables[0]) is replaced by an empty text, so the secret is cut "
+        proves:
+          "$\(variable.unsetVariables[0]) is replaced by an empty string, so the secret is cut "
           + "short. A dollar sign is written $$.",
         at: [variable.origin.evidence(text: "\(variable.name): (hidden)")],
         values: ["variable": [variable.name]],

@@ -68,11 +68,12 @@ struct ResourceLimits: ComposeCheck {
             + "the write-ahead logs at the next start.") : nil
     }
     guard grace.value < .seconds(5) else { return nil }
+    let written = service.node["stop_grace_period"]?.text ?? "\(grace.value)"
     return Self.grace.finding(
-      .warning, service, "stop_grace_period is \(grace.value)",
+      .warning, service, "stop_grace_period is \(written)",
       proves:
         "After that time the engine kills it, and a database has to recover at its next start.",
-      at: [grace.origin.evidence(text: "stop_grace_period: \(grace.value)")])
+      at: [grace.origin.evidence(text: "stop_grace_period: \(written)")])
   }
 
   private func signal(_ service: ComposeService) -> Finding? {

@@ -122,6 +122,11 @@ extension VariableUse {
   fileprivate var warning: ComposeWarning? {
     let message: String
     switch outcome {
+    // The name may be the end of a password.
+    case .unset where isInsideWord:
+      message =
+        "compose reads the $ in this value as the start of a variable, which is not set, and drops "
+        + "that part; write $$ for a dollar sign"
     case .unset: message = "the variable \(name) is not set; compose uses an empty string"
     case .required(let reason): message = "required variable \(name) is missing a value: \(reason)"
     case .set, .defaulted, .replaced: return nil

@@ -18,4 +18,6 @@ package struct VariableUse: Hashable, Sendable {
   package var outcome: Outcome
   /// Where the expression is written.
   package var origin: SettingOrigin
+  /// Whether it is a `$NAME` in the middle of a word, where the `$` is often meant literally.
+  var isInsideWord: Bool = false
 }

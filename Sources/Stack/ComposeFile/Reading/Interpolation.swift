@@ -31,7 +31,11 @@ struct Interpolation {
     while let dollar = rest.firstIndex(of: UInt8(ascii: "$")) {
       output += rest[..<dollar]
       rest = rest[(dollar + 1)...]
+      let followsLetter = output.last.map { Self.isLetterOrDigit($0) } ?? false
+      let isInsideWord = followsLetter && rest.first != UInt8(ascii: "{")
+      let known = variables.count
       output += replacement(&rest, depth: depth)
+      if variables.count > known { variables[known].isInsideWord = isInsideWord }
       guard output.count <= Self.maxTextLength else {
         problems.append("the value is longer than \(Self.maxTextLength) bytes after interpolation")
         return Array(output.prefix(Self.maxTextLength))
@@ -103,6 +107,11 @@ struct Interpolation {
       )
       return Array("${".utf8) + expression + [UInt8(ascii: "}")]
     }
+  }
+
+  private static func isLetterOrDigit(_ byte: UInt8) -> Bool {
+    let character = Character(Unicode.Scalar(byte))
+    return character.isLetter || character.isNumber
   }
 
   private mutating func use(_ name: String, _ outcome: VariableUse.Outcome) {

@@ -41,7 +41,9 @@ extension EngineRecords {
         values: ["path": [whole]])
     }
     let side = mount == nil ? "in-image" : kind == .deniedPath ? "on-mount" : "in-mount"
-    let location = mount.map { "\($0.destination) from \($0.identity)" } ?? "no mount"
+    let location =
+      mount.map { "\(whole) is in \($0.identity), which is mounted at \($0.destination)" }
+      ?? "\(whole): no mount"
     return Finding(
       id: "container/\(kind == .deniedPath ? "denied" : "missing")-\(side)", kind: .container,
       severity: .warning,
@@ -49,7 +51,7 @@ extension EngineRecords {
         ? "The denied path is \(mount == nil ? "in the image" : "on a mount")"
         : "A missing file belongs \(mount == nil ? "in the image" : "on a mount")",
       subject: finding.subject, first: finding.first, last: finding.last,
-      samples: [Evidence(source: inspections.source, text: "\(whole): \(location)")],
+      samples: [Evidence(source: inspections.source, text: location)],
       values: ["path": [whole], "mount": mount.map { [$0.destination] } ?? []]
         .filter { !$0.value.isEmpty })
   }

@@ -43,7 +43,7 @@ struct LoginMismatches {
     guard let right = account.password, right.text != connection.endpoint.password else {
       return nil
     }
-    let place = right.place(seenFrom: connection.password ?? connection.host)
+    let place = right.place
     var result: SettingMismatch
     if let wrong = connection.password {
       let name = wrong.isWhole ? wrong.settingName : "the password in \(wrong.settingName)"
@@ -61,7 +61,7 @@ struct LoginMismatches {
       result = mismatch(
         .password, connection.host, server,
         statement: "\(connection.host.settingName) has no password",
-        note: "\(server.name) demands that of \(place)")
+        note: "\(server.name) expects the password from \(place)")
       if connection.hasLoginInURL { result.corrections = addition(of: right).map { [$0] } ?? [] }
       // A program may have its password under any name, or built in.
       if !hasOneAccount, result.corrections.isEmpty { result.certainty = .doubtful }
@@ -98,7 +98,7 @@ struct LoginMismatches {
     let host = connection.host
     var result = mismatch(
       .password, host, server, statement: "\(host.settingName) has no login",
-      note: "\(server.name) demands that of \(password.place(seenFrom: host))")
+      note: "\(server.name) expects the password from \(password.place)")
     (result.certainty, result.source) = (.possible, password.setting.evidence)
     result.corrections = [
       SettingMismatch.Correction(

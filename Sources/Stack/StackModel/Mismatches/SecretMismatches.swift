@@ -65,13 +65,13 @@ struct SecretMismatches {
     else { return nil }
     // Two programs may each have a SECRET_KEY of their own, but a token of one name is for each other.
     let isShared = wrong.name == right.name && wrong.words.last == "TOKEN"
-    let place = right.value.place(seenFrom: wrong.value)
+    let place = right.value.place
     return SettingMismatch(
       kind: .sharedSecret, service: service.name, wrong: wrong.value,
       statement: wrong.text.isEmpty
-        ? "it has no \(wrong.name) like \(place)"
+        ? "\(wrong.name) is not set to the value of \(place)"
         : "\(wrong.value.settingName) differs from \(place)",
-      note: "\(server.name) demands its secret", certainty: isShared ? .possible : .doubtful,
+      note: "\(server.name) expects that secret", certainty: isShared ? .possible : .doubtful,
       connection: connection,
       server: server.name, source: right.evidence,
       corrections: [SettingMismatch.Correction(wrong.value, like: right.value, isInURL: false)])

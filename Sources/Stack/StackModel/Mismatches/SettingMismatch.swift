@@ -155,14 +155,11 @@ extension SettingValue {
     return "\(setting.name) in \(file)"
   }
 
-  /// `POSTGRES_PASSWORD, line 6`, with the file unless that is the one of another value.
-  func place(seenFrom other: SettingValue) -> String {
+  /// `POSTGRES_PASSWORD in compose.yaml:6`.
+  var place: String {
     let origin = setting.origin
     guard origin.line > 0 else { return setting.name }
     if origin.file == DescribedProject.source { return "\(setting.name) of \(setting.service)" }
-    // A redaction would take the word after `--password,` for the next item of a command.
-    return setting.name + (setting.name.hasPrefix("-") ? " in " : ", ")
-      + (origin.file == other.setting.origin.file
-        ? "line \(origin.line)" : "\(origin.file.lastPathPart ?? ""):\(origin.line)")
+    return "\(setting.name) in \(origin.file.lastPathPart ?? ""):\(origin.line)"
   }
 }

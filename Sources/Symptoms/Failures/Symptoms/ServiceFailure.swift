@@ -206,8 +206,15 @@ package struct ServiceFailure: Sendable {
     guard let object = line.objects.first(where: Self.isName), Self.fits(object, known) else {
       return kind
     }
-    return "\(kind): \(object)"
+    let isSubject = !Self.classesWithoutSubject.contains(known)
+    return isSubject ? "\(kind): \(object)" : "\(kind) (the error names \"\(object)\")"
   }
+
+  /// The classes whose title has no word that a name could stand for, as a host does for "a peer".
+  private static let classesWithoutSubject: Set<FailureClass> = [
+    .clusterMembership, .outOfMemory, .programBug, .dataVersion, .dataDamaged, .dataLocked,
+    .kernelSetting, .protocolMismatch, .refusedByPolicy, .wrongPlatform,
+  ]
 
   /// Whether an object has the form of what a class is about; lines name other things too.
   private static func fits(_ object: String, _ failureClass: FailureClass) -> Bool {

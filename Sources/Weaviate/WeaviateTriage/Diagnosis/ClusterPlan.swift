@@ -32,7 +32,7 @@ struct ClusterPlan {
         VersionRange("<1.38")?.contains($0) == true
       })
     {
-      remedy.title += "; keep async replication on until the replicas are filled"
+      remedy.title += "; where replicas differ, this switches async replication on permanently"
     }
     return remedy
   }

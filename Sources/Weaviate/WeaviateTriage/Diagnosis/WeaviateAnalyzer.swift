@@ -54,7 +54,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       let isUnknown = unknownPaths.contains(file.path)
       let isBroken = (200..<300).contains(statuses[file.path] ?? 0) && Self.isBrokenJSON(file)
       if isBroken {
-        problems.append("\(file.path): this is not JSON, so the answer is not used; the rest is")
+        problems.append("\(file.path): this is not JSON, so the answer is not used")
       }
       return InputSummary(
         path: file.path, format: EvidenceKind.apiResponse.format, bytes: file.bytes.count,

@@ -45,7 +45,7 @@ import Testing
 
   @Test func aFactStandsOnce() throws {
     let text = MarkdownRenderer().render(try report())
-    for fact in ["cluster bootstrapping", "Keep one node's data", "Do not just add", "only says"] {
+    for fact in ["cluster bootstrapping", "Keep one node's data", "Do not just set", "only says"] {
       #expect(text.ranges(of: fact).count == 1, "\(fact)")
     }
   }

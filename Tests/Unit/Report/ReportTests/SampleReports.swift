@@ -228,7 +228,7 @@ extension Remedy {
   fileprivate static let joinRaft = Remedy(
     cause: "weaviate/raft-not-joined", title: "Join the three nodes (about 5 minutes of downtime)",
     danger: """
-      Do not just add the settings and restart, and do not upgrade first: the three histories would \
+      Do not just set RAFT_JOIN and restart, and do not upgrade first: the three histories would \
       be merged and collections silently lost.
       """,
     steps: [

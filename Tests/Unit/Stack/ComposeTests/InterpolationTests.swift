@@ -10,6 +10,13 @@ import Testing
     return (expansion.expanded(text), expansion)
   }
 
+  @Test(arguments: [
+    ("Kx9$hidden", true), ("$UNSET", false), ("a${UNSET}", false), ("a/$UNSET", false),
+  ])
+  func aDollarInsideAWordMayBeMeantLiterally(text: String, isInsideWord: Bool) {
+    #expect(expansion(text).use.variables.map(\.isInsideWord) == [isInsideWord])
+  }
+
   @Test(
     arguments: [
       ("plain", "plain"),

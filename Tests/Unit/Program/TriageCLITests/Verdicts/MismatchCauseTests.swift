@@ -74,7 +74,7 @@ import Testing
 
   @Test func aSecretIsNamedByItsPlace() throws {
     let report = try Self.stack(Self.mute, host: "store", password: "Old-one-6").report()
-    #expect(report.contains("DB_PASSWORD differs from POSTGRES_PASSWORD, line 2"))
+    #expect(report.contains("DB_PASSWORD differs from POSTGRES_PASSWORD in"))
     #expect(!report.contains("-one-"))
   }
 

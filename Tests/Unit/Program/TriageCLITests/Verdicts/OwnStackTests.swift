@@ -46,6 +46,39 @@ import Testing
     #expect(report.contains("db is on a tmpfs") == isWarned)
   }
 
+  @Test(arguments: [("proxy", true), ("db", false)])
+  func aVolumeInMemoryIsNoDangerOfAFixThatLeavesItsServiceAlone(owner: String, isWarned: Bool)
+    throws
+  {
+    let data = { (name: String) in name == owner ? "'data:/var/lib/postgresql/data', " : "" }
+    let compose = """
+      services:
+        proxy:
+          image: nginx:1.27
+          volumes: [\(data("proxy"))'./site.conf:/etc/nginx/conf.d/default.conf']
+        db:
+          image: postgres:16
+          environment: {POSTGRES_PASSWORD: x}
+          volumes: [\(data("db"))'./init:/docker-entrypoint-initdb.d']
+      volumes:
+        data: {driver_opts: {type: tmpfs, device: tmpfs}}
+      """
+    let site = "server {\n  location / {\n    proxy_read_timeout 5s;\n  }\n}"
+    let line =
+      "2026/01/01 10:00:00 [error] 8#8: *17 upstream timed out (110: Connection timed out) while "
+      + "reading response header from upstream, client: 10.0.0.1, server: _\n"
+    let report = try Self.report(
+      ["compose.yaml": compose, "site.conf": site, "proxy.log": line + line + line], "--json")
+    #expect(report.contains("Raise proxy_read_timeout"))
+    #expect(report.contains("\(owner) is on a tmpfs: a stop") == isWarned)
+  }
+
+  @Test func aShortGracePeriodIsQuotedAsWritten() throws {
+    let compose = "services:\n  cache: {image: 'redis:7', stop_grace_period: 3s}"
+    let report = try Self.report(["compose.yaml": compose], "--json")
+    #expect(report.contains("stop_grace_period: 3s"))
+  }
+
   @Test(arguments: [("/srv/store/", true), ("Zq9v/store/", false)])
   func aLongPathIsNoKey(front: String, isShown: Bool) {
     let name = front + "vector73f8bf64node/fKGmqw3I7WTZ/segments/objects/length"

@@ -56,6 +56,6 @@ import Testing
     stack.log("job", at: 1, line)
     let report = try stack.report()
     #expect(report.contains("cannot tell whether job works") == isNamed)
-    #expect(report.contains("job ends its log with: ") == isNamed)
+    #expect(report.contains("job last logged: ") == isNamed)
   }
 }

@@ -41,6 +41,16 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    ("OSError: [Errno 24] Too many open files", false), ("FATAL: unknown colour 'blue'", true),
+  ])
+  func onlyAChangeThatTheErrorPointsToIsLaidOutAsEvidence(log: String, isEvidence: Bool) throws {
+    try deploy("red", "blue", log: log)
+    let report = project.report()
+    #expect(report.contains("changed: shop.conf:2") == isEvidence, "\(report)")
+    #expect(report.contains("note: shop.conf:2 (colour) was saved") != isEvidence, "\(report)")
+  }
+
   @Test(arguments: [true, false])
   func aMissingTableFollowsFromADroppedVolumeOnly(isDropped: Bool) throws {
     let (volume, other) = ("    volumes: [/srv/store]\n", "    cpu_shares: 512\n")
