@@ -43,7 +43,7 @@ rules:
     source: AdguardTeam/AdGuardHome internal/home/config.go @75e43ab5
   - match: 'starting dns server: {cause}'
     class: tls
-    meaning: 'The DNS part does not start: port or certificate.'
+    meaning: 'The DNS server does not start because of its port or certificate.'
     fix: 'The rest of the line says what is wrong: free the port, or correct the certificate.'
     source: AdguardTeam/AdGuardHome internal/home/dns.go @75e43ab5
   - match: 'writing new config: {cause}'

@@ -26,4 +26,4 @@ rules:
     source: arangodb/arangodb documentation, upgrading
   - match: 'cannot start with NUMA'
     role: noise
-    meaning: It starts without it.
+    meaning: The server starts all the same.

@@ -42,7 +42,7 @@ rules:
   - match: "access_control: 'default_policy' option '{value}' is invalid: when no rules are specified it must be 'two_factor' or 'one_factor'"
     class: setting-invalid
     object: access_control
-    meaning: Without rules everything would be closed or open.
+    meaning: No access rules are configured, so the default policy would decide every request.
     fix: Add rules below access_control. A default of one_factor or two_factor instead admits every user who can log in.
     source: authelia/authelia internal/configuration/validator/const.go @23572030
   - match: 'One or more providers had fatal failures performing startup checks'

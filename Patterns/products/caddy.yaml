@@ -16,7 +16,7 @@ rules:
   - match: '{file}:{line}: unrecognized directive: {directive}'
     class: setting-invalid
     object: '{directive}'
-    meaning: Misspelt, or it belongs to a plugin that is not built in.
+    meaning: A directive is misspelt, or belongs to a plugin that is not built in.
     fix: Correct it or use an image with that plugin (built with xcaddy).
     source: caddyserver/caddy caddyconfig/httpcaddyfile/directives.go @0cf03d32
   - match: 'reading config from file: open {file}: no such file or directory'

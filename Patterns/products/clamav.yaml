@@ -10,7 +10,7 @@ rules:
       - 'You are on cool-down until after: {time}'
       - 'You are still on cool-down until after: {time}'
     object: '{time}'
-    meaning: The signatures were loaded too often, so the server makes it wait.
+    meaning: The signatures were downloaded too often, so the download server refuses for a while.
     fix: Wait until then, and keep /var/lib/clamav in a volume so that the signatures are not downloaded at every start.
     source: Cisco-Talos/clamav libfreshclam/libfreshclam.c @67a02aa2
   - match: 'Failed to create a new freshclam.dat!'

@@ -10,7 +10,7 @@ rules:
   - match: 'Instruction check fail. The CPU does not support'
     class: wrong-platform
     object: SSE4.2
-    meaning: The processor or the virtual CPU lacks it.
+    meaning: The processor or the virtual CPU lacks an instruction set that ClickHouse needs.
     fix: Set the CPU type of the virtual machine to host, or use the compatible build.
     source: seen in public reports
   - match: "neither CLICKHOUSE_USER nor CLICKHOUSE_PASSWORD is set, disabling network access for user 'default'"

@@ -8,7 +8,7 @@ rules:
   - match: "no --join flags provided to 'cockroach start'"
     class: setting-missing
     object: '--join'
-    meaning: start is meant for clusters.
+    meaning: The command start is meant for clusters, and needs --join.
     fix: Use start-single-node for one node, or give --join.
     source: cockroachdb/cockroach pkg/cli/start.go
   - match: 'node is running secure mode, SSL connection required'

@@ -6,6 +6,6 @@ rules:
   - match: 'No acceptable WOPI hosts found'
     class: refused-by-policy
     object: aliasgroup1
-    meaning: The server that asks is not allowed to.
+    meaning: Collabora does not allow the file server that sends the request.
     fix: If the host in the line is your own file server, set aliasgroup1 to its address, such as https://cloud.example.com:443.
     source: seen in public reports

@@ -19,7 +19,7 @@ rules:
   - match: 'No Admin Account Found, aborting startup.'
     class: setting-missing
     object: '[admins]'
-    meaning: The same check of the server itself, for instance when local.d is replaced by an empty mount.
+    meaning: CouchDB finds no administrator, for instance because an empty mount hides local.d.
     fix: Give the two variables, or an [admins] section in a mounted .ini file.
     versions: ">=3.0"
     source: apache/couchdb src/couch/src/couch_sup.erl @a6778e5d

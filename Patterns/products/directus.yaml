@@ -34,4 +34,4 @@ rules:
     meaning: Only geometry fields lack functions.
   - match: "Spatialite isn't installed. Geometry type support will be limited."
     role: noise
-    meaning: As above.
+    meaning: Only geometry fields lack functions.

@@ -186,7 +186,7 @@ rules:
       - match: 'the default discovery settings are unsuitable for production use'
         class: setting-missing
         object: discovery.type
-        meaning: The node listens to others but has no idea of a cluster.
+        meaning: The node listens on the network, but has no discovery settings.
         fix: For one node set discovery.type=single-node. For more, set discovery.seed_hosts, and cluster.initial_master_nodes only for the first start of a new cluster.
         source: elastic/elasticsearch bootstrap check
     also: [elasticsearch/bootstrap-checks]

@@ -45,4 +45,4 @@ rules:
     meaning: The automatic installation does this on each later start.
   - match: 'FreshRSS user already exists; no change performed.'
     role: noise
-    meaning: As above.
+    meaning: The automatic installation does this on each later start.

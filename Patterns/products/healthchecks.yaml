@@ -21,7 +21,7 @@ rules:
   - match: "Unexpected value {name}={value}, use 'True' or 'False'"
     class: setting-invalid
     object: '{name}'
-    meaning: The switch is written in another way.
+    meaning: A Boolean setting is neither True nor False.
     fix: 'Write {name}=True or {name}=False.'
     source: healthchecks/healthchecks hc/settings.py @29b5ec25
   - match: 'Error reading {name}_FILE ({file})'

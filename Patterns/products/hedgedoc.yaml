@@ -20,7 +20,7 @@ rules:
   - match: '"imageuploadtype" is not correctly set.'
     class: setting-invalid
     object: CMD_IMAGE_UPLOAD_TYPE
-    meaning: The place for pictures is not known, so the file system is used.
+    meaning: The storage type for images is not known, so the file system is used.
     fix: Use filesystem, s3, minio, azure, lutim or imgur.
     source: hedgedoc/hedgedoc lib/config/index.js @master
   - match: 'Config option "enableUploads"/CMD_ENABLE_UPLOADS is not correctly set.'
@@ -37,4 +37,4 @@ rules:
     meaning: Everybody is logged out at each start; set CMD_SESSION_SECRET.
   - match: 'Content-Security-Policy is disabled.'
     role: noise
-    meaning: Set so.
+    meaning: The settings ask for this.

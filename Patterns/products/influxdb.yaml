@@ -19,7 +19,7 @@ rules:
   - match: "found invalid DOCKER_INFLUXDB_INIT_MODE, valid values are 'setup' and 'upgrade'"
     class: setting-invalid
     object: DOCKER_INFLUXDB_INIT_MODE
-    meaning: The value is another word.
+    meaning: DOCKER_INFLUXDB_INIT_MODE has an unknown value.
     fix: Use setup.
     versions: "=2"
     source: influxdata/influxdata-docker influxdb/2.0/alpine/entrypoint.sh @d457cb93

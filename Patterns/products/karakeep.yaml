@@ -25,7 +25,7 @@ rules:
     source: karakeep-app/karakeep#568
   - match: "Browser connect on demand is enabled, won't proactively start the browser instance"
     role: noise
-    meaning: Set so on purpose.
+    meaning: The settings ask for this.
   - match: '[Crawler] Not defined in the server configuration BROWSER_COOKIE_PATH'
     role: noise
     meaning: Optional.

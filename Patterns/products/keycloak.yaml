@@ -17,14 +17,14 @@ rules:
   - match: 'hostname is not configured; either configure hostname, or set hostname-strict to false'
     class: setting-missing
     object: KC_HOSTNAME
-    meaning: The production mode wants to know its public name.
+    meaning: In production mode Keycloak needs its public host name, which is not set.
     fix: Set KC_HOSTNAME to the public name.
     versions: ">=25"
     source: keycloak/keycloak
   - match: 'Strict hostname resolution configured but no hostname setting provided'
     class: setting-missing
     object: KC_HOSTNAME
-    meaning: The public address is not set; older versions say it in these words.
+    meaning: The public address of Keycloak is not set.
     fix: Set KC_HOSTNAME to the public name.
     versions: ">=17 <25"
     source: keycloak/keycloak
@@ -37,7 +37,7 @@ rules:
   - match: 'Key material not provided to setup HTTPS. Please configure your keys/certificates or start the server in development mode.'
     class: setting-missing
     object: KC_HTTP_ENABLED
-    meaning: The production mode wants TLS.
+    meaning: In production mode Keycloak requires TLS.
     fix: Mount certificates. Behind a proxy that handles TLS and overwrites the X-Forwarded headers, set KC_HTTP_ENABLED=true and KC_PROXY_HEADERS=xforwarded instead.
     source: keycloak/keycloak
   - match: "Unknown option: '{option}'"

@@ -41,4 +41,4 @@ rules:
     meaning: Without librechat.yaml it uses defaults; only where the file is mounted look at it.
   - match: 'Social logins are disabled.'
     role: noise
-    meaning: Set so, or by default.
+    meaning: The settings or their defaults ask for this.

@@ -63,4 +63,4 @@ rules:
     meaning: It is ignored; perhaps a typo.
   - match: 'WARNING: A key_seed was given, we will ignore the key_file'
     role: noise
-    meaning: Set so on purpose.
+    meaning: The settings ask for this.

@@ -20,7 +20,7 @@ rules:
   - match: 'CONFIG ERROR: schema v13 is required to store Structured Metadata and use native OTLP ingestion, your schema version is {version}.'
     class: setting-invalid
     object: schema_config
-    meaning: Old configuration with version 3.
+    meaning: The configuration is too old for Loki 3.
     fix: 'Set limits_config.allow_structured_metadata: false. To move to v13 later, keep the old schema_config entries and add one with tsdb and a future date (UTC).'
     versions: ">=3.0"
     source: grafana/loki pkg/loki/validation.go @65e30f84

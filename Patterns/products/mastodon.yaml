@@ -44,4 +44,4 @@ rules:
     source: rails/rails actionpack/lib/action_dispatch/middleware/host_authorization.rb @2a2db1e8d6d
   - match: 'Sidekiq: Upgrade to Sidekiq Pro for more features and support'
     role: noise
-    meaning: Advertisement.
+    meaning: The line advertises a product.

@@ -18,7 +18,7 @@ rules:
   - match: 'NOTICE: Your database requires updates to work with this version of Metabase.'
     class: data-version
     object: MB_DB_AUTOMIGRATE
-    meaning: As above; the statements are printed.
+    meaning: The schema needs a migration, whose statements are in the log.
     fix: Let Metabase run them by itself.
     source: metabase/metabase src/metabase/db/setup.clj @036fe27bc808
   - match: 'Could not acquire change log lock.  Currently locked by {holder}'

@@ -28,7 +28,7 @@ rules:
   - match: "Config file '{file}' is a directory."
     class: file-missing
     object: '{file}'
-    meaning: It was missing on the host, so Docker made a folder.
+    meaning: The configuration file was missing on the host, so Docker made a folder in its place.
     fix: 'Docker made a folder because the file was missing on the host: remove that folder, create mosquitto.conf, then `docker compose -f {compose-file} up -d --force-recreate {service}`'
     source: eclipse-mosquitto/mosquitto src/conf.c @7b8aba10
   - match: 'Error found at {file}:{line}.'

@@ -15,7 +15,7 @@ rules:
     class: setting-invalid
     any-program: true
     object: '{directive}'
-    meaning: Misspelt, a missing semicolon on the line before, an invisible mark at the start of the file, or a module that is not in the image.
+    meaning: nginx does not know a directive. It is misspelt, follows a missing semicolon or an invisible mark at the start of the file, or needs a module that is not in the image.
     fix: Correct the line; test with nginx -t.
     source: nginx/nginx src/core/ngx_conf_file.c @3f6f7824
   - match: '"{directive}" directive is not allowed here in {file}:{line}'

@@ -31,7 +31,7 @@ rules:
   - match: 'CONTAINER: WARNING: The container has less than 2 GB memory available to run Oracle Database Free.'
     class: out-of-memory
     object: memory
-    meaning: It may not start with so little.
+    meaning: The database might not start with less than 2 GB of memory.
     fix: Give it 2 GB or more.
     source: gvenzl/oci-oracle-free container-entrypoint.sh @04af30b6
   - match: "mkdir: cannot create directory '{path}': Permission denied"

@@ -3,7 +3,7 @@ images: [otel/opentelemetry-collector, otel/opentelemetry-collector-contrib, ghc
 rules:
   - match: "'{section}' has invalid keys: {keys}"
     class: setting-invalid
-    meaning: An unknown or removed word in the configuration.
+    meaning: The configuration has an unknown or removed key.
     fix: Correct the entry that the line names.
     source: go-viper/mapstructure mapstructure.go @6ffa40ae
   - match: 'unknown type: "{type}" for id: "{}" (valid values:'
@@ -30,7 +30,7 @@ rules:
     source: open-telemetry/opentelemetry-collector otelcol/command.go @934999fb
   - match: 'failed to get config: cannot unmarshal the configuration: {cause}'
     class: setting-invalid
-    meaning: The file does not match what is expected.
+    meaning: The configuration does not have the expected structure.
     fix: Read the lines under it.
     source: open-telemetry/opentelemetry-collector otelcol/configprovider.go @934999fb
   - match: 'Exporting failed. Will retry the request after interval.'

@@ -54,4 +54,4 @@ rules:
     source: outline/outline server/utils/startup.ts @d77dcdf853
   - match: 'Enforced https was disabled with FORCE_HTTPS env variable'
     role: noise
-    meaning: Your own setting.
+    meaning: The settings ask for this.

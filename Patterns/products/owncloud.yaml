@@ -44,4 +44,4 @@ rules:
     source: owncloud-docker/base v24.04/overlay/etc/owncloud.d/40-apps.sh @30a86dc9
   - match: 'Skipping chown as requested...'
     role: noise
-    meaning: A setting of yours.
+    meaning: The settings ask for this.

@@ -35,7 +35,7 @@ rules:
   - match: 'no such database: {database}'
     class: database-not-prepared
     object: '{database}'
-    meaning: No entry for that name and no * line.
+    meaning: PgBouncer has no entry for that database, and no * line.
     fix: Add it in [databases].
     source: pgbouncer/pgbouncer src/admin.c @13a344f2
   - match: 'closing because: connect failed (age={}s)'

@@ -30,4 +30,4 @@ rules:
     source: photoview/photoview api/server.go @91cbeb41
   - match: 'No .env file found. If Photoview runs in Docker, this is expected and correct.'
     role: noise
-    meaning: It says so itself.
+    meaning: The line itself says that it is harmless.

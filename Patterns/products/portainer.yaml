@@ -28,7 +28,7 @@ rules:
   - match: 'failed opening store{cause}'
     class: data-locked
     object: portainer.db
-    meaning: With error timeout another container has the file open.
+    meaning: The database cannot be opened. If the error is a timeout, another container has it open.
     fix: Stop the other container that mounts the same /data.
     source: portainer/portainer api/cmd/portainer/main.go @cc751674
   - match: 'database is currently in updating state. Failed prior upgrade. Please restore from backup or delete'
@@ -72,4 +72,4 @@ rules:
     meaning: Normal without encryption.
   - match: 'proceeding without encryption key'
     role: noise
-    meaning: The same.
+    meaning: Normal without encryption.

@@ -15,7 +15,7 @@ rules:
   - match: 'create mmap-ed active query log: open {path}/queries.active: permission denied'
     class: path-not-permitted
     object: queries.active
-    meaning: 'The same in one line, at the end of a panic; older versions print: Unable to create mmap-ed active query log.'
+    meaning: 'Prometheus cannot create its query log in the data folder.'
     fix: 'Make the container''s user the owner of the folder: `docker compose -f {compose-file} run --rm --no-deps --user 0 --entrypoint chown {service} -R 65534:65534 /prometheus`'
     source: prometheus/prometheus promql/query_logger.go @d15adb9a
   - match: 'parsing YAML file {file}: yaml: {cause}'

@@ -25,7 +25,7 @@ rules:
   - match: 'fusermount{}: mount failed:'
     class: kernel-setting
     object: '/dev/fuse'
-    meaning: The container may not mount.
+    meaning: The container has no permission to mount a file system.
     fix: 'Add devices: /dev/fuse, cap_add: SYS_ADMIN and security_opt: apparmor:unconfined to the service. These rights remove much of its isolation from the host.'
     source: rclone/rclone cmd/mountlib/mount.md @64ab1ac3
   - match: 'not found - using defaults'

@@ -10,7 +10,7 @@ rules:
   - match: "/srv/var doesn't exist, which means that state of the application"
     class: file-missing
     object: '/srv/var'
-    meaning: The folder for comments is not mounted, so it stops.
+    meaning: The folder for comments is not mounted, so Remark42 stops.
     fix: Mount a volume or folder at /srv/var.
     source: umputun/remark42 docker-init.sh @4793c1cd
   - class: setting-invalid

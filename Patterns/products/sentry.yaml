@@ -12,8 +12,8 @@ rules:
   - match: 'FAIL: Required minimum CPU cores available to Docker is {needed}, found {found}'
     class: limit-reached
     object: '{found}'
-    meaning: Too few processors.
-    fix: Give more.
+    meaning: The machine has too few processors.
+    fix: Give the machine more processors.
     source: getsentry/self-hosted install/check-minimum-requirements.sh @89a143f8
   - match: 'The CPU your machine is running on does not support the SSE 4.2 instruction set'
     class: wrong-platform

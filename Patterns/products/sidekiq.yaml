@@ -29,4 +29,4 @@ rules:
     source: sidekiq/sidekiq lib/sidekiq/cli.rb @v8.1.7
   - match: 'Upgrade to Sidekiq Pro for more features and support'
     role: noise
-    meaning: Advertisement.
+    meaning: The line advertises a product.

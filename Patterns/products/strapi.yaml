@@ -6,7 +6,7 @@ rules:
   - match: 'App keys are required. Please set app.keys in config/server.js'
     class: setting-missing
     object: APP_KEYS
-    meaning: No keys for the session.
+    meaning: The session keys are not set.
     fix: Set APP_KEYS to two or more comma-separated strings.
     source: strapi/strapi packages/core/core/src/middlewares/session.ts @2e081d225b9c
   - match: 'Missing jwtSecret. Please, set configuration variable "jwtSecret" for the users-permissions plugin in config/plugins.js'

@@ -32,7 +32,7 @@ rules:
   - match: 'Waiting for PostgreSQL to startup.'
     class: connection-refused
     object: POSTGRES_SEEDS
-    meaning: 'It is a fault when it repeats forever: wrong host or DB_PORT, whose default is 3306.'
+    meaning: 'Temporal waits for its database. If that never ends, the host is wrong, or DB_PORT, whose default is 3306.'
     fix: Set DB_PORT to 5432.
     source: temporalio/docker-builds docker/auto-setup.sh @d0ab85e
   - match: 'sql schema version compatibility check failed: {cause}'

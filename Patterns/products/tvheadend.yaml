@@ -28,4 +28,4 @@ rules:
     meaning: Fine for the first set-up only.
   - match: 'Illegal instruction handler (might be OK)'
     role: noise
-    meaning: It says so itself.
+    meaning: The line itself says that it is harmless.

@@ -39,7 +39,7 @@ rules:
   - match: 'Your Node.js version: {version} is not supported, please upgrade your Node.js to {needed}.'
     class: protocol-mismatch
     object: '{version}'
-    meaning: 'Only in custom builds: Node is too old.'
+    meaning: 'The Node.js of this custom build is too old.'
     fix: Use the official image.
     source: louislam/uptime-kuma server/server.js @6398a9581
   - match: 'Unknown Database type: {type}'

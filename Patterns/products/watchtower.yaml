@@ -20,6 +20,6 @@ rules:
   - match: 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock'
     class: file-missing
     object: /var/run/docker.sock
-    meaning: It cannot speak with Docker.
+    meaning: Watchtower cannot connect to Docker.
     fix: Mount /var/run/docker.sock. The socket gives control of the host, also with :ro.
     source: moby/moby; containrrr/watchtower docs/usage-overview.md @ca0e86e8
