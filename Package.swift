@@ -1,11 +1,17 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
+// Line tables give a crash its file and line, and compile faster than full debug information.
+// With LOGTRIAGE_DEBUG_INFO=full, a debugger also shows variables.
+let debugInfo = Context.environment["LOGTRIAGE_DEBUG_INFO"] == "full" ? "-g" : "-gline-tables-only"
+
 let checked: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"),
   .enableUpcomingFeature("InternalImportsByDefault"),
+  .unsafeFlags(
+    ["-Xfrontend", debugInfo, "-index-ignore-system-modules"], .when(configuration: .debug)),
 ]
 
 // Not for tests: the toolchain has no static Testing module. Debug information would take a fifth of
