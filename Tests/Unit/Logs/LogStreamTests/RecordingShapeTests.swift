@@ -29,7 +29,7 @@ struct RecordingShapeTests {
   func recordings() throws {
     let root = Repository.recorded.appending(path: "recordings")
     var compared = 0
-    for recording in Self.list(root) {
+    for recording in Sweep.of(Self.list(root), few: 10) {
       let combined = Self.bytes(recording.appending(path: "compose-logs.txt"))
       let compose = combined.count > 600_000 ? [] : records(combined).records
       for log in Self.list(recording.appending(path: "logs")) {
@@ -53,6 +53,6 @@ struct RecordingShapeTests {
         compared += 1
       }
     }
-    #expect(compared > 100)
+    #expect(compared > Sweep.count(100, few: 5))
   }
 }

@@ -4,16 +4,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Every file that ships, held against its own examples and all others.
+/// The files that ship. The CI step `30-patterns` checks their examples.
 @Suite struct ShippedPatternsTests {
   private static let shipped = RuleLibrary([.builtIn])
 
   @Test func thereAreSignatures() {
     #expect(Self.shipped.signatures.count > 100)
-  }
-
-  @Test func theCheckFindsNoProblem() {
-    #expect(RuleCheck(Self.shipped).problems.map(\.description) == [])
   }
 
   @Test func whatEndsAFindingNamesAFinding() {

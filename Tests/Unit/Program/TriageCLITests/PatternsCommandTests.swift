@@ -16,12 +16,6 @@ import Testing
       terminal: Terminal(environment: environment, outputIsTerminal: false))
   }
 
-  @Test func checksTheShippedFiles() {
-    let outcome = Self.run("check", Repository.patterns.path())
-    #expect(outcome.output.hasSuffix("no problems\n"), "\(outcome.output)")
-    #expect(outcome.status == 0)
-  }
-
   @Test func checksOneFileBesideAllOthers() throws {
     let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
     defer { try? FileManager.default.removeItem(at: folder) }

@@ -28,7 +28,7 @@ import Testing
   func allServicesOfAFileCanBeEditedTogether() throws {
     var cases: [PatchJudge.Case] = []
     var failures: [String] = []
-    for sample in try PublicFile.all() {
+    for sample in Sweep.of(try PublicFile.all(), few: 20) {
       let bytes = Array(sample.text.utf8)
       let read: (String) -> [UInt8]? = { $0 == "compose.yaml" ? bytes : nil }
       let names = ComposeProject(readFile: read).services.map(\.name)
@@ -50,7 +50,7 @@ import Testing
       }
     }
     let problems = failures + (try PatchJudge.problems(cases))
-    #expect(cases.count > 150)
+    #expect(cases.count > Sweep.count(150, few: 15))
     #expect(problems.isEmpty, "\(problems.prefix(20).joined(separator: "\n"))")
   }
 
@@ -61,7 +61,7 @@ import Testing
   func eachVariableCanBeEditedAlone(edit: Edit) throws {
     var cases: [PatchJudge.Case] = []
     var failures: [String] = []
-    for sample in try PublicFile.all() {
+    for sample in Sweep.of(try PublicFile.all(), few: 20) {
       let bytes = Array(sample.text.utf8)
       let read: (String) -> [UInt8]? = { $0 == "compose.yaml" ? bytes : nil }
       for service in ComposeProject(readFile: read).services {
@@ -78,7 +78,7 @@ import Testing
         }
       }
     }
-    #expect(cases.count > 190)
+    #expect(cases.count > Sweep.count(190, few: 10))
     let problems = failures + (try PatchJudge.problems(cases))
     #expect(problems.isEmpty, "\(problems.prefix(20).joined(separator: "\n"))")
   }

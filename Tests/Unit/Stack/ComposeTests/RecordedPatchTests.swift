@@ -30,7 +30,7 @@ import Testing
 
   @Test(
     .enabled(if: PatchJudge.isAvailable, "needs python3 with PyYAML, patch and git"),
-    arguments: RecordedPatchTests.recordings)
+    arguments: Sweep.of(RecordedPatchTests.recordings, few: 4))
   func wantedSettingsBecomeAPatch(recording: URL) throws {
     let wanted = try Self.wanted(recording)
     let changes = wanted.map {

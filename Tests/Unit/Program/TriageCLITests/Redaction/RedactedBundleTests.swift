@@ -20,7 +20,7 @@ import Testing
     "Zq7\"}],",
   ]
 
-  /// The samples, and every twelfth recorded stack; all with `LOGTRIAGE_ALL_STACKS`.
+  /// The samples and the recorded stacks.
   private static let stacks: [String] = {
     func folders(_ root: URL) -> [String] {
       (FileManager.default.subpaths(atPath: root.path) ?? []).filter {
@@ -28,7 +28,6 @@ import Testing
       }
       .sorted().map { root.appending(path: $0).deletingLastPathComponent().path }
     }
-    let step = ProcessInfo.processInfo.environment["LOGTRIAGE_ALL_STACKS"] == nil ? 12 : 1
     let own = ["stacks", "recordings", "weaviate-stacks"].map {
       Repository.recorded.appending(path: $0)
     }
@@ -36,8 +35,7 @@ import Testing
       Repository.shared?.appending(path: $0)
     }
     let recorded = (own + others).flatMap(folders)
-    return folders(Repository.samples)
-      + stride(from: 0, to: recorded.count, by: step).map { recorded[$0] }
+    return Sweep.of(folders(Repository.samples) + recorded, few: 4)
   }()
 
   private static let knowledge = try? TriageKnowledge([:], adding: [], inputs: [])

@@ -11,12 +11,8 @@ import Testing
 
 /// The three shapes in which a recording holds its logs give the same findings.
 @Suite struct LogShapeTests {
-  static let recordings: [String] = {
-    let all = try? FileManager.default.contentsOfDirectory(
-      atPath: Repository.recorded.appending(path: "recordings").path())
-    let folders = (all ?? []).filter { !$0.hasSuffix(".md") }.sorted()
-    return folders.isEmpty ? ["none"] : folders
-  }()
+  /// `Tests/EndToEnd/reports/sweeps.py` checks all recordings.
+  static let recordings = ["pg-wrong-password-app", "healthy-nginx-404s"]
 
   private static func counts(_ folder: URL) throws -> [String: Int] {
     let run = TriageRun(

@@ -77,14 +77,13 @@ import Testing
     #expect(report.contains(":7100") && !report.contains(":7000"))
   }
 
-  // MARK: All recordings
+  // MARK: Recordings
 
-  private static let recordings: [URL] =
-    [Repository.samples, Repository.recorded.appending(path: "recordings")]
-    .flatMap {
-      ((try? FileManager.default.contentsOfDirectory(at: $0, includingPropertiesForKeys: nil)) ?? [])
-        .sorted { $0.path < $1.path }
-    }.filter { FileManager.default.fileExists(atPath: $0.path + "/docker-compose.yaml") }
+  /// `Tests/EndToEnd/reports/sweeps.py` makes the same checks on all recordings.
+  private static let recordings: [URL] = [
+    Repository.samples.appending(path: "postgres-wrong-password"),
+    Repository.recorded.appending(path: "recordings/healthy-nginx-404s"),
+  ]
 
   private static func answer(_ path: String) throws -> (verdict: String?, cause: String?) {
     let text = AnalyzeCommand.run(arguments: [path, "--json", "--no-redact"]).output
