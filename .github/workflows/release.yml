@@ -11,12 +11,13 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
-    container: swift:6.3
+    # A release is built without a cache.
+    container: swift:6.3-bookworm
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - name: The program docker, for the image
-        run: apt-get update -qq && apt-get install -y -qq docker.io
+      - name: The programs docker and curl, for the image
+        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends docker.io curl
       - run: .ci/package packages
       - name: The main job, with the installed package
         run: |

@@ -152,12 +152,16 @@ def _outcome(name: str, case: Callable[[], object]) -> str:
     return outcome
 
 
-def run_cases(cases: Mapping[str, Callable[[], object]], chosen: Sequence[str] = (), at_once: int = 1) -> int:
-    """Runs the chosen cases, or all, with a line for each. Returns the suite's exit status."""
+def run_cases(
+    cases: Mapping[str, Callable[[], object]], chosen: Sequence[str] = (), at_once: int = 1, alone: Sequence[str] = ()
+) -> int:
+    """Runs the chosen cases, or all, with a line for each; those of `alone` run last. Returns the suite's exit status."""
     if unknown := set(chosen) - set(cases):
         print(f"no case is called {', '.join(sorted(unknown))}; the cases are {', '.join(cases)}")
         return 2
+    names = list(chosen or cases)
     with concurrent.futures.ThreadPoolExecutor(at_once) as pool:
-        outcomes = list(pool.map(lambda name: _outcome(name, cases[name]), chosen or cases))
+        outcomes = list(pool.map(lambda name: _outcome(name, cases[name]), [name for name in names if name not in alone]))
+    outcomes += [_outcome(name, cases[name]) for name in names if name in alone]
     print(f"{outcomes.count('ok')} passed, {outcomes.count('FAILED')} failed, {outcomes.count('skipped')} skipped")
     return int("FAILED" in outcomes)
