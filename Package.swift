@@ -1,9 +1,20 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-// Line tables give a crash its file and line, and compile faster than full debug information.
-// With LOGTRIAGE_DEBUG_INFO=full, a debugger also shows variables.
-let debugInfo = Context.environment["LOGTRIAGE_DEBUG_INFO"] == "full" ? "-g" : "-gline-tables-only"
+// How debug builds compile, by LOGTRIAGE_BUILD. The default makes a first build quickest: each module is
+// compiled in one piece, with only the line tables that a crash needs for its file and line.
+let debugFlags: [String] =
+  switch Context.environment["LOGTRIAGE_BUILD"] {
+  // File by file, so that a small edit compiles sooner.
+  case "incremental": ["-Xfrontend", "-gline-tables-only"]
+  // The same with full debug information, so that a debugger shows variables.
+  case "debugger": []
+  default:
+    [
+      "-Xfrontend", "-gline-tables-only", "-whole-module-optimization", "-num-threads", "2",
+      "-no-emit-module-separately-wmo", "-disable-batch-mode",
+    ]
+  }
 
 let checked: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
@@ -11,7 +22,7 @@ let checked: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
   .enableUpcomingFeature("InternalImportsByDefault"),
   .unsafeFlags(
-    ["-Xfrontend", debugInfo, "-index-ignore-system-modules"], .when(configuration: .debug)),
+    debugFlags + ["-index-ignore-system-modules"], .when(configuration: .debug)),
 ]
 
 // Not for tests: the toolchain has no static Testing module. Debug information would take a fifth of
@@ -46,7 +57,10 @@ func module(
     resources: resources,
     swiftSettings: strict
       + (unoptimized.contains(name(of: folder))
-        ? [.unsafeFlags(["-Onone"], .when(configuration: .release))] : []))
+        ? [
+          .unsafeFlags(
+            ["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
+        ] : []))
 }
 
 func tests(
