@@ -12,7 +12,8 @@ struct DecodedView {
   private init?(_ text: [UInt8], escape: (Int) -> Escape?) {
     var (index, copied) = (0, 0)
     while index < text.count {
-      guard !text[index].isAlphanumeric, let found = escape(index) else {
+      let isLineStart = index == 0 || text[index - 1] == 0x0a
+      guard isLineStart || !text[index].isAlphanumeric, let found = escape(index) else {
         index += 1
         continue
       }
@@ -26,11 +27,14 @@ struct DecodedView {
     bytes += text[copied...]
   }
 
-  /// The text without colour codes and with JSON's `\u003c` and `\/` decoded.
+  /// The text without colour codes and the prefixes of log lines, and with JSON's `\u003c` and `\/` decoded.
   ///
   /// These do not occur in a secret by chance, so the view can be scanned in place of the text.
   init?(unambiguousEscapesOf text: [UInt8]) {
-    self.init(text) { Self.colour(in: text, at: $0) ?? Self.json(in: text, at: $0) }
+    self.init(text) { index in
+      Self.linePrefix(in: text, at: index) ?? Self.colour(in: text, at: index)
+        ?? Self.json(in: text, at: index)
+    }
   }
 
   /// The text with `\n`, `\t`, HTML entities and percent-encoding decoded.
@@ -63,6 +67,24 @@ struct DecodedView {
     if edit.decoded.contains(index) { return edit.written }
     let start = edit.written.upperBound + index - edit.decoded.upperBound
     return start..<(start + 1)
+  }
+
+  /// The timestamp that the engine puts before each line; a zero stands for any digit.
+  private static let engineTimestamp = Array("0000-00-00T00:00:00.000000000Z ".utf8)
+
+  /// Compose's `web-1  | ` and the engine's timestamp, which part a name from a value below it.
+  private static func linePrefix(in text: [UInt8], at index: Int) -> Escape? {
+    guard index == 0 || text[index - 1] == 0x0a else { return nil }
+    let nameEnd = text.run(from: index, limit: 64) { $0.isLower || $0.isDigit || $0.isOne(of: "-_") }
+    let bar = text.run(from: nameEnd, limit: 64, while: \.isBlank)
+    let isReplica =
+      nameEnd > index + 2 && text[nameEnd - 1].isDigit && text[nameEnd - 2].isOne(of: "-_")
+    let start = isReplica && text.has("| ", at: bar) ? bar + 2 : index
+    let hasTimestamp = text[start...].starts(with: engineTimestamp) { byte, expected in
+      expected.isDigit ? byte.isDigit : byte == expected
+    }
+    let end = hasTimestamp ? start + engineTimestamp.count : start
+    return end > index ? (end - index, []) : nil
   }
 
   /// ESC and `[`, as a byte and as JSON, Python, shells, `cat -v` and rsyslog write it.

@@ -28,6 +28,8 @@ extension Redactor {
     for member in members where !member.name.hasPrefix("logs/") {
       learn(file: member.name, member.bytes, isSecret: member.isSecret)
     }
+    // One service may label a password that another one only repeats.
+    for member in members where member.name.hasPrefix("logs/") { learn(log: member.bytes) }
     return members.map { member in
       var member = member
       member.bytes =

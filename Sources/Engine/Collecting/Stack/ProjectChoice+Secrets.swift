@@ -10,6 +10,10 @@ extension ProjectChoice {
     for name in project.files + project.environmentFiles {
       redactor.learn(file: name, files.read(name) ?? [], isSecret: false)
     }
+    // The same mounted and secret files as in a bundle.
+    for member in ProjectMembers.all(of: project, folder: folder + "/", read: files.read) {
+      redactor.learn(file: member.name, member.bytes, isSecret: member.isSecret)
+    }
     redactor.keep(project.services.map(\.name))
     for variable in project.services.flatMap(\.environment) {
       redactor.learn("\(variable.name)=\(variable.value)")

@@ -31,6 +31,16 @@ enum ProjectMembers {
     guard let project = evidence.writtenProject ?? evidence.described?.project, let folder else {
       return []
     }
+    return all(
+      of: project, folder: folder, logs: logs, isDescribed: evidence.described != nil,
+      read: evidence.readFile)
+  }
+
+  /// The same for a project; `isDescribed` if it is known from its containers alone.
+  static func all(
+    of project: ComposeProject, folder: String, logs: [[UInt8]] = [], isDescribed: Bool = false,
+    read: (String) -> [UInt8]?
+  ) -> [SupportBundle.Member] {
     let sources = project.services.flatMap(\.volumes).compactMap(\.projectSource)
     var search = EditableFiles(project: project, folder: folder + ".")
     search.blamedNames = Set(logs.flatMap(blamedNames))
@@ -44,9 +54,9 @@ enum ProjectMembers {
     var room = maxBytes
     return (files.map(\.path) + editable.map(\.path)).distinct().compactMap { path in
       guard !path.hasPrefix("/"), !path.split(separator: "/").contains(".."),
-        let bytes = evidence.readFile(path), bytes.count <= min(maxFileBytes, room)
+        let bytes = read(path), bytes.count <= min(maxFileBytes, room)
       else { return nil }
-      if evidence.described != nil {
+      if isDescribed {
         // The folder is no project's: only mounted text is taken, and none that passes for a compose file.
         let isCompose = bytes.split(separator: 0x0A).contains { $0.starts(with: "services:".utf8) }
         guard sources.contains(where: path.isWithin), !isCompose, !bytes.contains(0) else {

@@ -15,6 +15,12 @@ extension Redactor {
     }
   }
 
+  /// Remembers the secrets that the lines of a log label.
+  package mutating func learn(log bytes: [UInt8]) {
+    var pieces = TextPieces(MemorySource(bytes))
+    while let piece = try? pieces.next() { learn(piece) }
+  }
+
   /// Returns a file without its secrets; of JSON and YAML only scalars and comments change.
   package mutating func redact(file path: String, _ bytes: [UInt8]) -> [UInt8] {
     if let scalars = ScalarRanges(file: path, bytes) { return redact(bytes, within: scalars) }

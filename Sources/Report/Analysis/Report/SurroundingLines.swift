@@ -60,9 +60,11 @@ package struct SurroundingLines {
     var (window, keys) = (ContextWindow<ViewedRecord>(count: count), PrivateKeys())
     var kept: [LinesAround.Line] = []
     var reached = 0
+    var blocks: [String: SecretBlockLines] = [:]
     func take(_ record: Record) {
       var line = ViewedRecord(record, service: record.container ?? "")
       keys.hide(in: &line)
+      line.text = blocks[line.service, default: SecretBlockLines()].hiding(line.text)
       reached = line.line
       window.take(line, isMatch: wanted.contains(line.line)) { line in
         guard let line, kept.count < 2 * Self.maxLines else { return }

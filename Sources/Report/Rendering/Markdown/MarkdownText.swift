@@ -23,10 +23,20 @@ enum MarkdownText {
       let close = rest[rest.index(after: open)...].firstIndex(of: "`"),
       rest.index(after: open) < close
     {
-      result += words(rest[..<open]) + code(String(rest[rest.index(after: open)..<close]))
+      append(words(rest[..<open]), to: &result)
+      append(code(String(rest[rest.index(after: open)..<close])), to: &result)
       rest = rest[rest.index(after: close)...]
     }
-    return result + words(rest)
+    append(words(rest), to: &result)
+    return result
+  }
+
+  /// Keeps two code spans apart: their backticks would form one run, which closes neither.
+  private static func append(_ markdown: String, to result: inout String) {
+    if result.unicodeScalars.last == "`", markdown.unicodeScalars.first == "`" {
+      result += "&#8203;"
+    }
+    result += markdown
   }
 
   /// One code span, whatever backticks the text contains.
