@@ -15,6 +15,9 @@ package struct MissingAnswers {
     // Only events tell whether the restarts of a running container are a loop.
     let hasRestarts = evidence.engine.inspections.values.contains { $0.restartCount > 0 }
     for file in (manifest["files"]?.elements ?? []).map(\.members) {
+      if let name = file["name"]?.string, file["leftOutBytes"] != nil, file["problem"] == nil {
+        notes.append("\(name): \(Coverage.shortenedLog), so its counts are minimums.")
+      }
       guard let name = file["name"]?.string, let reason = file["problem"]?.string?.prefix(300)
       else { continue }
       if name.hasPrefix("logs/") {

@@ -27,6 +27,11 @@ package struct EvidenceEntry: Sendable, Equatable {
     }
   }
 
+  /// Whether it is stored as UTF-16.
+  package var isUTF16: Bool {
+    if case .wide = location { true } else { false }
+  }
+
   /// Whether the bytes come from a pipe, which gives each of them once.
   package var isPipe: Bool { location.isPipe }
 
@@ -41,6 +46,11 @@ package struct EvidenceEntry: Sendable, Equatable {
   /// A text that is in memory.
   package init(path: String, bytes: [UInt8]) {
     self.init(path: path, size: bytes.count, location: .memory(bytes))
+  }
+
+  /// A text that a program prints while it is read.
+  package init(path: String, stream: RepeatableStream) {
+    self.init(path: path, size: 0, location: .stream(stream))
   }
 
   init(path: String, size: Int, location: Location) {
@@ -70,7 +80,7 @@ package struct EvidenceEntry: Sendable, Equatable {
   package var hasKnownSize: Bool {
     switch location {
     case .file(let name): (try? DescriptorSource(path: name))?.size != nil
-    case .pipe, .wide, .saved, .unpacked, .headed(_, rest: .pipe): false
+    case .pipe, .stream, .wide, .saved, .unpacked, .headed(_, rest: .pipe): false
     case .memory, .headed, .part, .deflated, .copy, .piece: true
     }
   }
@@ -88,6 +98,7 @@ package struct EvidenceEntry: Sendable, Equatable {
     /// An unpacked archive or a long standard input, in a temporary file.
     case copy(UnnamedFile)
     case piece(PastePiece)
+    case stream(RepeatableStream)
     /// UTF-16 text, read as UTF-8.
     case wide(Location, isBigEndian: Bool)
     /// A log that was quoted, wrapped or exported.
@@ -133,6 +144,7 @@ extension EvidenceEntry.Location {
     case .file(let name): return try DescriptorSource(path: name)
     case .pipe(let pipe): return pipe
     case .copy(let copy): return copy.source()
+    case .stream(let stream): return stream.open()
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)
     case .headed(let head, let rest):

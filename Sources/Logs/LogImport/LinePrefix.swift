@@ -107,7 +107,10 @@ enum LinePrefix: Sendable, Equatable {
     let end = at
     guard end > 0, end <= 80, line.byte(0).isLetter else { return nil }
     while " \t|:>".utf8.contains(line.byte(at)) { at += 1 }
-    return at > end ? (0..<end, at) : nil
+    // `localhost:443` is an address.
+    let isPort = line.byte(at - 1) == UInt8(ascii: ":") && line.byte(at).isDigit
+    return at > end && (!isPort || InstantParser.dateTime(line, at: at) != nil)
+      ? (0..<end, at) : nil
   }
 
   /// `2026-11-23T00:21:28.668069456Z shop_db.1.x7q1@node1    | `, but no level before the bar.

@@ -20,11 +20,12 @@ package struct SavedForm: Sendable, Equatable {
     case carriageReturns
     /// Lines in UTF-16.
     case wideLines
-    /// The logs of a large paste; `container` names those that no command names.
-    case paste(PasteStyle, container: String)
+    case powerShell
+    /// The logs of a paste; `container` names those that no command names.
+    case paste(PasteStyle, container: String, keepsEveryLine: Bool)
   }
 
-  let changes: [Change]
+  private(set) var changes: [Change]
 
   private static let maxChanges = 6
   /// The number of lines sampled for detection.
@@ -64,21 +65,27 @@ package struct SavedForm: Sendable, Equatable {
     self.changes = changes
   }
 
-  /// The encoding of a text of any kind; nil for UTF-8 with line feeds.
-  package init?(encodingOf head: [UInt8]) {
-    let change = head.withUnsafeBytes { bytes -> Change? in
+  /// What a shell did to a text of any kind; nil for unchanged UTF-8 with line feeds.
+  ///
+  /// PowerShell writes UTF-16 or a byte order mark. In such a text its header may follow the head.
+  package init?(encodingOf head: [UInt8], wasUTF16: Bool = false) {
+    changes = head.withUnsafeBytes { bytes -> [Change] in
       let text = ByteText(bytes)
-      let isWide = WideLines.isNeeded(for: text)
-      guard isWide || CarriageReturnSource.isNeeded(for: text) else { return nil }
-      return isWide ? .wideLines : .carriageReturns
+      if WideLines.isNeeded(for: text) { return [.wideLines, .powerShell] }
+      if CarriageReturnSource.isNeeded(for: text) { return [.carriageReturns] }
+      let mayFollow =
+        (wasUTF16 || text.byteOrderMarkLength > 0) && text.count >= FormatSniffer.window
+        && text.contains("\r\n")
+      return mayFollow || PowerShellLines.isNeeded(for: text) ? [.powerShell] : []
     }
-    guard let change, Self.format(of: head).binary == nil else { return nil }
-    changes = [change]
+    guard !changes.isEmpty, Self.format(of: head).binary == nil else { return nil }
   }
 
   /// The form that gives all logs of a paste as one, with compose's prefixes.
-  package init(logsOf style: PasteStyle, container: String) {
-    changes = [.paste(style, container: container)]
+  ///
+  /// With `keepsEveryLine`, its other lines stay too, under the names of ``LineSource``.
+  package init(logsOf style: PasteStyle, container: String, keepsEveryLine: Bool = false) {
+    changes = [.paste(style, container: container, keepsEveryLine: keepsEveryLine)]
   }
 
   private static func format(of head: [UInt8]) -> SniffedFormat {
@@ -107,8 +114,10 @@ package struct SavedForm: Sendable, Equatable {
     case .language: RewrittenSource(source, TranslatedLines())
     case .carriageReturns: CarriageReturnSource(source)
     case .wideLines: RewrittenSource(source, WideLines())
-    case .paste(let style, let container):
-      RewrittenSource(source, PasteLogLines(style, container: container))
+    case .powerShell: RewrittenSource(source, PowerShellLines())
+    case .paste(let style, let container, let keepsEveryLine):
+      RewrittenSource(
+        source, PasteLogLines(style, container: container, keepsEveryLine: keepsEveryLine))
     }
   }
 

@@ -16,6 +16,8 @@ package struct EvidenceIntake {
   private(set) var skippedBytes: [String: Int] = [:]
   /// The logs that were analysed while they arrived; they are not read again.
   package private(set) var streamedLogs: [LogPart] = []
+  /// Each paste and each output of compose with all its lines, by path.
+  private var wholeTexts: [String: EvidenceFile] = [:]
   private let input: EvidenceTree?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
@@ -251,11 +253,17 @@ package struct EvidenceIntake {
     if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
       guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
       files += paste.files
+      wholeTexts[found.entry.path] = PastedFile.whole(start.entry, style: style, of: found.tree)
       skippedBytes[found.entry.path] = paste.skippedBytes
       if let failure = start.failure {
         problems.append(Self.damaged(found.entry.path, failure.reason))
       }
       return nil
+    }
+    if known.kind == .composeOutput {
+      wholeTexts[found.entry.path] = PastedFile.whole(
+        start.entry, style: style ?? .composeOutput, container: LineSource.compose.rawValue,
+        of: found.tree)
     }
     // A truncated log is usable; a truncated document is not.
     if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
@@ -278,6 +286,7 @@ package struct EvidenceIntake {
     }
     switch found.content {
     case .containers(let list): file.inspected = .success(InspectOutput(containers: list))
+    case .unreadLog(let stream): file.entry = EvidenceEntry(path: entry.path, stream: stream)
     case .checks(let checks): file.checks = checks
     case .log(let streamed?): streamedLogs.append(streamed)
     default: break
@@ -299,6 +308,12 @@ package struct EvidenceIntake {
 
   /// The files of one kind, in the order of their paths.
   package func files(_ kind: EvidenceKind) -> [EvidenceFile] { files.filter { $0.kind == kind } }
+
+  /// The logs for a reader, who also gets the lines of builds, of compose and of the terminal.
+  package var viewedLogs: [EvidenceFile] {
+    let logs = files.filter { $0.kind.isLog && wholeTexts[$0.path] == nil }
+    return logs + wholeTexts.values.filter(\.entry.isRereadable).sorted { $0.path < $1.path }
+  }
 
   /// The containers of all saved output of `docker inspect`.
   package var containers: [ContainerInspection] {

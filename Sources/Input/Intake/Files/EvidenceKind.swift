@@ -1,6 +1,7 @@
 import Failures
 import Basics
 import Docker
+import LogImport
 import LogStream
 
 /// The type of an input, detected from its name and first bytes.
@@ -269,10 +270,10 @@ package enum EvidenceKind: Equatable, Sendable {
     return progress.count >= 2 || lines.prefix(8).map(Substring.init).contains(where: beginsBuild)
   }
 
-  /// Whether a line is among the first of a build, by BuildKit or by the earlier builder.
+  /// Whether a line begins a build, or the summary of its failed step.
   private static func beginsBuild(_ line: Substring) -> Bool {
-    line.hasPrefix("Step 1/") && line.contains(" : ") || line.hasPrefix("#1 [")
-      || line.hasPrefix("#0 building with ") || line.hasPrefix(" > [") && line.hasSuffix(":")
+    Array(line.utf8).withUnsafeBytes { StatusLine.beginsBuild(ByteText($0)) }
+      || line.hasPrefix(" > [") && line.hasSuffix(":")
   }
 
   /// Whether most lines have a compose prefix, as in `web-1  | ready`.

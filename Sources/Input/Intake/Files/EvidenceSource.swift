@@ -37,6 +37,8 @@ package struct CollectedStack: Sendable {
     case checks([ContainerCheck])
     /// The log of one container, with its analysis if that was made while the log arrived.
     case log(LogPart?)
+    /// The log of one container, which the engine delivers when it is read.
+    case unreadLog(RepeatableStream)
   }
 
   /// One file of the bundle.
@@ -55,6 +57,10 @@ package struct CollectedStack: Sendable {
   package let members: [Member]
   /// One message for each member that could not be read.
   package let problems: [String]
+  /// One message for each log that is cut or may have been missed; only `view` collects them.
+  package var gaps: [String] = []
+  /// The log files in mounts that this user can read, with their services.
+  package var mountedLogs: [(path: String, service: String)] = []
   /// The earlier texts of changed files; a log may still hold their secrets.
   package var formerTexts: [String] = []
   /// Tells the collector which services work, so that it can keep their state; returns its notes.
@@ -75,7 +81,7 @@ extension CollectedStack.Content {
     case .kind(let kind): kind
     case .containers: .inspect
     case .checks: .checks
-    case .log: .log
+    case .log, .unreadLog: .log
     }
   }
 }
@@ -84,8 +90,14 @@ extension EvidenceSource {
   /// What is known of each file, by its path; as in an archive, the last of one path counts.
   package var contents: [String: CollectedStack.Content] {
     guard case .collected(let stack) = self else { return [:] }
-    return Dictionary(stack.members.map { ($0.path, $0.bytes.isEmpty ? .unknown : $0.content) }) {
-      $1
+    var contents: [String: CollectedStack.Content] = [:]
+    for member in stack.members {
+      if case .unreadLog = member.content {
+        contents[member.path] = member.content
+      } else {
+        contents[member.path] = member.bytes.isEmpty ? .unknown : member.content
+      }
     }
+    return contents
   }
 }

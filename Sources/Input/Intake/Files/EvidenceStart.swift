@@ -26,7 +26,8 @@ package struct EvidenceStart {
     stored =
       entry.isPipe && isComplete && failure == nil
       ? EvidenceEntry(path: entry.path, bytes: bytes) : entry.continuing(bytes)
-    encoding = SavedForm(encodingOf: Array(bytes.prefix(EvidenceKind.headBytes)))
+    encoding = SavedForm(
+      encodingOf: Array(bytes.prefix(EvidenceKind.headBytes)), wasUTF16: entry.isUTF16)
     text = encoding?.lines(of: MemorySource(bytes)).readableBytes(limit: .max).bytes ?? bytes
   }
 

@@ -81,13 +81,25 @@ struct PastedFile {
     return EvidenceFile(tree: tree, entry: entry, kind: .composeFile)
   }
 
+  /// Every line of a paste as one combined log; `container` names the log that no command names.
+  static func whole(
+    _ entry: EvidenceEntry, style: PasteStyle, container: String? = nil, of tree: EvidenceTree
+  ) -> EvidenceFile {
+    let form = SavedForm(
+      logsOf: style, container: container ?? containerName(of: entry.path), keepsEveryLine: true)
+    return EvidenceFile(tree: tree, entry: entry.saved(as: form), kind: .composeLog)
+  }
+
+  private static func containerName(of path: String) -> String {
+    path == "-" ? "stdin" : LogChoice.stem(of: String(path.split(separator: "/").last ?? ""))
+  }
+
   /// All logs of a paste that is too large for memory, as one.
   private func streamedLog(_ start: EvidenceStart, _ style: PasteStyle) -> EvidenceFile {
     // Compose's output is read as it is, so that several threads can share it.
     let head = Array(start.text.prefix(EvidenceKind.headBytes))
     let isPlain = style.isComposeOutput && LogReader.division(head: head)?.namesContainers == true
-    let name =
-      path == "-" ? "stdin" : LogChoice.stem(of: String(path.split(separator: "/").last ?? ""))
+    let name = Self.containerName(of: path)
     let entry =
       isPlain ? start.entry : start.entry.saved(as: SavedForm(logsOf: style, container: name))
     return EvidenceFile(tree: tree, entry: entry, kind: .composeLog)

@@ -61,9 +61,10 @@ package struct Paste {
       // `failed to solve: exit code: 127`
       hasFailedBuild =
         hasFailedBuild || line.contains("failed to solve") || line.contains("failed to build")
-        || line.contains("returned a non-zero code")
+        || line.contains("returned a non-zero code") || line.contains("COPY failed: ")
+        || line.contains("ADD failed: ") || line.hasPrefix(" > [")
     case .text: text.append(line, from: number)
-    case .skipped: break
+    case .progress, .skipped: break
     }
   }
 

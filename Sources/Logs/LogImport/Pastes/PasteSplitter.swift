@@ -17,7 +17,9 @@ struct PasteSplitter {
     case document
     /// Prose, or the output of an unknown program.
     case text
-    /// A prompt, a fence, a progress line or a line of a CI runner.
+    /// Progress of compose or the engine.
+    case progress
+    /// A prompt, a fence or a line of a CI runner.
     case skipped
   }
 
@@ -69,7 +71,7 @@ struct PasteSplitter {
       case .session, .compose, .plain: takeOfTerminal(text)
       }
     (previous, previousLength) = (line.role, line.text.count)
-    if line.role != .skipped { isSectionEmpty = false }
+    if line.role != .skipped, line.role != .progress { isSectionEmpty = false }
     return line
   }
 
@@ -242,11 +244,12 @@ struct PasteSplitter {
   }
 
   private mutating func status(_ line: ByteText) -> Role? {
+    if style.kind == .compose, StatusLine.beginsBuild(line) { section.expectsStatus = true }
     guard let status = StatusLine(line, isExpected: section.expectsStatus) else { return nil }
     // A program may print an error of the engine; only compose prints progress.
     if status == .progress { section.expectsStatus = true }
     if line.hasPrefix("Attaching to ") || line.hasPrefix("WARN[") { section.expectsPrefixes = true }
-    return status == .progress ? .skipped : status == .message ? .message : .build
+    return status == .progress ? .progress : status == .message ? .message : .build
   }
 
   /// Whether a line is the rest of the previous one, which a terminal broke.

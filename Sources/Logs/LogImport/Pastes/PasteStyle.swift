@@ -30,6 +30,9 @@ package struct PasteStyle: Equatable, Sendable {
   /// The number of prefixed lines that marks compose output even after a log-like preamble.
   private static let minRun = 8
 
+  /// The style of what compose prints.
+  package static let composeOutput: PasteStyle = PasteStyle(.compose)
+
   init(_ kind: Kind) { self.kind = kind }
 
   /// Detects a paste by its first 64 KiB; nil for a log alone, which most inputs are.
@@ -124,6 +127,8 @@ package struct PasteStyle: Equatable, Sendable {
 
   /// Whether prefixed lines are mixed with others, such as ` Container shop-web-1  Created`.
   private static func isCompose(_ lines: [ByteText]) -> Bool {
+    // The lines of containers may follow a build of any length.
+    if lines.prefix(8).contains(where: StatusLine.beginsBuild) { return true }
     guard let start = lines.firstIndex(where: { PasteLine.prefix($0, isExpected: true) != nil })
     else { return StatusLine(lines[0], isExpected: false) == .progress }
     let prefixes = lines[start...].map { PasteLine.prefix($0, isExpected: true) }

@@ -1,7 +1,7 @@
-import LogStream
+package import LogStream
 
 /// A line that compose or the engine's client prints between the lines of containers.
-enum StatusLine {
+package enum StatusLine {
   /// Progress of creating, pulling, starting or stopping; no sign of a fault.
   case progress
   /// An error or a warning that may say why a container does not start.
@@ -54,6 +54,12 @@ enum StatusLine {
     guard let status = Self.certain(text, words) ?? (isExpected ? Self.likely(text, words) : nil)
     else { return nil }
     self = status
+  }
+
+  /// Whether a line is among the first of a build, by BuildKit or by the earlier builder.
+  package static func beginsBuild(_ line: ByteText) -> Bool {
+    line.hasPrefix("Step 1/") && line.contains(" : ") || line.hasPrefix("#1 [")
+      || line.hasPrefix("#0 building with ")
   }
 
   /// Forms that only compose and the engine print: ` Container shop-web-1  Started`.

@@ -129,6 +129,12 @@ private struct LineTally {
   private mutating func addDetails(_ line: ByteText) {
     let start = EngineStamp.parse(line, at: 0) == nil ? 0 : EngineStamp.length + 1
     guard let range = DetailsPrefix.parse(line, from: start) else { return }
+    // `logger=settings level=info` begins a line of logfmt.
+    let rest = line.dropping(range.upperBound + 1)
+    let nextWord = rest[0..<(rest.firstIndex(of: UInt8(ascii: " ")) ?? rest.count)]
+    if nextWord.contains("="), !line[range].contains(","), !line[range].hasPrefix("com.docker.") {
+      return
+    }
     let bytes = line[range].withBytes { Array($0) }
     if attributes == nil { attributes = bytes }
     if attributes == bytes { detailed += 1 }

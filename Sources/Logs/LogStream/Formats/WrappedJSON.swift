@@ -166,6 +166,13 @@ extension LineIntake {
     origin.time = tag.time
     origin.stream = tag.stream
     origin.level = tag.level
+    // On a line of the host's own log, the header is no wrapper: a reader wants host and program.
+    if keepsEveryLine, !tag.isFromEngine, tag.stream == nil,
+      !ComposePrefix.isReplica(line.text[tag.name])
+    {
+      acceptLine(line.text, origin, directory.main, body)
+      return true
+    }
     acceptLine(
       line.text.dropping(tag.text), origin, directory.container(named: line.text[tag.name]), body)
     return true

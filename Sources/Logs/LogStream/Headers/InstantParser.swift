@@ -67,7 +67,7 @@ package enum InstantParser {
 
   /// `23/Nov/2026:00:36:47 +0000` (access logs; Python's http.server has a blank for the colon, PHP
   /// dashes for the slashes).
-  static func accessLog(_ text: ByteText, at start: Int) -> ParsedInstant? {
+  package static func accessLog(_ text: ByteText, at start: Int) -> ParsedInstant? {
     let mark = text.byte(start + 2)
     guard let day = number(text, start, 2), mark == UInt8(ascii: "/") || mark == UInt8(ascii: "-"),
       let month = month(text, start + 3), text.byte(start + 6) == mark,
@@ -84,7 +84,7 @@ package enum InstantParser {
   }
 
   /// `Mon Nov 23 00:06:25 UTC 2026` and `Mon Nov 23 00:06:25.123 2026` (date(1), Apache).
-  static func weekday(_ text: ByteText, at start: Int) -> ParsedInstant? {
+  package static func weekday(_ text: ByteText, at start: Int) -> ParsedInstant? {
     guard isWeekday(text, at: start),
       text.byte(start + 3) == UInt8(ascii: " "), let month = month(text, start + 4)
     else { return nil }
