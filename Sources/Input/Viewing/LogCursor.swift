@@ -30,6 +30,12 @@ package final class LogCursor {
     return failures + losses.compactMap { $0 }.map { "\(path): \($0)" }
   }
 
+  /// Opens the first file ahead of reading it, so that the programs of several logs start at once.
+  func open() {
+    // `advance` tries again, and reports the failure.
+    source = files.first.flatMap { file in try? file.tree.open(file.entry) }
+  }
+
   /// Passes the records of the next block; returns false if the log had ended.
   package func advance(_ body: (Record) -> Void) -> Bool {
     guard index < files.count else { return false }

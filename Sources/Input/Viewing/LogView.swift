@@ -17,7 +17,7 @@ package struct LogView {
   package init(_ intake: EvidenceIntake, temporaryFolder: String? = nil) {
     let (evidence, folders) = EvidenceReader(intake).evidence()
     let containers = evidence.engine.inspections.values
-    let all = LogSet.all(of: intake.files).sets
+    let all = LogSet.all(of: intake.viewedLogs).sets
     let known = StackFacts.serviceNames(containers, evidence.project)
     let names = ContainerServices.joined(known, logs: all.map(\.name))
     choice = LogChoice(all.map(\.name), projects: folders) { names[$0] }
@@ -42,6 +42,11 @@ package struct LogView {
     ChosenLogs(selection, sets, names: names)
   }
 
+  /// Resolves a selection against its own present time, without reading the logs.
+  package func resolvingForNewLines(_ selection: LineSelection) -> ChosenLogs {
+    ChosenLogs(selection, [], names: names)
+  }
+
   /// The records of the wanted services in the order of time; each container keeps its own order.
   package func records(withEvents: Bool = true, of isWanted: (String) -> Bool) -> MergedRecords {
     let merged = MergedRecords(Spool(in: temporaryFolder))
@@ -57,6 +62,7 @@ package struct LogView {
       let queue = merged.addQueue(service: service, paths: paths)
       if merged.cursors.count < Self.maxOpenLogs {
         merged.cursors.append(cursor)
+        cursor.open()
         queue.refill = { [unowned queue] in cursor.advance { queue.append($0) } }
       } else {
         merged.readWhole(cursor) { queue.append($0) }

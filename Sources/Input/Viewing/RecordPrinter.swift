@@ -25,11 +25,30 @@ package struct RecordPrinter {
   package var isFull: Bool { writer.byteCount >= 1 << 16 }
 
   package mutating func take(_ record: ViewedRecord) {
+    choose(record) { printer, chosen in printer.show(chosen) }
+  }
+
+  /// Reads all records, and returns the last ones that pass the filter, for `show`.
+  package mutating func last(_ count: Int, of records: some Sequence<ViewedRecord>)
+    -> ArraySlice<ViewedRecord>
+  {
+    var kept: [ViewedRecord] = []
+    for record in records {
+      choose(record) { _, chosen in
+        if let chosen { kept.append(chosen) }
+      }
+      if kept.count > 2 * count { kept.removeFirst(kept.count - count) }
+    }
+    return kept.suffix(count)
+  }
+
+  private mutating func choose(_ record: ViewedRecord, _ body: (inout Self, ViewedRecord?) -> Void)
+  {
     guard writer.form == .raw || !record.isBlank else { return }
     var record = record
     if redaction != nil { keys.hide(in: &record) }
     var filter = exchange(&self.filter, with: RecordFilter())
-    filter.take(record) { show($0) }
+    filter.take(record) { body(&self, $0) }
     self.filter = filter
   }
 
@@ -39,7 +58,8 @@ package struct RecordPrinter {
     return writer.takeBytes()
   }
 
-  private mutating func show(_ record: ViewedRecord?) {
+  /// Writes a record that has passed the filter; nil stands for those that are left out.
+  package mutating func show(_ record: ViewedRecord?) {
     guard var record else {
       endRepeats()
       return writer.write(remark: "--")

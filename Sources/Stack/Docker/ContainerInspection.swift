@@ -95,7 +95,7 @@ package struct ContainerInspection: Equatable, Sendable {
 
   /// The log driver, if `docker logs` can show nothing: `none`, or a remote one without the local
   /// cache of engine 20.10.
-  var unreadableLogDriver: String? {
+  package var unreadableLogDriver: String? {
     if logDriver == "none" { return logDriver }
     let isKept = ["", "json-file", "local", "journald", "k8s-file"].contains(logDriver)
     return !isKept && logOptions["cache-disabled"] == "true" ? logDriver : nil

@@ -75,7 +75,9 @@ struct DecodedView {
   /// Compose's `web-1  | ` and the engine's timestamp, which part a name from a value below it.
   private static func linePrefix(in text: [UInt8], at index: Int) -> Escape? {
     guard index == 0 || text[index - 1] == 0x0a else { return nil }
-    let nameEnd = text.run(from: index, limit: 64) { $0.isLower || $0.isDigit || $0.isOne(of: "-_") }
+    let nameEnd = text.run(from: index, limit: 64) {
+      $0.isLower || $0.isDigit || $0.isOne(of: "-_")
+    }
     let bar = text.run(from: nameEnd, limit: 64, while: \.isBlank)
     let isReplica =
       nameEnd > index + 2 && text[nameEnd - 1].isDigit && text[nameEnd - 2].isOne(of: "-_")

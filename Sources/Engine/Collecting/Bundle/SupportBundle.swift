@@ -42,6 +42,9 @@ package struct SupportBundle {
   var acceptsUnstarted = false
   /// Whether the bundle is made for one analysis only.
   var isTemporary = false
+  /// Whether only what a reader of the logs needs is collected; the result is `viewed`.
+  var isForViewing = false
+  private(set) var viewed: ViewedStack?
   /// Whether named containers without files bring the peers that their settings name.
   var bringsPeers = true
   /// Containers that run beside the folder's project, by project; empty for those of none.
@@ -127,7 +130,7 @@ package struct SupportBundle {
     if chosen.isEmpty, !evidence.site.deniedFiles.isEmpty {
       throw DockerProgram.Failure(reason: evidence.site.reasonWithoutFiles ?? "")
     }
-    if evidence.described != nil {
+    if evidence.described != nil, !isForViewing {
       let (peers, shared) = source.surroundings(
         of: inspections, among: all, bringsPeers: bringsPeers && choice.labels.isEmpty,
         engine: engine.info)
@@ -139,7 +142,13 @@ package struct SupportBundle {
       parts.insert(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)), at: 0)
     }
     workspace.site = evidence.site
-    parts += readStack(chosen, workspace, evidence, engine, listed: all, progress: progress)
+    if isForViewing {
+      viewed = ViewedStack(
+        chosen, inspections, evidence, engine, source, folder: folder(at: evidence.site))
+    }
+    parts +=
+      viewed?.members
+      ?? readStack(chosen, workspace, evidence, engine, listed: all, progress: progress)
     if !names.isEmpty { parts = parts.map { Self.restricted($0, to: chosen) } }
     for text in isRedacted ? memory?.formerTexts ?? [] : [] { redactor.learn(text) }
     redactor.keep(inspections.flatMap { [$0.service, $0.name] })
@@ -186,7 +195,7 @@ package struct SupportBundle {
       program: source.program, inspections: inspections, logins: logins, since: since,
       limit: logLimit, knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
-    let (engineMembers, info) = engine.read()
+    let (engineMembers, info) = engine.read(adding: EventHistory(inspections, source.environment))
     let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
     let files = ProjectMembers.all(
       of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
@@ -203,7 +212,7 @@ package struct SupportBundle {
       .added(to: checked, by: stackReader, logins)
     // The engine holds a container up while it copies from it, so this follows the readings.
     let search = LogFiles(inspections, source, isLocal: host != nil)
-    let written = Background { search.read(printed: texts) }
+    let written = Background { search.read { container in texts[container.id] ?? [] } }
     let folder = workspaceMembers(
       workspace, local, listed: listed, logs: texts, isLocal: host != nil)
     let checks = Self.members(of: measured.map(written.value.withUnreadMounts))

@@ -46,12 +46,17 @@ struct ContainerLogs: Sendable {
     return queue.members.withLock { members in containers.indices.compactMap { members[$0] } }
   }
 
-  private func member(of container: ListedContainer, _ limit: Int) -> SupportBundle.Member {
-    let inspection = inspections.first { $0.id == container.id }
-    let (driver, service) = (inspection?.logDriver ?? "", inspection?.service ?? container.service)
-    let isAlone = inspections.count { $0.service == service } <= 1
+  /// The name of a container's log in a bundle: that of its service, unless that has replicas.
+  static func path(of container: ListedContainer, among all: [ContainerInspection]) -> String {
+    let service = all.first { $0.id == container.id }?.service ?? container.service
+    let isAlone = all.count { $0.service == service } <= 1
     let name = service.isEmpty || !isAlone ? container.name : service
-    let path = "logs/\(SupportBundle.fileName(name)).log"
+    return "logs/\(SupportBundle.fileName(name)).log"
+  }
+
+  private func member(of container: ListedContainer, _ limit: Int) -> SupportBundle.Member {
+    let driver = inspections.first { $0.id == container.id }?.logDriver ?? ""
+    let path = Self.path(of: container, among: inspections)
     let title = "reading the log of \(container.name)"
     progress(title)
     var streamed: LogPart?

@@ -6,12 +6,15 @@ import Live
 /// The members of a bundle that describe the engine and its events; they are read in the background.
 struct EngineMembers {
   private let program: DockerProgram
+  /// Whether the user has excluded earlier events.
+  private let hasStartTime: Bool
   private let events: Background<SupportBundle.Member>?
   private let infoMember: Background<SupportBundle.Member>
 
   /// Starts the requests; without a choice of containers, no events are read.
   init(_ program: DockerProgram, eventsOf choice: ContainerChoice?, since: String?) {
     self.program = program
+    hasStartTime = since != nil
     let info = Background { Self.member("engine-info.json", .info, program) }
     infoMember = info
     events = choice.map { choice in
@@ -38,12 +41,16 @@ struct EngineMembers {
   var info: EngineInfo { EngineInfo(json: infoMember.value.bytes) }
 
   /// Waits for the responses.
-  func read() -> (members: [SupportBundle.Member], info: EngineInfo) {
+  func read(adding history: EventHistory?) -> (members: [SupportBundle.Member], info: EngineInfo) {
     let (info, name) = (self.info, "engine-version.json")
     let version =
       info.version.map { SupportBundle.Member(name: name, bytes: Array("\($0)\n".utf8)) }
       ?? Self.member(name, .version, program)
-    return ([events?.value, infoMember.value, version].compactMap { $0 }, info)
+    var events = self.events?.value
+    if let history, !hasStartTime, let listed = events?.bytes {
+      events?.bytes = history.completing(listed)
+    }
+    return ([events, infoMember.value, version].compactMap { $0 }, info)
   }
 
   private static func member(

@@ -6,7 +6,7 @@ import Live
 import Platform
 import Synchronization
 
-/// Finds the logs that containers have written to `*.log` in their mounts during their last run.
+/// Finds the logs that containers have written to `*.log` in their mounts.
 struct LogFiles: Sendable {
   private let containers: [ContainerInspection]
   private let program: DockerProgram
@@ -20,6 +20,9 @@ struct LogFiles: Sendable {
     var members: [SupportBundle.Member] = []
     /// The destinations of the mounts in which a log may have been missed, by container name.
     var unread: [String: [String]] = [:]
+
+    /// The real paths of the files that this user can read.
+    var readablePaths: [(path: String, service: String)] = []
 
     func withUnreadMounts(_ check: ContainerCheck) -> ContainerCheck {
       var check = check
@@ -45,8 +48,8 @@ struct LogFiles: Sendable {
     self.isLocal = isLocal
   }
 
-  /// Reads the files; `printed` has what `docker logs` gave, by container id.
-  func read(printed: [String: [UInt8]]) -> Result {
+  /// Reads the files; `printed` returns the end of what `docker logs` gives.
+  func read(printed: (ContainerInspection) -> [UInt8]) -> Result {
     let searches = searchMounts()
     var result = Result()
     for container in containers {
@@ -60,11 +63,14 @@ struct LogFiles: Sendable {
           result.unread[container.name, default: []].append(search.mount.destination)
         }
       }
-      let members = files.filter { !$0.tail.isCopy(of: printed[container.id] ?? []) }
-        .sorted { $0.modified > $1.modified }.map { member($0, of: container, since: start) }
+      let ownLog = files.isEmpty ? [] : printed(container)
+      files = files.filter { !$0.tail.isCopy(of: ownLog) }.sorted { $0.modified > $1.modified }
+      let members = files.map { member($0, of: container, since: start) }
+      result.readablePaths += files.compactMap(\.realPath).map { ($0, container.service) }
       result.members += members.filter { !$0.bytes.isEmpty }.prefix(Self.maxFiles)
     }
     result.members = result.members.distinct(by: \.name)
+    result.readablePaths = result.readablePaths.distinct(by: \.path)
     return result
   }
 
@@ -73,10 +79,12 @@ struct LogFiles: Sendable {
   ) -> SupportBundle.Member {
     let parts = (container.service + "/" + file.containerPath).split(separator: "/")
     let name = parts.map { SupportBundle.fileName(String($0)) }.joined(separator: "/")
-    let lines = file.tail.stampedLines(since: start)
+    let created = min(container.created ?? start, start)
+    let lines = file.tail.stampedLines(since: created, lastStart: start)
     return SupportBundle.Member(
       name: Evidence.logFilesFolder + name,
-      bytes: logins.removed(from: lines, of: container.id) ?? lines, content: .log(nil))
+      bytes: logins.removed(from: lines, of: container.id) ?? lines, content: .log(nil),
+      total: file.tail.mayLackLines(since: created) ? lines.count + file.tail.skippedBytes : nil)
   }
 
   private final class Searches: Sendable {

@@ -5,7 +5,7 @@ import Intake
 import Live
 import Platform
 
-/// The search of one mount for the `*.log` files that were written during its container's last run.
+/// The search of one mount for the `*.log` files that were written since its container was made.
 struct MountedLogs: Sendable {
   struct File: Sendable {
     let hostPath: String
@@ -14,13 +14,15 @@ struct MountedLogs: Sendable {
     let modified: Double
     /// The device and inode; nil for a copy from the engine.
     let identity: [UInt64]?
+    /// Its path on this machine without links; nil for a copy from the engine.
+    let realPath: String?
     let tail: LogFileTail
   }
 
   let mount: ContainerMount
   let container: ContainerInspection
   private let limit: ReadableFolders
-  /// From the start to the end of the run, in seconds since 1970.
+  /// From its creation to the end of its last run, in seconds since 1970.
   private let run: (start: Double, end: Double)
   private(set) var files: [File] = []
   /// The paths below the mount that are still to be searched; the empty one is all of it.
@@ -40,7 +42,10 @@ struct MountedLogs: Sendable {
     guard let start = container.state.started else { return nil }
     let end = container.state.isRunning ? nil : container.state.finished
     (self.mount, self.container, self.limit) = (mount, container, limit)
-    run = (Double(start.nanoseconds) / 1e9, Double(end?.nanoseconds ?? .max) / 1e9)
+    run = (
+      Double(min(container.created ?? start, start).nanoseconds) / 1e9,
+      Double(end?.nanoseconds ?? .max) / 1e9
+    )
   }
 
   /// Searches level by level; it follows no link, since the container chooses the target.
@@ -59,7 +64,12 @@ struct MountedLogs: Sendable {
           found.append((path, entry))
         } else if entry.kind == .folder, depth < Self.maxDepth, queue.count < Self.maxEntries {
           let names = try FileSystem.names(in: root + path, limit: Self.maxEntries)
-          queue += names.sorted().filter(Self.mayLeadToLog).map { (path + "/" + $0, depth + 1) }
+          for name in names.sorted() where Self.mayLeadToLog(name) {
+            let isOtherFile =
+              name.contains(".") && !Self.isLogName(name)
+              && FileSystem.kind(of: "\(root)\(path)/\(name)") != .folder
+            if !isOtherFile { queue.append((path + "/" + name, depth + 1)) }
+          }
         }
       } catch {
         if !error.isMissing { unread.append(path) }
@@ -75,7 +85,9 @@ struct MountedLogs: Sendable {
         unread.append(path)
         continue
       }
-      add(path, end, isCut: offset > 0, modified: present.modified, identity: present.identity)
+      add(
+        path, end, size: offset + end.count, modified: present.modified, identity: present.identity,
+        realPath: root + path)
     }
   }
 
@@ -98,7 +110,7 @@ struct MountedLogs: Sendable {
       if !copy.isWhole { unread.append(start) }
       for file in copy.files {
         let modified = min(max(Double(file.modified), run.start), run.end)
-        add(start + file.path, file.end, isCut: file.size > file.end.count, modified: modified)
+        add(start + file.path, file.end, size: file.size, modified: modified)
       }
     }
   }
@@ -106,24 +118,31 @@ struct MountedLogs: Sendable {
   /// Whether a path below the mount is that of a log that is read.
   private func isLog(_ path: String) -> Bool {
     let names = path.split(separator: "/").map(String.init)
-    return (mount.destination + path).hasSuffix(".log") && names.count <= Self.maxDepth
+    return Self.isLogName(mount.destination + path) && names.count <= Self.maxDepth
       && names.allSatisfy(Self.mayLeadToLog) && limit.contains(mount.source + path)
   }
 
   private static func mayLeadToLog(_ name: String) -> Bool {
-    name.hasSuffix(".log") || !name.contains(".") && !["node_modules", "vendor"].contains(name)
+    !name.hasPrefix(".") && !["node_modules", "vendor"].contains(name)
+  }
+
+  /// `app.log`, or what a rotation makes of it without compression: `app.log.1`, `app.log-20260101`.
+  static func isLogName(_ name: String) -> Bool {
+    let rotation = name.reversed().prefix { $0.isNumber || $0 == "." || $0 == "-" }
+    return name.dropLast(rotation.count).hasSuffix(".log")
   }
 
   private mutating func add(
-    _ path: String, _ end: [UInt8], isCut: Bool, modified: Double, identity: [UInt64]? = nil
+    _ path: String, _ end: [UInt8], size: Int, modified: Double, identity: [UInt64]? = nil,
+    realPath: String? = nil
   ) {
     guard !files.contains(where: { $0.hostPath == mount.source + path }),
       let nanoseconds = Int64(exactly: (modified * 1e9).rounded()),
-      let tail = LogFileTail(end, isCut: isCut, modified: Timestamp(nanoseconds: nanoseconds))
+      let tail = LogFileTail(end, size: size, modified: Timestamp(nanoseconds: nanoseconds))
     else { return }
     files.append(
       File(
         hostPath: mount.source + path, containerPath: mount.destination + path, modified: modified,
-        identity: identity, tail: tail))
+        identity: identity, realPath: realPath, tail: tail))
   }
 }

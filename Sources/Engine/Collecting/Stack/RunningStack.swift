@@ -22,6 +22,9 @@ package struct RunningStack {
   /// Whether named containers without files bring the peers that their settings name.
   package var bringsPeers: Bool = true
 
+  /// Whether the logs are left to be streamed whole, and nothing is checked.
+  package var isForViewing: Bool = false
+
   /// The size limit of each log in bytes; the newest lines are kept.
   var logLimit: Int = 32 << 20
 
@@ -93,12 +96,18 @@ package struct RunningStack {
     (collection.allowsExec, collection.checkSeconds) = (allowsExec, checkSeconds)
     (collection.knowledge, collection.bringsPeers) = (knowledge, bringsPeers)
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
+    collection.isForViewing = isForViewing
     try collection.read(progress: progress)
     let members = collection.members.map {
       CollectedStack.Member(
         path: $0.name, bytes: $0.bytes, content: $0.content)
     }
     var stack = CollectedStack(name: title, members: members, problems: collection.problems)
+    if let viewed = collection.viewed {
+      stack.formerTexts = viewed.formerTexts
+      stack.gaps = viewed.gaps
+      stack.mountedLogs = viewed.logFiles.readablePaths
+    }
     if let memory = collection.memory {
       stack.formerTexts = memory.formerTexts
       stack.remember = { memory.remember($0, isWell: $1) }

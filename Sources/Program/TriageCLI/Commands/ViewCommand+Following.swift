@@ -11,11 +11,14 @@ import Viewing
 
 /// `view` of a pipe, of containers and of files that are still written.
 extension ViewCommand {
-  /// How much of the past a followed container and a followed file begin with.
-  private static let pastLines = 100
-  private static let pastBytes = 16 << 10
+  private typealias OpenFile = (source: FollowedFile, path: String, service: String)
 
-  /// Returns standard input if it ends; one that stays open is shown as it comes.
+  /// How many past lines of each followed log are shown; nil for all since `--since`.
+  private var pastLines: Int? {
+    words["--tail"].flatMap(Int.init) ?? (selection.since == nil ? 100 : nil)
+  }
+
+  /// Returns standard  /// Returns standard input if it ends; one that stays open is shown as it comes.
   func readOrFollowInput(mayFollow: Bool) throws -> ReplayedText? {
     let stays = Mutex(mayFollow && words.has("--follow"))
     let start = PipeSource(isInterrupted: { stays.withLock { $0 } }) { _, pace in
@@ -40,17 +43,23 @@ extension ViewCommand {
     return nil
   }
 
-  func follow(containers intake: EvidenceIntake) throws {
+  func follow(containers intake: EvidenceIntake, mountedLogs: [(path: String, service: String)])
+    throws
+  {
     let containers = intake.containers
+    let files: [OpenFile] = try mountedLogs.map { path, service in
+      (try FollowedFile(path: path, tail: pastLines, followsLinks: false), path, service)
+    }
+    warnOfUnfollowedLogs(intake, followed: files)
     let projects = Set(containers.map(\.project))
     let project = projects.count == 1 ? containers.first?.project : nil
     // In a project, a container that replaces another one is followed too.
     let names = containers.map { project == nil ? $0.name : $0.service }
-    let since = LogView(intake).resolving(selection).since
+    let since = LogView(intake).resolvingForNewLines(selection).since
     let follower = StackFollower(
       program: DockerProgram(environment: context.environment),
       choice: ContainerChoice(project: project), names: names,
-      tail: since == nil ? Self.pastLines : nil, since: since?.description)
+      tail: pastLines, since: since?.description)
     defer { follower.stop() }
     var services = Dictionary(try follower.start().map { ($0.id, $0.service) }) { first, _ in first
     }
@@ -71,6 +80,7 @@ extension ViewCommand {
           case .engineBack: break
           }
         }
+        try Self.read(files, into: &live)
       } while .now < sorted && !live.isFull
       return true
     }
@@ -78,24 +88,35 @@ extension ViewCommand {
 
   func follow(files intake: EvidenceIntake) throws {
     let logs = LogView(intake)
-    var open: [(source: DescriptorSource, name: String)] = []
+    var open: [OpenFile] = []
     for file in intake.files where file.kind.isLog {
       guard let path = file.entry.plainFile else { continue }
-      let source = try DescriptorSource(path: path)
-      if selection.since == nil, file.entry.size > Self.pastBytes {
-        try source.seek(to: file.entry.size - Self.pastBytes)
-        while let byte = try source.bytes(limit: 1).first, byte != 0x0A {}
-      }
-      open.append((source, logs.service(named: file.container ?? file.path.lastPathPart ?? "")))
+      let service = logs.service(named: file.container ?? file.path.lastPathPart ?? "")
+      open.append((try FollowedFile(path: path, tail: pastLines), path, service))
     }
     guard !open.isEmpty else {
       throw UsageError("--follow needs containers, a pipe, or log files that are not packed")
     }
-    try follow(intake, services: open.count > 1 ? Set(open.map(\.name)) : []) { live in
-      let count = try open.reduce(0) { try $0 + Self.read($1.source, $1.name, into: &live) }
+    try follow(intake, services: open.count > 1 ? Set(open.map(\.service)) : []) { live in
+      let count = try Self.read(open, into: &live)
       if count == 0 { Poller.sleep(seconds: 0.1) }
       return true
     }
+  }
+
+  /// Says at once which lines will not come, since following has no end to say it at.
+  private func warnOfUnfollowedLogs(_ intake: EvidenceIntake, followed: [OpenFile]) {
+    var warnings = exchange(&output.notes, with: [])
+    for container in intake.containers {
+      guard let driver = container.unreadableLogDriver else { continue }
+      warnings.append("\(container.name): the log driver \(driver) keeps no lines to show")
+    }
+    for file in intake.files.compactMap({ Evidence.logFile(at: $0.path) })
+    where !followed.contains(where: { $0.service == file.service }) {
+      warnings.append(
+        "\(file.service): this user cannot follow \(file.path); view shows it without --follow")
+    }
+    CommandLineProgram.writeError(warnings.warningLines)
   }
 
   /// Shows what each `step` has read, until it returns false, the output is gone, or Ctrl-C.
@@ -105,7 +126,7 @@ extension ViewCommand {
   ) throws {
     var selection = self.selection
     selection.now = Timestamp(rfc3339: Clock.now(context.environment))
-    let chosen = LogView(intake).resolving(selection)
+    let chosen = LogView(intake).resolvingForNewLines(selection)
     var printer = self.printer(chosen, services: services.filter(chosen.isWanted))
     var live = LiveRecords()
     var goesOn = true
@@ -117,12 +138,21 @@ extension ViewCommand {
     }
   }
 
-  private static func read(_ source: any ByteSource, _ name: String, into live: inout LiveRecords)
+  @discardableResult
+  private static func read(_ files: [OpenFile], into live: inout LiveRecords) throws -> Int {
+    try files.reduce(0) { count, file in
+      try count + read(file.source, file.path, service: file.service, into: &live)
+    }
+  }
+
+  private static func read(
+    _ source: any ByteSource, _ name: String, service: String? = nil, into live: inout LiveRecords
+  )
     throws -> Int
   {
     var block = [UInt8](repeating: 0, count: 1 << 16)
     let count = try block.withUnsafeMutableBytes { try source.read(into: $0) }
-    block[..<count].withUnsafeBytes { live.read(ByteText($0), of: name, service: name) }
+    block[..<count].withUnsafeBytes { live.read(ByteText($0), of: name, service: service ?? name) }
     return count
   }
 }

@@ -21,6 +21,9 @@ struct ViewCommand: Command {
       OptionSyntax(
         "--context", .integer("N", 0...1000),
         summary: "show N records before and after each that --grep or --errors chooses"),
+      OptionSyntax(
+        "--tail", short: "n", .integer("N", 0...100_000),
+        summary: "only the last N chosen records; with --follow, the last N lines of each log"),
       OptionSyntax("--follow", short: "f", summary: "go on with new lines, until Ctrl-C"),
       OptionSyntax("--raw", summary: "print the lines as the programs wrote them"),
       OptionSyntax(
@@ -105,14 +108,14 @@ struct ViewCommand: Command {
 
   private mutating func view(_ stack: RunningStack) throws {
     var stack = stack
-    (stack.bringsPeers, stack.checkSeconds) = (false, 0)
+    stack.isForViewing = true
     let collected = try stack.collect(progress: context.terminal.showProgress)
     context.terminal.showProgress("")
-    problems = collected.problems.filter { $0.hasPrefix("logs/") }
+    output.notes = collected.gaps
     selection.now = Timestamp(rfc3339: Clock.now(context.environment))
     for text in collected.formerTexts { redactor.learn(text) }
     let intake = EvidenceIntake([.collected(collected)])
-    try view(intake) { try $0.follow(containers: intake) }
+    try view(intake) { try $0.follow(containers: intake, mountedLogs: collected.mountedLogs) }
   }
 
   private mutating func view(_ intake: EvidenceIntake, follow: (ViewCommand) throws -> Void) throws
@@ -132,12 +135,16 @@ struct ViewCommand: Command {
     if let error = chosen.missingService(among: records.services) { throw error }
     redactor.keep(records.services)
     var printer = self.printer(chosen, services: records.services.filter(chosen.isWanted))
+    var tail = words["--tail"].flatMap(Int.init).map { printer.last($0, of: records) }
     output.write(isPaged: !words.has("--no-pager")) {
       while !printer.isFull, let record = records.next() { printer.take(record) }
+      while !printer.isFull, let chosen = tail?.popFirst() { printer.show(chosen) }
       return printer.takeBytes(isPause: !printer.isFull)
     }
     problems += records.problems
-    guard printer.count == 0, problems.isEmpty, selection.hasTimes else { return }
+    guard printer.count == 0, words["--tail"] != "0", problems.isEmpty, selection.hasTimes else {
+      return
+    }
     throw AnalysisError.noEvidence(["no log line was chosen\(chosen.extent)"])
   }
 

@@ -8,6 +8,8 @@ final class ViewOutput {
   /// The output of a caller that takes no stream.
   private var held: [UInt8] = []
   private var failure: String?
+  /// Warnings that leave the exit status as it is.
+  var notes: [String] = []
 
   init(path: String?, _ context: CommandContext) throws(UsageError) {
     self.context = context
@@ -51,6 +53,6 @@ final class ViewOutput {
       return ExitStatus.incomplete.error("the output cannot be written: \(failure)")
     }
     let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
-    return (String(decoding: held, as: UTF8.self), problems.warningLines, status.rawValue)
+    return (String(decoding: held, as: UTF8.self), (notes + problems).warningLines, status.rawValue)
   }
 }
