@@ -99,14 +99,17 @@ let package = Package(
         "Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "Redaction",
         "YAML",
       ]),
+    module(
+      "Logs/Interpretation",
+      ["Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules", "YAML"]),
 
     module("Symptoms/Health", ["Basics", "Findings"]),
     module("Symptoms/Places", ["Basics", "Findings"]),
     module(
       "Symptoms/Failures",
       [
-        "Basics", "BuiltInPatterns", "Findings", "Health", "LogStream", "Matching", "Places",
-        "Platform", "Redaction", "Rules", "YAML",
+        "Basics", "BuiltInPatterns", "Findings", "Health", "Interpretation", "LogStream",
+        "Matching", "Places", "Platform", "Redaction", "Rules", "YAML",
       ]),
 
     module("Stack/ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
@@ -125,14 +128,15 @@ let package = Package(
       "Input/Intake",
       [
         "Basics", "BuiltInPatterns", "ComposeFile", "Docker", "EvidenceFiles", "Failures",
-        "Findings", "Health", "JSON", "LogImport", "LogStream", "Matching", "Platform", "Redaction",
-        "Rules", "StackModel", "Templates", "YAML",
+        "Findings", "Health", "Interpretation", "JSON", "LogImport", "LogStream", "Matching",
+        "Platform", "Redaction", "Rules", "StackModel", "Templates", "YAML",
       ]),
     module(
       "Input/Viewing",
       [
-        "Basics", "Docker", "EvidenceFiles", "Failures", "Findings", "Intake", "LogStream",
-        "Platform", "Redaction",
+        "Basics", "Docker", "EvidenceFiles", "Findings", "Intake", "Interpretation", "LogImport",
+        "LogStream",
+        "Platform", "Redaction", "Rules",
       ]),
 
     module("Causes/Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
@@ -140,7 +144,7 @@ let package = Package(
       "Causes/Remedies",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
-        "Docker", "Findings", "Health", "StackModel",
+        "Docker", "Findings", "Health", "Interpretation", "LogStream", "StackModel",
       ]),
     module(
       "Causes/CauseSources",
@@ -153,16 +157,15 @@ let package = Package(
     module("Report/ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
     module(
       "Report/Rendering",
-      ["Basics", "Diagnosis", "Findings", "JSON", "Redaction", "ReportModel"],
+      ["Basics", "Diagnosis", "Findings", "Interpretation", "JSON", "Redaction", "ReportModel"],
       resources: [.embedInCode("Schema/report.schema.json")]),
     module(
       "Report/Analysis",
       [
         "Basics", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
-        "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "JSON", "LogImport",
-        "LogStream", "Matching", "Places", "Platform",
-        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates", "Viewing",
-        "YAML",
+        "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "Interpretation",
+        "JSON", "LogImport", "LogStream", "Matching", "Places", "Platform", "Redaction", "Remedies",
+        "ReportModel", "Rules", "StackModel", "Templates", "Viewing", "YAML",
       ]),
 
     module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
@@ -193,8 +196,9 @@ let package = Package(
       "Engine/Monitoring",
       [
         "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
-        "Failures", "Findings", "Health", "Intake", "Live", "LogImport", "LogStream", "Platform",
-        "Redaction", "Rendering", "ReportModel", "Rules", "Viewing", "WeaviateTriage",
+        "Failures", "Findings", "Health", "Intake", "Interpretation", "Live", "LogImport",
+        "LogStream", "Platform", "Redaction", "Rendering", "ReportModel", "Rules", "Viewing",
+        "WeaviateTriage",
       ]),
     module(
       "Engine/Fixing",
@@ -214,10 +218,10 @@ let package = Package(
       [
         "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
         "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
-        "Intake", "JSON", "Live", "LogStream", "Matching", "Monitoring", "Platform", "Redaction",
-        "Remedies", "Rendering", "ReportModel", "Rules", "StackModel", "Templates", "Viewing",
-        "Weaviate",
-        "WeaviateAdmin", "WeaviateCopy", "WeaviateTriage", "YAML",
+        "Intake", "Interpretation", "JSON", "Live", "LogStream", "Matching", "Monitoring",
+        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "StackModel",
+        "Templates", "Viewing", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "WeaviateTriage",
+        "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",
@@ -235,9 +239,12 @@ let package = Package(
     tests("Logs/EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("Logs/TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests("Logs/RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
+    tests("Logs/InterpretationTests", ["Interpretation", "LogStream", "Rules"]),
     tests("Symptoms/HealthTests", ["Findings", "Health"]),
     tests("Symptoms/PlacesTests", ["Findings", "Places"]),
-    tests("Symptoms/FailuresTests", ["Failures", "Findings", "Health", "Rules", "YAML"]),
+    tests(
+      "Symptoms/FailuresTests",
+      ["Failures", "Findings", "Health", "Interpretation", "LogStream", "Rules", "YAML"]),
     tests(
       "Stack/ComposeTests",
       [

@@ -107,12 +107,13 @@ struct PastOutages {
       case .named where isRestarted: "\(root) could not be reached until it was started again"
       case .named where outage.line?.failureClass?.isAboutPeer == true: "\(root) did not respond"
       case .named: "\(root) is named in the errors of its clients"
-      case .logged: "\(root) began to log an error when the requests began to fail"
+      case .logged: "\(root) began to log an error when the \(outage.unit)s began to fail"
       case .restarted:
         "\(Phrase.list(outage.restarted, max: 3)) \(outage.restarted.count == 1 ? "was" : "were") "
           + "restarted, and the failures ended"
-      case .failedRequests: "\(root) failed the requests, and logged no reason"
-      case .unknown: "Requests failed, and the logs do not show why"
+      case .failedRequests: "\(root) failed the \(outage.unit)s, and logged no reason"
+      case .unknown:
+        "\(outage.unit == .job ? "Jobs" : "Requests") failed, and the logs do not show why"
       }
     return ("http/requests-failing", explanation)
   }

@@ -148,7 +148,9 @@ extension FixDiagnosis {
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     for log in isRunning ? reading.intake.files(.log) : [] {
       let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []
-      guard let work = RecentWork(in: bytes, at: log.path, of: containers) else { continue }
+      guard let work = RecentWork(in: bytes, at: log.path, of: containers, reading) else {
+        continue
+      }
       requests += work.requests
       if work.endsWithComplaint { lastRecords[work.service] = nil }
     }

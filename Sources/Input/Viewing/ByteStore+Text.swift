@@ -6,10 +6,7 @@ extension ByteStore {
     literal.withUTF8Buffer { append(ByteText(UnsafeRawBufferPointer($0))) }
   }
 
-  func append(text: String) {
-    var text = text
-    text.withUTF8 { append(ByteText(UnsafeRawBufferPointer($0))) }
-  }
+  func append(text: String) { text.withByteText { append($0) } }
 
   /// Appends a text with its control characters escaped; line feeds and tabs stay.
   func append(printable text: ByteText) {

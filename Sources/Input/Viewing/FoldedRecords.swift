@@ -1,5 +1,3 @@
-import Basics
-
 /// Some records of a log in which each kind occurs once, at the place of its last occurrence.
 ///
 /// So the end of a crash loop reads as its last run.
@@ -38,21 +36,5 @@ package struct FoldedRecords {
 
   package mutating func redact(by redact: (String) -> String) {
     for index in entries.indices { entries[index].text = redact(entries[index].text) }
-  }
-
-  /// The same for texts that differ only in words with a digit, such as times and ids.
-  ///
-  /// A number from 400 to 599 counts, since a failed request is not like one that succeeded.
-  package static func kind(of text: String) -> UInt64 {
-    var hash = FNV.offsetBasis
-    for word in text.utf8.split(whereSeparator: { " \t\n\",=:".utf8.contains($0) }) {
-      let isStatus =
-        word.count == 3 && word.allSatisfy(\.isDigit) && "45".utf8.contains(word.first ?? 0)
-      for part in word.split(separator: UInt8(ascii: "/"))
-      where isStatus || !part.contains(where: \.isDigit) {
-        hash = FNV.combine(hash, FNV.hash(part))
-      }
-    }
-    return hash
   }
 }

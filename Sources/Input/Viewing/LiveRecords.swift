@@ -1,3 +1,4 @@
+import LogImport
 package import LogStream
 
 /// The records of streams that are still written, handed out in batches that are sorted by time.
@@ -23,7 +24,7 @@ package struct LiveRecords {
   private var batchBytes = 0
 
   /// The name for compose's own lines between those of containers.
-  static let compose = "compose"
+  static let compose = LineSource.compose.rawValue
   /// A record waits this long for a line that continues it.
   private static let idleTime = Duration.milliseconds(200)
   private static let maxBatchBytes = 8 << 20
@@ -77,7 +78,10 @@ package struct LiveRecords {
     stream.containers[name] = known
     var viewed = ViewedRecord(record, service: known.service)
     if let exit, !name.isEmpty { (viewed.isEvent, viewed.level) = (true, exit.level) }
-    viewed.time = record.time ?? known.time
+    if stream.containers.values.count(where: { $0.service == known.service }) > 1 {
+      viewed.replica = record.container
+    }
+    (viewed.time, viewed.isTimeInferred) = (record.time ?? known.time, record.time == nil)
     batch.append((known.time ?? .min, viewed))
     batchBytes += MemoryLayout<ViewedRecord>.size + viewed.text.count
   }

@@ -19,6 +19,10 @@ package final class LogCursor {
     reader = LogReader(options: options)
   }
 
+  var isForeign: Bool {
+    files.contains { $0.entry.isRewritten && $0.entry.untranslated != $0.entry }
+  }
+
   /// A message for each way in which lines were lost.
   var problems: [String] {
     let (statistics, path) = (reader.statistics, files.last?.path ?? "")
@@ -33,7 +37,7 @@ package final class LogCursor {
   /// Opens the first file ahead of reading it, so that the programs of several logs start at once.
   func open() {
     // `advance` tries again, and reports the failure.
-    source = files.first.flatMap { file in try? file.tree.open(file.entry) }
+    source = files.first.flatMap { file in try? file.tree.open(file.entry.untranslated) }
   }
 
   /// Passes the records of the next block; returns false if the log had ended.
@@ -41,7 +45,7 @@ package final class LogCursor {
     guard index < files.count else { return false }
     let file = files[index]
     do throws(LogStreamError) {
-      if source == nil { source = try file.tree.open(file.entry) }
+      if source == nil { source = try file.tree.open(file.entry.untranslated) }
       if let source, try reader.readBlock(from: source, body) { return true }
     } catch {
       failures.append("\(file.path): \(error.reason); the lines before that are shown")

@@ -59,7 +59,9 @@ package struct LogView {
       }
       merged.services.insert(service)
       guard isWanted(service) else { continue }
-      let queue = merged.addQueue(service: service, paths: paths)
+      let queue = merged.addQueue(
+        service: service, container: set.files.first?.container, paths: paths)
+      queue.isForeign = cursor.isForeign
       if merged.cursors.count < Self.maxOpenLogs {
         merged.cursors.append(cursor)
         cursor.open()
@@ -84,7 +86,9 @@ package struct LogView {
       let service = container.isEmpty ? LiveRecords.compose : self.service(named: container)
       merged.services.insert(service)
       let isShown = isWanted(service) && !covered.contains(service)
-      let added = isShown ? merged.addQueue(service: service, paths: paths) : nil
+      let added =
+        isShown ? merged.addQueue(service: service, container: container, paths: paths) : nil
+      added?.isForeign = cursor.isForeign
       queues.updateValue(added, forKey: container)
       return added
     }

@@ -27,8 +27,9 @@ package final class MergedRecords: Sequence, IteratorProtocol {
     earlierProblems + cursors.flatMap(\.problems) + [spool.problem].compactMap { $0 }
   }
 
-  func addQueue(service: String, paths: [String]) -> RecordQueue {
+  func addQueue(service: String, container: String? = nil, paths: [String]) -> RecordQueue {
     let queue = RecordQueue(service: service, paths: paths, spool: spool)
+    queue.replica = container
     queues.append(queue)
     return queue
   }
@@ -40,6 +41,10 @@ package final class MergedRecords: Sequence, IteratorProtocol {
 
   func start(events: [ViewedRecord]) {
     self.events = events[...]
+    for same in Dictionary(grouping: queues, by: \.service).values
+    where Set(same.map(\.replica)).count == 1 {
+      for queue in same { queue.replica = nil }
+    }
     var logs: [String: Int] = [:]
     for queue in queues {
       let log = logs[queue.paths[0]] ?? logs.count

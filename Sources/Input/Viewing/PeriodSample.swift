@@ -1,4 +1,5 @@
 import Basics
+import Interpretation
 import LogStream
 
 /// A bounded choice of the records around a period: those before it, the first of each kind in it,
@@ -52,9 +53,7 @@ package struct PeriodSample {
     guard firsts.count < Self.maxFirsts else { return }
     let isOrdinary = !record.isEvent && record.gravity ?? .info < .warning
     guard !isOrdinary || ordinaryCount < Self.maxOrdinary else { return }
-    let shape = FNV.combine(record.withText(RecordRedaction.shape), FNV.hash(record.service.utf8))
-    // A failed request has the shape of one that succeeded.
-    let kind = FNV.combine(shape, isOrdinary ? 0 : 1)
+    let kind = FNV.combine(record.event?.kind ?? 0, FNV.hash(record.service.utf8))
     guard counts[kind, default: 0] < Self.maxOfOneKind else { return }
     counts[kind, default: 0] += 1
     if isOrdinary { ordinaryCount += 1 }

@@ -1,3 +1,4 @@
+import Interpretation
 package import Redaction
 
 /// The last records of one service, which a watch shows around a finding.
@@ -28,8 +29,10 @@ package struct RecentRecords {
   /// The lines as `view` shows them, the oldest first.
   package func lines(_ redactor: inout Redactor?) -> [String] {
     let writer = RecordWriter(.columns)
+    let interpreter = TextInterpreter()
     for var record in records {
       record.text = redactor?.redact(record.text) ?? record.text
+      record.interpret(by: interpreter)
       writer.write(record)
     }
     return writer.takeBytes().split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }

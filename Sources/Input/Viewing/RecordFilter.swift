@@ -1,10 +1,13 @@
 import Findings
 package import Intake
+import Interpretation
 import LogStream
 
-/// Chooses records by time, words and level, with their neighbours.
+/// Chooses records by time, words, errors and fields, with their neighbours.
 package struct RecordFilter {
   package var wantsErrorsOnly: Bool = false
+  package var conditions: [FieldCondition] = []
+  private var seenFields: Set<String> = []
   private let period: ClosedRange<Int64>?
   private let words: [[UInt8]]
   private var window: ContextWindow<ViewedRecord>
@@ -22,15 +25,46 @@ package struct RecordFilter {
     window = ContextWindow(count: context)
   }
 
+  /// A message for each field of the conditions that no record has had.
+  package var problems: [String] {
+    conditions.map(\.name).filter { !seenFields.contains($0) }.map { name in
+      "--where: no line has a field \(name) to compare; --json shows the fields of each line"
+    }
+  }
+
   /// Passes on the records that are due with this one; nil stands for neighbours that are left out.
-  package mutating func take(_ record: ViewedRecord, _ body: (ViewedRecord?) -> Void) {
+  mutating func take(
+    _ record: ViewedRecord, _ interpreter: TextInterpreter,
+    _ writer: RecordWriter, _ body: (ViewedRecord?) -> Void
+  ) {
     // As in the analysis, a log without times is shown whole.
     if let time = record.time, period?.contains(time) != true { return }
-    let hasWord =
-      words.isEmpty
-      || record.withText { text in words.contains { RecordChoice.contains(text, $0) } }
-    let isGrave = !wantsErrorsOnly || hasWord && record.gravity ?? .info >= .error
-    window.take(record, isMatch: hasWord && isGrave, body)
+    var record = record
+    var (isMatch, isWordWritten) = (true, false)
+    if writer.form != .raw || wantsErrorsOnly || !conditions.isEmpty || !words.isEmpty {
+      let names = conditions.isEmpty ? [:] : ["service": record.service, "replica": record.replica]
+      record.interpret(by: interpreter) { event, parsed in
+        isWordWritten = hasWord(parsed.text)
+        for condition in conditions {
+          let value = condition.value(in: event, parsed) ?? names[condition.name] ?? nil
+          if value != nil { seenFields.insert(condition.name) }
+          if value.map(condition.holds) != true { isMatch = false }
+        }
+      }
+    }
+    if wantsErrorsOnly, record.event?.isError != true { isMatch = false }
+    if isMatch, !words.isEmpty, !hasWord(writer.shownText(of: record)) {
+      record.showsWholeLine = true
+      isMatch =
+        isWordWritten
+        || record.event?.work != nil && hasWord(writer.shownText(of: record))
+      record.showsWholeLine = isMatch
+    }
+    window.take(record, isMatch: isMatch, body)
+  }
+
+  private func hasWord(_ text: ByteText) -> Bool {
+    words.contains { RecordChoice.contains(text, $0) }
   }
 }
 

@@ -1,6 +1,8 @@
 import Basics
 import Findings
+import Interpretation
 import LogStream
+package import Rules
 
 /// The way of a record to the output: the filter, the redaction, the folding of repeats, the writer.
 package struct RecordPrinter {
@@ -12,11 +14,13 @@ package struct RecordPrinter {
   /// The number of records that passed the filter.
   package private(set) var count: Int = 0
   private let writer: RecordWriter
+  private let interpreter: TextInterpreter
   private var keys = PrivateKeys()
   private var lastKind: UInt64?
   private var repeats: (count: Int, last: ViewedRecord)?
 
-  package init(_ writer: RecordWriter, redaction: RecordRedaction?) {
+  package init(_ writer: RecordWriter, redaction: RecordRedaction?, rules: RuleIndex? = nil) {
+    interpreter = TextInterpreter(rules)
     self.writer = writer
     self.redaction = redaction
   }
@@ -48,7 +52,7 @@ package struct RecordPrinter {
     var record = record
     if redaction != nil { keys.hide(in: &record) }
     var filter = exchange(&self.filter, with: RecordFilter())
-    filter.take(record) { body(&self, $0) }
+    filter.take(record, interpreter, writer) { body(&self, $0) }
     self.filter = filter
   }
 
@@ -88,7 +92,8 @@ package struct RecordPrinter {
   /// A hash of the service, the level and the message without its times of day.
   private func kind(of record: ViewedRecord) -> UInt64 {
     let message = Array(writer.message(of: record).utf8)
-    var hash = FNV.combine(FNV.hash(record.service.utf8), UInt64(record.level?.rank ?? 9))
+    var hash = FNV.combine(
+      FNV.hash((record.replica ?? record.service).utf8), UInt64(record.level?.rank ?? 9))
     var index = 0
     message.withUnsafeBytes { bytes in
       let (text, colon) = (ByteText(bytes), UInt8(ascii: ":"))

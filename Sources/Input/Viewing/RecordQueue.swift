@@ -17,6 +17,9 @@ final class RecordQueue {
   }
 
   let service: String
+  /// The name of the container; nil if it is the only one of its service.
+  var replica: String?
+  var isForeign = false
   /// Adds more records; returns false at the end of the log.
   var refill: (() -> Bool)?
   let paths: [String]
@@ -66,7 +69,8 @@ final class RecordQueue {
     return ViewedRecord(
       service: service, time: lastTime, level: header.level,
       path: paths[min(header.file, paths.count - 1)], line: header.line,
-      text: Array(oldest[start..<position]), isEvent: header.isEvent)
+      text: Array(oldest[start..<position]), isEvent: header.isEvent, replica: replica,
+      isTimeInferred: header.time == nil, isForeign: isForeign)
   }
 
   private func takeBlock() -> Bool {

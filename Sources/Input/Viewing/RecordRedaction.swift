@@ -1,5 +1,6 @@
 import Basics
 import Intake
+import Interpretation
 import LogStream
 package import Redaction
 
@@ -33,15 +34,26 @@ package struct RecordRedaction {
   }
 
   package mutating func hide(in record: inout ViewedRecord) {
-    let shape = record.withText(Self.shape)
+    hide(&record.text)
+    // The values of the work are copies, and some come from an earlier line.
+    let work = record.event?.work?.map { [record] value in
+      let isShown = value.withByteText { part in record.withText { $0.firstIndex(of: part) != nil }
+      }
+      return isShown ? value : redactor.redact(value)
+    }
+    record.event?.work = work
+  }
+
+  private mutating func hide(_ text: inout [UInt8]) {
+    let shape = text.withUnsafeBytes { Self.shape(of: ByteText($0)) }
     let scans = cleanScans[shape] ?? 0
-    guard scans < Self.scansToTrust || redactor.holdsKnownSecret(record.text) else { return }
-    let redacted = redactor.redact(record.text)
-    let isClean = redacted == record.text
+    guard scans < Self.scansToTrust || redactor.holdsKnownSecret(text) else { return }
+    let redacted = redactor.redact(text)
+    let isClean = redacted == text
     if cleanScans.count >= Self.maxShapes { cleanScans.removeAll(keepingCapacity: true) }
     cleanScans[shape] = isClean && scans >= 0 ? scans + 1 : -1
     guard !isClean else { return }
-    record.text = redacted
+    text = redacted
     hiddenCount += 1
     guard hiddenCount > Self.maxHiddenRecords,
       redactor.counts.values.reduce(0, +) > Self.maxHiddenRecords / 10

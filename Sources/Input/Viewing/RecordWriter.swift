@@ -1,7 +1,9 @@
 import Basics
 import Findings
 import Intake
+import Interpretation
 import LogStream
+import Rules
 
 /// Writes records as text, without control characters, into a buffer that the caller empties.
 package final class RecordWriter {
@@ -26,6 +28,9 @@ package final class RecordWriter {
 
   /// A longer name of a service would take the room of the message.
   private static let maxNameWidth = 24
+  /// How the names of the fields begin that stay beside the row of a request.
+  private static let errorPrefixes: [[UInt8]] =
+    ["err", "exc", "stack", "traceback", "reason", "cause", "detail", "@x"].map { Array($0.utf8) }
   private static let nanosecondsPerDay: Int64 = 86_400_000_000_000
 
   package init(_ form: Form, services: some Sequence<String> = []) {
@@ -62,9 +67,12 @@ package final class RecordWriter {
   }
 
   /// The message of a record, and its fields as `name=value`.
-  package func message(of record: ViewedRecord) -> String {
+  package func message(of record: ViewedRecord) -> String { shownText(of: record).string }
+
+  /// The same as bytes, valid until the next call.
+  func shownText(of record: ViewedRecord) -> ByteText {
     compose(record, usesColor: false)
-    return body.text.string
+    return body.text
   }
 
   // MARK: Columns
@@ -79,11 +87,11 @@ package final class RecordWriter {
       }
     }
     compose(record, usesColor: usesColor)
-    let (text, label) = (body.text, self.label(of: record.service))
+    let (text, label) = (body.text, self.label(of: record.replica ?? record.service))
     var start = 0
     repeat {
       let end = text.firstIndex(of: 0x0A, from: start) ?? text.count
-      if record.time != nil, start == 0 {
+      if record.time != nil, !record.isTimeInferred, start == 0 {
         paint("2") { output.append(stamp.text[11..<23]) }
         output.append(0x20)
       } else if day != nil {
@@ -107,11 +115,12 @@ package final class RecordWriter {
         output.append(line)
       }
     }
-    if let level = record.level {
+    // Most servers log a failed request at the level of a note.
+    if let level = record.level, level >= .warning || record.event?.work?.status == nil {
       let (word, colour) = Self.style(of: level)
       paint(colour) { output.append(literal: word) }
     }
-    let isMarked = usesColor && record.level == nil && record.gravity == .error
+    let isMarked = usesColor && record.level ?? .info < .error && record.gravity == .error
     if isMarked { paint("31") { output.append(line) } } else { output.append(line) }
   }
 
@@ -150,7 +159,21 @@ package final class RecordWriter {
   private func compose(_ record: ViewedRecord, usesColor: Bool) {
     body.removeAll()
     record.withText { text in
-      guard let (message, fields) = parts(of: text, hasLevel: record.level != nil) else {
+      var parts = parts(of: text, hasLevel: record.level != nil)
+      if let request = record.event?.work, request.status != nil, request.target != nil {
+        writeRow(of: request)
+        let isTrouble = record.event?.role.isTrouble == true
+        if !record.showsWholeLine {
+          parts?.fields.removeAll { field in !Self.isAboutError(field) }
+          if !isTrouble, !request.hasRemark { parts?.message = nil }
+          if parts == nil, !isTrouble, !request.hasRemark {
+            return body.append(
+              printable: text.dropping(text.range(of: text.mainLine)?.upperBound ?? 0))
+          }
+        }
+        if parts == nil || parts?.message?.isEmpty == false { body.append(literal: "  ") }
+      }
+      guard let (message, fields) = parts else {
         return body.append(printable: record.isEvent ? text : parser.message(of: text))
       }
       if let message { body.append(printable: message) }
@@ -168,6 +191,24 @@ package final class RecordWriter {
         if isQuoted { body.append(0x22) }
       }
     }
+  }
+
+  /// `GET /carts/7 502 12ms 10.0.0.1 id=7f`, whatever the format of the line.
+  private func writeRow(of request: LoggedWork<String>) {
+    let duration = request.seconds.map { seconds in
+      let (value, unit) = seconds < 1 ? (seconds * 1000, "ms") : (min(seconds, 1e9), "s")
+      return (value < 10 ? "\((value * 10).rounded() / 10)" : "\(Int(value.rounded()))") + unit
+    }
+    let words = [
+      request.method, request.target, request.status.map(String.init), duration, request.client,
+      request.id.map { "id=\($0)" },
+    ]
+    words.compactMap { $0 }.joined(separator: " ").withByteText { body.append(printable: $0) }
+  }
+
+  private static func isAboutError(_ field: RecordFields.Field) -> Bool {
+    field.value.count > 2 && !field.value.equals("null")
+      && errorPrefixes.contains { RecordChoice.contains(field.name[0..<$0.count], $0) }
   }
 
   /// The message of a structured record, and its fields apart from time and level.
@@ -193,18 +234,22 @@ package final class RecordWriter {
 
   private func writeObject(_ record: ViewedRecord) {
     func member(_ name: StaticString, _ value: String) {
-      var value = value
       output.append(literal: name)
-      value.withUTF8 { output.append(quoted: ByteText(UnsafeRawBufferPointer($0))) }
+      value.withByteText { output.append(quoted: $0) }
     }
     member("{\"service\":", record.service)
     if let time = record.time {
       output.append(literal: ",\"time\":\"")
       EngineStamp.write(time, to: output)
-      output.append(0x22)
+      output.append(literal: record.isTimeInferred ? "\",\"timeInferred\":true" : "\"")
     }
     if let level = record.level { member(",\"level\":", level.rawValue) }
     if record.isEvent { output.append(literal: ",\"event\":true") }
+    if let replica = record.replica { member(",\"replica\":", replica) }
+    for (name, value, isText) in record.event?.fields ?? [] where name != "level" {
+      output.append(text: ",\"\(name)\":")
+      if isText { member("", value) } else { output.append(text: value) }
+    }
     if !record.path.isEmpty {
       member(",\"source\":", record.path)
       output.append(text: ",\"line\":\(record.line)")

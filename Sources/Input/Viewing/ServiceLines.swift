@@ -1,5 +1,6 @@
 import Findings
 package import Intake
+import Interpretation
 import LogStream
 package import Redaction
 
@@ -89,7 +90,7 @@ package struct ServiceLines {
     _ record: ViewedRecord, _ number: Int, folds: Bool, to records: inout FoldedRecords
   ) {
     let text = record.shortText(maxRecordBytes)
-    let kind = folds ? FoldedRecords.kind(of: text) : UInt64(number)
+    let kind = folds ? record.event?.kind ?? 0 : UInt64(number)
     records.add(text, kind: kind, line: record.line, time: record.time)
   }
 
@@ -97,9 +98,11 @@ package struct ServiceLines {
   private func read(_ service: String, _ body: (_ number: Int, ViewedRecord) -> Void) {
     var keys = PrivateKeys()
     var number = 0
+    let interpreter = TextInterpreter()
     for var record in logs.records(withEvents: false, of: { $0 == service }) where !record.isBlank {
       number += 1
       keys.hide(in: &record)
+      record.interpret(by: interpreter)
       body(number, record)
     }
   }

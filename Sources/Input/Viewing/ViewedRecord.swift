@@ -1,4 +1,5 @@
-import Failures
+package import Interpretation
+import LogImport
 package import LogStream
 import Redaction
 
@@ -15,17 +16,36 @@ package struct ViewedRecord {
   package var text: [UInt8]
   /// Whether the engine or compose says this about the container.
   package var isEvent: Bool = false
+  /// The name of its container, where the service has several.
+  package var replica: String?
+  /// Whether `time` is that of another record, and serves only the order and the filters.
+  var isTimeInferred = false
+  /// Whether the analysis reads its log in translation.
+  var isForeign = false
+  /// What it means, once it is interpreted.
+  package var event: EventSummary?
+  /// Whether a request is shown with its whole line, since a filter chose it by a part of that.
+  var showsWholeLine = false
 
   /// Whether it has nothing but blanks.
   var isBlank: Bool { text.allSatisfy { $0 == 0x20 || $0 == 0x09 } }
 
-  /// Its level; a request that the server failed and a stack trace are errors without one.
-  package var gravity: Level? {
-    if let level, level >= .error { return level }
-    return withText { text in
-      let status = text.withBytes { FailureTally.status(ofRequest: $0) }
-      return status ?? 0 >= 500 || level == nil && Self.isTrace(text) ? .error : level
+  /// Its level; whatever `--errors` shows is an error.
+  package var gravity: Level? { event?.isError == true ? .error : level }
+
+  /// Sets `event`, and lends the parsed record; call it for the records of a container in their order.
+  package mutating func interpret(
+    by interpreter: TextInterpreter, _ body: (EventSummary, Record) -> Void = { _, _ in }
+  ) {
+    event = (isForeign ? withText(SavedForm.english) : text).withUnsafeBytes { text in
+      let event = interpreter.event(of: ByteText(text), container: replica ?? service) { record in
+        (record.time, record.level) = (time, level ?? record.level)
+      }
+      let summary = interpreter.summary(of: event)
+      body(summary, event.record)
+      return summary
     }
+    level = event?.level
   }
 
   package func withText<Result>(_ body: (ByteText) -> Result) -> Result {
@@ -39,11 +59,6 @@ package struct ViewedRecord {
       return SecretCut.text(bytes, keeping: 0..<count) + " … "
         + SecretCut.text(bytes, keeping: (bytes.count - count)..<bytes.count)
     }
-  }
-
-  private static func isTrace(_ text: ByteText) -> Bool {
-    text.contains("Traceback (most recent call last)") || text.hasPrefix("panic: ")
-      || text.contains("\n    at ") || text.contains("\n\tat ")
   }
 }
 

@@ -76,6 +76,13 @@ package struct EvidenceEntry: Sendable, Equatable {
     EvidenceEntry(path: path, size: size, location: .saved(location, form))
   }
 
+  /// The entry that reads the messages in the language in which they were written.
+  package var untranslated: EvidenceEntry {
+    guard case .saved(let base, var form) = location else { return self }
+    form.keepLanguage()
+    return EvidenceEntry(path: path, size: size, location: .saved(base, form))
+  }
+
   /// Whether reading gives exactly `size` bytes, if it comes to the end.
   package var hasKnownSize: Bool {
     switch location {

@@ -95,6 +95,8 @@ package struct SavedForm: Sendable, Equatable {
   /// Whether a log server exported it, whatever the file is called.
   package var isExport: Bool { changes.contains(.export) }
 
+  package mutating func keepLanguage() { changes.removeAll { $0 == .language } }
+
   /// Wraps a source so that it yields the original lines.
   package func lines(of source: any ByteSource) -> any ByteSource {
     changes.reduce(source) { Self.source($0, $1) }

@@ -1,5 +1,5 @@
 import BuiltInPatterns
-import LogStream
+package import LogStream
 import Matching
 import YAML
 
@@ -8,18 +8,23 @@ import YAML
 /// `open /data/x: Keine Berechtigung` becomes `open /data/x: Permission denied`.
 struct TranslatedLines: LineRewriter {
   func take(_ line: ByteText, _ number: Int, to output: RewrittenLines) {
-    var end = 0
-    for (range, english) in Translations.table(line).matches(in: line) {
-      output.bytes.append(line[end..<range.lowerBound])
-      english.withUnsafeBytes { output.bytes.append(ByteText($0)) }
-      end = range.upperBound
-    }
-    output.add(line.dropping(end), from: number)
+    SavedForm.english(line).withUnsafeBytes { output.add(ByteText($0), from: number) }
   }
 
   /// Whether one of the messages stands in a text.
   static func isNeeded(for text: ByteText) -> Bool {
     !Translations.table(text).matches(in: text).isEmpty
+  }
+}
+
+extension SavedForm {
+  /// A text with its known messages in English.
+  package static func english(_ text: ByteText) -> [UInt8] {
+    var bytes = text.withBytes { Array($0) }
+    for (range, english) in Translations.table(text).matches(in: text).reversed() {
+      bytes.replaceSubrange(range, with: english)
+    }
+    return bytes
   }
 }
 

@@ -20,7 +20,9 @@ package struct RuleCheck: Sendable {
 
   package init(_ library: RuleLibrary) {
     var problems = library.problems
-    if problems.isEmpty, library.rules.isEmpty, library.products.isEmpty {
+    if problems.isEmpty, library.rules.isEmpty, library.products.isEmpty,
+      library.index.formats.isEmpty
+    {
       problems.append(PatternProblem(path: "Patterns", line: 1, message: "holds no rule"))
     }
     problems += Self.duplicateTitles(library)

@@ -10,6 +10,8 @@ struct RuleLayers {
   private(set) var causes: [String: PatternFile] = [:]
   /// The rules of replaced product files that hold for any program, without their advice.
   private(set) var inherited: [Rule] = []
+  /// Those of later folders come last, and so correct the earlier ones.
+  private(set) var formats: [LogFormat] = []
   private(set) var problems: [PatternProblem] = []
   private(set) var replacements: [String] = []
   private(set) var projectIDs: Set<String> = []
@@ -22,6 +24,7 @@ struct RuleLayers {
       let key = folder.isOfProject ? "project/" + file.file.path : file.id
       let replaced = files.updateValue(file, forKey: key)
       if let replaced { noteReplacement(of: replaced, by: file) }
+      formats += file.formats
       for rule in file.signatures {
         if !ids.insert(rule.id).inserted {
           problems.append(rule.problem("id: \(rule.id) stands twice"))
@@ -54,6 +57,7 @@ struct RuleLayers {
 
   private mutating func noteReplacement(of earlier: RuleFile, by file: RuleFile) {
     replacements.append("\(file.file.path) replaces \(earlier.file.path)")
+    formats.removeAll { $0.file.path == earlier.file.path }
     guard earlier.product != nil else { return }
     let kept = Set(file.messageRules.filter(\.isGeneral).flatMap(\.match))
     for var rule in earlier.messageRules where rule.isGeneral && !kept.isSuperset(of: rule.match) {

@@ -34,7 +34,8 @@ package struct RuleLibrary: Sendable {
     messageRules.reserveCapacity(files.reduce(messageRules.count) { $0 + $1.messageRules.count })
     for file in files { messageRules += file.messageRules }
     index = RuleIndex(
-      signatures: ids.compactMap { layers.signatures[$0] }, messageRules: messageRules)
+      signatures: ids.compactMap { layers.signatures[$0] }, messageRules: messageRules,
+      formats: layers.formats)
     catalog = ImageCatalog(files.compactMap(\.product))
     classTitles = Dictionary(files.compactMap(\.classTitle)) { $1 }
     causeFiles = layers.causes.valuesSortedByKey

@@ -4,6 +4,7 @@ import EvidenceFiles
 package import Intake
 package import Redaction
 import ReportModel
+package import Rules
 import StackModel
 
 /// An analysed bundle: its files and the outcome, not yet redacted.
@@ -14,6 +15,8 @@ package struct BundleReading {
   var formerTexts: [String] = []
   /// The last lines of standard input, where that cannot be read again.
   var pipedTail: [UInt8]?
+  /// The rules and formats by which the logs were read.
+  package var index: RuleIndex = .builtInFormats
 
   package init(intake: EvidenceIntake, outcome: TriageRun.Outcome) {
     self.intake = intake

@@ -41,7 +41,9 @@ package struct OutputRedaction {
   package mutating func addingLines(to outages: [OutageLines], from reading: BundleReading)
     -> [OutageLines]
   {
-    outages.addingLines(from: LogView(reading.rereadableIntake).records(of: { _ in true })) {
+    outages.addingLines(
+      from: LogView(reading.rereadableIntake).records(of: { _ in true }), rules: reading.index
+    ) {
       isOn ? redactor.redact($0) : $0
     }
   }

@@ -43,6 +43,7 @@ extension TriageKnowledge {
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }
     var reading = BundleReading(intake: intake, outcome: outcome)
+    reading.index = index
     if intake.files.contains(where: { $0.kind.isLog && !$0.entry.isRereadable }) {
       reading.pipedTail = options.input.lastLines
     }

@@ -4,6 +4,8 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
+import Interpretation
+import LogStream
 import StackModel
 
 /// Corrects the program, the port or the path of a service's health check.
@@ -144,15 +146,15 @@ struct AccessLog {
   private var missing: Set<String> = []
 
   init(_ lines: [String]) {
+    let interpreter = TextInterpreter()
     for line in lines {
-      let words = line.split { " \"".contains($0) }
-      guard let verb = words.firstIndex(where: { ["GET", "HEAD", "OPTIONS"].contains($0) }),
-        let path = words.dropFirst(verb + 1).first, path.hasPrefix("/"), path.count < 64,
+      let request = line.withByteText { interpreter.event(of: $0).work?.map(\.string) }
+      guard ["GET", "HEAD", "OPTIONS"].contains(request?.method), let status = request?.status,
+        let path = request?.target, path.hasPrefix("/"), path.count < 64,
         path.allSatisfy({ $0.isAlphanumeric(or: "/_-.") })
       else { continue }
-      let status = words.dropFirst(verb + 2).prefix(2).compactMap { Int($0) }.first
-      if status == 200 || status == 204 { succeeded.insert(String(path)) }
-      if status == 404 { missing.insert(String(path)) }
+      if status == 200 || status == 204 { succeeded.insert(path) }
+      if status == 404 { missing.insert(path) }
     }
   }
 

@@ -12,6 +12,8 @@ package struct Activity: Equatable, Sendable, Codable {
   package var lastRequests: LastRequests = LastRequests()
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
+  /// How many of the requests are jobs, which count with the status 200 or 500; nil for none.
+  package var jobs: Int?
   /// Apart, so that a flood of one sort does not push out the others.
   private var troubleKinds = KindTable<Kind>()
   private var otherKinds = KindTable<Kind>()
@@ -27,6 +29,8 @@ package struct Activity: Equatable, Sendable, Codable {
   package var kinds: [Kind] { troubleKinds.values + otherKinds.values }
   package var routes: [Route] { routeTable.values }
   package var requests: Int { answered + failures.count }
+  /// The word for its work.
+  package var unit: WorkUnit { jobs == nil ? .request : jobs == requests ? .job : .operation }
 
   /// The entries of one kind of line, which has one for each role in which it was added.
   package func kinds(hash: UInt64) -> [Kind] {
@@ -82,6 +86,7 @@ package struct Activity: Equatable, Sendable, Codable {
     failures.append(
       later.failures, after: afterRequests, pause: .work, limit: Self.maxFailureBursts)
     answered += later.answered
+    if let more = later.jobs { jobs = (jobs ?? 0) + more }
     lastRequests.append(later.lastRequests, after: start)
     hasReplicas = hasReplicas || later.hasReplicas
     Self.append(later.troubleKinds, to: &troubleKinds, after: start)
@@ -105,8 +110,14 @@ package struct Activity: Equatable, Sendable, Codable {
 
   /// Whether the numbers of a stored activity are ones that a log can have.
   package var isPlausible: Bool {
-    answered.isPlausibleCount && failures.isPlausible && lastRequests.isPlausible
+    answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
+      && lastRequests.isPlausible
       && troubleKinds.isPlausible && otherKinds.isPlausible && routeTable.isPlausible
       && kinds.allSatisfy(\.bursts.isPlausible) && routes.allSatisfy(\.isPlausible)
   }
+}
+
+/// What the work of a service consists of; operations are requests and jobs together.
+package enum WorkUnit: String, Sendable {
+  case request, job, operation
 }

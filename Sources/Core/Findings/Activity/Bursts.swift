@@ -55,6 +55,12 @@ package struct Burst: Equatable, Sendable, Codable {
     first.record <= other.first.record && other.last.record <= last.record
   }
 
+  /// Adds a burst that began during this one.
+  package mutating func add(_ other: Burst) {
+    count += other.count
+    if other.last.seconds(since: last) ?? 0 > 0 { last = other.last }
+  }
+
   /// Whether two bursts of the same log overlap.
   package func meets(_ other: Burst) -> Bool {
     first.record <= other.last.record && other.first.record <= last.record

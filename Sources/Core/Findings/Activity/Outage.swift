@@ -28,8 +28,9 @@ package struct Outage: Equatable, Sendable {
   package var front: String
   /// The first and the last failure in that log, and their number.
   package var failures: Burst
-  /// Whether the failures are requests; otherwise they are error lines.
+  /// Whether the failures are requests or jobs; otherwise they are error lines.
   package var countsRequests: Bool
+  package var unit: WorkUnit = .request
   /// The number of all requests from the first failure to the last, where the log shows it exactly.
   package var requests: Int?
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
@@ -37,6 +38,8 @@ package struct Outage: Equatable, Sendable {
   package var status: Status = .ongoing
   /// Whether it counts as over only by a restart or by time, since its route has had no success.
   package var isRouteUntried: Bool = false
+  /// Whether the log of the front begins within it, so that it may be older and larger.
+  package var isCut: Bool = false
   package var root: String
   package var basis: Basis = .unknown
   /// The line that shows the cause, and the service that logged it.
@@ -55,7 +58,7 @@ package struct Outage: Equatable, Sendable {
 
   package var first: Timestamp? { failures.first.time }
   package var last: Timestamp? { failures.last.time }
-  package var failedRequests: Int? { countsRequests ? failures.count : nil }
+  package var failedRequests: Int? { countsRequests && unit != .job ? failures.count : nil }
 
   /// Whether a period, widened by some seconds at both ends, overlaps that of the outage.
   package func overlaps(_ start: Timestamp?, _ end: Timestamp?, within seconds: Double) -> Bool {
@@ -67,8 +70,11 @@ package struct Outage: Equatable, Sendable {
   package var size: String {
     guard countsRequests else { return "\(front) logged \(Phrase.count(failures.count, "error"))" }
     let share =
-      requests.map { "\(Phrase.number(failures.count)) of \(Phrase.count($0, "request"))" }
-      ?? Phrase.count(failures.count, "request")
-    return "\(share) failed in the log of \(front)" + (route.map { ", all of them \($0)" } ?? "")
+      (isCut ? nil : requests).map {
+        "\(Phrase.number(failures.count)) of \(Phrase.count($0, unit.rawValue))"
+      }
+      ?? Phrase.count(failures.count, unit.rawValue)
+    return "\(isCut ? "At least " : "")\(share) failed in the log of \(front)"
+      + (route.map { ", all of them \($0)" } ?? "")
   }
 }

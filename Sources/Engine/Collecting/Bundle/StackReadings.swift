@@ -62,7 +62,9 @@ struct StackReadings {
       else { return nil }
       let lines = work.unansweredInput(in: log)
       return lines.last.map {
-        Silence.Input(service: other.service, request: $0.path, unanswered: lines.count)
+        Silence.Input(
+          service: other.service, request: $0.path.map { String($0.prefix(80)) },
+          unanswered: lines.count)
       }
     }
     return Silence(since: work.end, seconds: Int(now.seconds(since: work.end)), inputs: inputs)

@@ -52,7 +52,7 @@ extension SupportBundle {
         images: local.images, ports: PortHolders(containers: all, isLocal: isLocal), logs: logs
       )
       workspace = survey.workspace(workspace)
-      memory = StackMemory(survey, workspace)
+      memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
       workspace.difference = memory?.difference
     }
     return [Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))]

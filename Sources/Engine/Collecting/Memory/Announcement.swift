@@ -1,4 +1,5 @@
 import Analysis
+import Failures
 import Findings
 import Intake
 import ReportModel
@@ -24,7 +25,7 @@ struct Announcement {
     let removedPaths = isRemoval ? change.shown.lines.compactMap { Self.path(in: $0.text) } : []
     let refused = recent.filter { line in
       guard let status = line.status, (400..<500).contains(status) else { return false }
-      if status == 404 { return Self.path(in: line.text).map(removedPaths.contains) ?? false }
+      if status == 404 { return line.path.map { removedPaths.contains($0[...]) } ?? false }
       return words.contains { word in
         word == "\(status)" || Self.keywords[status, default: []].contains { word.hasPrefix($0) }
       }

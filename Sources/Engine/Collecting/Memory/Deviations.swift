@@ -1,3 +1,4 @@
+import Failures
 import Intake
 import ReportModel
 import Analysis

@@ -1,3 +1,4 @@
+import Failures
 import Findings
 
 /// Decides from a service's log whether the work that fails now has succeeded since a change.

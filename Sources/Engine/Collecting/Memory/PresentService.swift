@@ -2,6 +2,7 @@ import Analysis
 import Basics
 import ComposeFile
 import Docker
+import Failures
 import Findings
 import Intake
 import Platform

@@ -3,9 +3,11 @@ import Basics
 import ComposeFile
 import Diagnosis
 import Docker
+import Failures
 import Findings
 import Intake
 import ReportModel
+import Rules
 
 /// Compares a running project with its good states, and keeps the present ones once they are judged.
 struct StackMemory: Sendable {
@@ -25,7 +27,10 @@ struct StackMemory: Sendable {
   private static let gitSeconds = 7 * 86_400.0
   private static let maxChanges = 200
 
-  init(_ survey: WorkspaceSurvey, _ workspace: Workspace, now: Timestamp = .systemTime) {
+  init(
+    _ survey: WorkspaceSurvey, _ workspace: Workspace, rules: RuleIndex? = nil,
+    now: Timestamp = .systemTime
+  ) {
     memory = ProjectMemory(
       project: survey.containers.first?.project ?? "", folder: survey.folder.path)
     store = MemoryStore.active(survey.source.environment)
@@ -37,7 +42,7 @@ struct StackMemory: Sendable {
       survey.container(of: service.name).map { container in
         PresentService(
           service, container, workspace.services[service.name], survey, comparison,
-          log: TailLine.all(in: survey.logs[container.id] ?? []), now: now)
+          log: TailLine.all(in: survey.logs[container.id] ?? [], rules), now: now)
       }
     }
     for service in services {

@@ -1,4 +1,5 @@
 import Basics
+import Failures
 import Findings
 
 /// The activity of a service while it worked, as its good state keeps it: without any text of a log.

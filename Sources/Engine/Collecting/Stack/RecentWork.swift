@@ -1,4 +1,6 @@
+package import Analysis
 package import Docker
+import Failures
 package import Findings
 
 /// The last answer to one kind of request, by which a repair sees whether the failed work succeeds.
@@ -18,12 +20,15 @@ package struct RecentWork: Sendable {
   package let endsWithComplaint: Bool
 
   /// Reads a log by its path in the evidence of a running stack; nil if no container has it.
-  package init?(in log: [UInt8], at path: String, of containers: [ContainerInspection]) {
+  package init?(
+    in log: [UInt8], at path: String, of containers: [ContainerInspection],
+    _ reading: BundleReading? = nil
+  ) {
     let container = containers.first {
       [$0.service, $0.name].contains { path == "logs/\(SupportBundle.fileName($0)).log" }
     }
     guard let name = container?.service else { return nil }
-    let lines = TailLine.all(in: log)
+    let lines = TailLine.all(in: log, reading?.index)
     var last: [UInt64: RecentRequest] = [:]
     for line in lines {
       guard let status = line.status else { continue }

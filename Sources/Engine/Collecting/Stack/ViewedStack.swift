@@ -4,6 +4,7 @@ import EvidenceFiles
 import Findings
 import Intake
 import Live
+import StackModel
 
 /// What a reader of a stack's logs needs: the logs, the events, and the settings with their secrets.
 ///

@@ -6,6 +6,7 @@ import LogStream
 import Platform
 package import Redaction
 import Rendering
+package import Rules
 import Synchronization
 import Viewing
 
@@ -38,12 +39,13 @@ package final class PipeScreen: Sendable {
 
   /// Without a redactor, secrets are shown.
   package init(
-    redactor: Redactor?, usesColor: Bool, size: @escaping @Sendable () -> (columns: Int, rows: Int),
+    redactor: Redactor?, rules: RuleIndex, usesColor: Bool,
+    size: @escaping @Sendable () -> (columns: Int, rows: Int),
     write: @escaping @Sendable ([UInt8]) -> Void
   ) {
     let writer = RecordWriter(.columns)
     writer.usesColor = usesColor
-    var printer = RecordPrinter(writer, redaction: redactor.map(RecordRedaction.init))
+    var printer = RecordPrinter(writer, redaction: redactor.map(RecordRedaction.init), rules: rules)
     printer.folds = true
     state = Mutex(State(printer: printer))
     (self.usesColor, self.size, self.write) = (usesColor, size, write)

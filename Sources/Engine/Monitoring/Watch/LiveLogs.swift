@@ -75,11 +75,16 @@ struct LiveLogs {
     part.spans.first { $0.service == service }?.records ?? 0
   }
 
-  /// Errors so far, by service.
-  var errors: [String: Int] {
-    Dictionary(
-      part.spans.map { ($0.service, ($0.levels["error"] ?? 0) + ($0.levels["fatal"] ?? 0)) },
-      uniquingKeysWith: +)
+  /// The errors of the last ten minutes by service; an interval above a minute gives its average.
+  func errorsPerMinute(until now: Timestamp) -> [String: [Int]] {
+    part.failures.mapValues { tally in
+      let counts = tally.activity.intervals.widened(to: 60)
+      return (Int64(-9)...0).map { minute in
+        let index = now.adding(seconds: 60 * minute).index(ofLength: counts.length)
+        let errors = counts.all.last { $0.index == index }?.counts.errors ?? 0
+        return Int((Double(errors) * 60 / Double(counts.length)).rounded(.up))
+      }
+    }
   }
 
   /// Registers the service and the image of a container.

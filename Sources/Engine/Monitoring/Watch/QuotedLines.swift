@@ -1,5 +1,5 @@
-import Failures
 import Findings
+import Interpretation
 
 /// Deduplicates the log lines that a diagnosis without a cause has quoted.
 ///
@@ -17,7 +17,7 @@ struct QuotedLines {
   mutating func insert(_ lines: [DecisiveLine]) -> Bool {
     var hasNewKind = false
     for line in lines where kindsByService[line.service, default: []].count < Self.maxKinds {
-      let kind = Array(line.evidence.text.utf8).withUnsafeBytes(FailureTally.shape)
+      let kind = LineKind.of(line.evidence.text)
       if kindsByService[line.service, default: []].insert(kind).inserted { hasNewKind = true }
     }
     return hasNewKind

@@ -140,7 +140,6 @@ extension WatchSession {
     if seconds >= 0.9 {
       traffic = (logs.records, moment, Int(Double(logs.records - traffic.records) / seconds))
     }
-    rates.take(logs.errors, minute: Int(now.nanoseconds / 60_000_000_000))
     var snapshot = WatchSnapshot()
     snapshot.services = services
     let running = snapshot.services.count { $0.status != .gone }
@@ -159,13 +158,14 @@ extension WatchSession {
     let containers = Dictionary(grouping: stack.inspections, by: \.service)
     let statuses = Dictionary((present?.assessment.services ?? []).map { ($0.name, $0) }) { $1 }
     let names = options.readsInput ? logs.loggedServices : containers.keys.sorted()
+    let errors = logs.errorsPerMinute(until: now)
     return names.map { name in
       let own = containers[name] ?? []
       let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
       let state = statuses[name]?.state ?? .unknown
       return WatchSnapshot.Service(
         name: name, state: state.rawValue, status: state.displayStatus,
-        restarts: own.map(\.restartCount).max() ?? 0, errors: rates.errors(of: name),
+        restarts: own.map(\.restartCount).max() ?? 0, errors: errors[name] ?? [],
         cpu: load?.processor ?? "", memory: load?.memory ?? "")
     }
   }

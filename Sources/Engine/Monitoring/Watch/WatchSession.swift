@@ -67,7 +67,6 @@ package final class WatchSession {
   /// The last diagnosis in which a service was failing, not only recovering.
   var worst: WatchDiagnosis?
   package var history: [WatchEpisode] = []
-  var rates = ErrorRates()
   var traffic = (records: 0, at: ContinuousClock.now, rate: 0)
   /// The error that kept the watch from completing.
   package var problem: String?

@@ -28,9 +28,9 @@ struct ByContainer<Value> {
 
   /// Changes the value of a container.
   @inline(__always)
-  mutating func update(
-    _ name: String, default make: @autoclosure () -> Value, _ body: (inout Value) -> Void
-  ) {
+  mutating func update<Result>(
+    _ name: String, default make: @autoclosure () -> Value, _ body: (inout Value) -> Result
+  ) -> Result {
     if current >= names.count || names[current] != name {
       current = indices[name] ?? names.count
       if current == names.count {
@@ -39,7 +39,7 @@ struct ByContainer<Value> {
         values.append(make())
       }
     }
-    body(&values[current])
+    return body(&values[current])
   }
 }
 

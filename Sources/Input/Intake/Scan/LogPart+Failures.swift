@@ -4,57 +4,6 @@ package import LogStream
 import Rules
 
 extension LogPart {
-  /// Passes a record to its container's `FailureTally`.
-  mutating func keepFailure(_ record: Record, path: String, container: String) {
-    let isOneOfMany = failureTallies.count >= Self.manyContainers
-    let trouble = troubleSeverity(of: record)
-    record.text.withBytes { text in
-      record.message.withBytes { message in
-        var input = FailureTally.Input(
-          text: text, message: message, level: Self.lineLevel(record.level),
-          reasons: Self.reasons(of: record), isHarmless: matcher.isKnownHarmless, source: path,
-          line: record.line, lineOffsets: record.lineOffsets,
-          time: record.time.map(Timestamp.init(nanoseconds:)))
-        input.trouble = trouble
-        let mark = matcher.mark(of: record, isMessageOnly: input.isMarkedByMessage)
-        failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) {
-          $0.take(input, mark: mark, signatures: matcher.matchedIDs())
-        }
-      }
-    }
-  }
-
-  /// The fields in which structured records give their reason, such as
-  /// `"reason":"disk usage too high…"`.
-  private static let reasonFields: [StaticString] = [
-    "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
-  ]
-
-  private static func reasons(of record: Record) -> [String] {
-    guard !record.fields.isEmpty else { return [] }
-    let isError = record.level.map { $0 >= .warning } ?? false
-    return reasonFields.compactMap { field in
-      // Records of a low level have many attributes that are no reasons.
-      guard let value = record.fields[field], value.count > 2,
-        isError || !value.hasPrefix("{") || value.contains("\"error\"")
-      else { return nil }
-      return value.string(limit: 600)
-    }
-  }
-
-  /// The number of containers beyond which each further one keeps only a few lines.
-  private static let manyContainers = 64
-
-  private static func lineLevel(_ level: Level?) -> LineLevel {
-    switch level {
-    case nil: .unknown
-    case .fatal?: .fatal
-    case .error?: .error
-    case .warning?: .warning
-    default: .quiet
-    }
-  }
-
   /// Records an exit that compose reported between the containers' lines; false for any other line.
   mutating func takeEnd(_ record: Record, path: String) -> Bool {
     guard name.isCombined ? record.container == nil : record.time == nil,

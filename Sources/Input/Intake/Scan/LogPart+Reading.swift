@@ -1,4 +1,5 @@
 import EvidenceFiles
+import LogImport
 package import LogStream
 package import Rules
 
@@ -75,6 +76,7 @@ extension LogPart {
     var edges = PartEdges()
     do throws(LogStreamError) {
       options.head = try file.contents(limit: EvidenceKind.headBytes).bytes
+      if range.start > 0 { try part.recall(path, options) }
       let reader = LogReader(options: options)
       defer {
         part.files[0].statistics = reader.statistics
@@ -88,6 +90,22 @@ extension LogPart {
       part.files[0].failure = error.reason
     }
     return (part, edges)
+  }
+
+  /// Interprets the lines just before the part without counting them, since work may span its start.
+  private mutating func recall(_ path: String, _ options: LogReader.Options) throws(LogStreamError)
+  {
+    let (source, length) = (try DescriptorSource(path: path), min(offset, 32 << 10))
+    try source.seek(to: offset - length)
+    let bytes = try source.bytes(limit: length)
+    var earlier = LogPart(name, matcher.index)
+    let reader = LogReader(options: options)
+    func take(_ record: Record) {
+      earlier.take(record, path: path, container: record.container ?? Self.unnamed)
+    }
+    bytes.withUnsafeBytes { reader.consume(ByteText($0), take) }
+    reader.finish(take)
+    readers = earlier.readers
   }
 
   /// The part for a log that is skipped as a duplicate; it has only the file sizes.
@@ -111,7 +129,7 @@ extension LogPart {
     func receive(_ record: Record) {
       let path = paths[min(record.file, paths.count - 1)]
       if takeEnd(record, path: path) { return }
-      let container = isCombined ? record.container ?? "unknown" : Self.unnamed
+      let container = isCombined ? record.container ?? LineSource.compose.rawValue : Self.unnamed
       if let decision = choice?.decision(record, container: container) {
         guard decision == .isAnalysed else {
           leftOut[container, default: 0] += 1

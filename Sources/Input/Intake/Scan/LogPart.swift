@@ -1,5 +1,6 @@
 package import Failures
 package import Findings
+import Interpretation
 package import LogStream
 package import Rules
 package import Templates
@@ -37,6 +38,7 @@ package struct LogPart {
   package let offset: Int
   package var files: [File]
   package var matcher: SignatureMatcher
+  var readers = ByContainer<EventReader>()
   private var coverage = ByContainer<Coverage>()
   private var unmatchedLines = ByContainer<UnmatchedLines>()
   var restricted: [Restricted] = []
@@ -49,6 +51,8 @@ package struct LogPart {
 
   /// More combinations of restricted signatures in one log count as no match.
   private static let maxRestricted = 256
+  /// The number of containers beyond which each further one keeps only a few lines.
+  private static let manyContainers = 64
 
   /// Creates an empty part.
   ///
@@ -90,6 +94,7 @@ package struct LogPart {
   /// Drops all that is known of a container.
   package mutating func forget(_ container: String) {
     matcher.forget(container)
+    readers.remove(container)
     coverage.remove(container)
     unmatchedLines.remove(container)
     failureTallies.remove(container)
@@ -101,50 +106,31 @@ package struct LogPart {
   /// Adds a record; returns whether it matches a signature or is an unmatched error.
   @discardableResult
   package mutating func take(_ record: Record, path: String, container: String) -> Bool {
-    let explanation = matcher.match(record, source: path, service: container)
-    count(record, path, container)
-    if mined != nil { mine(record, path, container) }
-    keepFailure(record, path: path, container: container)
-    let isError = record.level.map { $0 >= .warning } ?? false
-    guard isError else { return explanation != .none }
-    return keepUnexplained(record, explanation, path, container)
+    let event = readers.update(container, default: EventReader()) { reader in
+      reader.event(of: record, source: path, container: container, matcher: &matcher)
+    }
+    count(event.record, path, container)
+    mined?[container, default: MinedLines()].add(
+      event.record, source: path, signatures: matcher.matched)
+    let isOneOfMany = failureTallies.count >= Self.manyContainers
+    failureTallies.update(container, default: FailureTally(isOneOfMany: isOneOfMany)) { tally in
+      tally.take(event, signatures: matcher.matchedIDs())
+    }
+    if record.level ?? .info >= .warning { keepUnexplained(event, of: container) }
+    return event.explanation != .none || event.role == .error
   }
 
-  /// Keeps a warning or error that matches no signature, or only restricted ones; false for an
-  /// unmatched warning.
-  private mutating func keepUnexplained(
-    _ record: Record, _ explanation: RecordExplanation, _ path: String, _ container: String
-  ) -> Bool {
-    guard explanation != .explained, let level = record.level else { return true }
-    let severity = level >= .error ? Severity.error : .warning
-    let time = record.time.map(Timestamp.init(nanoseconds:))
-    if case .ifAdmitted(let signatures) = explanation,
+  /// Keeps a warning or error that matches no signature, or only restricted ones.
+  private mutating func keepUnexplained(_ event: LogEvent, of container: String) {
+    if case .ifAdmitted(let signatures) = event.explanation,
       let index = indexOfRestricted(container, signatures)
     {
-      restricted[index].lines.add(
-        record.message, text: record.text, severity: severity, source: path, line: record.line,
-        time: time)
-      return true
-    }
-    unmatchedLines.update(container, default: UnmatchedLines()) {
-      $0.add(
-        record.message, text: record.text, severity: severity, source: path, line: record.line,
-        time: time)
-    }
-    return level >= .error
-  }
-
-  private mutating func mine(_ record: Record, _ path: String, _ container: String) {
-    let severity: Severity =
-      switch record.level {
-      case .some(let level) where level >= .error: .error
-      case .some(.warning): .warning
-      default: .info
+      restricted[index].lines.add(event.record, source: event.source)
+    } else if event.explanation != .explained {
+      unmatchedLines.update(container, default: UnmatchedLines()) { lines in
+        _ = lines.add(event.record, source: event.source)
       }
-    let time = record.time.map(Timestamp.init(nanoseconds:))
-    mined?[container, default: MinedLines()].add(
-      record, severity: severity, at: .init(source: path, line: record.line, time: time),
-      signatures: matcher.matched)
+    }
   }
 
   private mutating func indexOfRestricted(_ container: String, _ signatures: [Int]) -> Int? {

@@ -2,6 +2,7 @@ import Basics
 package import ComposeFile
 package import Docker
 package import Findings
+import LogImport
 
 /// The services of a stack and their images, from the compose file, inspect and logs.
 package struct StackFacts {
@@ -41,7 +42,9 @@ package struct StackFacts {
     services = byName.values.sorted { $0.service < $1.service }
     let files =
       logs.count == 1 ? logs[0].sources.compactMap(\.lastPathPart).map(LogChoice.stem) : []
-    unnamedLogs = Set(files + ["stdin", "unknown"]).filter { byName[$0]?.knownBy == ["log"] }
+    unnamedLogs = Set(files + ["stdin", LineSource.compose.rawValue]).filter {
+      byName[$0]?.knownBy == ["log"]
+    }
   }
 
   /// The service for each alias of a container: its own name, compose's, and the service's.

@@ -120,7 +120,8 @@ struct HeaderWalk {
   /// Consumes a level that follows a channel: Monolog's `app.ERROR:`, Apache's `[core:error]`.
   private mutating func levelOfChannel(from start: Int, end: Int, isBracketed: Bool) -> Level? {
     let mark = isBracketed ? UInt8(ascii: ":") : UInt8(ascii: ".")
-    guard end > start, line.byte(end) == mark else { return nil }
+    let end = line.end(from: end) { $0.isAlphanumeric || $0 == UInt8(ascii: "_") }
+    guard line.byte(start).isLetter, line.byte(end) == mark else { return nil }
     var close = end + 1
     while line.byte(close).isLetter { close += 1 }
     guard let level = LevelWord.level(line[(end + 1)..<close]) else { return nil }
@@ -163,6 +164,7 @@ struct HeaderWalk {
     let isField =
       line.hasPrefix("pid=", at: at) || line.hasPrefix("tid=", at: at)
       || line.hasPrefix("class=", at: at) || line.hasPrefix("jid=", at: at)
+      || line.hasPrefix("elapsed=", at: at) || line.hasPrefix("request_id=", at: at)
     return isAccount || isField || line.hasPrefix(" - ", at: end) ? end : nil
   }
 

@@ -8,7 +8,7 @@ package enum LevelWord {
   }
 
   /// The level that the value of a structured record's field names: a number, a letter or a word.
-  static func level(ofField value: ByteText) -> Level? {
+  package static func level(ofField value: ByteText) -> Level? {
     if value.count <= 3, let number = InstantParser.number(value, 0, value.count) {
       return level(number: number)
     }

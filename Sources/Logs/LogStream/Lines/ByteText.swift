@@ -148,8 +148,40 @@ extension ByteText {
 
   /// The first offset at or after `start` that is neither a blank nor a tab.
   package func skippingBlanks(from start: Int) -> Int {
+    end(from: start) { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
+  }
+
+  /// The first offset at or after `start` whose byte does not pass a test.
+  @inlinable @inline(__always)
+  package func end(from start: Int, while passes: (UInt8) -> Bool) -> Int {
     var at = start
-    while byte(at) == UInt8(ascii: " ") || byte(at) == UInt8(ascii: "\t") { at += 1 }
+    while at < count, passes(byte(at)) { at += 1 }
     return at
+  }
+
+  /// The text before the first occurrence of an ASCII character, or all of it.
+  @inlinable package func prefix(before mark: Unicode.Scalar) -> ByteText {
+    self[0..<(firstIndex(of: UInt8(ascii: mark)) ?? count)]
+  }
+
+  @inlinable package func count(of mark: Unicode.Scalar) -> Int {
+    (0..<count).count { byte($0) == UInt8(ascii: mark) }
+  }
+
+  @inlinable package var firstLine: ByteText { prefix(before: "\n") }
+
+  /// The line of a record that has its message: the first, or the one below .NET's `info: Name[1]`.
+  package var mainLine: ByteText {
+    let first = firstLine
+    guard first.count < count, hasPrefix(": ", at: 4), first.hasSuffix("]") else { return first }
+    return dropping(first.count + 1).firstLine
+  }
+}
+
+extension String {
+  /// Lends the bytes of the text.
+  package func withByteText<Result>(_ body: (ByteText) -> Result) -> Result {
+    var text = self
+    return text.withUTF8 { body(ByteText(UnsafeRawBufferPointer($0))) }
   }
 }

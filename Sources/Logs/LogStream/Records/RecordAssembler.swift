@@ -64,6 +64,12 @@ final class RecordAssembler {
       if keepsUnsureStarts, !header.isPresent { keepStart(text, of: container) }
     }
     if keepsEveryLine, isFull(container, with: text) { flush(container, body) }
+    if first.isBlank, let trace = container.interruptedTrace(resumedBy: text) {
+      flush(container, body)
+      container.begin(text, origin, header)
+      (container.trace, container.indent) = (trace, 0)
+      return
+    }
     guard container.origin != nil else {
       container.begin(text, origin, header)
       return
@@ -135,6 +141,7 @@ final class RecordAssembler {
   private func finish(_ container: ContainerLines, _ body: (Record) -> Void) {
     guard let origin = container.origin else { return }
     container.origin = nil
+    container.noteEndOfRecord()
     emitText(container, origin, body)
     guard !container.held.isEmpty else { return }
     let held = container.held.filter { !$0.isBlank || keepsEveryLine }
@@ -152,7 +159,25 @@ final class RecordAssembler {
   ) {
     let lineOffsets = container.recordLineOffsets
     let text = container.takeText(joinedIn: longRecord)
-    let header = container.header
+    var record = record(of: text, container.header, origin, container)
+    lineOffsets.withUnsafeBufferPointer {
+      record.lentLineOffsets = $0
+      emit(&record, origin, application: container.header.time, body)
+    }
+  }
+
+  /// Parses the text of a record again; `container` has no pending lines.
+  func record(of text: ByteText, _ container: ContainerLines) -> Record {
+    let origin = LineOrigin(line: 1, offset: 0)
+    var object: Record?
+    if text.hasPrefix("{") { _ = emitJSON(text, origin, container) { object = $0 } }
+    return object ?? record(of: text, TextHeader.parse(text.firstLine), origin, container)
+  }
+
+  @inline(__always)
+  private func record(
+    of text: ByteText, _ header: TextHeader, _ origin: LineOrigin, _ container: ContainerLines
+  ) -> Record {
     var message = text.dropping(header.message)
     var fields = RecordFields()
     if let pairs = header.pairs {
@@ -161,13 +186,9 @@ final class RecordAssembler {
       message =
         Self.message(among: fields) ?? (pairs > 0 ? trimmed(text[header.message..<pairs]) : text)
     }
-    var record = Record(
+    return Record(
       line: origin.line, offset: origin.offset, text: text, message: message, fields: fields,
       level: header.level, stream: origin.stream, of: container)
-    lineOffsets.withUnsafeBufferPointer {
-      record.lentLineOffsets = $0
-      emit(&record, origin, application: header.time, body)
-    }
   }
 
   /// Emits a JSON line as a record; false if it is not one whole object.

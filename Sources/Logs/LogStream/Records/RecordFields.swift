@@ -18,7 +18,7 @@ package struct RecordFields {
   private var initials: UInt64 = 0
 
   /// Creates the empty fields of a plain text.
-  init() {
+  package init() {
     (text, ranges, table) = (
       ByteText(.init(start: nil, count: 0)), .init(start: nil, count: 0), nil
     )
@@ -49,9 +49,30 @@ package struct RecordFields {
   package subscript(name: StaticString) -> ByteText? { index(of: name).map(value(at:)) }
 
   /// The value of a field, or nil.
-  package func value(_ name: String) -> ByteText? {
-    var name = name
-    return name.withUTF8 { self[ByteText(UnsafeRawBufferPointer($0))] }
+  package func value(_ name: String) -> ByteText? { name.withByteText { self[$0] } }
+
+  /// The value of a field, or of one in nested objects, such as `request.host`.
+  package func value(atPath path: String) -> ByteText? {
+    if let value = value(path) { return value }
+    let names = path.split(separator: ".").map(String.init)
+    var found = names.first.flatMap { value($0) }
+    for wanted in names.dropFirst() {
+      guard let object = found.take() else { break }
+      Self.forEachRaw(in: object) { name, value in
+        if wanted.withByteText({ name.equals($0) }) { found = value }
+      }
+    }
+    return found
+  }
+
+  /// Passes the name and the value of each field, with their escapes.
+  package func forEachRaw(_ body: (ByteText, ByteText) -> Void) {
+    for index in 0..<count { body(name(at: index), ranges[index].value(in: text)) }
+  }
+
+  /// The same for the fields of a nested object.
+  package static func forEachRaw(in object: ByteText, _ body: (ByteText, ByteText) -> Void) {
+    _ = JSONObjectScanner.scan(object) { body($0.name(in: object), $0.value(in: object)) }
   }
 
   @inline(__always)

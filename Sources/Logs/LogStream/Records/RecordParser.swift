@@ -3,8 +3,13 @@ import Basics
 /// Finds the message and the fields in the text of a record that was kept or redacted.
 package final class RecordParser {
   private let table = FieldTable()
+  private let assembler = RecordAssembler(readsBothClocks: false)
+  private let container = ContainerLines(name: nil)
 
   package init() {}
+
+  /// The record that a whole text is, valid until the next call.
+  package func record(of text: ByteText) -> Record { assembler.record(of: text, container) }
 
   /// The fields of a line of JSON or logfmt, valid until the next call; nil for any other text.
   package func fields(of text: ByteText) -> RecordFields? {

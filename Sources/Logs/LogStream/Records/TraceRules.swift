@@ -49,6 +49,11 @@ package enum TraceRules {
     if record.heldLines == 0, isNativeFrame(line, indent), isNativeAbort(record) {
       return .continues(record.state)
     }
+    if isRubyFrame(line) { return .continues(.frames) }
+    if record.level ?? .info >= .error, isPartOfError(line, record.firstLine) {
+      return .continues(record.state)
+    }
+    if line.hasPrefix("[stacktrace]") { return .continues(.php) }
     switch record.state {
     case .none: return classifyAfterPlain(line, after: record)
     case .python:
@@ -75,7 +80,9 @@ package enum TraceRules {
       if isClosing(line) || line.hasPrefix("Node.js v") { return .continues(.node) }
       if record.heldLines > 0, opening(line) == .exception { return .continues(.frames) }
       return record.lineCount <= 2 && record.heldLines == 0 ? .continues(.node) : .starts
-    case .php: return isPHP(line) ? .continues(.php) : .starts
+    case .php:
+      let isOfMonolog = line.hasPrefix("[previous exception]") || line.hasPrefix("\"}")
+      return isPHP(line) || isOfMonolog ? .continues(.php) : .starts
     case .rust:
       if line.hasPrefix("stack backtrace:") || line.hasPrefix("note: ") { return .continues(.rust) }
       return record.lineCount == 1 ? .continues(.rust) : .starts
@@ -146,6 +153,35 @@ package enum TraceRules {
     if line.hasPrefix("thread '"), line.contains("panicked at") { return .rust }
     if isNodeSource(line) { return .node }
     return isExceptionOpening(line) ? .exception : .none
+  }
+
+  /// Whether the text of a record holds a stack trace from its beginning.
+  package static func hasTrace(_ text: ByteText) -> Bool {
+    guard text.firstIndex(of: UInt8(ascii: "\n")) != nil, !isRestOfTrace(text) else { return false }
+    return text.contains("Traceback (most recent call last)") || text.hasPrefix("panic: ")
+      || text.contains("\n    at ") || text.contains("\n\tat ") || text.contains("\n   at ")
+  }
+
+  /// Whether a record is what another line has cut off from a trace.
+  package static func isRestOfTrace(_ text: ByteText) -> Bool {
+    let indent = text.skippingBlanks(from: 0)
+    guard indent > 0 else { return false }
+    let lastLine = text.dropping((text.lastIndex(of: 0x0A) ?? -1) + 1)
+    return text.hasPrefix("at ", at: indent) || text.contains("  File \"")
+      || isExceptionOpening(lastLine)
+  }
+
+  /// Whether a line is only a frame of Ruby: `app/cart.rb:10:in 'total'`.
+  private static func isRubyFrame(_ line: ByteText) -> Bool {
+    line.hasSuffix("'") && line.contains(":in ") && !line.contains("': ")
+  }
+
+  /// Whether a line has the tag with which Rails ended an error's header, or is a function in zap's trace.
+  private static func isPartOfError(_ line: ByteText, _ header: ByteText) -> Bool {
+    if line.hasPrefix("["), header.hasPrefix(", [", at: 1) {
+      return header.firstIndex(of: line.prefix(before: "]")) != nil
+    }
+    return header.contains("\t") && line.contains(".") && !line.contains(" ")
   }
 
   private static func isTraceback(_ line: ByteText) -> Bool {
@@ -279,11 +315,11 @@ package enum TraceRules {
     while isNameByte(line.byte(at)) || line.byte(at) == UInt8(ascii: "$") { at += 1 }
     guard at > start, line.byte(start).isLetter else { return false }
     let name = line[start..<at]
-    // Node writes `Error [CODE]: text`.
+    // Node writes `Error [CODE]: text`, and Rails `KeyError (text):`.
+    let hasBracket =
+      line.hasPrefix(" [", at: at) || line.hasPrefix(" (", at: at) && line.hasSuffix("):")
     let next = line.byte(at)
-    guard at == line.count || next == UInt8(ascii: ":") || line.hasPrefix(" [", at: at) else {
-      return false
-    }
+    guard at == line.count || next == UInt8(ascii: ":") || hasBracket else { return false }
     return name.hasSuffix("Exception") || name.hasSuffix("Throwable")
       || name.hasSuffix("Error")
         && (name.count > 5 || start > 0 || next != UInt8(ascii: ":")

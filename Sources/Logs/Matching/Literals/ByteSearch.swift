@@ -1,16 +1,5 @@
-import LogStream
-
-/// Searches for single literals; for many at once there is `LiteralScanner`.
+/// Reads the words that searches and hashes compare.
 package enum ByteSearch {
-  /// The first offset of a literal that lies wholly in `from..<to`; an empty one is at `from`.
-  package static func first(
-    _ literal: [UInt8], in text: UnsafeRawBufferPointer, from: Int, to: Int
-  ) -> Int? {
-    literal.withUnsafeBytes {
-      ByteText(text)[0..<max(0, to)].firstIndex(of: ByteText($0), from: from)
-    }
-  }
-
   /// Eight bytes from `offset`, zeros for those beyond the end.
   @inline(__always)
   package static func word(_ text: UnsafeRawBufferPointer, _ offset: Int) -> UInt64 {

@@ -43,7 +43,7 @@ package struct PatternFile: Sendable {
     return documents[0]
   }
 
-  func problem(_ line: Int, _ message: String) -> PatternProblem {
+  package func problem(_ line: Int, _ message: String) -> PatternProblem {
     PatternProblem(path: path, line: line, message: message)
   }
 }

@@ -10,6 +10,7 @@ package struct RuleFile: Sendable {
   /// The rules with an id, and those without.
   private(set) var signatures: [Rule] = []
   private(set) var messageRules: [Rule] = []
+  private(set) var formats: [LogFormat] = []
   private(set) var product: ProductFacts?
   /// The class whose general rules it holds, with the headline for them.
   private(set) var classTitle: (failureClass: FailureClass, title: String)?
@@ -17,6 +18,7 @@ package struct RuleFile: Sendable {
 
   private static let keys = [
     "product", "images", "image-names", "data", "query", "source", "class", "title", "rules",
+    "formats",
   ]
 
   package init(_ file: PatternFile) {
@@ -33,7 +35,8 @@ package struct RuleFile: Sendable {
     var reader = RuleReader(file)
     if !root.isMapping {
       reader.report(root.line, "expected keys and values, such as match, meaning and fix")
-    } else if root["rules"] != nil || isWording || id.hasPrefix("products/") && root["match"] == nil
+    } else if root["rules"] != nil || root["formats"] != nil || isWording
+      || id.hasPrefix("products/") && root["match"] == nil
     {
       readList(root, &reader, isWording: isWording)
     } else {
@@ -58,6 +61,10 @@ package struct RuleFile: Sendable {
     if let list = root["rules"] {
       if list.items.isEmpty { reader.report(list.line, "rules: a list of rules") }
       reader.read(list: list.items)
+    }
+    if let list = root["formats"] {
+      if list.items.isEmpty { reader.report(list.line, "formats: a list of formats") }
+      formats = list.items.compactMap { reader.format($0) }
     }
     if isWording { reader.readFormerWording(root) } else { reader.readFormerProduct(root) }
   }

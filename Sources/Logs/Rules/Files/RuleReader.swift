@@ -15,7 +15,7 @@ struct RuleReader {
     case provesNot = "proves-not"
   }
 
-  private let file: PatternFile
+  let file: PatternFile
   /// The product of the file; empty where it has none.
   var product = ""
   private(set) var signatures: [Rule] = []
@@ -273,7 +273,7 @@ struct RuleReader {
 
   // MARK: Values
 
-  private mutating func templates(_ node: YAMLNode, _ key: String, minLiteral: Int = 0)
+  mutating func templates(_ node: YAMLNode, _ key: String, minLiteral: Int = 0)
     -> [Template]
   {
     strings(node, key).compactMap { template($0.text, key, $0.line, minLiteral) }
@@ -296,7 +296,7 @@ struct RuleReader {
     choice(node, "class", of: FailureClass.allCases)
   }
 
-  private mutating func choice<Value: RawRepresentable<String> & Equatable>(
+  mutating func choice<Value: RawRepresentable<String> & Equatable>(
     _ node: YAMLNode, _ key: String, of values: [Value]
   ) -> Value? {
     if let value = node.text.flatMap(Value.init), values.contains(value) { return value }

@@ -11,6 +11,8 @@ final class LiteralTable: Sendable {
   enum Target: Sendable {
     /// A signature is worth comparing with the record.
     case signature(SignatureCandidate)
+    /// The format with this index is worth comparing with the record.
+    case format(Int)
     /// The line is worth keeping.
     case keyword(Keywords.Mark, length: Int)
     /// A part of a known message that no keyword marks, such as `database is locked`.
@@ -31,7 +33,7 @@ final class LiteralTable: Sendable {
   /// A shorter part of a message, such as `port `, stands in too many lines.
   private static let minPhraseLength = 8
 
-  init(signatures: [CompiledSignature], messageRules: [Rule]) {
+  init(signatures: [CompiledSignature], messageRules: [Rule], formats: [LogFormat]) {
     var (literals, targets): ([[UInt8]], [Target]) = ([], [])
     func add(_ literal: [UInt8], _ target: Target) {
       literals.append(literal)
@@ -62,6 +64,9 @@ final class LiteralTable: Sendable {
         let candidate = SignatureCandidate(number: number, isSequence: true, templates: .all)
         add(template.longestLiteral, .signature(candidate))
       }
+    }
+    for (index, format) in formats.enumerated() {
+      for (template, _) in format.match { add(template.longestLiteral, .format(index)) }
     }
     scanner = LiteralScanner(literals, isFolding: true)
     (self.targets, self.messages) = (targets, messages)

@@ -15,6 +15,7 @@ struct RecordSearch: Sendable {
   private let table: LiteralTable
   /// Each candidate of the last record once, in no set order.
   private(set) var candidates: [SignatureCandidate] = []
+  private(set) var formats: [Int] = []
   /// Decoded values count as if they stood behind the text.
   private var marks: [MarkedRange] = []
   private var messageRange = 0..<0
@@ -25,6 +26,7 @@ struct RecordSearch: Sendable {
   mutating func search(_ record: Record, _ texts: SearchedTexts) {
     if !candidates.isEmpty { candidates.removeAll(keepingCapacity: true) }
     if !marks.isEmpty { marks.removeAll(keepingCapacity: true) }
+    if !formats.isEmpty { formats.removeAll(keepingCapacity: true) }
     scan(record.text, at: 0)
     var end = record.text.count
     messageRange = record.text.range(of: record.message) ?? end..<(end + record.message.count)
@@ -33,6 +35,7 @@ struct RecordSearch: Sendable {
       scan(text, at: end)
       end += text.count
     }
+    if formats.count > 1 { formats.sort() }
   }
 
   /// The mark of the last record's message, or of all of its text.
@@ -49,6 +52,7 @@ struct RecordSearch: Sendable {
         let start = base + hit.offset
         switch table.targets[hit.literal] {
         case .signature(let candidate): add(candidate)
+        case .format(let index): if !formats.contains(index) { formats.append(index) }
         case .keyword(let mark, let length):
           marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: true))
         case .phrase(let mark, let length):

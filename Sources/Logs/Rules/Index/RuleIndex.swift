@@ -1,3 +1,4 @@
+import BuiltInPatterns
 package import Matching
 import YAML
 
@@ -19,10 +20,24 @@ package final class RuleIndex: Sendable {
   /// Built for the first line, which commands such as `patterns list` never have.
   let table: Lazy<LiteralTable>
 
-  init(signatures: [CompiledSignature], messageRules: [Rule]) {
+  package let formats: [LogFormat]
+  /// The indices of the formats without a template, which every structured record is compared with.
+  let formatsOfFields: [Int]
+
+  /// The built-in formats without any rule, for callers that have no library.
+  package static let builtInFormats: RuleIndex = RuleIndex(
+    signatures: [], messageRules: [],
+    formats: BuiltInPatterns.files.filter { $0.id.hasPrefix("formats/") }
+      .flatMap { RuleFile(PatternFile($0)).formats })
+
+  init(signatures: [CompiledSignature], messageRules: [Rule], formats: [LogFormat]) {
+    self.formats = formats
+    formatsOfFields = formats.indices.filter { formats[$0].match.isEmpty }
     self.signatures = signatures
     self.messageRules = messageRules
-    table = Lazy { LiteralTable(signatures: signatures, messageRules: messageRules) }
+    table = Lazy {
+      LiteralTable(signatures: signatures, messageRules: messageRules, formats: formats)
+    }
   }
 
   /// Builds the search table now, instead of at the first line.

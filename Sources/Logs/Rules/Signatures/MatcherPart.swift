@@ -6,13 +6,6 @@ package struct MatcherPart: Codable, Sendable {
     var unsure: [String: Tally]
     var products: [String]
     var stated: [String]
-    var unexplained: Int
-    var explainedIf: [Restricted]
-  }
-
-  private struct Restricted: Codable {
-    var ids: [String]
-    var records: Int
   }
 
   private struct Run<Content: Codable & Sendable>: Codable, Sendable {
@@ -37,11 +30,7 @@ package struct MatcherPart: Codable, Sendable {
       }
       return Service(
         name: service.name, tallies: byID(\.sure), unsure: byID(\.unsure),
-        products: service.products.sorted(), stated: service.stated,
-        unexplained: service.unexplained,
-        explainedIf: service.explainedIf.map { numbers, records in
-          Restricted(ids: numbers.map { ids[$0] }, records: records)
-        }.sorted { $0.ids.lexicographicallyPrecedes($1.ids) })
+        products: service.products.sorted(), stated: service.stated)
     }
     rates = Self.runs(of: matcher, ids, \.rate)
     sequences = Self.runs(of: matcher, ids, \.sequence)
@@ -88,11 +77,6 @@ package struct MatcherPart: Codable, Sendable {
     for service in services {
       var tally = ServiceTally(name: service.name)
       tally.add(products: service.products, stated: service.stated)
-      tally.unexplained = service.unexplained
-      for restricted in service.explainedIf {
-        tally.explainedIf[restricted.ids.compactMap { numbers[$0] }, default: 0] +=
-          restricted.records
-      }
       matcher.merge(tally)
       for (id, counted) in service.tallies {
         add(SignatureTally(sure: counted), of: id, to: service.name)

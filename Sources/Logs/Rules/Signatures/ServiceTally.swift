@@ -24,11 +24,6 @@ struct ServiceTally {
   private var currentVersion: SoftwareVersion?
   /// The numbers of the first versions that were stated.
   private var numbers: [(text: String, version: SoftwareVersion?)] = []
-  /// Records at warning or above that no signature matched.
-  var unexplained = 0
-  /// Records at warning or above that only signatures matched which may not speak of this service,
-  /// by the signatures' indices.
-  var explainedIf: [[Int]: Int] = [:]
   /// The service's and the image's name in lower case.
   private var images: [String] = []
 
@@ -101,7 +96,7 @@ struct ServiceTally {
   func isAdmitted(_ signature: Rule) -> Bool {
     if signature.services.isEmpty || products.contains(signature.product) { return true }
     let names = [name.lowercased()] + images
-    return signature.services.contains { part in names.contains { $0.holds(part) } }
+    return signature.services.contains { part in names.contains { $0.contains(part) } }
   }
 
   /// Whether a version that is known of the service is one that the signature applies to, or none
@@ -122,15 +117,6 @@ struct ServiceTally {
 
   // MARK: Merging
 
-  /// Counts warnings and errors by what explains them.
-  mutating func countUnexplained(_ explanation: RecordExplanation) {
-    switch explanation {
-    case .none: unexplained += 1
-    case .ifAdmitted(let numbers): explainedIf[numbers, default: 0] += 1
-    case .explained: break
-    }
-  }
-
   mutating func merge(_ other: ServiceTally, _ index: RuleIndex) {
     for (number, later) in zip(other.signatures, other.tallies) {
       let tally = indexOfTally(number)
@@ -138,8 +124,6 @@ struct ServiceTally {
     }
     add(products: Array(other.products), stated: other.stated)
     for image in other.images { add(image: image) }
-    unexplained += other.unexplained
-    explainedIf.merge(other.explainedIf, uniquingKeysWith: +)
   }
 
   mutating func shift(lines: Int) {
@@ -150,18 +134,6 @@ struct ServiceTally {
 extension ByteText {
   /// Whether the text is this one.
   func holds(_ whole: String) -> Bool {
-    guard whole.utf8.count == count else { return false }
-    var whole = whole
-    return whole.withUTF8 { equals(ByteText(UnsafeRawBufferPointer($0))) }
-  }
-}
-
-extension String {
-  /// Whether a part stands anywhere in the text.
-  fileprivate func holds(_ part: String) -> Bool {
-    let bytes = Array(utf8)
-    return bytes.withUnsafeBytes {
-      ByteSearch.first(Array(part.utf8), in: $0, from: 0, to: $0.count) != nil
-    }
+    whole.utf8.count == count && whole.withByteText { equals($0) }
   }
 }

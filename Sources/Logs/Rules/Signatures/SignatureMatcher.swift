@@ -86,14 +86,19 @@ package struct SignatureMatcher: Sendable {
         candidates, with: record, texts, source: source, service, statesVersion: version != nil)
     }
     isKnownHarmless = !matched.isEmpty && !isTrouble
-    let isError = record.level.map { $0 >= .warning } ?? false
-    if isError { services[service].countUnexplained(explanation) }
     return explanation
   }
 
   /// The mark of the record that was matched last: of its message alone, or of all of its text.
   package func mark(of record: Record, isMessageOnly: Bool) -> Keywords.Mark? {
     search?.mark(of: record, isMessageOnly: isMessageOnly)
+  }
+
+  /// The indices of the formats that may match the record that was matched last.
+  package func formats(for record: Record) -> [Int] {
+    let found = search?.formats ?? []
+    return record.fields.isEmpty || index.formatsOfFields.isEmpty
+      ? found : found + index.formatsOfFields
   }
 
   /// Compares the record with all signatures of which a literal stands in it.
@@ -178,22 +183,12 @@ package struct SignatureMatcher: Sendable {
     indexOfService[service].map { services[$0].stated } ?? []
   }
 
-  /// How many records at warning or above no signature explains, by service.
-  package var unexplained: [String: Int] {
-    var result: [String: Int] = [:]
-    for service in services {
-      var count = service.unexplained
-      for (numbers, records) in service.explainedIf where !isExplained(by: numbers, in: service) {
-        count += records
-      }
-      if count > 0 { result[service.name, default: 0] += count }
-    }
-    return result
-  }
-
   /// Whether one of the signatures that matched some records of a service may speak of it.
   package func isExplained(by numbers: [Int], in service: String) -> Bool {
-    indexOfService[service].map { isExplained(by: numbers, in: services[$0]) } ?? false
+    guard let tally = indexOfService[service].map({ services[$0] }) else { return false }
+    return numbers.filter(index.numbers.contains).contains { number in
+      tally.isAdmitted(index[number].signature) && tally.isInKnownRange(index[number].signature)
+    }
   }
 
   /// How severe a line of a service is, by the worst of some signatures that may speak of it; nil
@@ -202,14 +197,6 @@ package struct SignatureMatcher: Sendable {
     numbers.filter { isExplained(by: [$0], in: service) }.map {
       index[$0].signature.severity
     }.max()
-  }
-
-  private func isExplained(by numbers: [Int], in service: ServiceTally) -> Bool {
-    numbers.contains { number in
-      guard index.numbers.contains(number) else { return false }
-      let signature = index[number].signature
-      return service.isAdmitted(signature) && service.isInKnownRange(signature)
-    }
   }
 
   // MARK: Merging

@@ -1,4 +1,3 @@
-package import Findings
 package import LogStream
 
 /// The templates and field forms of all records of a run.
@@ -6,19 +5,6 @@ package import LogStream
 /// A value that merges as `UnmatchedLines` does. Each of its two kinds of rows has the bounds of
 /// `TemplateMiner`; of a record the first 24 fields count.
 package struct MinedLines: Sendable {
-  /// The location of a record; the line is 1-based.
-  package struct Location {
-    var source: String
-    package var line: Int
-    package var time: Timestamp?
-
-    package init(source: String, line: Int, time: Timestamp?) {
-      self.source = source
-      self.line = line
-      self.time = time
-    }
-  }
-
   /// The records by their messages.
   package private(set) var messages = UnmatchedLines()
   /// The field forms, one row per shape, field and form.
@@ -32,12 +18,8 @@ package struct MinedLines: Sendable {
   package init() {}
 
   /// Counts a record, with the severity of its own level and the signatures that match it.
-  package mutating func add(
-    _ record: Record, severity: Severity, at location: Location, signatures numbers: [Int] = []
-  ) {
-    let id = messages.add(
-      record.message, text: record.text, severity: severity, source: location.source,
-      line: location.line, time: location.time)
+  package mutating func add(_ record: Record, source: String, signatures numbers: [Int] = []) {
+    let id = messages.add(record, source: source)
     if !numbers.isEmpty { signatures[id, default: []].formUnion(numbers) }
     guard !record.fields.isEmpty else { return }
     var row = messages.miner.lastShape
@@ -49,9 +31,7 @@ package struct MinedLines: Sendable {
       field.name.withBytes { row.append(contentsOf: $0) }
       row.append(ContentRow.divider)
       row.append(contentsOf: form.bytes)
-      contents.add(
-        shape: row, text: record.text, severity: severity, source: location.source,
-        line: location.line, time: location.time)
+      contents.add(record, source: source, shape: row)
     }
   }
 

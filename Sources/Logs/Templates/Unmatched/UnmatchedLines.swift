@@ -38,50 +38,22 @@ package struct UnmatchedLines: Sendable {
   /// Whether nothing was counted.
   package var isEmpty: Bool { miner.messages == 0 }
 
-  /// Counts a record.
-  ///
-  /// Its message is mined, its whole text is for the sample; both are lent. The line is the 1-based
-  /// one of the source.
-  ///
-  /// - Returns: The id of the message's shape.
+  /// Counts a record under the shape of its message, or under a given shape; returns the shape's id.
   @discardableResult
-  package mutating func add(
-    _ message: ByteText, text: ByteText, severity: Severity, source: String, line: Int,
-    time: Timestamp?
-  ) -> ShapeID {
-    let id = miner.add(message, at: time)
-    note(id, text, severity, source, line, time)
-    return id
-  }
-
-  /// Counts a record under a given shape text.
-  mutating func add(
-    shape: [UInt8], text: ByteText, severity: Severity, source: String, line: Int,
-    time: Timestamp?
-  ) {
-    note(miner.add(shape: shape, at: time), text, severity, source, line, time)
-  }
-
-  private mutating func note(
-    _ id: ShapeID, _ text: ByteText, _ severity: Severity, _ source: String, _ line: Int,
-    _ time: Timestamp?
-  ) {
+  package mutating func add(_ record: Record, source: String, shape: [UInt8]? = nil) -> ShapeID {
+    let time = record.time.map(Timestamp.init(nanoseconds:))
+    let id = shape.map { miner.add(shape: $0, at: time) } ?? miner.add(record.message, at: time)
+    let level = record.level ?? .info
+    let severity: Severity = level >= .error ? .error : level == .warning ? .warning : .info
     if let known = notes[id] {
       if known.severity < severity { notes[id]?.severity = severity }
-      guard Self.isEarlier(time, source, line, than: known.sample) else { return }
-      notes[id]?.sample = Self.sample(text, source, line, time)
-    } else {
-      notes[id] = Note(severity: severity, sample: Self.sample(text, source, line, time))
-      prune()
+      guard Self.isEarlier(time, source, record.line, than: known.sample) else { return id }
     }
-  }
-
-  private static func sample(
-    _ text: ByteText, _ source: String, _ line: Int, _ time: Timestamp?
-  ) -> Evidence {
-    Evidence(
-      source: source, line: line, time: time,
-      text: text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) })
+    let text = record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }
+    let sample = Evidence(source: source, line: record.line, time: time, text: text)
+    notes[id] = Note(severity: notes[id]?.severity ?? severity, sample: sample)
+    prune()
+    return id
   }
 
   /// The order of `Evidence`, without making one.

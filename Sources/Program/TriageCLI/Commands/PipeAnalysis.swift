@@ -45,15 +45,19 @@ struct PipeAnalysis: Sendable {
       && !words.has("--quiet")
     let hasScreen =
       showsAnswers && terminal.outputIsTerminal && terminal.environment["TERM"] != "dumb"
-    screen = hasScreen ? Self.makeScreen(redacts: command.options.redacts, context) : nil
+    screen = hasScreen ? Self.makeScreen(command, context) : nil
   }
 
-  private static func makeScreen(redacts: Bool, _ context: CommandContext) -> PipeScreen {
+  private static func makeScreen(_ command: AnalyzeCommand, _ context: CommandContext) -> PipeScreen
+  {
     var redactor = Redactor()
     redactor.hidesUsers = false
     ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
     let terminal = context.terminal
-    return PipeScreen(redactor: redacts ? redactor : nil, usesColor: terminal.usesColor) {
+    return PipeScreen(
+      redactor: command.options.redacts ? redactor : nil, rules: command.knowledge.index,
+      usesColor: terminal.usesColor
+    ) {
       let window = FileDescriptor.standardOutput.windowSize
       return (window?.columns ?? terminal.width, max(window?.rows ?? 24, 12))
     } write: {

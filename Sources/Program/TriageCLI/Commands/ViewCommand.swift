@@ -1,8 +1,10 @@
+import Analysis
 import Collecting
 import Diagnosis
 import EvidenceFiles
 import Findings
 import Intake
+import Live
 import LogStream
 import Platform
 import Redaction
@@ -17,10 +19,15 @@ struct ViewCommand: Command {
     operands: .paths("SOURCE", 0...Int.max),
     options: LineSelection.syntax + [
       OptionSyntax(
-        "--errors", summary: "only errors, stack traces, requests with status 5xx, and crashes"),
+        "--errors", summary: "only errors, stack traces, failed requests and jobs, and crashes"),
+      OptionSyntax(
+        "--where", .text("CONDITION"), isRepeatable: true,
+        summary: "only records with status>=500, duration>1s, route~cart or the like; all must hold"
+      ),
+      PatternFolders.option,
       OptionSyntax(
         "--context", .integer("N", 0...1000),
-        summary: "show N records before and after each that --grep or --errors chooses"),
+        summary: "show N records before and after each that a filter chooses"),
       OptionSyntax(
         "--tail", short: "n", .integer("N", 0...100_000),
         summary: "only the last N chosen records; with --follow, the last N lines of each log"),
@@ -39,8 +46,8 @@ struct ViewCommand: Command {
         + "name of a container, a service or a project. Without one, it is piped input or else the "
         + "compose project of this folder.",
       "A stack trace stays whole. Starts, exits and kills stand between the lines, marked ***. "
-        + "JSON and logfmt are shown as message and fields. Times are in UTC; a line without one has "
-        + "that of the line before it.",
+        + "A request is one row; other JSON and logfmt are message and fields. Times are in UTC; "
+        + "a line without one stays behind the line before it.",
       "--follow takes containers and uncompressed log files. A pipe that stays open is always "
         + "followed.",
     ],
@@ -70,6 +77,8 @@ struct ViewCommand: Command {
   /// It knows the secrets of the settings that were read.
   var redactor = Redactor()
   private var problems: [String] = []
+  private let conditions: [FieldCondition]
+  private var knowledge: Background<TriageKnowledge>?
 
   private init(_ words: CommandWords, _ context: CommandContext) throws {
     guard !words.has("--raw") || words["--format"] != "json" else {
@@ -78,6 +87,12 @@ struct ViewCommand: Command {
     self.words = words
     self.context = context
     selection = try LineSelection(words) ?? LineSelection()
+    conditions = try words.all("--where").map { text in
+      if let condition = FieldCondition(text) { return condition }
+      throw UsageError(
+        "--where \(text): write a field, one of = != ~ !~ and a text, or one of < <= > >= and a "
+          + "number, all in quotes: 'status>=500'")
+    }
     output = try ViewOutput(path: words["--output"], context)
     redactor.hidesUsers = !output.isTerminal
   }
@@ -87,7 +102,12 @@ struct ViewCommand: Command {
   ) throws -> CommandLineProgram.Outcome {
     var command = try ViewCommand(words, commandContext)
     let options = ProjectChoice.Options(words)
-    switch try AnalyzeInput.of(words.operands, commandContext.terminal, options: options) {
+    let input = try AnalyzeInput.of(words.operands, commandContext.terminal, options: options)
+    let sources = try TriageKnowledge.sources(
+      commandContext.environment, adding: words.all("--patterns"),
+      inputs: input.ruleLocations(operands: words.operands))
+    command.knowledge = Background { TriageKnowledge(sources) }
+    switch input {
     case .paths(let paths): try command.view(paths)
     case .running(let stack, _): try command.view(stack)
     }
@@ -141,7 +161,7 @@ struct ViewCommand: Command {
       while !printer.isFull, let chosen = tail?.popFirst() { printer.show(chosen) }
       return printer.takeBytes(isPause: !printer.isFull)
     }
-    problems += records.problems
+    problems += records.problems + printer.filter.problems
     guard printer.count == 0, words["--tail"] != "0", problems.isEmpty, selection.hasTimes else {
       return
     }
@@ -155,10 +175,12 @@ struct ViewCommand: Command {
     let writer = RecordWriter(form, services: services)
     writer.usesColor = output.usesColor
     var printer = RecordPrinter(
-      writer, redaction: words.has("--no-redact") ? nil : RecordRedaction(redactor))
+      writer, redaction: words.has("--no-redact") ? nil : RecordRedaction(redactor),
+      rules: knowledge?.value.index)
     printer.folds = form == .columns && output.isTerminal && !words.has("--no-fold")
     printer.filter = RecordFilter(chosen, context: words["--context"].flatMap(Int.init) ?? 0)
     printer.filter.wantsErrorsOnly = words.has("--errors")
+    printer.filter.conditions = conditions
     return printer
   }
 }

@@ -1,9 +1,11 @@
 import EvidenceFiles
 import Findings
 import Intake
+import Interpretation
 import LogStream
 import Redaction
 package import ReportModel
+package import Rules
 package import Viewing
 
 extension [OutageLines] {
@@ -15,7 +17,8 @@ extension [OutageLines] {
 
   /// The outages with the lines around each, from records in the order of time.
   package func addingLines(
-    from all: @autoclosure () -> some Sequence<ViewedRecord>, redactedBy redact: (String) -> String
+    from all: @autoclosure () -> some Sequence<ViewedRecord>, rules: RuleIndex? = nil,
+    redactedBy redact: (String) -> String
   ) -> [OutageLines] {
     var outages = self
     let chosen = [Int](outages.indices.suffix(Self.maxOutagesWithLines))
@@ -24,8 +27,12 @@ extension [OutageLines] {
       PeriodSample(from: outages[$0].first?.nanoseconds, to: outages[$0].last?.nanoseconds)
     }
     var keys = PrivateKeys()
+    let interpreter = TextInterpreter(rules)
     for var record in all() {
       keys.hide(in: &record)
+      record.interpret(by: interpreter)
+      // A ticket has no `--raw`, so its requests stay as they were written.
+      record.event?.work = nil
       for index in samples.indices { samples[index].take(record) }
       if samples.allSatisfy(\.isComplete) { break }
     }

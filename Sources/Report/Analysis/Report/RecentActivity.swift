@@ -52,7 +52,8 @@ struct RecentActivity {
     let counts = isTimed ? activity.intervals.sum(since: since) : Self.totals(of: service)
     let scope = isTimed || since == nil || counts.records == 0 ? "" : " in its whole log"
     if counts.requests > 0 {
-      row.summary = Phrase.count(counts.requests, "request") + scope + outcome(counts, activity)
+      row.summary =
+        Phrase.count(counts.requests, activity.unit.rawValue) + scope + outcome(counts, activity)
       row.isNotable = counts.failed > 0 || refusal(in: activity) != nil
     } else if let (kind, burst) = repeatedLine(of: service) {
       let start = burst.first.time.map { " since \(Phrase.clock($0).dropFirst(11))" } ?? ""

@@ -6,6 +6,9 @@ import Failures
 import Findings
 import Health
 import Intake
+import Interpretation
+import LogImport
+import LogStream
 import Places
 import Rules
 import StackModel
@@ -49,7 +52,8 @@ final class StackTimelines {
     let spans = Dictionary(pass.logs.map { ($0.service, $0) }) { first, _ in first }
     var tallies = Self.withExits(pass.failures)
     // The lines of a combined log that name no container are compose's own.
-    if !own.isEmpty, containers["unknown"] == nil { tallies["unknown"] = nil }
+    let compose = LineSource.compose.rawValue
+    if !own.isEmpty, containers[compose] == nil { tallies[compose] = nil }
     let ready = Set(stack.product.readyServices)
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
     // Compose's output is resolved once the containers exist, and belongs to the service it names.
@@ -95,6 +99,11 @@ final class StackTimelines {
         }
       }
       for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
+      let hasFailed = timeline.symptoms.contains { $0.level >= .error } || !own.isEmpty
+      if name == compose, containers[name] == nil, names.count > 1, !hasFailed {
+        logs[name] = nil
+        continue
+      }
       for (index, symptom) in timeline.symptoms.enumerated() where symptom.level > .note {
         timeline.symptoms[index].peers = addresses.services(
           in: symptom.text, acceptsBareNames: symptom.failureClass?.isAboutPeer == true
@@ -282,14 +291,15 @@ final class StackTimelines {
   /// The failure tally of compose's own output, with every line as a candidate; nil without output.
   private static func tally(of outputs: [(path: String, bytes: [UInt8])]) -> FailureTally? {
     var tally = FailureTally()
+    let interpreter = TextInterpreter()
     for output in outputs {
       let lines = output.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
       for (number, line) in lines.enumerated() where !line.isEmpty {
         Array(line).withUnsafeBytes { text in
-          tally.take(
-            FailureTally.Input(
-              text: text, message: text, level: .unknown, source: output.path, line: number + 1),
-            mark: Keywords.mark(in: text))
+          let event = interpreter.event(of: ByteText(text), source: output.path) { record in
+            (record.line, record.level, record.message) = (number + 1, nil, record.text)
+          }
+          tally.take(event)
         }
       }
     }

@@ -65,9 +65,8 @@ struct Answer {
     let assessment = report.assessment
     // The row of a service that repeats a line says more than a note on its last line.
     let shown = Set(report.activity.rows.filter { $0.line != nil }.map(\.service))
-    let silent = shown.union([UnnamedLog.linesWithoutPrefix])
     let unexplained = assessment.services.filter {
-      $0.state != .unknown || !silent.contains($0.name)
+      $0.state != .unknown || !shown.contains($0.name)
     }
     let unsettled = assessment.services
       .filter { [.starting, .recovering, .stopped, .suspect].contains($0.state) }.map(\.sentence)

@@ -1,5 +1,7 @@
+import Basics
 import Diagnosis
 import Findings
+import Interpretation
 import ReportModel
 
 /// What happened, in the order of time: the past faults, the interruptions and the present outages.
@@ -27,8 +29,10 @@ struct Story {
       let names = Phrase.list(missingLogs, max: 3)
       let gap =
         missingLogs.count == 1 ? "The log of \(names) begins" : "The logs of \(names) begin"
-      let untried = outage.isRouteUntried ? ["No such request has succeeded since; try one"] : []
-      return [outage.size] + untried
+      let untried =
+        outage.isRouteUntried ? ["No such \(outage.unit) has succeeded since; try one"] : []
+      let cut = outage.isCut ? ["That log begins within the outage, which may be older"] : []
+      return [outage.size] + cut + untried
         + (missingLogs.isEmpty ? [] : [gap + " only after this outage"])
     }
 
@@ -92,17 +96,32 @@ struct Story {
     return event.kind == .present ? "since " + text : text
   }
 
-  /// The options of `view` for the lines around the start of the present fault, or of the largest past one.
-  static func viewOptions(_ assessment: Assessment) -> String? {
+  /// The options of `view` for the lines of the present fault, or of the largest past one.
+  static func viewOptions(_ assessment: Assessment, quoting quote: Evidence?) -> String? {
     let largest = assessment.recovered.max {
       $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
     }
-    guard let start = assessment.incidents.first?.since ?? largest?.first else {
-      return assessment.isBroken || largest != nil ? "--errors" : nil
+    let (incident, past) = (assessment.incidents.first, assessment.isBroken ? nil : largest)
+    let line = quote ?? past?.outage?.line?.evidence
+    guard let start = incident?.since ?? past?.first, line?.line == nil || line?.time != nil else {
+      return assessment.isBroken || largest != nil ? filter(showing: line) : nil
     }
-    let bounds = [-context, context].map {
-      Phrase.clock(start.adding(seconds: $0)).replacing(" ", with: "T") + "Z"
+    func option(_ name: String, _ time: Timestamp?, _ seconds: Int64) -> String {
+      "\(name) \(Phrase.clock((time ?? start).adding(seconds: seconds)).replacing(" ", with: "T"))Z"
     }
-    return "--since \(bounds[0]) --until \(bounds[1])"
+    let times = [start, line?.time, incident?.outage?.first, past?.last].compactMap { $0 }
+    let since = option("--since", times.min(), -context)
+    return incident == nil ? since + " " + option("--until", times.max(), context) : since
+  }
+
+  /// `--errors`, or else a search for the longest plain words of a line that is no error by itself.
+  private static func filter(showing line: Evidence?) -> String? {
+    guard let line, line.line != nil, !TextInterpreter().summary(of: line.text).isError,
+      let words = line.text.split(whereSeparator: { !$0.isLetter && $0 != " " }).max(by: {
+        $0.count < $1.count
+      })
+    else { return "--errors" }
+    let start = String(words.prefix(40))
+    return ShellWord.line(["--grep", start.trimmingBlanks, "--context", "5"])
   }
 }

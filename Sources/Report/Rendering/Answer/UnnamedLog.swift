@@ -5,8 +5,6 @@ struct UnnamedLog {
   private let isPresent: Bool
 
   private static let name = "stdin"
-  /// The name in JSON of the lines that have no prefix in a log of several services.
-  static let linesWithoutPrefix: String = "unknown"
 
   init(among services: [ServiceStatus]) { isPresent = services.contains { $0.name == Self.name } }
 

@@ -35,7 +35,7 @@ enum JSONOutages {
   private static func details(_ outage: Outage) -> JSONOutput {
     .members([
       "front": .string(outage.front), "requests": .optional(integer: outage.requests),
-      "errors": .optional(integer: outage.countsRequests ? nil : outage.failures.count),
+      "errors": .optional(integer: outage.failedRequests != nil ? nil : outage.failures.count),
       "route": .optional(outage.route), "firstLine": .integer(outage.failures.first.line),
       "lastLine": .integer(outage.failures.last.line), "basis": .string(outage.basis.rawValue),
       "line": .optional(outage.line?.evidence.text),

@@ -64,7 +64,8 @@ struct TerminalStory {
 
   /// The command that prints the lines behind the answer.
   func writeCommand(_ view: String, on page: inout TerminalPage) {
-    guard let options = Story.viewOptions(report.assessment) else { return }
+    let quote = answer.faults.first?.quotes.first?.evidence
+    guard let options = Story.viewOptions(report.assessment, quoting: quote) else { return }
     page.blank()
     page.line([("see: ", .note), (SanitizedText.line("\(view) \(options)"), .plain)], indent: 0)
   }

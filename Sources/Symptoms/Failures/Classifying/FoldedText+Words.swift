@@ -1,4 +1,5 @@
 import Basics
+import LogStream
 import Matching
 
 /// Tests of the text around a match.
@@ -22,9 +23,9 @@ extension FoldedText {
 
   /// The offset of `caused by: ` or `reason: `; 0 if the line has neither.
   var startOfReason: Int {
-    let marks: [[UInt8]] = [Array("reason: ".utf8), Array("caused by: ".utf8)]
+    let marks: [StaticString] = ["reason: ", "caused by: "]
     return folded.withUnsafeBytes { text in
-      marks.compactMap { ByteSearch.first($0, in: text, from: 0, to: text.count) }.min() ?? 0
+      marks.compactMap { ByteText(text).firstIndex(of: $0) }.min() ?? 0
     }
   }
 

@@ -173,12 +173,9 @@ struct LineClassifier {
     case .unknown: break
     }
     var score = 0.0
-    // `E20260102 03:04:05.000000`, as glog writes it, or Tornado's `[E 260102 03:04:05`.
-    let isTornado =
-      text.first == "[" && text.dropFirst(2).first == " "
-      && text.dropFirst(3).prefix(6).allSatisfy(\.isNumber)
-    if isTornado || text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
-      switch text.dropFirst(isTornado ? 1 : 0).first {
+    // `E20260102 03:04:05.000000`, as glog writes it.
+    if text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
+      switch text.first {
       case "F": return 5
       case "E": return 3
       case "W": return 1

@@ -1,5 +1,7 @@
 import Findings
 import Health
+import Interpretation
+import Rules
 
 /// Recognises that a program does its ordinary work, without knowing its words.
 ///
@@ -29,8 +31,8 @@ enum OrdinaryWork {
       line.messageText.first?.isWhitespace == false
     else { return false }
     let text = line.messageText.prefix(LastLines.maxLength).lowercased()
-    let request = Array(line.written.utf8).withUnsafeBytes(LoggedRequest.init)
-    return request?.status ?? 0 < 400 && !text.hasPrefix("at ")
+    let work = TextInterpreter().summary(of: line.written).work
+    return work?.outcome ?? .done == .done && !text.hasPrefix("at ")
       && !idleWords.contains { text.contains($0) }
   }
 

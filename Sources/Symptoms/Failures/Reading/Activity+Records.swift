@@ -1,5 +1,7 @@
 import Basics
 import Findings
+import Interpretation
+import LogStream
 import Redaction
 import Rules
 
@@ -8,42 +10,66 @@ extension Activity {
   /// The bytes of an ordinary line's sample; a report has one row for it.
   private static let maxOrdinaryLength = 240
 
-  /// Counts a record in its interval, and its request under its route.
-  mutating func take(_ record: FailureTally.Input, _ request: LoggedRequest?, number: Int) {
-    if let time = record.time { count(at: time, status: request?.status, trouble: record.trouble) }
-    guard let request else { return }
-    let segments = request.segments(in: record.firstLine)
+  /// Counts an event in its interval, and its work under its route or job.
+  mutating func take(_ event: LogEvent, work: Work?, number: Int) {
+    let status = work.flatMap(Self.countedStatus)
+    if let time = event.time { count(at: time, status: status, trouble: event.severity) }
+    guard let work, let status else { return }
+    if work.status == nil { jobs = (jobs ?? 0) + 1 }
     addRequest(
-      status: request.status, hash: request.kind, segments: segments, at: record.place(number),
-      route: { request.route(in: record.firstLine) }, sample: { record.evidence })
+      status: status, hash: work.kind, segments: work.path?.count(of: "/") ?? 0,
+      at: event.place(number), route: { work.map(\.string).name }, sample: { event.evidence })
   }
 
-  /// Counts a record that is no access line under its kind.
-  mutating func addLine(
-    _ record: FailureTally.Input, _ mark: Keywords.Mark?, kind: UInt64, number: Int
-  ) {
+  /// Nil for work that was counted before, and for a job that was neither done nor failed.
+  private static func countedStatus(of work: Work) -> Int? {
+    guard !work.isRepeat else { return nil }
+    return work.status ?? (work.outcome == .done ? 200 : work.outcome == .failed ? 500 : nil)
+  }
+
+  /// Counts an event that is no access line under its kind.
+  mutating func addLine(_ event: LogEvent, kind: UInt64, number: Int) {
     let role: LineRole =
-      switch mark {
-      case .failure:
-        record.level >= .error ? .error : record.level == .warning ? .warning : .suspicious
-      case .ready, .activity: .ready
-      case nil: .ordinary
+      switch event.role {
+      case .error: .error
+      case .warning: .warning
+      case .suspicious: .suspicious
+      case .ready, .start: .ready
+      case .ordinary: .ordinary
       }
-    addLine(role, hash: kind, at: record.place(number)) {
+    addLine(role, hash: kind, at: event.place(number)) {
       let text =
         role.isTrouble
-        ? CandidateLine(record, number: number).worded(
-          record.text, message: record.message, reasons: record.reasons,
-          lineOffsets: record.lineOffsets
+        ? CandidateLine(event, number: number).worded(
+          event.text, message: event.message, reasons: event.reasons,
+          lineOffsets: event.lineOffsets
         ).messageText
         : SecretCut.text(
-          record.message, keeping: 0..<min(record.message.firstLine.count, Self.maxOrdinaryLength))
-      return Kind(role, text: text, source: record.source, isHarmless: record.isHarmless)
+          event.message, keeping: 0..<min(event.message.firstLine.count, Self.maxOrdinaryLength))
+      return Kind(role, text: text, source: event.source, isHarmless: event.isHarmless)
     }
   }
 }
 
-extension FailureTally.Input {
+/// The parts of an event in the types that a tally keeps.
+extension LogEvent {
+  var text: UnsafeRawBufferPointer { record.text.withBytes { $0 } }
+  var firstLine: UnsafeRawBufferPointer { text.firstLine }
+  var message: UnsafeRawBufferPointer { record.message.withBytes { $0 } }
+  var line: Int { record.line }
+  var lineOffsets: [Int] { record.lineOffsets }
+  var time: Timestamp? { record.time.map(Timestamp.init(nanoseconds:)) }
+
+  var level: LineLevel {
+    switch record.level {
+    case .fatal: .fatal
+    case .error: .error
+    case .warning: .warning
+    // Some servers write the reason of their end at the level of a note.
+    default: isNote ? .quiet : .unknown
+    }
+  }
+
   fileprivate func place(_ number: Int) -> Occurrence {
     Occurrence(record: number, line: line, time: time)
   }

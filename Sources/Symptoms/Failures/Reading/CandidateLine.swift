@@ -1,6 +1,7 @@
 import Basics
 package import Findings
 import Health
+import Interpretation
 
 /// The level of a record; `quiet` is `info` and below.
 package enum LineLevel: Int, Codable, Comparable, Sendable {
@@ -79,10 +80,10 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   }
 
   /// Stands for one record from now on; its words stay as they are.
-  mutating func reset(to record: FailureTally.Input, number: Int) {
-    if source != record.source { source = record.source }
-    (line, lastLine, time, lastTime) = (record.line, record.line, record.time, record.time)
-    (recordLevel, isHarmless) = (record.level, record.isHarmless)
+  mutating func reset(to event: LogEvent, number: Int) {
+    if source != event.source { source = event.source }
+    (line, lastLine, time, lastTime) = (event.line, event.line, event.time, event.time)
+    (recordLevel, isHarmless) = (event.level, event.isHarmless)
     (count, first, last, gaps) = (1, number, number, nil)
   }
 
@@ -167,11 +168,11 @@ package struct CandidateLine: Codable, Equatable, Sendable {
 
 extension CandidateLine {
   /// One record without its words.
-  init(_ record: FailureTally.Input, number: Int) {
+  init(_ event: LogEvent, number: Int) {
     self.init(
-      source: record.source, line: record.line, lastLine: record.line, time: record.time,
-      recordLevel: record.level, isHarmless: record.isHarmless, written: "", messageText: "",
+      source: event.source, line: event.line, lastLine: event.line, time: event.time,
+      recordLevel: event.level, isHarmless: event.isHarmless, written: "", messageText: "",
       first: number,
-      last: number, lastTime: record.time)
+      last: number, lastTime: event.time)
   }
 }

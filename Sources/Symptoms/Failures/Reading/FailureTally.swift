@@ -1,49 +1,13 @@
 import Basics
 package import Findings
 import Health
+package import Interpretation
 import LogStream
-package import Rules
+import Rules
 
 /// What of a container's log may tell why it is broken: kept while the log is read, in bounded
 /// memory, and judged when all of it is there.
 package struct FailureTally: Codable, Sendable {
-  /// One record, lent for a call.
-  package struct Input {
-    let text: UnsafeRawBufferPointer
-    let firstLine: UnsafeRawBufferPointer
-    /// What follows time and level; of a structured record its message.
-    let message: UnsafeRawBufferPointer
-    let level: LineLevel
-    /// What the error fields of a structured record say.
-    let reasons: [String]
-    /// Whether the line is known to be no trouble, whatever its level.
-    let isHarmless: Bool
-    let source: String
-    let line: Int
-    /// For each line of `text`, its distance from `line`; by default they follow each other.
-    let lineOffsets: [Int]
-    let time: Timestamp?
-    /// The severity of a warning or an error, by its level, its signatures or its shape.
-    package var trouble: Severity?
-
-    /// Whether only the message is searched for keywords.
-    ///
-    /// In a note, the names of fields and loggers hold words like `error` too.
-    package var isMarkedByMessage: Bool { level == .quiet && !message.isEmpty }
-
-    package init(
-      text: UnsafeRawBufferPointer, message: UnsafeRawBufferPointer, level: LineLevel,
-      reasons: [String] = [], isHarmless: Bool = false, source: String, line: Int,
-      lineOffsets: [Int]? = nil, time: Timestamp? = nil
-    ) {
-      (self.text, firstLine, self.message, self.reasons) = (text, text.firstLine, message, reasons)
-      // Some servers write the reason of their end at the level of a note.
-      self.level = level == .quiet && !reasons.isEmpty ? .unknown : level
-      (self.isHarmless, self.source, self.line, self.time) = (isHarmless, source, line, time)
-      self.lineOffsets = lineOffsets ?? Array(0...text.count { $0 == 0x0A })
-    }
-  }
-
   /// How a container ended, as compose told it between the lines.
   package struct End: Codable, Equatable, Sendable {
     package var status: Int
@@ -72,7 +36,8 @@ package struct FailureTally: Codable, Sendable {
   /// The number of records of the container.
   package private(set) var records = 0
   private var failures = KeptLines()
-  private var latest = LatestFailures()
+  /// `failures` is full after a few days of everyday errors, and the reason of an end comes later.
+  private var latest = LastLines()
   private var ready = LastLines()
   /// Lines that may tell of a start, apart from `ready`, from which they would soon push the real one.
   private var starts = LastLines()
@@ -99,7 +64,7 @@ package struct FailureTally: Codable, Sendable {
   /// The kinds of lines that may say what went wrong, in the order of the log.
   package var suspects: [CandidateLine] {
     let recent = Dictionary(grouping: occurrences.items, by: \.shape)
-    let lines = failures.lines.merging(latest.lines(maxCount: maxKinds)) { $0.updated(by: $1) }.map
+    let lines = failures.lines.merging(latest.kinds(maxCount: maxKinds)) { $0.updated(by: $1) }.map
     {
       shape, line in
       var line = line
@@ -138,55 +103,50 @@ package struct FailureTally: Codable, Sendable {
     if ends.count > Self.maxEnds { ends.removeFirst() }
   }
 
-  /// Takes a record with its mark, and the ids of the signatures that match it.
-  package mutating func take(
-    _ record: Input, mark: Keywords.Mark?, signatures: @autoclosure () -> [String] = []
-  ) {
+  /// Takes an event, and the ids of the signatures that match it.
+  package mutating func take(_ event: LogEvent, signatures: @autoclosure () -> [String] = []) {
     records += 1
     // A record waits for further lines, so the last one of a run arrives after the exit.
-    if let end = ends.last, record.line < end.line, [record.source, "-"].contains(end.source) {
+    if let end = ends.last, event.line < end.line, [event.source, "-"].contains(end.source) {
       ends[ends.count - 1].record = records
     }
-    let request = isOneOfMany ? nil : LoggedRequest(record.firstLine)
-    activity.take(record, request, number: records)
-    if Self.isAddition(ByteText(record.message)),
-      failures.add(to: records - 1, { record.message.bounded(500) })
+    activity.take(event, work: isOneOfMany ? nil : event.work, number: records)
+    if Self.isAddition(ByteText(event.message)),
+      failures.add(to: records - 1, { event.message.bounded(500) })
     {
       return
     }
-    let mark = record.level >= .warning ? .failure : mark
-    // An access line is counted as a request, whatever words its path has.
-    let isAccessLine = request != nil && record.level < .warning && record.reasons.isEmpty
-    if isAccessLine, mark == nil, !record.message.isEmpty {
-      return tail.add(record, number: records, maxCount: maxLast)
+    if event.isAccessLine, event.mark == nil, !event.message.isEmpty {
+      return tail.add(event, number: records, maxCount: maxLast)
     }
-    let kind = mark == .failure ? Self.kind(ofFailure: record) : Self.shape(of: record.message)
-    if !isOneOfMany, !isAccessLine { activity.addLine(record, mark, kind: kind, number: records) }
-    switch mark {
-    case .failure: return keepFailure(record, kind: kind, signatures())
-    case .ready: ready.add(record, number: records, kind: kind, maxCount: Self.maxReady)
-    case .activity: starts.add(record, number: records, kind: kind, maxCount: Self.maxReady)
+    let kind = event.kind
+    if !isOneOfMany, !event.isAccessLine { activity.addLine(event, kind: kind, number: records) }
+    switch event.mark {
+    case .failure: return keepFailure(event, kind: kind, signatures())
+    case .ready: ready.add(event, number: records, kind: kind, maxCount: Self.maxReady)
+    case .activity: starts.add(event, number: records, kind: kind, maxCount: Self.maxReady)
     case nil: break
     }
-    if !record.message.isEmpty { tail.add(record, number: records, maxCount: maxLast) }
+    if !event.message.isEmpty { tail.add(event, number: records, maxCount: maxLast) }
   }
 
-  private mutating func keepFailure(_ record: Input, kind: UInt64, _ signatures: [String]) {
+  private mutating func keepFailure(_ event: LogEvent, kind: UInt64, _ signatures: [String]) {
     if isOneOfMany {
-      tail.add(record, number: records, maxCount: maxLast)
+      tail.add(event, number: records, maxCount: maxLast)
     } else {
-      latest.add(record, number: records, kind: kind, signatures: signatures, maxCount: maxKinds)
-      occurrences.append(Occurrence(shape: kind, record: records, time: record.time))
+      latest.add(
+        failure: event, number: records, kind: kind, signatures: signatures, maxCount: maxKinds)
+      occurrences.append(Occurrence(shape: kind, record: records, time: event.time))
     }
-    guard !failures.repeats(kind, at: record.time, record: records, line: record.line),
-      failures.takes(record.level)
+    guard !failures.repeats(kind, at: event.time, record: records, line: event.line),
+      failures.takes(event.level)
     else { return }
-    var line = CandidateLine(record, number: records).worded(
-      record.text, message: record.message, reasons: record.reasons,
-      lineOffsets: record.lineOffsets,
+    var line = CandidateLine(event, number: records).worded(
+      event.text, message: event.message, reasons: event.reasons,
+      lineOffsets: event.lineOffsets,
       maxLength: isOneOfMany ? LastLines.maxLength : CandidateLine.maxMessageLength)
     line.signatures = signatures
-    line.innermostFrame = StackFrame.innermost(ofLong: record.message)
+    line.innermostFrame = StackFrame.innermost(ofLong: event.message)
     failures.keep(kind, line, maxCount: maxKinds)
   }
 
@@ -194,23 +154,6 @@ package struct FailureTally: Codable, Sendable {
   private static func isAddition(_ message: ByteText) -> Bool {
     message.hasPrefix("DETAIL:") && message.count > 7
       || message.hasPrefix("HINT:") && message.count > 5
-  }
-
-  /// A structured log has one message, such as `request failed`, for any number of reasons.
-  private static func kind(ofFailure record: Input) -> UInt64 {
-    let ofMessage = kind(ofMessage: record.message)
-    guard var reason = record.reasons.first else { return ofMessage }
-    return ofMessage &* 31 &+ reason.withUTF8 { shape(of: UnsafeRawBufferPointer($0)) }
-  }
-
-  /// All of Python's traces begin alike; the last line without an indent tells them apart.
-  private static func kind(ofMessage message: UnsafeRawBufferPointer) -> UInt64 {
-    let first = shape(of: message)
-    let last = (message.firstLine.count..<message.count).dropLast().last {
-      message[$0] == 0x0A && message[$0 + 1] > 0x20
-    }
-    guard let last else { return first }
-    return first &* 31 &+ shape(of: UnsafeRawBufferPointer(rebasing: message[(last + 1)...]))
   }
 
   // MARK: Merging
@@ -225,17 +168,14 @@ package struct FailureTally: Codable, Sendable {
     for (kind, line) in next.failures.lines {
       failures.merge(kind, moved(line), maxCount: maxKinds)
     }
-    latest.append(next.latest.lines(maxCount: maxKinds).mapValues(moved), maxCount: maxKinds)
-    func joined(_ earlier: LastLines, _ later: LastLines) -> LastLines {
-      LastLines.joined(
-        earlier.lines(maxCount: Self.maxReady), later.lines(maxCount: Self.maxReady).map(moved),
-        kind: { Array($0.messageText.utf8).withUnsafeBytes(Self.shape) }, maxCount: Self.maxReady)
+    let later = next.latest.kinds(maxCount: maxKinds).mapValues(moved)
+    latest = LastLines(latest.kinds(maxCount: maxKinds).merging(later) { _, later in later })
+    func joined(_ earlier: LastLines, _ later: LastLines) -> [CandidateLine] {
+      earlier.lines(maxCount: Self.maxReady) + later.lines(maxCount: Self.maxReady).map(moved)
     }
-    ready = joined(ready, next.ready)
-    starts = joined(starts, next.starts)
-    tail = LastLines.joined(
-      tail.lines(maxCount: maxLast), next.tail.lines(maxCount: maxLast).map(moved),
-      maxCount: maxLast)
+    ready = LastLines(joined(ready, next.ready), joinsKinds: true)
+    starts = LastLines(joined(starts, next.starts), joinsKinds: true)
+    tail = LastLines(joined(tail, next.tail))
     ends += next.ends.map { end in
       var end = end
       end.record += records
@@ -277,7 +217,7 @@ extension FailureTally {
     isOneOfMany = try values.decode(Bool.self, forKey: .isOneOfMany)
     records = try values.decode(Int.self, forKey: .records)
     failures = KeptLines(try kinds(.failures))
-    if values.contains(.latest) { latest = LatestFailures(try kinds(.latest)) }
+    if values.contains(.latest) { latest = LastLines(try kinds(.latest)) }
     ready = LastLines(try values.decode([CandidateLine].self, forKey: .ready))
     starts = LastLines(try values.decodeIfPresent([CandidateLine].self, forKey: .starts) ?? [])
     activity = try values.decodeIfPresent(Activity.self, forKey: .activity) ?? Activity()
@@ -303,7 +243,7 @@ extension FailureTally {
     try values.encode(isOneOfMany, forKey: .isOneOfMany)
     try values.encode(records, forKey: .records)
     try values.encode(kinds(failures.lines), forKey: .failures)
-    try values.encode(kinds(latest.lines(maxCount: maxKinds)), forKey: .latest)
+    try values.encode(kinds(latest.kinds(maxCount: maxKinds)), forKey: .latest)
     try values.encode(ready.lines(maxCount: Self.maxReady), forKey: .ready)
     try values.encode(starts.lines(maxCount: Self.maxReady), forKey: .starts)
     try values.encode(activity, forKey: .activity)

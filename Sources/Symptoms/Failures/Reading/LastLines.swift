@@ -1,79 +1,107 @@
 import Findings
+import Interpretation
+import Redaction
 
-/// The last records of some sort that a container wrote.
+/// The last records, or kinds of records, of some sort that a container wrote.
 ///
 /// Nearly all are forgotten again, so they stay bytes until somebody asks for them.
 struct LastLines: Sendable {
   private struct Slot {
-    /// The front of the record's first line, and of its message.
-    var firstLine = ByteCopy()
+    var text = ByteCopy()
     var message = ByteCopy()
+    /// Nil unless the record is kept as a failure, with all of its lines.
+    var details: (reasons: [String], lineOffsets: [Int])?
     /// All else of the line.
     var line: CandidateLine
+
+    /// Keeps the front of the first line and of the message.
+    mutating func overwrite(with event: LogEvent, number: Int) {
+      line.reset(to: event, number: number)
+      text.overwrite(with: event.firstLine, front: LastLines.maxLength)
+      message.overwrite(with: event.message, front: LastLines.maxLength)
+    }
+
+    /// Keeps a little more of the front and the end than a line does.
+    mutating func overwrite(withFailure event: LogEvent, number: Int, signatures: [String]) {
+      line.reset(to: event, number: number)
+      line.signatures = signatures
+      line.innermostFrame = StackFrame.innermost(ofLong: event.message)
+      details = (event.reasons, event.lineOffsets)
+      let half = CandidateLine.maxMessageLength / 2 + SecretCut.reach
+      text.overwrite(with: event.text, front: half, end: half)
+      message.overwrite(with: event.message, front: half, end: half)
+    }
+
+    var worded: CandidateLine {
+      guard let (reasons, offsets) = details else {
+        var line = line
+        (line.written, line.messageText) = (CandidateLine.fromMessage(text.string), message.string)
+        return line
+      }
+      return text.withBytes { text in
+        message.withBytes { line.worded(text, message: $0, reasons: reasons, lineOffsets: offsets) }
+      }
+    }
   }
 
-  /// Those of earlier parts of the log.
-  private var earlier: [CandidateLine] = []
+  /// Those of earlier parts of the log, by their keys.
+  private var earlier: [UInt64: CandidateLine]
   private var slots: [Slot] = []
-  /// The kind of each slot, and the number of its last record.
-  private var keys: [(kind: UInt64?, record: Int)] = []
+  /// The key of each slot, and the number of its last record.
+  private var keys: [(key: UInt64, record: Int)] = []
 
-  /// So many bytes of each are kept.
+  /// So many bytes are kept of a record that is no failure.
   static let maxLength = 300
 
-  init(_ earlier: [CandidateLine] = []) { self.earlier = earlier }
+  init(_ earlier: [UInt64: CandidateLine] = [:]) { self.earlier = earlier }
 
-  /// Keeps a record in place of the oldest; one of a kind that is there is counted.
-  mutating func add(_ record: FailureTally.Input, number: Int, kind: UInt64? = nil, maxCount: Int) {
-    if let kind, let index = keys.firstIndex(where: { $0.kind == kind }) {
-      slots[index].line.repeats(at: record.time, record: number, line: record.line)
-      keys[index].record = number
-      return
+  /// Takes lines in the order of the log; those of one kind count as one if `joinsKinds`.
+  init(_ lines: [CandidateLine], joinsKinds: Bool = false) {
+    earlier = [:]
+    for line in lines {
+      let key = joinsKinds ? LineKind.of(line.messageText) : UInt64(clamping: line.first)
+      if earlier[key] == nil { earlier[key] = line } else { earlier[key]?.merge(line) }
     }
-    if slots.count < maxCount {
-      slots.append(Slot(line: CandidateLine(record, number: number)))
-      keys.append((kind, 0))
-    }
-    guard let index = keys.indices.min(by: { keys[$0].record < keys[$1].record }) else { return }
-    keys[index] = (kind, number)
-    Self.overwrite(&slots[index], with: record, number: number)
   }
 
-  private static func overwrite(_ slot: inout Slot, with record: FailureTally.Input, number: Int) {
-    slot.line.reset(to: record, number: number)
-    slot.firstLine.overwrite(with: record.firstLine, front: maxLength)
-    slot.message.overwrite(with: record.message, front: maxLength)
+  /// Keeps a record in place of the oldest; one of a kind that is there is counted.
+  mutating func add(_ event: LogEvent, number: Int, kind: UInt64? = nil, maxCount: Int) {
+    let (index, isKnown) = slot(for: kind ?? UInt64(number), event, number, maxCount)
+    guard isKnown else { return slots[index].overwrite(with: event, number: number) }
+    slots[index].line.repeats(at: event.time, record: number, line: event.line)
+  }
+
+  /// Keeps a failure in place of the last one of its kind, else of the oldest.
+  mutating func add(
+    failure event: LogEvent, number: Int, kind: UInt64, signatures: [String], maxCount: Int
+  ) {
+    let index = slot(for: kind, event, number, maxCount).index
+    slots[index].overwrite(withFailure: event, number: number, signatures: signatures)
+  }
+
+  private mutating func slot(for key: UInt64, _ event: LogEvent, _ number: Int, _ maxCount: Int)
+    -> (index: Int, isKnown: Bool)
+  {
+    let known = keys.firstIndex { $0.key == key }
+    if known == nil, slots.count < maxCount {
+      slots.append(Slot(line: CandidateLine(event, number: number)))
+      keys.append((key, 0))
+    }
+    let index = known ?? keys.indices.min { keys[$0].record < keys[$1].record } ?? 0
+    keys[index] = (key, number)
+    return (index, known != nil)
+  }
+
+  /// The last ones by their keys.
+  func kinds(maxCount: Int) -> [UInt64: CandidateLine] {
+    var lines = earlier
+    for (entry, slot) in zip(keys, slots) { lines[entry.key] = slot.worded }
+    let first = lines.values.map(\.last).sorted().suffix(maxCount).first ?? 0
+    return lines.filter { $0.value.last >= first }
   }
 
   /// The last ones, in the order of the log.
   func lines(maxCount: Int) -> [CandidateLine] {
-    let later = slots.map { slot in
-      var line = slot.line
-      (line.written, line.messageText) = (
-        CandidateLine.fromMessage(slot.firstLine.string), slot.message.string
-      )
-      return line
-    }
-    return Self.last(earlier + later, maxCount)
-  }
-
-  /// Those of two parts of a log, with equal kinds as one where there are kinds.
-  static func joined(
-    _ earlier: [CandidateLine], _ later: [CandidateLine], kind: ((CandidateLine) -> UInt64)? = nil,
-    maxCount: Int
-  ) -> LastLines {
-    var all = earlier
-    for line in later {
-      if let kind, let index = all.firstIndex(where: { kind($0) == kind(line) }) {
-        all[index].merge(line)
-      } else {
-        all.append(line)
-      }
-    }
-    return LastLines(last(all, maxCount))
-  }
-
-  private static func last(_ lines: [CandidateLine], _ count: Int) -> [CandidateLine] {
-    lines.sorted { $0.last < $1.last }.suffix(count).sorted { $0.first < $1.first }
+    kinds(maxCount: maxCount).values.sorted { $0.first < $1.first }
   }
 }

@@ -1,7 +1,9 @@
 import Basics
 package import Findings
 import Health
+import Interpretation
 package import Places
+import Rules
 
 /// The lines of a log as queries for the user's files.
 extension LogAnalysis {
@@ -34,7 +36,7 @@ extension LogAnalysis {
   }
 
   static func isRequest(_ text: String) -> Bool {
-    Array(text.utf8).withUnsafeBytes { LoggedRequest($0) != nil }
+    TextInterpreter().summary(of: text).work?.status != nil
   }
 
   /// The warnings and errors since a time that blame a word or a line, each with its symptom.

@@ -111,7 +111,7 @@ package struct LogAnalysis: Sendable {
     let accessLines = Set(tally.activity.lastRequests.all.map(\.record))
     entries.removeAll { entry in
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
-        && entry.lines.first?.recordLevel ?? .error < .error
+        && entry.lines.first?.recordLevel ?? .error < .error && tally.activity.unit != .job
     }
     // A server may log such an answer as an error, or warn in the record before it.
     entries.removeAll { entry in

@@ -25,8 +25,14 @@ struct OutagePeriods {
       !known.contains { $0.overlaps(outage.first, outage.last, within: OutagePolicy.lead) }
     }
     return Self.overlapping(Self.largest(others)).compactMap { group in
-      var outage = group.max { $0.failures.count < $1.failures.count }
-      outage?.status = .over
+      guard var outage = group.max(by: { $0.failures.count < $1.failures.count }) else {
+        return nil
+      }
+      // The size is that of all kinds of errors in the log that has the largest one.
+      let bursts = group.filter { $0.front == outage.front }.map(\.failures)
+      outage.failures = bursts[0]
+      for burst in bursts.dropFirst() { outage.failures.add(burst) }
+      outage.status = .over
       return outage
     }
   }
@@ -91,10 +97,23 @@ struct OutagePeriods {
         outages.append(outage)
       }
     }
-    for index in outages.indices where Self.isOver(outages[index], in: service) {
-      outages[index].status = .over
+    for index in outages.indices {
+      outages[index].isCut = Self.beginsLog(outages[index].failures, of: service)
+      outages[index].unit = activity.unit
+      if Self.isOver(outages[index], in: service) { outages[index].status = .over }
     }
     return outages
+  }
+
+  /// Whether neither a success nor a start precedes the failures, as after a rotation.
+  private static func beginsLog(_ burst: Burst, of service: ServiceTimeline) -> Bool {
+    let first = burst.first
+    let hasBanner = service.activity.kinds.contains { kind in
+      !kind.role.isTrouble && kind.bursts.kept.first?.first.record ?? .max < first.record
+    }
+    let age = service.container?.started.flatMap { first.time?.seconds(since: $0) } ?? .infinity
+    return service.activity.failures.kept.first?.first == first && first.successes == 0
+      && !hasBanner && age > OutagePolicy.lead
   }
 
   private static func onlyRoute(of burst: Burst, in activity: Activity) -> String? {
@@ -143,17 +162,15 @@ struct OutagePeriods {
     let needed = Set(failing.flatMap(\.dependencies))
     func rank(_ service: ServiceTimeline) -> (Int, Int, Int) {
       let failed = group.filter { $0.front == service.name }.reduce(0) { $0 + $1.failures.count }
-      return (service.isProxy ? 1 : 0, needed.contains(service.name) ? 0 : 1, failed)
+      let nearness = service.isProxy ? 2 : service.activity.unit == .job ? 0 : 1
+      return (nearness, needed.contains(service.name) ? 0 : 1, failed)
     }
     let front = failing.max { rank($0) < rank($1) }
     let own = group.filter { $0.front == front?.name }
     guard var outage = own.first else { return nil }
     // The replicas of the front have bursts of their own.
     for other in own.dropFirst() {
-      outage.failures.count += other.failures.count
-      if other.failures.last.seconds(since: outage.failures.last) ?? 0 > 0 {
-        outage.failures.last = other.failures.last
-      }
+      outage.failures.add(other.failures)
       outage.requests = nil
       if other.route != outage.route { outage.route = nil }
       if other.status == .ongoing { outage.status = .ongoing }

@@ -203,8 +203,9 @@ extension ServiceTimeline {
       .error, responses.sample.text, count: run.count, first: Moment(run.first),
       last: Moment(run.last))
     symptom.kind = .failedRequests
+    let what = activity.unit == .job ? "runs of" : "requests to"
     symptom.route = RouteFault(
-      .serverError, "has failed the last \(run.count) requests to \(route.text)")
+      .serverError, "has failed the last \(run.count) \(what) \(route.text)")
     symptoms.append(symptom)
   }
 

@@ -93,7 +93,8 @@ struct Reason {
     let text =
       switch symptom.kind {
       case .failedRequests:
-        symptom.route?.phrase ?? "logs \(symptom.counting("failed request"))"
+        symptom.route?.phrase
+          ?? "logs \(symptom.counting("failed " + facts.timeline.activity.unit.rawValue))"
       case .refusedRequests:
         symptom.route?.phrase ?? "logs \(symptom.counting("refused request"))"
       case .departure: symptom.text

@@ -71,7 +71,7 @@ struct ServiceNotes {
     let symptom = facts.symptom
     let what =
       if symptom.kind == .failedRequests {
-        "has logged \(symptom.counting("failed request")) lately"
+        "has logged \(symptom.counting("failed " + facts.service.activity.unit.rawValue)) lately"
       } else if (1..<HealthPolicy.minRepeats).contains(facts.cadence?.attempts ?? 0),
         symptom.recent.count == symptom.count
       {

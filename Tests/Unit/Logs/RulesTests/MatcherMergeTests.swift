@@ -39,7 +39,6 @@ import Testing
     whole.finish()
     merged.finish()
     #expect(merged.findings == whole.findings)
-    #expect(merged.unexplained == whole.unexplained)
     #expect(whole.findings.all.count > 5)
   }
 
@@ -69,6 +68,5 @@ import Testing
     whole.finish()
     merged.finish()
     #expect(merged.findings == whole.findings)
-    #expect(merged.unexplained == whole.unexplained)
   }
 }

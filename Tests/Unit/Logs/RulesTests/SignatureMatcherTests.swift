@@ -148,14 +148,11 @@ import Testing
     #expect(Self.findings(files, line).contains("weaviate/a"))
   }
 
-  @Test func tellsWhatNoSignatureExplains() {
+  @Test(arguments: [("familiar trouble", true), ("unknown trouble", false)])
+  func tellsWhatNoSignatureExplains(line: String, isExplained: Bool) {
     var matcher = SignatureMatcher(library([("x/a", "match: familiar trouble")]))
-    for (level, message) in [
-      ("error", "familiar trouble"), ("error", "unknown trouble"), ("info", "fine"),
-      ("warn", "odd"),
-    ] {
-      matcher.feed(#"{"level":"\#(level)","msg":"\#(message)"}"#)
-    }
-    #expect(matcher.unexplained == ["app": 2])
+    var explanation: RecordExplanation?
+    ExampleLine.read(line) { explanation = matcher.match($0, source: "a.log", service: "app") }
+    #expect(explanation == (isExplained ? .explained : RecordExplanation.none))
   }
 }

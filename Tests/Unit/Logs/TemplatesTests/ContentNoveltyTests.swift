@@ -17,11 +17,11 @@ import Testing
   private static func mined(_ lines: [String], at numbers: some Sequence<Int>) -> MinedLines {
     var all = MinedLines()
     for number in numbers {
-      let time = Timestamp(nanoseconds: Int64(number))
       let reader = LogReader()
       try? reader.read(from: MemorySource(lines[number] + "\n")) { record in
-        all.add(
-          record, severity: .info, at: .init(source: "a.log", line: number + 1, time: time))
+        var record = record
+        (record.line, record.time) = (number + 1, Int64(number))
+        all.add(record, source: "a.log")
       }
     }
     return all

@@ -17,10 +17,12 @@ import Testing
 
   private static func add(_ number: Int, to lines: inout UnmatchedLines) {
     let (text, severity, time) = messages[number]
-    Array(text.utf8).withUnsafeBytes {
-      _ = lines.add(
-        ByteText($0), text: ByteText($0), severity: severity, source: "a.log", line: number + 1,
-        time: time)
+    let parser = RecordParser()
+    text.withByteText { bytes in
+      var record = parser.record(of: bytes)
+      (record.line, record.time) = (number + 1, time.nanoseconds)
+      record.level = severity == .error ? .error : .warning
+      lines.add(record, source: "a.log")
     }
   }
 

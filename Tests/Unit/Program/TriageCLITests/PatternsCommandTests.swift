@@ -47,7 +47,7 @@ import Testing
     let outcome = Self.run("explain", line)
     #expect(outcome.output.contains("weaviate/raft/leader-elected"))
     let other = Self.run("explain", "nothing that anybody knows")
-    #expect(other.output == "no rule matches\n" && other.status == 1)
+    #expect(other.output == "no rule matches\nevent    role: ordinary\n" && other.status == 1)
   }
 
   @Test func knowsRulesWithoutAnID() throws {

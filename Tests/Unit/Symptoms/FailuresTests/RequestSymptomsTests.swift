@@ -7,47 +7,6 @@ import Testing
 @testable import Failures
 
 @Suite struct RequestSymptomsTests {
-  private static func request(_ line: String) -> LoggedRequest? {
-    Array(line.utf8).withUnsafeBytes { LoggedRequest($0) }
-  }
-
-  static let lines: [(String, Int?)] = [
-    (#"a - - [t] "GET /x HTTP/1.1" 502 7"#, 502), (#"INFO: a - "POST / HTTP/2.0" 500"#, 500),
-    (#"{"request":{"method":"GET","uri":"/x"},"status":404}"#, 404),
-    (#"{"method": "PUT", "path": "/x", "status_code": "201"}"#, 201),
-    ("level=info method=GET path=/x status=503", 503),
-    (#"{"RequestMethod":"GET","RequestPath":"/x","DownstreamStatus":502}"#, 502),
-    (#"{"method":"GET","path":"/status","response_code":503}"#, 503), ("GET /x 200 3.8 ms", 200),
-    ("GET http://api:8000/x -> 502", 502),
-    (#"[GIN] 2026/01/02 - 03:04:05 | 500 | 1ms | 10.0.0.1 | GET "/x""#, 500),
-    (#"10.0.0.1:5 [t] web app/<NOSRV> 0/-1/-1/-1/0 503 217 - - SC-- "GET / HTTP/1.1""#, 503),
-    ("curl: (22) The requested URL returned error: 500", 500),
-    (#"request: "GET /x HTTP/1.1", 502"#, nil), (#""GET /x HTTP/1.1" 5"#, nil),
-    (#"{"job":"mail","status":500}"#, nil), ("GET /x 500.3 ms", nil), ("TARGET /x 500", nil),
-    ("\"", nil), ("", nil),
-  ]
-
-  @Test(arguments: lines)
-  func readsTheStatusOfEachForm(line: String, status: Int?) {
-    #expect(Self.request(line)?.status == status)
-  }
-
-  @Test(arguments: lines)
-  func aCutLineHasNoOtherStatus(line: String, status: Int?) {
-    guard let status else { return }
-    for end in 0...line.count {
-      #expect([nil, status].contains(Self.request(String(line.prefix(end)))?.status))
-    }
-  }
-
-  @Test(arguments: [
-    ("GET /orders/8?page=2", true), ("POST /orders/7", false), ("GET /health", false),
-  ])
-  func idsAndQueriesMakeNoNewKind(other: String, isSame: Bool) {
-    #expect(
-      (Self.request("GET /orders/7 200")?.kind == Self.request(other + " 200")?.kind) == isSame)
-  }
-
   private static func kinds(_ lines: [String]) -> [Symptom.Kind] {
     RequestSymptoms(SampleLog.tally(lines).activity).symptoms.map(\.symptom.kind)
   }

@@ -1,8 +1,10 @@
 import Findings
 import Health
+import Interpretation
 import Rules
 
 @testable import Failures
+@testable import LogStream
 
 /// Made-up knowledge and logs.
 enum SampleLog {
@@ -42,17 +44,18 @@ enum SampleLog {
   static func add(
     _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to tally: inout FailureTally
   ) {
-    var matcher = SignatureMatcher(knowledge)
-    var marks: [Keywords.Mark] = []
-    ExampleLine.read(line) { record in
-      matcher.match(record, source: "a.log", service: "web")
-      if let mark = matcher.mark(of: record, isMessageOnly: false) { marks.append(mark) }
-    }
-    Array(line.utf8).withUnsafeBytes { text in
-      tally.take(
-        FailureTally.Input(
-          text: text, message: text, level: recordLevel, source: "a.log", line: number),
-        mark: marks.max())
+    let levels: [LineLevel: Level] = [
+      .quiet: .info, .warning: .warning, .error: .error, .fatal: .fatal,
+    ]
+    let interpreter = TextInterpreter(knowledge.index)
+    Array(0...line.utf8.count { $0 == 0x0A }).withUnsafeBufferPointer { offsets in
+      line.withByteText { text in
+        let event = interpreter.event(of: text, source: "a.log") { record in
+          (record.line, record.level, record.message) = (number, levels[recordLevel], text)
+          (record.lentLineOffsets, record.time) = (offsets, nil)
+        }
+        withExtendedLifetime(interpreter) { tally.take(event) }
+      }
     }
   }
 }

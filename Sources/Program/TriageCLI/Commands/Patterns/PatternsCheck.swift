@@ -1,6 +1,8 @@
 import Analysis
+import Basics
 import BuiltInPatterns
 import Failures
+import Interpretation
 import Rules
 
 /// The checks of `logtriage patterns check`.
@@ -18,6 +20,10 @@ enum PatternsCheck {
     let library = RuleLibrary([base] + added.map { PatternFolder($0) })
     let vocabulary = CauseVocabulary(library)
     var all = RuleCheck(library).problems.map(\.description) + TriageKnowledge(library).problems
+    // A project's formats add to the built-in ones.
+    let isWhole = root == nil || root?.lastPathPart == "Patterns" || library.index.formats.isEmpty
+    all += (isWhole ? library : RuleLibrary([.builtIn, base])).index.formatProblems.map(
+      \.description)
     all += library.causeFiles.flatMap(vocabulary.problems)
     if let root, root.split(separator: "/").last == PatternSources.projectFolder[...] {
       all += RuleLibrary([.builtIn, PatternFolder(root, isOfProject: true)]).problems
@@ -31,6 +37,7 @@ enum PatternsCheck {
     let products = Set(library.products.map(\.name)).count
     let counts =
       "\(library.signatures.count) signatures, \(library.causeFiles.count) causes"
+      + (library.index.formats.isEmpty ? "" : ", \(library.index.formats.count) formats")
       + (products == 0 ? "" : ", \(products) products")
       + (library.index.messageRules.isEmpty
         ? "" : ", \(library.index.messageRules.count) other rules")

@@ -1,3 +1,4 @@
+import Interpretation
 import LogStream
 import Matching
 import Rules
@@ -5,7 +6,8 @@ import Rules
 /// `logtriage patterns explain`: which rules match a line.
 enum PatternsExplainCommand: Command {
   static let syntax = CommandSyntax(
-    "patterns", "explain", summary: "show which rules match a line and explain near misses",
+    "patterns", "explain",
+    summary: "show the event of a line, the rules that match it, and near misses",
     operands: .words("LINE", 1...Int.max),
     options: [PatternFolders.option],
     examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
@@ -23,15 +25,19 @@ enum PatternsExplainCommand: Command {
     -> CommandLineProgram.Outcome
   {
     let index = library.index
-    var text = ""
+    let interpreter = TextInterpreter(index)
+    var (text, events) = ("", "")
     ExampleLine.read(line) { record in
+      let fields = interpreter.summary(of: record.text.string).fields.filter { $0.value != "false" }
+      events +=
+        "event    " + fields.map { "\($0.name): \($0.value)\n" }.joined(separator: "         ")
       let firing = index.firing(on: record)
       let near = index.near(record).filter { near in !firing.contains { $0.id == near.id } }
       let hits = firing.map { "matches  \($0.id)  \($0.title)\n\(values($0, record))" }
       let misses = near.map { "not      \($0.id)  \($0.mismatch(of: record))\n" }
       text += (hits + messages(library, record) + misses).joined()
     }
-    return text.isEmpty ? ("no rule matches\n", "", 1) : (text, "", 0)
+    return text.isEmpty ? ("no rule matches\n" + events, "", 1) : (text + events, "", 0)
   }
 
   private static func messages(_ library: RuleLibrary, _ record: Record) -> [String] {

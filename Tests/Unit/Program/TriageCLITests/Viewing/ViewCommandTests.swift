@@ -40,14 +40,21 @@ import Testing
                      api |   File "a.py", line 1, in f
                      api | KeyError: 'price'
         10:00:04.000 db  | checkpoint done
-        10:00:06.000 api | 10.0.0.1 "GET /price HTTP/1.1" 500 12
-        10:00:07.000 api | 10.0.0.1 "GET /items HTTP/1.1" 200 12
+        10:00:06.000 api | GET /price 500 10.0.0.1
+        10:00:07.000 api | GET /items 200 10.0.0.1
 
         """)
   }
 
   @Test(arguments: [
     (["--errors"], ["KeyError", "/price"], ["/items", "slow query"]),
+    (["--where", "status>=500"], ["/price"], ["/items", "KeyError"]),
+    (["--where", "status>=200", "--where", "route~ITEM"], ["/items"], ["/price"]),
+    (["--where", "ms>800"], ["slow query"], ["ready"]),
+    (["--where", "level>=warn"], ["slow query"], ["ready"]),
+    (["--grep", "port=80"], ["ready"], ["slow query"]),
+    (["--grep", "/price 500"], ["/price"], ["HTTP/1.1", "/items"]),
+    (["--grep", "500 12"], ["HTTP/1.1"], ["/items"]),
     (["--service", "db"], ["slow query"], ["ready"]),
     (["--grep", "keyerror"], ["Traceback"], ["slow query"]),
     (
@@ -72,11 +79,48 @@ import Testing
   @Test(arguments: [
     (["--service", "dn"], 2, "available: api, db"),
     (["--since", "2027-01-01"], 3, "the logs go from"),
+    (["--where", "status>high"], 2, "a number"),
+    (["--where", "stauts=500"], 3, "no line has a field stauts"),
     (["--raw", "--json"], 2, "cannot be combined"),
   ])
   func aChoiceOfNothingIsExplained(options: [String], status: Int, words: String) throws {
     let outcome = try Self.run(Self.shop, options)
     #expect(outcome.status == status && outcome.errors.contains(words), "\(outcome)")
+  }
+
+  @Test func theEventHasRealNumbers() throws {
+    let log = "GET /a 200 900ms\nGET /b 503 1.5s\n"
+    let output = try Self.run(["a.log": log], ["--json", "--where", "duration>1s"]).output
+    #expect(
+      output.contains(#""status":503,"outcome":"failed","duration":1.5"#)
+        && !output.contains("GET /a"))
+  }
+
+  @Test(arguments: [[], ["--json"]]) func theRowOfARequestHidesSecrets(options: [String]) throws {
+    let log = [
+      "GET /a?token=Kx93hidden77 200", #"Started GET "/b?password=Zq41hidden88" for 10.0.0.1"#,
+      "Completed 200 OK in 1ms (Views: 1ms)",
+    ]
+    let output = try Self.run(
+      ["a.log": log.joined(separator: "\n")], options + ["--where", "status=200"]
+    ).output
+    #expect(output.contains("/b?password=") && !output.contains("hidden"), "\(output)")
+  }
+
+  @Test func aLineWithoutATimeShowsNone() throws {
+    let files = ["a.log": "2026-01-01 10:00:00 INFO one\ntwo\n"]
+    #expect(try Self.run(files).output.hasSuffix("00.000 a | INFO one\n             a | two\n"))
+    #expect(try Self.run(files, ["--json"]).output.ranges(of: "timeInferred").count == 1)
+  }
+
+  @Test func aForeignErrorIsChosenAndNotReworded() throws {
+    let files = ["a.log": "bereit\nopen /data/x: Keine Berechtigung\n"]
+    #expect(try Self.run(files, ["--errors"]).output == "a | open /data/x: Keine Berechtigung\n")
+  }
+
+  @Test func onlyReplicasKeepTheirNumbers() throws {
+    let output = try Self.run(["up.log": "api-1  | one\napi-2  | two\ndb-1   | three\n"]).output
+    #expect(output == "api-1 | one\napi-2 | two\ndb    | three\n")
   }
 
   @Test func eachRecordIsOneObject() throws {

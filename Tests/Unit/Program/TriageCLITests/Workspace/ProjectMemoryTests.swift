@@ -1,6 +1,7 @@
 @testable import Collecting
 import Analysis
 import ComposeFile
+import Failures
 import Findings
 import Foundation
 import Intake

@@ -1,10 +1,10 @@
 import Basics
+import Interpretation
+import LogStream
 import TestSupport
 import Testing
 
-@testable import Failures
-
-@Suite struct LineShapeTests {
+@Suite struct LineKindTests {
   /// The hash as stored parts and good states have it, written for clarity.
   private static func storedShape(_ line: [UInt8]) -> UInt64 {
     let words = line.prefix(240).prefix { $0 != 0x0A }
@@ -14,6 +14,12 @@ import Testing
     }
   }
 
+  @Test(arguments: [("12345678-abcd-4bcd-face-123456789abc", true), ("12345678-abcd", false)])
+  func aUUIDMakesNoNewKind(id: String, isSame: Bool) {
+    let usual = Self.storedShape(Array("job 12345678-1bcd-4bcd-8ace-123456789abc lost".utf8))
+    #expect((LineKind.of("job \(id) lost") == usual) == isSame)
+  }
+
   @Test(arguments: 0..<4)
   func theShapeIsTheStoredOne(seed: Int) {
     var random = SeededGenerator(seed: seed)
@@ -21,7 +27,7 @@ import Testing
     for _ in 0..<200 {
       var line = (0..<random.below(300)).map { _ in alphabet[random.below(alphabet.count)] }
       if random.below(4) == 0 { line.insert(0x0A, at: random.below(line.count + 1)) }
-      #expect(line.withUnsafeBytes(FailureTally.shape) == Self.storedShape(line))
+      #expect(line.withUnsafeBytes { LineKind.of(ByteText($0)) } == Self.storedShape(line))
     }
   }
 }

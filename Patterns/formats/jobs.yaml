@@ -1,0 +1,45 @@
+# The lines with which workers end a job.
+formats:
+  # Celery, RQ and Active Job
+  - match:
+      - 'Task {job:host}[{id}] succeeded in {duration:duration}'
+      - 'Successfully completed {job:host}({} job in 0:00:{duration:duration} on worker'
+      - 'Successfully completed {job:host}({} job in {} on worker'
+      - 'Performed {job:word} (Job ID: {id}) from {} in {duration:duration}'
+    outcome: done
+    examples:
+      - line: '[2026-01-01 10:00:00,000: INFO/ForkPoolWorker-1] Task mail.send[7f] succeeded in 0.5s: None'
+        gives: {job: mail.send, outcome: done, duration: 0.5}
+      - line: '10:00:00 Successfully completed mail.send(7) job in 0:00:01.500000s on worker 7f'
+        gives: {job: mail.send, duration: 1.5}
+      - line: '[ActiveJob] Performed MailJob (Job ID: 7f) from Async(default) in 20.0ms'
+        gives: {job: MailJob, duration: 0.02}
+  - match:
+      - 'Task {job:host}[{id}] raised unexpected: '
+      - ': job {id:word}: exception raised while executing ({job})'
+      - 'Error performing {job:word} (Job ID: {id}) from {} in {duration:duration}'
+    outcome: failed
+    examples:
+      - line: "[2026-01-01 10:00:00,000: ERROR/ForkPoolWorker-1] Task mail.send[7f] raised unexpected: KeyError('to')"
+        gives: {job: mail.send, outcome: failed}
+      - line: '10:00:00 Worker 1a: job 7f: exception raised while executing (mail.send)'
+        gives: {job: mail.send, id: 7f}
+      - line: '[ActiveJob] Error performing MailJob (Job ID: 7f) from Async(default) in 2.0ms: KeyError (to):'
+        gives: {job: MailJob, outcome: failed}
+
+  # Sidekiq
+  - match:
+      - 'class={job:word} {}elapsed={duration:float} INFO: {outcome:word}$'
+      - 'class={job:word} {}elapsed={duration:float}: {outcome:word}$'
+    unit: s
+    examples:
+      - line: '2026-01-01T10:00:00.000Z pid=1 tid=a class=MailJob jid=7f elapsed=0.25 INFO: fail'
+        gives: {job: MailJob, outcome: failed, duration: 0.25}
+
+  # Laravel's queues; its migrations write such lines too, but without a time
+  - match: ':{:int} {job:word} ....{} {duration:duration} {outcome:word}$'
+    examples:
+      - line: '  2026-01-01 10:00:00 App\Jobs\Mail ............ 12ms FAIL'
+        gives: {job: App\Jobs\Mail, outcome: failed, duration: 0.012}
+      - line: '  2026_01_01_create_carts ............ 12ms DONE'
+        gives: {outcome: none}

@@ -1,0 +1,31 @@
+# Levels that stand where no usual header has them.
+formats:
+  # NestJS, Gitea and OTLP
+  - match:
+      - '^[Nest] {}  {level:word} ['
+      - ':{:int}:{:word}() [{level:word}] '
+      - '"severityText":"{level}"'
+    examples:
+      - line: '[Nest] 1  - 01/01/2026, 10:00:00 AM   ERROR [Carts] no price'
+        gives: {level: error}
+      - line: '2026/01/01 10:00:00 cmd/web.go:12:serve() [W] slow start'
+        gives: {level: warning}
+      - line: '{"logRecords":[{"severityText":"ERROR"}]}'
+        gives: {level: error}
+
+  # Tornado and Jupyter write a letter, and Nextcloud a number from 0 to 4.
+  - match: ['^[I 2{:word} ', '^{{"reqId":"{}","level":1,"time":']
+    level: info
+    examples:
+      - line: '[I 260101 10:00:00 web:1] no error'
+        gives: {level: info, isError: false}
+  - match: ['^[W 2{:word} ', '^{{"reqId":"{}","level":2,"time":']
+    level: warning
+    examples:
+      - line: '{"reqId":"a","level":2,"time":"2026-01-01T10:00:00+00:00","message":"slow"}'
+        gives: {level: warning}
+  - match: ['^[E 2{:word} ', '^{{"reqId":"{}","level":3,"time":', '^{{"reqId":"{}","level":4,"time":']
+    level: error
+    examples:
+      - line: '[E 260101 10:00:00 web:1] no price'
+        gives: {level: error}

@@ -1,0 +1,83 @@
+import Basics
+import Interpretation
+import LogStream
+
+/// One condition of `--where`, such as `status>=500`, `duration>1s` or `route~checkout`.
+package struct FieldCondition: Sendable {
+  /// Those of two characters come first, since they begin like the others.
+  private enum Comparison: String, CaseIterable {
+    case atLeast = ">="
+    case atMost = "<="
+    case differs = "!="
+    case lacks = "!~"
+    case above = ">"
+    case below = "<"
+    case equals = "="
+    case contains = "~"
+  }
+
+  let name: String
+  private let comparison: Comparison
+  private let wanted: String
+
+  /// Nil unless the text is a name, a comparison and a value; `<` and `>` need one that has an order.
+  package init?(_ text: String) {
+    let front = text.prefix { !"<>=!~".contains($0) }
+    let rest = text[front.endIndex...].dropFirst(text.hasPrefix(front + "==") ? 1 : 0)
+    guard let comparison = Comparison.allCases.first(where: { rest.hasPrefix($0.rawValue) }) else {
+      return nil
+    }
+    (name, self.comparison) = (front.trimmingBlanks, comparison)
+    wanted = rest.dropFirst(comparison.rawValue.count).trimmingBlanks.lowercased()
+    let needsOrder = [.atLeast, .atMost, .above, .below].contains(comparison)
+    guard !name.isEmpty, !needsOrder || number(wanted) != nil else { return nil }
+  }
+
+  /// The value of its field in an event, or else in the line; nil if neither has one.
+  func value(in event: EventSummary, _ record: Record) -> String? {
+    if let known = event.fields.first(where: { $0.name == name }) { return known.value }
+    if name == "message" { return record.message.string }
+    let value = record.fields.value(atPath: name) ?? pair(in: record.text.firstLine)
+    // A bare number of an unknown unit cannot be compared with a time.
+    let lacksUnit = value?.duration() == nil && wanted.withByteText { $0.duration() != nil }
+    return lacksUnit && Double(value?.string ?? "") != nil ? nil : value?.string
+  }
+
+  func holds(for value: String) -> Bool {
+    let value = value.lowercased()
+    let (left, right) = (number(value) ?? .nan, number(wanted) ?? .nan)
+    // A Double does not have all digits of a long id.
+    let isEqual = value == wanted || left == right && abs(left) < 1e15
+    return switch comparison {
+    case .atLeast: left >= right
+    case .atMost: left <= right
+    case .above: left > right
+    case .below: left < right
+    case .equals: isEqual
+    case .differs: !isEqual
+    case .contains: value.contains(wanted)
+    case .lacks: !value.contains(wanted)
+    }
+  }
+
+  /// A number, the seconds of a duration, or the rank of a level.
+  private func number(_ text: String) -> Double? {
+    text.withByteText { bytes in
+      if name == "level" { return LevelWord.level(bytes).map { Double($0.rank) } }
+      guard let duration = bytes.duration(), duration.end == bytes.count else {
+        return Double(text)
+      }
+      return (duration.seconds * 1e9).rounded() / 1e9
+    }
+  }
+
+  /// The value of `name=value` among the words of a plain line.
+  private func pair(in line: ByteText) -> ByteText? {
+    " \(name)=".withByteText { key in
+      let start = line.holds(key.dropping(1), at: 0) ? -1 : line.firstIndex(of: key)
+      guard let value = start.map({ line.dropping($0 + key.count) }) else { return nil }
+      return value.hasPrefix("\"")
+        ? value.dropping(1).prefix(before: "\"") : value.prefix(before: " ")
+    }
+  }
+}

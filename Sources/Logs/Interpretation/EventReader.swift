@@ -1,0 +1,100 @@
+import Basics
+import Findings
+package import LogStream
+package import Rules
+
+/// Interprets the records of one container, in their order.
+package struct EventReader: Sendable {
+  private var links = WorkLinks()
+  /// Whether the last record was an error or a part of one, and whether that had a trace.
+  private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
+  private var isInKey = false
+
+  /// The fields in which structured records give the reason of a failure.
+  private static let reasonFields: [StaticString] = [
+    "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
+  ]
+
+  package init() {}
+
+  /// The event of the next record, valid until the next call; `matcher` counts the rules that match.
+  package mutating func event(
+    of record: Record, source: String, container: String, matcher: inout SignatureMatcher
+  ) -> LogEvent {
+    var record = record
+    if isInKey || record.text.contains("PRIVATE KEY-----") { hideRowOfKey(&record) }
+    let explanation = matcher.match(record, source: source, service: container)
+    var event = LogEvent(
+      record: record, source: source, explanation: explanation, isHarmless: matcher.isKnownHarmless)
+    let parts = WorkParts(record, matcher)
+    if let parts {
+      event.record.level = parts.level ?? record.level
+      event.work = links.work(of: parts, in: record)
+    }
+    event.reasons = Self.reasons(of: event.record)
+    // In a note, the names of fields and loggers hold words like `error` too.
+    event.mark =
+      event.record.level ?? .info >= .warning
+      ? .failure : matcher.mark(of: record, isMessageOnly: event.isNote && !record.message.isEmpty)
+    // The start of a request or a job is not that of the program.
+    if event.mark == .activity, parts?.namesWork == true { event.mark = nil }
+    let hasTrace = event.record.level == nil && TraceRules.hasTrace(record.text)
+    event.continuesError =
+      lastError.isOpen && (hasTrace && !lastError.hasTrace || Self.isDetail(record.message))
+    event.role = Self.role(of: event, hasTrace: hasTrace, bySignatures: matcher.severity)
+    if !record.text.isEmpty {
+      lastError.isOpen = event.role == .error || event.continuesError
+      lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil
+    }
+    return event
+  }
+
+  /// Replaces a row of a private key, which no redaction would recognise in a sample of its own.
+  ///
+  /// Any other line ends the key, so that an error which only quotes its header hides nothing.
+  private mutating func hideRowOfKey(_ record: inout Record) {
+    let word = record.message.dropping((record.message.lastIndex(of: 0x20) ?? -1) + 1)
+    let isRow =
+      isInKey && word.end(from: 0) { $0.isAlphanumeric(or: "+/=") } == word.count
+      && (word.count >= 16 || word.contains("+") || word.hasSuffix("="))
+    isInKey = isRow || record.text.contains("-----BEGIN ") && !record.text.contains("-----END ")
+    guard isRow else { return }
+    let hidden: StaticString = "(a key)"
+    let text = ByteText(.init(start: hidden.utf8Start, count: hidden.utf8CodeUnitCount))
+    (record.text, record.message, record.fields) = (text, text, RecordFields())
+  }
+
+  private static func role(of event: LogEvent, hasTrace: Bool, bySignatures severity: Severity?)
+    -> LogEvent.Role
+  {
+    // A report counts errors as the log names them, even those that a rule calls harmless.
+    if let level = event.record.level, level >= .warning {
+      return level == .warning ? .warning : .error
+    }
+    if hasTrace, !event.continuesError { return .error }
+    if let severity, severity >= .warning, !event.continuesError {
+      return severity == .warning ? .warning : .error
+    }
+    guard let mark = event.mark, !event.isAccessLine else { return .ordinary }
+    return mark == .failure ? .suspicious : mark == .ready ? .ready : .start
+  }
+
+  private static func reasons(of record: Record) -> [String] {
+    guard !record.fields.isEmpty else { return [] }
+    let isError = record.level ?? .info >= .warning
+    return reasonFields.compactMap { field in
+      // Records of a low level have many attributes that are no reasons.
+      guard let value = record.fields[field], value.count > 2, !value.equals("null"),
+        isError || !value.hasPrefix("{") || value.contains("\"error\"")
+      else { return nil }
+      return value.string(limit: 600)
+    }
+  }
+
+  /// PostgreSQL writes the details of an error as records of their own.
+  private static func isDetail(_ message: ByteText) -> Bool {
+    let start = message[0..<64]
+    return start.contains("DETAIL:") || start.contains("HINT:") || start.contains("STATEMENT:")
+      || start.contains("CONTEXT:") || start.contains("QUERY:")
+  }
+}

@@ -1,0 +1,73 @@
+import Basics
+package import LogStream
+
+/// The hashes that stay the same when a program logs a line again.
+///
+/// Parts and good states store their values, so they must not change.
+package enum LineKind {
+  private static let maxBytes = 240
+  /// Letters and digits alternate at random in an id, and a lookup needs no branch between them.
+  private static let isWordByte: [Bool] = (UInt8.min...UInt8.max).map(\.isAlphanumeric)
+  private static let calendarWords: Set<[UInt8]> = Set(
+    "Mon Tue Wed Thu Fri Sat Sun Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec AM PM"
+      .split(separator: " ").map { Array($0.utf8) })
+
+  /// The kind of a text's first line; UUIDs and words with a digit do not count.
+  package static func of(_ whole: ByteText) -> UInt64 {
+    let text = whole[0..<maxBytes]
+    var hash = FNV.offsetBasis
+    var index = 0
+    while true {
+      let start = index
+      var word: UInt64 = 0
+      while text.byte(index).isLetter {
+        word = FNV.combine(word, UInt64(text.byte(index)))
+        index += 1
+      }
+      let hasDigit = text.byte(index).isDigit
+      if hasDigit {
+        let isWordByte = isWordByte
+        while isWordByte[Int(text.byte(index))] { index += 1 }
+      }
+      if index - start == 8, let end = whole.endOfUUID(at: start) {
+        index = end
+      } else if !hasDigit {
+        hash = FNV.combine(hash, word)
+      }
+      guard index < text.count, text.byte(index) != 0x0A else { return hash }
+      index += 1
+    }
+  }
+
+  package static func of(_ text: String) -> UInt64 { text.withByteText(of) }
+
+  /// The kind of a failure, which includes its reason and its last line without an indent.
+  ///
+  /// All of Python's traces begin alike, and a structured log has one message for many reasons.
+  static func ofFailure(_ message: ByteText, reason: String?) -> UInt64 {
+    var kind = of(message)
+    let last = (message.firstLine.count..<message.count).last { index in
+      message.byte(index) == 0x0A && message.byte(index + 1) > 0x20
+    }
+    if let last { kind = kind &* 31 &+ of(message.dropping(last + 1)) }
+    return reason.map { kind &* 31 &+ of($0) } ?? kind
+  }
+
+  /// The kind that good states store: the first words of a whole line, without those of its date.
+  package static func ofFirstWords(_ line: ArraySlice<UInt8>) -> UInt64 {
+    let words = line.prefix(maxBytes).split { !$0.isAlphanumeric }
+      .filter { word in word.allSatisfy(\.isLetter) && !calendarWords.contains(Array(word)) }
+    return Array(words.prefix(12).joined(separator: [0x20])).withUnsafeBytes { of(ByteText($0)) }
+  }
+}
+
+extension ByteText {
+  /// The offset after a UUID that begins at `start`.
+  func endOfUUID(at start: Int) -> Int? {
+    let hasDashes =
+      hasPrefix("-", at: start + 8) && hasPrefix("-", at: start + 13)
+      && hasPrefix("-", at: start + 18) && hasPrefix("-", at: start + 23)
+    guard hasDashes, !byte(start + 36).isAlphanumeric else { return nil }
+    return (24..<36).allSatisfy { byte(start + $0).isHexDigit } ? start + 36 : nil
+  }
+}

@@ -1,0 +1,53 @@
+package import Findings
+package import LogStream
+package import Rules
+
+/// What one record means; it is borrowed, like the record.
+///
+/// Stored properties are read for every record. Computed ones cost more, and are read on demand.
+package struct LogEvent {
+  package enum Role: String, Sendable {
+    case error, warning
+    /// The record has a word of failure, but no level or rule makes it an error or a warning.
+    case suspicious
+    case ready, start, ordinary
+
+    package var isTrouble: Bool { self == .error || self == .warning || self == .suspicious }
+  }
+
+  /// The record, with the level that a format gives it.
+  package var record: Record
+  /// The path of the input.
+  package let source: String
+  package let explanation: RecordExplanation
+  /// Whether a rule knows the record, and not as trouble.
+  package let isHarmless: Bool
+  /// What the error fields of a structured record say.
+  package var reasons: [String] = []
+  /// The strongest keyword; a record with the level of a warning or above counts as a failure.
+  package var mark: Keywords.Mark?
+  package var role: Role = .ordinary
+  /// The request or job whose end the record reports.
+  package var work: Work?
+  /// Whether the record belongs to the error before it, as PostgreSQL's `STATEMENT:` does.
+  package var continuesError: Bool = false
+
+  /// What the record counts as in a chart.
+  package var severity: Severity? {
+    role == .error ? .error : role == .warning && !isHarmless ? .warning : nil
+  }
+
+  /// Whether the record has a level below `warning` and no reason of a failure.
+  package var isNote: Bool { record.level ?? .warning < .warning && reasons.isEmpty }
+
+  /// Whether the record only reports a request, whatever words its path has.
+  package var isAccessLine: Bool {
+    work?.status != nil && record.level ?? .info < .warning && reasons.isEmpty
+  }
+
+  /// The same for records that differ only in their values.
+  package var kind: UInt64 {
+    mark == .failure
+      ? LineKind.ofFailure(record.message, reason: reasons.first) : LineKind.of(record.message)
+  }
+}

@@ -1,0 +1,55 @@
+package import LogStream
+import Matching
+package import Rules
+
+/// Interprets texts that were kept from a log, as the analysis interprets its records.
+package final class TextInterpreter {
+  private let parser = RecordParser()
+  private var matcher: SignatureMatcher
+  private var readers: [String: EventReader] = [:]
+
+  /// A followed host makes containers with new names without end.
+  private static let maxContainers = 4096
+
+  package init(_ index: RuleIndex? = nil) { matcher = SignatureMatcher(index ?? .builtInFormats) }
+
+  /// The event of a container's next text, valid until the next call.
+  ///
+  /// `complete` adds what the text does not say, such as the engine's time.
+  package func event(
+    of text: ByteText, source: String = "", container: String = "",
+    complete: (inout Record) -> Void = { _ in }
+  ) -> LogEvent {
+    var record = parser.record(of: text)
+    complete(&record)
+    if readers.count > Self.maxContainers { readers = [:] }
+    return readers[container, default: EventReader()]
+      .event(of: record, source: source, container: "", matcher: &matcher)
+  }
+
+  /// The summary of a line that has no container and no time.
+  package func summary(of line: String) -> EventSummary {
+    line.withByteText { summary(of: event(of: $0)) }
+  }
+
+  package func summary(of event: LogEvent) -> EventSummary {
+    EventSummary(event, isError: isError(event))
+  }
+
+  /// Whether a report may count or quote the event as an error, or as a part of one.
+  private func isError(_ event: LogEvent) -> Bool {
+    let record = event.record
+    if event.role == .error || event.continuesError || event.work?.outcome == .failed {
+      return true
+    }
+    if TraceRules.hasTrace(record.text) || TraceRules.isRestOfTrace(record.text) { return true }
+    guard event.role.isTrouble, !event.isHarmless, !event.isNote else { return false }
+    if TraceRules.opening(record.message.firstLine) != .none { return true }
+    guard record.level != .warning else { return false }
+    let text = record.text.string(limit: 2000)
+    if let level = Complaints.level(of: text) { return level == .error }
+    return matcher.index.messageRules(matching: text).contains { rule in
+      rule.role == .failure || rule.role == .givenUp
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import Basics
+package import LogStream
+package import Rules
+
+/// Work whose texts are borrowed from its record.
+package typealias Work = LoggedWork<ByteText>
+
+/// A request or a job that has ended, as far as the log tells of it.
+package struct LoggedWork<Text> {
+  package var method: Text?
+  /// The path or URL of a request with its query, or the name of a job.
+  package var target: Text?
+  /// The HTTP status; nil for a job.
+  package var status: Int?
+  package var outcome: WorkOutcome
+  package var seconds: Double?
+  package var id: Text?
+  package var client: Text?
+  /// Whether an earlier line has reported the same work, so that this one does not count.
+  package var isRepeat: Bool = false
+  /// Whether a plain line has a sentence beside these values.
+  package var hasRemark: Bool
+
+  package func map<Other>(_ convert: (Text) -> Other) -> LoggedWork<Other> {
+    LoggedWork<Other>(
+      method: method.map(convert), target: target.map(convert), status: status, outcome: outcome,
+      seconds: seconds, id: id.map(convert), client: client.map(convert), isRepeat: isRepeat,
+      hasRemark: hasRemark)
+  }
+}
+
+extension LoggedWork: Sendable where Text: Sendable {}
+
+extension LoggedWork<ByteText> {
+  /// The target without its query.
+  package var path: ByteText? { target?.prefix(before: "?") }
+
+  /// A hash of the method and the path, in which ids do not count; good states store it.
+  package var kind: UInt64 { (method.map(LineKind.of) ?? 0) &* 31 &+ (path.map(LineKind.of) ?? 0) }
+}
+
+extension LoggedWork<String> {
+  /// A job's name, or a route such as `GET /items/*`, with a star for each word that has a digit.
+  package var name: String {
+    guard let target else { return "" }
+    var name = method.map { Array("\($0) ".utf8) } ?? []
+    target.withByteText { target in
+      let path = target.prefix(before: "?")[0..<120]
+      var start = 0
+      while start < path.count {
+        let wordEnd = path.endOfUUID(at: start) ?? path.end(from: start, while: \.isAlphanumeric)
+        let word = path[start..<max(wordEnd, start + 1)].withBytes { Array($0) }
+        name += word.contains(where: \.isDigit) ? [UInt8(ascii: "*")] : word
+        start += word.count
+      }
+    }
+    return String(decoding: name, as: UTF8.self)
+  }
+
+  /// Whether the path is that of a health check or a scrape.
+  package var isProbe: Bool {
+    guard status != nil, let last = name.split(separator: "/").last else { return false }
+    return String(last).withByteText { WorkWords.values[$0] } == .probe
+  }
+}

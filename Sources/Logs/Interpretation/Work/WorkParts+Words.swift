@@ -1,0 +1,156 @@
+import Basics
+import LogStream
+import Rules
+
+/// The general reader of plain lines: a method, a path, a status and a duration, in any order.
+extension WorkParts {
+  /// What stands before a word, which decides whether a number is a status.
+  private enum Previous {
+    case path, status, value
+    /// A word that announces a status, such as `responded`, or HAProxy's timers.
+    case announcement
+    /// A word that the number belongs to, as in `user 500`.
+    case noun
+  }
+
+  private static let isSeparator: [Bool] = (UInt8.min...UInt8.max).map { byte in
+    byte <= 0x20 || "\"',;|=()[]{}<>\\".utf8.contains(byte)
+  }
+
+  /// Reads a line; `method` is the offset of its method, if that is known.
+  mutating func read(words whole: ByteText, method methodStart: Int?) {
+    let line = whole[0..<4096]
+    let address = line.prefix(before: " ")
+    // In the common log format, only the client stands before the request.
+    if let methodStart, line.hasPrefix("] \"", at: methodStart - 3) {
+      readWords(of: line.dropping(methodStart))
+      if Self.isAddress(address) { client = address }
+      if status != nil { return }
+    }
+    readWords(of: line)
+  }
+
+  private mutating func readWords(of line: ByteText) {
+    var (previous, end, wordsInRow) = (Previous.value, 0, 0)
+    var key: (name: ByteText, isAssigned: Bool)?
+    // A number that only its position makes a status.
+    var unnamed: (status: Int, isNextToMethod: Bool)?
+    while let range = Self.word(in: line, from: end, skipsQuotes: hasProtocol && status != nil) {
+      let duration = line.byte(range.lowerBound).isDigit ? line.duration(at: range.lowerBound) : nil
+      let isAfterBlank = range.lowerBound == end + 1 && line.byte(end) == 0x20
+      end = max(range.upperBound, duration?.end ?? 0)
+      let word = line[range.lowerBound..<end]
+      let before = exchange(&previous, with: .value)
+      let name = key.take()
+      let mark = line.byte(line.end(from: end) { $0 == 0x22 || $0 == 0x27 })
+      if method == nil, word.byte(word.count - 1).isUpper, word.isMethod {
+        method = word
+      } else if word.isPath {
+        guard name.map({ take(word, under: $0.name) }) != true else { continue }
+        if method == nil { possiblePath = word } else { path = path ?? word }
+        if path?.equals(word) == true { previous = .path }
+      } else if word.hasPrefix("HTTP/") {
+        hasProtocol = true
+        if before == .path, mark != UInt8(ascii: ",") { previous = .path }
+      } else if let name, mark != UInt8(ascii: "="),
+        take(word, under: name.name) || name.isAssigned
+      {
+        continue
+      } else if let duration {
+        seconds = seconds ?? duration.seconds
+      } else if let number = word.status, status == nil {
+        guard !Self.isAmount(endingAt: end, in: line) || before == .path else { continue }
+        let isOfNoun = before == .noun && (isAfterBlank || name != nil && method != nil)
+        if before == .path {
+          (status, previous) = (number, .status)
+        } else if before == .announcement, Self.isUsual(number) {
+          possibleStatus = possibleStatus ?? number
+        } else if Self.isUsual(number), !isOfNoun, unnamed == nil || method == nil,
+          !line.hasPrefix("[", at: end - 4) || !line.byte(end - 5).isLetter
+        {
+          unnamed = (number, method == nil)
+        }
+      } else if word.byte(0).isLetter {
+        if mark == UInt8(ascii: "=") || mark == UInt8(ascii: ":") {
+          key = (word, mark == UInt8(ascii: "="))
+        }
+        previous = Self.role(ofWord: word)
+        wordsInRow = before == .noun && isAfterBlank && word.byte(0).isLower ? wordsInRow + 1 : 1
+        if wordsInRow > 3 { hasSentence = true }
+        // Only pairs and a reason such as `Not Found` may stand between a status and its method.
+        let isReason = word.equals("OK") || word.byte(0).isUpper && word.byte(1).isLower
+        if method == nil, key?.isAssigned != true, !isReason { unnamed = nil }
+      } else if word.byte(0).isDigit {
+        previous = readNumbers(word, after: before)
+      } else if before != .noun, word.count <= 3 {
+        // An arrow or a dash separates nothing.
+        previous = before
+      }
+    }
+    if let unnamed, unnamed.isNextToMethod || seconds != nil {
+      possibleStatus = possibleStatus ?? unnamed.status
+    }
+  }
+
+  /// Reads a client's address, HAProxy's timers, or the seconds that access logs have after the size.
+  private mutating func readNumbers(_ word: ByteText, after previous: Previous) -> Previous {
+    if word.count(of: "/") == 4, status == nil, let last = word.lastIndex(of: UInt8(ascii: "/")) {
+      seconds = seconds ?? word.number(at: last + 1).map { $0.value / 1000 }
+      return .announcement
+    }
+    if Self.isAddress(word) {
+      if !hasProtocol || status == nil { client = client ?? word }
+    } else if hasProtocol, status != nil, previous == .value, let number = word.number(at: 0),
+      number.end == word.count, word.count - word.prefix(before: ".").count > 3
+    {
+      seconds = seconds ?? number.value
+    }
+    return .value
+  }
+
+  /// The next word; with `skipsQuotes`, a quoted text such as a user agent has none.
+  private static func word(in line: ByteText, from offset: Int, skipsQuotes: Bool) -> Range<Int>? {
+    let (isSeparator, colon) = (isSeparator, UInt8(ascii: ":"))
+    var start = offset
+    while start < line.count, isSeparator[Int(line[start])] || line[start] == colon {
+      if skipsQuotes, line.hasPrefix(" \"", at: start) {
+        start = line.firstIndex(of: 0x22, from: start + 2) ?? line.count
+      }
+      start += 1
+    }
+    guard start < line.count else { return nil }
+    var end: Int
+    if line.dropping(start).isPath {
+      // A path may hold any separator but the one that stands before it.
+      let opening = line.hasPrefix("=", at: start - 1) ? 0x20 : line.byte(start - 1)
+      end = line.end(from: start + 1) { $0 > 0x20 && $0 != 0x22 && $0 != opening && $0 != 0x7C }
+    } else {
+      let isName = line[start].isLetter
+      end = line.end(from: start) { !isSeparator[Int($0)] && !(isName && $0 == colon) }
+    }
+    while isSeparator[Int(line[end - 1])] || line[end - 1] == colon { end -= 1 }
+    return start..<end
+  }
+
+  private static func role(ofWord word: ByteText) -> Previous {
+    switch WorkWords.keys[word] {
+    case .code, .key(.status, _): .announcement
+    default: word.byte(1).isUpper && LevelWord.level(word) != nil ? .value : .noun
+    }
+  }
+
+  /// Whether a plural follows a number, as in `500 rows`.
+  private static func isAmount(endingAt end: Int, in line: ByteText) -> Bool {
+    let next = line.end(from: end + 1, while: \.isLower)
+    return line.byte(end) == 0x20 && line.hasPrefix("s", at: next - 1)
+      && !line.hasPrefix("=", at: next) && !line.hasPrefix(":", at: next)
+  }
+
+  static func isUsual(_ status: Int) -> Bool {
+    status >= 200 && status % 100 <= 8 || (409...431).contains(status) || status == 499
+  }
+
+  private static func isAddress(_ word: ByteText) -> Bool {
+    word.byte(0).isDigit && word.count(of: ".") == 3
+  }
+}

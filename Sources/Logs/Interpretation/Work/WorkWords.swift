@@ -1,0 +1,119 @@
+import Basics
+import BuiltInPatterns
+package import LogStream
+import Rules
+import YAML
+
+/// The words of `Patterns/tables/work-words.yaml`, found in any case and with any separators.
+struct WorkWords {
+  enum Meaning: Equatable {
+    /// The key of a part; that of a duration may give the seconds of its unit.
+    case key(LogFormat.Part, unit: Double?)
+    case outcome(WorkOutcome)
+    case unit(Double)
+    /// A key that holds a status only beside a method and a path, such as `code`.
+    case code
+    case method, probe
+  }
+
+  static let keys = WorkWords(column: "keys")
+  static let values = WorkWords(column: "values")
+
+  /// An open hash table, because `Dictionary` would hash each word a second time.
+  private var slots: [(hash: UInt64, meaning: Meaning?)] = Array(repeating: (0, nil), count: 4096)
+
+  private init(column: String) {
+    let rows = BuiltInPatterns.table("work-words")
+    let stems = rows.first { $0["is"]?.text == "duration" }?["keys"]?.texts ?? []
+    let others: [String: Meaning] = ["code": .code, "verb": .method, "probe": .probe]
+    for row in rows {
+      let name = row["is"]?.text ?? ""
+      let unit = row["seconds"]?.text.flatMap { Double($0) }
+      let key = LogFormat.Part(rawValue: name).map { Meaning.key($0, unit: unit) }
+      let value = WorkOutcome(rawValue: name).map(Meaning.outcome) ?? unit.map(Meaning.unit)
+      for word in row[column]?.texts ?? [] { add(word, key ?? value ?? others[name]) }
+      guard name == "unit", column == "keys" else { continue }
+      for suffix in row["values"]?.texts ?? [] {
+        for stem in stems { add(stem + suffix, .key(.duration, unit: unit)) }
+      }
+    }
+  }
+
+  private mutating func add(_ word: String, _ meaning: Meaning?) {
+    let (index, hash) = word.withByteText(slot)
+    slots[index] = (hash, meaning)
+  }
+
+  subscript(word: ByteText) -> Meaning? {
+    word.count > 32 ? nil : slots[slot(of: word).index].meaning
+  }
+
+  private func slot(of word: ByteText) -> (index: Int, hash: UInt64) {
+    var hash = FNV.offsetBasis
+    for offset in 0..<word.count where word[offset].isAlphanumeric || word[offset] >= 0x80 {
+      hash = FNV.combine(hash, UInt64(word[offset] | 0x20))
+    }
+    var index = Int(hash % 4096)
+    while slots[index].hash != 0, slots[index].hash != hash { index = (index + 1) % 4096 }
+    return (index, hash)
+  }
+}
+
+extension ByteText {
+  /// The number at an offset, and the offset after it.
+  func number(at start: Int) -> (value: Double, end: Int)? {
+    var (value, divisor, index) = (0.0, 0.0, start)
+    while index - start < 30 {
+      if byte(index).isDigit {
+        value = value * 10 + Double(byte(index) - 0x30)
+        divisor *= 10
+      } else if divisor == 0, hasPrefix(".", at: index), byte(index + 1).isDigit {
+        divisor = 1
+      } else {
+        break
+      }
+      index += 1
+    }
+    return index > start ? (value / max(divisor, 1), index) : nil
+  }
+
+  /// The duration at an offset, such as `12.5ms`, `3 s` or `1m30s`, and the offset after it.
+  package func duration(at start: Int = 0) -> (seconds: Double, end: Int)? {
+    var (seconds, index) = (0.0, start)
+    repeat {
+      guard let number = number(at: index) else { return nil }
+      let unitStart = byte(number.end) == 0x20 ? number.end + 1 : number.end
+      index = end(from: unitStart) { $0.isLower || $0 >= 0x80 }
+      guard index > unitStart, !hasPrefix("=", at: index),
+        case .unit(let unit) = WorkWords.values[self[unitStart..<index]]
+      else { return nil }
+      seconds += number.value * unit
+    } while byte(index).isDigit
+    return (seconds, index)
+  }
+
+  /// The HTTP status that the text is, or begins with before a blank.
+  var status: Int? {
+    guard count == 3 || byte(3) == 0x20, let number = number(at: 0), number.end == 3 else {
+      return nil
+    }
+    return (100..<600).contains(number.value) ? Int(number.value) : nil
+  }
+
+  var isMethod: Bool { byte(1).isUpper && WorkWords.values[self] == .method }
+
+  var isPath: Bool {
+    hasPrefix("/") || hasPrefix("\\/") || hasPrefix("http://") || hasPrefix("https://")
+  }
+
+  /// The offset of the first word that is an HTTP method in capitals.
+  var startOfMethod: Int? {
+    firstIndex(reach: 2) { bytes in
+      (bytes.vector() &- 0x41 .< 26) .& (bytes.vector(at: 2) &- 0x41 .< 26)
+    } passes: { start in
+      guard !byte(start - 1).isAlphanumeric else { return false }
+      let end = end(from: start, while: \.isUpper)
+      return !byte(end).isAlphanumeric && self[start..<end].isMethod
+    }
+  }
+}

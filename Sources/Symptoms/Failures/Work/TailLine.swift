@@ -1,0 +1,53 @@
+import Basics
+package import Findings
+import Interpretation
+import LogStream
+package import Rules
+
+/// One of the last lines of a container's log, with what its event says.
+package struct TailLine: Sendable {
+  package let time: Timestamp
+  /// The line without the engine's timestamp.
+  package let text: String
+  /// The same for lines that begin with the same words, and for requests of one method and path.
+  package let kind: UInt64
+  /// The status of a request, and its path without the query.
+  package let status: Int?
+  package let path: String?
+  /// Whether it reports work that failed or was abandoned, or may report any other failure.
+  package let isTrouble: Bool
+  private let isFailedJob: Bool
+
+  /// Nil for a line without a timestamp.
+  init?(_ line: ArraySlice<UInt8>, _ interpreter: TextInterpreter) {
+    guard let time = StampedLog.time(of: line) else { return nil }
+    let bytes = line.drop { $0 != 0x20 }.dropFirst()
+    (self.time, text) = (time, String(decoding: bytes.prefix(2000), as: UTF8.self))
+    (kind, status, path, isTrouble, isFailedJob) = bytes.withUnsafeBytes { text in
+      let event = interpreter.event(of: ByteText(text))
+      let hasFailed = event.work?.outcome == .failed
+      guard let request = event.work, let status = request.status else {
+        let kind = LineKind.ofFirstWords(bytes)
+        return (kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed)
+      }
+      let isTrouble = hasFailed || request.outcome == .abandoned
+      return (request.kind, status, request.path?.string, isTrouble, false)
+    }
+  }
+
+  /// The end of a log in which each line begins with the engine's time.
+  package static func all(in log: [UInt8], _ index: RuleIndex? = nil) -> [TailLine] {
+    StampedLog(Array(log.suffix(256 << 10)), index).last(1000)
+  }
+
+  package var isSuccess: Bool { status.map(WorkOutcome.init) == .done }
+  package var isWork: Bool { status == nil ? !isTrouble && !text.isEmpty : isSuccess }
+  package var isComplaint: Bool {
+    isFailedJob || status == nil && Complaints.level(of: text) != nil
+  }
+
+  /// A hash of its request's path with its ids, which `kind` leaves out; nil for a path without one.
+  package var exactPath: UInt64? {
+    path.flatMap { $0.utf8.contains(where: \.isDigit) ? FNV.hash($0.utf8) : nil }
+  }
+}
