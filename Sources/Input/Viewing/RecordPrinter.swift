@@ -1,6 +1,8 @@
 import Basics
 import Findings
+import Interpretation
 import LogStream
+package import Rules
 
 /// The way of a record to the output: the filter, the redaction, the folding of repeats, the writer.
 package struct RecordPrinter {
@@ -12,11 +14,13 @@ package struct RecordPrinter {
   /// The number of records that passed the filter.
   package private(set) var count: Int = 0
   private let writer: RecordWriter
+  private let interpreter: TextInterpreter
   private var keys = PrivateKeys()
   private var lastKind: UInt64?
   private var repeats: (count: Int, last: ViewedRecord)?
 
-  package init(_ writer: RecordWriter, redaction: RecordRedaction?) {
+  package init(_ writer: RecordWriter, redaction: RecordRedaction?, rules: RuleIndex? = nil) {
+    interpreter = TextInterpreter(rules)
     self.writer = writer
     self.redaction = redaction
   }
@@ -25,11 +29,30 @@ package struct RecordPrinter {
   package var isFull: Bool { writer.byteCount >= 1 << 16 }
 
   package mutating func take(_ record: ViewedRecord) {
+    choose(record) { printer, chosen in printer.show(chosen) }
+  }
+
+  /// Reads all records, and returns the last ones that pass the filter, for `show`.
+  package mutating func last(_ count: Int, of records: some Sequence<ViewedRecord>)
+    -> ArraySlice<ViewedRecord>
+  {
+    var kept: [ViewedRecord] = []
+    for record in records {
+      choose(record) { _, chosen in
+        if let chosen { kept.append(chosen) }
+      }
+      if kept.count > 2 * count { kept.removeFirst(kept.count - count) }
+    }
+    return kept.suffix(count)
+  }
+
+  private mutating func choose(_ record: ViewedRecord, _ body: (inout Self, ViewedRecord?) -> Void)
+  {
     guard writer.form == .raw || !record.isBlank else { return }
     var record = record
     if redaction != nil { keys.hide(in: &record) }
     var filter = exchange(&self.filter, with: RecordFilter())
-    filter.take(record) { show($0) }
+    filter.take(record, interpreter, writer) { body(&self, $0) }
     self.filter = filter
   }
 
@@ -39,7 +62,8 @@ package struct RecordPrinter {
     return writer.takeBytes()
   }
 
-  private mutating func show(_ record: ViewedRecord?) {
+  /// Writes a record that has passed the filter; nil stands for those that are left out.
+  package mutating func show(_ record: ViewedRecord?) {
     guard var record else {
       endRepeats()
       return writer.write(remark: "--")
@@ -68,7 +92,8 @@ package struct RecordPrinter {
   /// A hash of the service, the level and the message without its times of day.
   private func kind(of record: ViewedRecord) -> UInt64 {
     let message = Array(writer.message(of: record).utf8)
-    var hash = FNV.combine(FNV.hash(record.service.utf8), UInt64(record.level?.rank ?? 9))
+    var hash = FNV.combine(
+      FNV.hash((record.replica ?? record.service).utf8), UInt64(record.level?.rank ?? 9))
     var index = 0
     message.withUnsafeBytes { bytes in
       let (text, colon) = (ByteText(bytes), UInt8(ascii: ":"))
