@@ -19,6 +19,7 @@ extension Difference {
   package func userChanges(in model: Stack) -> UserChanges {
     var result = UserChanges(jobs: jobs(in: model))
     for change in changes where change.shown.workedUntil != nil && change.isOwn != true {
+      result.places[change.shown.name, default: []].insert(change.shown.place)
       let isOfJob = result.jobs.contains(change.shown.service)
       if !isOfJob { result.servers.insert(change.shown.service) }
       guard change.mistake == nil || isOfJob else { continue }

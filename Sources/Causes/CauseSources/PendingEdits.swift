@@ -168,7 +168,19 @@ struct PendingEdits: CauseSource {
     candidate.remedy = remedy(
       candidate.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
       intended: change)
+    if candidate.remedy?.isApplicable == true, !keepsTarget(change) {
+      candidate.remedy?.effect.add(.init("The new \(change.setting) may not be meant to run yet."))
+    }
     return candidate
+  }
+
+  /// Whether an edit only adds a value, or corrects a secret, a spelling or the name of a service.
+  private func keepsTarget(_ change: PendingChanges.Change) -> Bool {
+    guard change.old?.isEmpty == false, let (old, new) = Self.shown(change) else { return true }
+    let isPortOfServer = stack.model.servers(of: name).compactMap(stack.model.service(named:))
+      .contains { server in Int(new).map(stack.model.ports(of: server).contains) == true }
+    return Spelling.isTypingError(old, for: new) || isPortOfServer
+      || stack.model.service(named: old) == nil && stack.model.service(named: new) != nil
   }
 
   private func remedy(

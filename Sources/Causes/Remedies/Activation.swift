@@ -10,17 +10,22 @@ struct Activation {
   let evidence: RemedyEvidence
 
   /// Recreates the services whose settings change, and restarts those that mount an edited file.
+  ///
+  /// A service that is not meant to run gets the edit at its next start, unless no other reads it.
   func steps(for files: [String: [UInt8]], rebuilt: String?) -> [Remedy.Step] {
-    let active = text.project.services.filter(\.isActive)
-    let recreated = text.servicesChanged(by: files).filter(active.map(\.name).contains)
-    let restarted = active.filter { service in
-      !recreated.contains(service.name) && service.name != rebuilt
-        && text.mountedFiles(of: service).contains { files[$0.path] != nil }
-    }
+    let changed = text.servicesChanged(by: files)
+    let readers = text.project.services.filter(\.isActive).filter { service in
+      changed.contains(service.name)
+        || text.mountedFiles(of: service).contains { files[$0.path] != nil }
+    }.map(\.name)
+    let wanted = readers.filter { !evidence.standing(of: $0).isIdle }
+    let renewed = wanted.isEmpty ? readers : wanted
+    let recreated = renewed.filter(changed.contains)
+    let restarted = renewed.filter { !changed.contains($0) && $0 != rebuilt }
     return [
       step("Build and recreate", .recreate(.built), rebuilt.map { [$0] } ?? []),
       step("Recreate", .recreate(.named), recreated),
-      step("Restart", .restart, restarted.map(\.name)),
+      step("Restart", .restart, restarted),
     ].compactMap { $0 }
   }
 
@@ -42,6 +47,13 @@ struct Activation {
       reached.insert(next.name)
     }
     return step("Start", .start, reached.intersection(down).sorted())
+  }
+
+  /// Reloads the proxies that would keep the address which a service had before its new start.
+  func reloadingProxies(of started: Set<String>) -> Remedy.Step? {
+    var reload = step("Reload", .reload, evidence.proxies("nginx", of: started).map(\.service))
+    reload?.task += ", since its upstream may get another address"
+    return reload
   }
 
   /// A step with the services added that live in a namespace of one that it renews.

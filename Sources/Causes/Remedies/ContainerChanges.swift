@@ -77,7 +77,7 @@ package struct ContainerChanges {
     return words.contains { $0.hasSuffix("cache") } || isSetting && isOfStart
   }
 
-  private static func isDisposable(_ path: String) -> Bool {
+  package static func isDisposable(_ path: String) -> Bool {
     let parts = path.split(separator: "/")
     // Kafka and RocksDB name their data `000003.log`.
     let isTextLog = path.hasSuffix(".log") && parts.last?.first?.isNumber == false

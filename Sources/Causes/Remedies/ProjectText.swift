@@ -138,27 +138,23 @@ package struct ProjectText {
   }
 
   /// The project as compose reads it with some files edited.
-  func project(with edited: [String: [UInt8]]) -> ComposeProject {
+  func project(with edited: [String: [UInt8]], from files: [String]? = nil) -> ComposeProject {
     ComposeProject(
-      files: project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
+      files: files ?? project.mainFiles, profiles: ["*"], environmentFiles: project.environmentFiles
     ) { edited[$0] ?? readFile($0) }
   }
 
   /// The model of the stack with some files edited.
-  func stack(with edited: [String: [UInt8]]) -> Stack {
+  func stack(with edited: [String: [UInt8]], from files: [String]? = nil) -> Stack {
     Stack(
-      project(with: edited),
+      project(with: edited, from: files),
       files: InputFiles(paths: paths) { [readFile] in edited[$0] ?? readFile($0) })
   }
 
   /// The services whose compose settings differ once some files are edited.
   func servicesChanged(by edited: [String: [UInt8]]) -> [String] {
-    func flat(_ node: ComposeNode) -> [String] {
-      [node.text ?? ""] + node.items.flatMap(flat)
-        + node.entries.flatMap { [$0.key] + flat($0.value) }
-    }
-    func settings(_ service: ComposeService) -> [String] {
-      flat(service.node) + service.environment.flatMap { [$0.name, $0.value] }
+    func settings(_ service: ComposeService) -> Set<[String]> {
+      Set(service.settings.map { [$0.path, $0.value] } + service.node.entries.map { [$0.key] })
     }
     let before = project(with: [:])
     return project(with: edited).services.filter {

@@ -64,7 +64,9 @@ package struct RemedyAdvisor {
       case nil: break
       case .stated(let remedy): entry.remedy = remedy
       case .reversed(let reversals, let forward):
-        entry.remedy = planner?.remedy(reversals, forward: correction(forward), for: cause.score)
+        let isAddition = reversals.first.map { $0.effect.restoredLines == 0 } ?? false
+        entry.remedy = planner?.remedy(
+          reversals, forward: correction(forward, ofAddition: isAddition), for: cause.score)
       case .planned(let plan, var scored, let text):
         let remedy = RemedyWriter().remedy(plan, for: scored, text)
         if !cause.isServiceCertain { entry.service = Self.service(changedBy: remedy, of: scored) }
@@ -92,7 +94,7 @@ package struct RemedyAdvisor {
       entry.remedy?.incident = cause.score.incident
       if entry.remedy?.isClusterRepair == true { entry.remedy?.effect.raise(to: .movesData) }
       if let planner, let remedy = entry.remedy {
-        entry.remedy = OperationTable(evidence: planner.evidence).judged(remedy)
+        entry.remedy = planner.judged(remedy)
       }
       advice.entries.append(entry)
     }
@@ -100,11 +102,14 @@ package struct RemedyAdvisor {
   }
 
   /// The remedy of a repair, if it corrects a mistake by an edit that `fix --apply` can make.
-  private func correction(_ repair: Repair?) -> Remedy? {
+  ///
+  /// The edit of a confirmed cause counts too, where a revert would remove what the user has added.
+  private func correction(_ repair: Repair?, ofAddition: Bool) -> Remedy? {
     guard case .planned(let plan, let scored, let text) = repair else { return nil }
     let result = completed(
       RemedyWriter().remedy(plan, for: scored, text), for: scored, plan, after: [])
-    return result.isCorrection && result.remedy.isApplicable ? result.remedy : nil
+    let completes = ofAddition && scored.confidence == .confirmed && !result.remedy.files.isEmpty
+    return (result.isCorrection || completes) && result.remedy.isApplicable ? result.remedy : nil
   }
 
   private func completed(

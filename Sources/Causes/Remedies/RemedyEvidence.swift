@@ -19,6 +19,8 @@ package struct RemedyEvidence {
   package var userChanges: UserChanges = UserChanges()
   /// Files of the project that a log may name, relative to its folder.
   package var projectFiles: [String] = []
+  /// The newest files that each service mounts.
+  package var mountedFiles: [String: [(path: String, saved: Timestamp)]] = [:]
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

@@ -25,7 +25,7 @@ package struct RemedyPlanner {
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
       AllowedHostEditor.self, ForwardedHeaderEditor.self, SpellingEditor.self, PlaceEditor.self,
-      DirectiveEditor.self,
+      DirectiveEditor.self, SemicolonEditor.self,
     ]
   }
   /// The editors that correct a mismatch or a misspelling, and so keep what the user meant.
@@ -33,6 +33,7 @@ package struct RemedyPlanner {
     [
       MismatchEditor.self, DollarEditor.self, LineEndEditor.self, MountSourceEditor.self,
       MountTargetEditor.self, SpellingEditor.self, PlaceEditor.self, DirectiveEditor.self,
+      SemicolonEditor.self,
     ]
   }
 
@@ -74,6 +75,26 @@ package struct RemedyPlanner {
     evidence.userChanges.judge(&remedy, for: fault, isCorrection: isCorrection)
     decide(&remedy, files, for: cause)
     return Result(remedy: remedy, services: services, notice: notice, isCorrection: isCorrection)
+  }
+
+  /// The remedy and its trials, each with the questions that its operations and its reach raise.
+  func judged(_ planned: Remedy) -> Remedy {
+    // The repair of a cluster has its own consent, and its commands guard the data.
+    guard !planned.isClusterRepair else { return planned }
+    var remedy = OperationTable(evidence: evidence).judged(planned)
+    let started = Set(remedy.operations.filter(\.starts).map(\.service.service))
+    if remedy.isApplicable, started.isDisjoint(with: evidence.clusterNodes),
+      let last = remedy.steps.lastIndex(where: { $0.kind == .automatic }),
+      let reload = activation.reloadingProxies(of: started)
+    {
+      remedy.steps.insert(reload, at: last + 1)
+    }
+    // What a person's own edits and commands reach is not known.
+    if remedy.isApplicable || !remedy.files.isEmpty {
+      for concern in Reach(of: remedy, in: text, evidence).concerns { remedy.effect.add(concern) }
+    }
+    remedy.trials = planned.trials.map(judged)
+    return remedy
   }
 
   /// The first trial with all trials: typing errors, the repair that keeps the changes, reverts.
@@ -131,6 +152,12 @@ package struct RemedyPlanner {
       guard let proposal = editor.proposal(for: fault),
         let files = try? files(proposal.files, proposal.changes), !files.isEmpty
       else { continue }
+      if let start = proposal.withoutEdit {
+        var later = Remedy.Step("For later starts: " + proposal.action)
+        later.kind = .optional
+        (remedy.title, remedy.steps, remedy.changes) = (start.task, [start, later], [])
+        return ([:], false)
+      }
       var step = Remedy.Step(proposal.action)
       step.diff = .below
       step.withoutDiff = proposal.action
@@ -206,7 +233,7 @@ package struct RemedyPlanner {
       let before = text.bytes(path) ?? []
       shown.append((text.shownPath(path), before, after))
       remedy.files.append(
-        Remedy.EditedFile(path: text.projectPath(path), before: before, after: after))
+        Remedy.EditedFile(path: text.projectPath(path), before: before, after: after, source: path))
       remedy.edits += Remedy.Edit.all(
         in: text.shownPath(path), before: before, after: after, note: note)
     }
@@ -235,6 +262,11 @@ package struct RemedyPlanner {
           step.kind == .automatic, hasSameImage(name, in: edited)
         {
           step.operations[index].action = .recreate(.same, isForced: isForced)
+        } else if operation.action == .recreate(.named), !keepsImages,
+          edited[service: name]?.mountsConfiguration == true
+        {
+          // Compose does not notice an edit that the person makes in a mounted file.
+          step.operations[index].action = .recreate(.named, isForced: true)
         }
       }
       if step.kind == .automatic {

@@ -81,6 +81,8 @@ struct Proposal {
   var alternative: Remedy.Step?
   /// A manual step that activates the edit, instead of recreating or restarting containers.
   var activation: Remedy.Step?
+  /// A step that ends the fault with a smaller reach, so that the edit is only advice.
+  var withoutEdit: Remedy.Step?
   /// A service whose image has to be built again.
   var rebuilt: String?
   /// Steps that follow the new containers, with the names of a step in braces.

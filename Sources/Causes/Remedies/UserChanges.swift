@@ -9,6 +9,8 @@ package struct UserChanges {
   /// The changed services that kept running when they last worked, and so are no jobs.
   package var servers: Set<String> = []
   package var lines: Set<String> = []
+  /// The place of each change, typing errors too, by its file.
+  package var places: [String: Set<String>] = [:]
   /// The lines that a job reads, and those with a new secret or database.
   package var ofJobs: Set<String> = []
   package var ofLogins: Set<String> = []

@@ -7,6 +7,13 @@ struct EngineSettings {
   private(set) var changes: [PendingChanges.Change] = []
   /// Whether each setting that the service has is compared, here or there.
   let isComplete: Bool
+  private var leavesNetwork = false
+
+  /// What `docker update` or `docker network connect` has given the container; no hash covers it.
+  var manualChanges: [PendingChanges.Change] {
+    let paths = ["cpus", "mem_limit", "restart"] + (leavesNetwork ? ["networks"] : [])
+    return changes.filter { $0.old != nil && paths.contains($0.path) }
+  }
 
   /// The fields of `HostConfig` that hold a setting as it is written.
   private static let fields: [String: String] = [
@@ -36,11 +43,16 @@ struct EngineSettings {
         key, json["HostConfig"]?.members[field].map(Self.texts) ?? [],
         node[key]?.texts.map(\.value) ?? [])
     }
+    if let nanos = json["HostConfig"]?.members["NanoCpus"]?.integer, nanos > 0,
+      node["deploy"] == nil, node["cpus"] == nil
+    {
+      compare("cpus", ["\(Double(nanos) / 1e9)"], [])
+    }
     let joined = json["NetworkSettings"]?.members["Networks"]?.members ?? [:]
+    let named = networks.compactMap { project.root[path: ["networks", $0.key, "name"]]?.text }
     guard !networks.isEmpty, !joined.isEmpty else { return }
-    compare(
-      "networks", Array(joined.keys),
-      networks.compactMap { project.root[path: ["networks", $0.key, "name"]]?.text })
+    compare("networks", Array(joined.keys), named)
+    leavesNetwork = !joined.keys.allSatisfy(named.contains)
   }
 
   private mutating func compare(_ setting: String, _ old: [String], _ new: [String]) {

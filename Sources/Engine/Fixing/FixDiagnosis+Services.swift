@@ -60,18 +60,10 @@ extension FixDiagnosis {
     return requests.filter { $0.service == service && $0.time.seconds(since: since) > -1 }
   }
 
-  /// Whether a restart of a service would interrupt work that succeeds.
+  /// Whether most work of a failing service succeeds; the reach names those that do not fail.
   func serves(_ service: String) -> Bool {
-    func works(_ name: String) -> Bool {
-      let answers = requests(of: name)
-      return running.contains(name)
-        && (!troubled.contains(name) || answers.count { $0.status < 400 } * 2 > answers.count)
-    }
-    guard works(service) else { return false }
-    let clients = services { $0.dependsOn.contains(service) }
-    let isPublished = containers.contains { $0.service == service && !$0.publishedPorts.isEmpty }
-    // A server that looks well serves nobody if all its clients fail.
-    return troubled.contains(service)
-      || (clients.isEmpty ? isPublished : clients.contains(where: works))
+    let answers = requests(of: service)
+    return running.intersection(troubled).contains(service)
+      && answers.count { $0.status < 400 } * 2 > answers.count
   }
 }

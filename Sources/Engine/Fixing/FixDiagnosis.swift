@@ -25,6 +25,10 @@ package struct FixDiagnosis {
   /// When each service last wrote to its log, unless that line reports trouble.
   var lastRecords: [String: Timestamp] = [:]
   var requests: [RecentRequest] = []
+  /// The findings of the logs that report trouble.
+  var errors: [Finding] = []
+  /// The options of `fix` that a script repeats for its own check.
+  package var options: [String] = []
   /// A note on an earlier repair that has not ended.
   package var unfinished: String?
 
@@ -108,7 +112,7 @@ package struct FixDiagnosis {
   }
 
   /// The uptime after which a container that has been restarted counts as running.
-  private static let steadySeconds = 60
+  static let steadySeconds: Int = 60
 
   /// The indices of the remedies that repair the first cause of an incident.
   ///
@@ -145,6 +149,7 @@ extension FixDiagnosis {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
     checks = reading.outcome.checks
+    errors = report.findings.filter { $0.kind == .log && $0.severity >= .warning }
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     for log in isRunning ? reading.intake.files(.log) : [] {
       let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []

@@ -49,7 +49,8 @@ package struct FixScript {
       // Unlike `patch`, `logtriage edit` leaves a record for `--undo`.
       let isRecorded = !diagnosis.containers.isEmpty && !remedy.steps.contains(where: \.isResumable)
       parts.append(
-        (warning ?? []) + lines(ofRemedy: chosen, isRun: true, isRecorded: isRecorded)
+        (warning ?? []) + review(of: remedy)
+          + lines(ofRemedy: chosen, isRun: true, isRecorded: isRecorded)
           + check(ofRemedy: chosen))
     }
     for index in assessment.remedies.indices where index != chosen {
@@ -149,11 +150,21 @@ package struct FixScript {
     ["echo \(ShellWord.quoted(reason) ?? "'Not run.'") >&2; exit 1"]
   }
 
+  /// The command that checks the reach where the script runs; cluster commands have their own checks.
+  private func review(of remedy: Remedy) -> [String] {
+    guard !remedy.operations.isEmpty, !remedy.steps.contains(where: \.isResumable) else {
+      return []
+    }
+    let plan = ScriptPlan(remedy, arguments: diagnosis.options + [remedy.stackName ?? "."])
+    return ["# Stop, or ask, if the steps reach more than the fault", "logtriage edit <<'PLAN'"]
+      + plan.lines + ["PLAN", ""]
+  }
+
   /// The command that shows whether the repair has worked, unless the remedy ends with its own.
   private func check(ofRemedy index: Int) -> [String] {
     let operations = diagnosis.assessment.remedies[index].operations
     guard operations.last?.action != .verify else { return [] }
-    let name = operations.lazy.compactMap { $0.invocation?.project ?? $0.service.container }.first
+    let name = diagnosis.assessment.remedies[index].stackName
     let words = ["logtriage"] + [name.flatMap(ShellWord.quoted)].compactMap { $0 } + ["--wait"]
     return ["# Check the result", words.joined(separator: " ")]
   }
@@ -233,6 +244,11 @@ package struct FixScript {
 }
 
 extension Remedy {
+  /// The project or the container that it acts on.
+  fileprivate var stackName: String? {
+    operations.lazy.compactMap { $0.invocation?.project ?? $0.service.container }.first
+  }
+
   /// The number of the first step that keeps the remedy out of a script.
   ///
   /// That is a possibility which comes before the edit, or a command that `fix --apply` would not

@@ -2,6 +2,7 @@ import StackModel
 import Basics
 package import Diagnosis
 import Docker
+import Live
 import Remedies
 
 /// Asks the engine and compose what a remedy's new containers would change or lose besides the
@@ -26,7 +27,8 @@ package struct RepairReview {
 
   /// The same, with a sentence on each question that was left open and is no obstacle.
   func review(_ remedies: [Remedy]) -> (remedies: [Remedy], unanswered: [String]) {
-    var services: [String: ServiceReview] = [:]
+    var services: [[String?]: ServiceReview] = [:]
+    lazy var surroundings = Surroundings(site, seconds: seconds)
     var unanswered: [String] = []
     let reviewed = remedies.map { remedy in
       var remedy = remedy
@@ -40,19 +42,35 @@ package struct RepairReview {
         remedy.obstacles.append(Remedy.Obstacle(.site, service: "", warning, isDestructive: true))
       }
       for operation in renewing.distinct(by: \.service.service) {
-        let name = operation.service.service
-        guard let service = services[name] ?? ServiceReview(operation, site, seconds: seconds)
+        let key = [operation.service.service, remedy.deployedSetting]
+        guard
+          let service = services[key]
+            ?? ServiceReview(operation, deploying: remedy.deployedSetting, site, seconds: seconds)
         else {
           remedy.obstacles += operation.recreates ? unseen(operation) : []
           continue
         }
-        services[name] = service
+        services[key] = service
         let open = complete(&remedy, by: service, operation)
         if isStrict { remedy.obstacles += open } else { unanswered += open.map(\.warning) }
       }
+      guard remedy.isApplicable, !remedy.isFinal else { return remedy }
+      remedy.obstacles += filesInMemory(endedBy: remedy)
+      let unknown = RemedyEffect.Concern("Could not check the engine's other containers.")
+      let outside = surroundings.concerns(about: remedy)
+      if outside == nil, !isStrict { unanswered.append(unknown.text) }
+      for concern in outside ?? (isStrict ? [unknown] : []) { remedy.effect.add(concern) }
       return remedy
     }
     return (reviewed, unanswered.distinct())
+  }
+
+  private func filesInMemory(endedBy remedy: Remedy) -> [Remedy.Obstacle] {
+    let known = remedy.obstacles.filter { $0.kind == .unsavedData }.map(\.service)
+    let ended = Set(remedy.operations.filter(\.endsProcess).map(\.service.service)).subtracting(
+      known)
+    return site.containers.filter { $0.hasProcess && ended.contains($0.service) }
+      .compactMap { MemoryFiles.obstacle(in: $0, root: $0.rootOnHost) }
   }
 
   /// Adds what is known of one service, and returns the obstacles that could not be ruled out.
@@ -65,11 +83,10 @@ package struct RepairReview {
     var open: [Remedy.Obstacle] = []
     if let changes = service.otherChanges {
       // Compose's answer replaces what the files gave, which do not tell the variables of the shell.
-      if !remedy.appliesUsersEdits {
-        remedy.obstacles.removeAll { $0.service == name && $0.kind == .otherChanges }
-      }
-      remedy.obstacles += changes.filter { $0.kind != .otherChanges || !remedy.appliesUsersEdits }
-    } else if !remedy.appliesUsersEdits {
+      let isKnown = remedy.deployedSetting != nil && !remedy.isApplicable
+      if !isKnown { remedy.obstacles.removeAll { $0.service == name && $0.kind == .otherChanges } }
+      remedy.obstacles += changes.filter { $0.kind != .otherChanges || !isKnown }
+    } else if remedy.deployedSetting == nil || remedy.isApplicable {
       let warning =
         "Compose did not show that a new container of \(name) would differ by the repair alone."
       open.append(Remedy.Obstacle(.otherChanges, service: name, warning))

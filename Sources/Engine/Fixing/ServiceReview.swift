@@ -19,10 +19,16 @@ final class ServiceReview {
   private let containers: [ContainerInspection]
   private let container: ContainerInspection
   private let seconds: Double
+  /// The setting in which the new container is meant to differ.
+  private let deployed: String?
 
   /// Nil if the service has no container.
-  init?(_ operation: ContainerOperation, _ site: ProjectSite, seconds: Double) {
-    let own = site.containers.filter { $0.service == operation.service.service }
+  init?(
+    _ operation: ContainerOperation, deploying deployed: String?, _ site: ProjectSite,
+    seconds: Double
+  ) {
+    self.deployed = deployed
+    let own = site.containers.filter { $0.service == operation.service.service && !$0.isOneOff }
     guard let first = own.first else { return nil }
     (containers, container) = (own, first)
     (self.operation, self.site, self.seconds) = (operation, site, seconds)
@@ -63,19 +69,18 @@ final class ServiceReview {
   /// The obstacles that other changes make; nil if none was found, and none is ruled out.
   lazy var otherChanges: [Remedy.Obstacle]? = {
     var others = PendingChanges(of: container, in: project ?? ComposeProject { _ in nil })
-    var isSame = isOfPodmanCompose ? nil : isSameByCompose
+    var isSame = isOfPodmanCompose || deployed != nil ? nil : isSameByCompose
     if isSame == true {
       // The hash covers the name that a service calls a volume by, not the volume behind it.
       others.changes.removeAll { !$0.isOfVolume }
+      others.changes += engineSettings.flatMap(\.manualChanges).distinct(by: \.path)
     } else if isOfPodmanCompose {
       if written != nil, isNewerThanFiles { isSame = true }
-    } else if let written, let project,
-      let text = site.text(of: ["container", "inspect", container.id], seconds: seconds)
-    {
-      let settings = EngineSettings(of: written, in: project, inspected: text)
+    } else if let written, let settings = engineSettings.first {
       others.changes += settings.changes + removedVariables(written)
       if isSame == nil, settings.isComplete && !getsVariables || isNewerThanFiles { isSame = true }
     }
+    others.changes.removeAll { $0.path == deployed }
     if let change = newImage {
       // Without an answer the image is neither the same nor known to be another.
       if change.new != nil { others.changes.append(change) } else if isSame == true { isSame = nil }
@@ -89,6 +94,14 @@ final class ServiceReview {
   }()
 
   // MARK: Settings
+
+  private var engineSettings: [EngineSettings] {
+    guard let written, let project else { return [] }
+    return containers.compactMap { container in
+      site.text(of: ["container", "inspect", container.id], seconds: seconds)
+        .map { EngineSettings(of: written, in: project, inspected: $0) }
+    }
+  }
 
   /// Whether a provider or a model adds variables at the start; even a dry run calls those.
   private var getsVariables: Bool {
@@ -129,9 +142,15 @@ final class ServiceReview {
       let created = containers.compactMap(\.created).min()
     else { return false }
     let read = ComposeProject(files: files.composeFiles, readFile: files.read)
-    let paths =
-      invocation.files + (invocation.environmentFiles ?? [".env"]) + read.files
-      + (read[service: name]?.environmentFiles.map(\.path) ?? [])
+    var paths = invocation.files + read.files
+    // Variables are compared singly, so an edit of theirs matters only in other settings.
+    let fillsOthers = read[service: name]?.settings.contains { setting in
+      setting.written != nil && !setting.path.hasPrefix("environment.")
+    }
+    if deployed == nil || fillsOthers != false {
+      paths += invocation.environmentFiles ?? [".env"]
+      paths += read[service: name]?.environmentFiles.map(\.path) ?? []
+    }
     return paths.compactMap { try? FileMetadata(path: invocation.absolute($0)) }
       .allSatisfy { $0.modified * 1e9 < Double(created.nanoseconds) }
   }

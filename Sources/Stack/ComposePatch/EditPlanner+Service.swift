@@ -14,12 +14,12 @@ extension EditPlanner {
       return [file: try insertingItem(wanted, value, list, service, text, trail)]
     }
     return [
-      file: try inserting(wanted.keys[...], value, below: trail, service.node, text, wanted)
+      file: try Self.inserting(wanted.keys[...], value, below: trail, service.node, text, wanted)
     ]
   }
 
   /// Walks down what the service itself writes and adds what is missing.
-  private func inserting(
+  static func inserting(
     _ keys: ArraySlice<String>, _ value: NewSetting, below trail: [ComposeText.Slot],
     _ effective: ComposeNode?, _ text: ComposeText, _ wanted: WantedSetting
   ) throws(EditError) -> [TextEdit] {
@@ -64,7 +64,7 @@ extension EditPlanner {
   }
 
   /// The value below a new key; a new `environment` has the form that the file's others have.
-  private func newSection(
+  private static func newSection(
     _ rest: ArraySlice<String>, _ value: NewSetting, _ text: ComposeText, _ wanted: WantedSetting
   ) -> NewSetting {
     guard case .assignment(let section, let name) = wanted.target, rest.count == 1,

@@ -45,7 +45,7 @@ package struct ContainerInspection: Equatable, Sendable {
   package var limits = ContainerLimits()
   package var mounts: [ContainerMount] = []
   /// The paths of `tmpfs:`, which the engine does not list among the mounts.
-  var tmpfsPaths: [String] = []
+  package var tmpfsPaths: [String] = []
   /// The folders of the image's layers on the engine's host; empty unless the driver is overlay.
   package var imageLayers: [String] = []
   package var networks: [ContainerNetwork] = []

@@ -47,6 +47,7 @@ secrets:
     "htpasswd": "admin:$apr1$Zq7salt$abcdEFGHijklMNOPqrstu0\n",
     "word.txt": "Zq7file8812\n",
 }
+TERMINAL = f"{sys.executable} -c 'import pty, sys; pty.spawn(sys.argv[1:])'"
 WORKS = "docker compose exec -T client sh -c 'redis-cli -u $REDIS_URL ping' | grep PONG"
 
 
@@ -62,7 +63,7 @@ class Case:
 
 
 CASES = [
-    Case("password", "compose.yaml", "right%40Pw81", "wrongPw92", "secrets", "cat fix.sh | sh"),
+    Case("password", "compose.yaml", "right%40Pw81", "wrongPw92", "secrets", f"echo y | {TERMINAL} sh -c 'cat fix.sh | sh'"),
     Case("host", "compose.yaml", "@cache", "@cahce", "settings", "sh fix.sh", True),
     Case("mounted", "redis.conf", "everysec", "evrysec", "files", "cat fix.sh | bash"),
 ]

@@ -14,6 +14,7 @@ from harness import BASE, Project, Skip, require_images, run_cases, until
 
 # With the widest consent, and whatever its status.
 APPLY = "$LT fix --apply --yes --revert --timeout 10 || true"
+TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
 QUEUE = """services:
   queue:
     image: logtriage-lab/redis:7
@@ -60,7 +61,7 @@ volumes:
 
 
 def new_password() -> None:
-    """The client that was forgotten gets the server's new password."""
+    """The client that was forgotten gets the server's new password, after a yes to the copy."""
     compose = """services:
   cache:
     image: logtriage-lab/redis:7
@@ -79,7 +80,8 @@ def new_password() -> None:
         meant = edit(project, "redis.conf", "no\n", "no\nrequirepass Birch-Lantern-52\n")
         project.run("docker compose restart cache")
         project.run("$LT | grep -A99 ^FAULTY | grep NOAUTH", timeout=120)
-        said = project.run(APPLY)
+        assert "copies a secret into compose.yaml" in project.run(APPLY)
+        said = project.run(f"echo y | timeout 400 {TERMINAL} $LT fix --apply --timeout 10")
         assert (project.folder / "redis.conf").read_text() == meant and "Birch" not in said, said
         assert "NOAUTH" in project.run("docker compose exec -T cache redis-cli ping"), said
         assert "PONG" in project.run("docker compose exec -T worker sh -c 'redis-cli -u $REDIS_URL ping'"), said
@@ -145,9 +147,8 @@ def question() -> None:
         broken = edit(project, "redis.conf", "\n", "\nshelves 4\n")
         project.run("docker compose restart")
         project.run("$LT | grep -e --revert", timeout=120)
-        terminal = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
         for answer, text in ("n", broken), ("y", "appendonly no\n"):
-            said = project.run(f"echo {answer} | timeout 400 {terminal} $LT fix --apply")
+            said = project.run(f"echo {answer} | timeout 400 {TERMINAL} $LT fix --apply")
             assert "removes 1 line" in said and "[y/N]" in said, said
             assert (project.folder / "redis.conf").read_text() == text, said
 

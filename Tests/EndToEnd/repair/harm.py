@@ -159,7 +159,95 @@ def dependent_job() -> None:
         assert project.run("docker compose logs announce").count("mail sent") == 1, said
 
 
+CACHE = """services:
+  cache:
+    image: logtriage-lab/redis:7
+    command: redis-server --protected-mode no
+"""
+APPLY = "$LT fix --apply --yes --timeout 20"
+
+
+def counter(settings: str = "environment: {REDIS_URL: 'redis://localhost:6379'}") -> str:
+    """A cache, and a client that looks for it in its own container."""
+    return f"""{CACHE}  app:
+    image: {BASE}
+    init: true
+    command: sh -c 'while sleep 1; do redis-cli -u $$REDIS_URL set a 1; done'
+    {settings}
+"""
+
+
+def shared_anchor() -> None:
+    """The failing service gets a line of its own; the job with the same anchor is not run."""
+    seed = f"  seed: {{image: '{BASE}', command: echo seeded, environment: *shared}}\n"
+    anchor = "x-shared: &shared\n  REDIS_URL: redis://localhost:6379\n"
+    with Project("anchor", {"compose.yaml": anchor + counter("environment: *shared") + seed}) as project:
+        project.run("docker compose up -d cache app && $LT | grep -e --apply", timeout=120)
+        said = project.run(f"{APPLY} || true")
+        project.run("docker compose logs app | grep OK")
+        assert not project.run("docker compose ps -aq seed"), said
+        assert (project.folder / "compose.yaml").read_text().startswith(anchor), said
+
+
+def forgotten_client() -> None:
+    """The client that logs in has the right password, and keeps its container."""
+    clients = writer("postgres:Other-Word-17@db/tenant_a") + writer(f"postgres:{PASSWORD}@db/tenant_a").replace("app:", "billing:")
+    with stack("forgotten", clients) as project:
+        project.run("docker compose up -d db && docker compose exec -T db pg_isready -h 127.0.0.1", timeout=120)
+        sql(project, "alter user postgres password 'Other-Word-17'")
+        project.run("docker compose up -d && $LT | grep 'Let billing use'", timeout=120)
+        before = project.run("docker compose ps -q app")
+        said = project.run(APPLY)
+        assert project.run("docker compose ps -q app") == before, said
+
+
+def stopped_server() -> None:
+    with Project("stopped", {"compose.yaml": counter().replace("localhost", "cache")}) as project:
+        project.run("docker compose up -d && docker compose stop cache")
+        refused(project, "cache may have been stopped on purpose")
+
+
+def other_project() -> None:
+    with Project("reader", {"compose.yaml": counter()}) as project:
+        try:
+            project.run(f"docker compose up -d && docker compose -p {project.name}-b create cache")
+            refused(project, f"{project.name}-b reads compose.yaml too")
+        finally:
+            project.run(f"docker compose -p {project.name}-b down")
+
+
+def bundle_script() -> None:
+    """The script of a bundle finds the files that the bundle does not show."""
+    with Project("script", {"compose.yaml": counter()}) as project:
+        project.run("docker compose up -d && $LT | grep -e --apply", timeout=120)
+        project.run("docker compose exec -T app sh -c 'echo kept > /opt/record' && $LT collect -o ../b.tar.gz")
+        said = project.run('ln -s "$LT" ../logtriage && $LT fix ../b.tar.gz | PATH=..:$PATH sh', status=1)
+        assert "/opt/record" in said and (project.folder / "compose.yaml").read_text() == counter(), said
+
+
+def corrected_variable() -> None:
+    """A corrected .env is brought into effect, but not together with another edit."""
+    files = {"compose.yaml": counter("env_file: .env"), ".env": "REDIS_URL=redis://localhost:6379\n"}
+    with Project("variable", files) as project:
+        project.run("docker compose up -d && $LT | grep -e --apply", timeout=120)
+        project.run("sed -i s/localhost/cache/ .env && echo DRAFT=1 >> .env")
+        assert "DRAFT" in project.run(APPLY, status=1)
+        assert "\nREPAIRED" in project.run(f"sed -i /DRAFT/d .env && {APPLY}")
+
+
+def missing_semicolon() -> None:
+    compose = "services:\n  web: {image: 'logtriage-lab/nginx:1', volumes: ['./conf:/etc/nginx/conf.d:ro']}\n"
+    with Project("semicolon", {"compose.yaml": compose, "conf/a.conf": "server {\n  listen 80\n  root /srv;\n}\n"}) as project:
+        project.run("docker compose up -d")
+        project.run("$LT | grep -e --apply", timeout=120)
+        assert "\nREPAIRED" in project.run(APPLY)
+
+
 if __name__ == "__main__":
     require_images()
-    cases = (nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, dependent_job)
+    cases = (
+        nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, dependent_job,
+        shared_anchor, forgotten_client, stopped_server, other_project, bundle_script, corrected_variable,
+        missing_semicolon,
+    )
     sys.exit(run_cases({case.__name__: case for case in cases}, sys.argv[2:], at_once=4))

@@ -5,6 +5,7 @@ import Findings
 import Health
 package import Intake
 import Redaction
+import Remedies
 import StackModel
 
 /// Turns the suspected changes of one incident into trials, each with its effect.
@@ -65,18 +66,13 @@ struct Reverts {
       part.isMistake = !text.isEmpty
       return part
     }
-    // Where every other statement ends with a semicolon, a parser stops at the line or the next.
-    let open = lines.indices.filter { index in
-      lines[index].prefix { $0 != "#" }.last { !$0.isWhitespace }.map { !";{}".contains($0) }
-        ?? false
+    if let (number, text) = SemicolonEditor.correction(of: lines, named), added.contains(number) {
+      return replacing(number, by: text)
     }
-    if open.count == 1, added.contains(open[0] + 1), (1...2).contains(named - open[0]),
-      file.contains(UInt8(ascii: ";")), !lines[open[0]].contains("#")
-    {
-      let statement = lines[open[0]].trimmingBlanks
-      return replacing(open[0] + 1, by: lines[open[0]].replacing(statement, with: statement + ";"))
-    }
-    guard added.count > 1, added.contains(named) else { return nil }
+    // An error of the kernel or of a resource has a word of the line without rejecting that line.
+    guard added.count > 1, added.contains(named),
+      symptoms.classes.first.map({ $0.commonlyFollowsAnEdit || $0.mayLieInSource }) ?? true
+    else { return nil }
     let line = lines[named - 1].trimmingBlanks
     let isWhole = line.count { "{[(".contains($0) } == line.count { "}])".contains($0) }
     return isWhole && !line.hasSuffix(":") ? replacing(named, by: "") : nil

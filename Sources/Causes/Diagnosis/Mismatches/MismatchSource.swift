@@ -126,7 +126,8 @@ struct MismatchSource {
       .likely
     // No log line names a secret, and many errors name no port.
     case (.doubtful, .sameClass):
-      mismatch.kind == .sharedSecret || mismatch.isStatedByServer ? .likely : nil
+      mismatch.kind == .sharedSecret || mismatch.isStatedByServer || mismatch.witness != nil
+        ? .likely : nil
     case (.possible, .silent), (.doubtful, _): nil
     }
   }
@@ -140,13 +141,21 @@ struct MismatchSource {
       !base.clusterNodes.contains(mismatch.client),
       base.findings.contains(mismatch.finding) || mismatch.certainty == .doubtful
     else { return false }
+    if let witness = mismatch.witness, base.health.services[witness]?.status.state != .healthy {
+      return false
+    }
     let client = base.health.services[mismatch.client]
     let server = mismatch.server.flatMap { base.health.services[$0] }
     if incident.root == mismatch.client { return client?.status.state != .stopped }
     guard base.health.services[incident.root]?.isDown == false else { return false }
     if client?.incident == incident.root { return true }
     // Only the server's log shows a refused login, where the client keeps quiet about it.
-    return server?.incident == incident.root && client?.incident == nil
+    let isOfOtherClient = base.mismatches.contains { other in
+      other.server == mismatch.server && other.kind == mismatch.kind
+        && base.health.services[other.client]?.incident == incident.root
+    }
+    return server?.incident == incident.root && client?.incident == nil && !isOfOtherClient
+      && mismatch.witness == nil
       && accepted.contains {
         shows($0, mismatch) && $0.subjects.contains(.service(server?.status.name ?? ""))
       }

@@ -37,6 +37,9 @@ package struct ContainerOperation: Equatable, Sendable {
     case useVolumes
     /// Part of a command that checks the result of the repair.
     case verify
+
+    /// Makes nginx read its files and resolve its upstreams again, which interrupts no request.
+    package static let reload: Action = .run(["nginx", "-s", "reload"])
   }
 
   package var action: Action
@@ -59,6 +62,14 @@ package struct ContainerOperation: Equatable, Sendable {
 
   /// Whether the service runs afterwards, started anew.
   package var starts: Bool { recreates || [.create, .start, .restart].contains(action) }
+
+  /// The services that a start brings up; compose adds what the service depends on.
+  package var startedIfDown: [String] {
+    guard action == .start || action == .create else { return [] }
+    return [service.service] + service.dependencies.subtracting(service.finishedJobs).sorted()
+  }
+
+  package var reloads: Bool { action == .reload }
 
   package var keepsCopy: Bool { if case .keepCopy = action { true } else { false } }
 

@@ -49,8 +49,11 @@ extension Remedy {
     package var path: String
     package var before: [UInt8]
     package var after: [UInt8]
+    /// Its path in the input.
+    package var source: String
 
-    package init(path: String, before: [UInt8], after: [UInt8]) {
+    package init(path: String, before: [UInt8], after: [UInt8], source: String? = nil) {
+      self.source = source ?? path
       (self.path, self.before, self.after) = (path, before, after)
     }
   }

@@ -117,8 +117,8 @@ package struct Remedy: Equatable, Sendable {
   package var edits: [Edit] = []
   /// Whether `fix --apply` can carry out all steps, once no obstacle is left.
   package var isApplicable = false
-  /// Whether its purpose is to bring the user's edits into effect, so that they are no obstacle.
-  package var appliesUsersEdits = false
+  /// The setting whose edit by the user it brings into effect, so that this edit is no obstacle.
+  package var deployedSetting: String?
   /// The edited files with their secrets, for `fix --apply`; a redacted report has none.
   package var files: [EditedFile] = []
   /// The places of the user's changes that it takes back.

@@ -1,3 +1,5 @@
+import Basics
+
 /// What a remedy does besides ending the fault, which sets the consent that it needs.
 package struct RemedyEffect: Equatable, Sendable {
   /// The kinds of effects, from the one that needs the least consent.
@@ -32,6 +34,12 @@ package struct RemedyEffect: Equatable, Sendable {
       self.kind = kind
       self.text = text
       self.job = job
+    }
+
+    /// The concern about files that were saved after the start of the service that mounts them.
+    package init(loading files: [String], into service: String) {
+      self.init(
+        "\(service) would also load what was saved in \(files.listed(max: 3)) since its start.")
     }
   }
 

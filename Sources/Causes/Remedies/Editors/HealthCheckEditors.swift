@@ -196,10 +196,20 @@ enum StartOrderEditor: Editor {
             SettingChange(service: peer.name, path: "healthcheck.\($0.0)", value: $0.1)
           }
         }
-        return Proposal(
+        var proposal = Proposal(
           kind: .keepsTarget,
           action: "Let \(client.name) wait until \(peer.name) is healthy",
           note: "does not wait until \(peer.name) is ready", changes: changes)
+        // A health check would take a new container of the server, which is ready by now.
+        if peer.healthcheck == nil, fault.evidence.isUp(peer.name),
+          let known = fault.evidence.stack[client.name]
+        {
+          proposal.action += " (a healthcheck, and depends_on with condition: service_healthy)"
+          proposal.withoutEdit = Remedy.Step(
+            "Start \(client.name) again",
+            operations: [fault.evidence.stack.operation(.start, on: known)])
+        }
+        return proposal
       }
     }
     return nil

@@ -8,8 +8,11 @@ import StackModel
 enum MismatchEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard let mismatch = fault.mismatch, !mismatch.corrections.isEmpty else { return nil }
-    // A client that has not tried yet is as wrong as the one that failed with the same value.
-    let all = fault.evidence.model.mismatches.ofSettings.filter { $0.isSame(as: mismatch) }
+    let all = fault.evidence.model.mismatches.ofSettings.filter { other in
+      other.isSame(as: mismatch)
+        && (other.service == mismatch.service
+          || fault.evidence.standing(of: other.service).mayChange)
+    }
     var proposal = Proposal(
       kind: mismatch.possibilities.map(EditKind.changesTarget) ?? .keepsTarget,
       action: action(mismatch, services: all.map(\.service).distinct()), note: mismatch.note,

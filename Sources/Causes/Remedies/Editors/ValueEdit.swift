@@ -1,11 +1,13 @@
 import Basics
 import ComposeFile
+import ComposePatch
+import Findings
 import StackModel
 
 /// Finds the bytes behind wrong values, also in `.env` and anchors, and replaces them.
 ///
 /// Each place is tried and the stack is read again. An edit stands only if the program then gets
-/// the right text and nothing else changes.
+/// the right text and no other setting changes. Of those, the one with the smallest reach is taken.
 struct ValueEdit {
   /// The bytes of a file, and what to write there.
   private struct Candidate {
@@ -31,6 +33,54 @@ struct ValueEdit {
 
   /// The edited files; nil where a value has no place that can be changed alone.
   var files: [String: [UInt8]]? {
+    guard let inPlace else { return nil }
+    guard excess(of: inPlace) > 0 else { return inPlace }
+    let corrected = text.stack(with: inPlace)
+    let overrides = text.project.mainFiles.compactMap { overriding(in: $0, like: corrected) }
+    return smallest(of: [inPlace] + overrides)
+  }
+
+  private func excess(of files: [String: [UInt8]]) -> Int {
+    EditReach(files, in: text).excess(over: Set(settings.map { $0[0].wrong.setting.service }))
+  }
+
+  /// The first of the edits with the smallest reach.
+  private func smallest(of edits: some Sequence<[String: [UInt8]]>) -> [String: [UInt8]]? {
+    var best: (files: [String: [UInt8]], excess: Int)?
+    for files in edits {
+      let excess = excess(of: files)
+      if excess == 0 { return files }
+      if excess < best?.excess ?? .max { best = (files, excess) }
+    }
+    return best?.files
+  }
+
+  /// One compose file with the corrected variables in the own lines of their services.
+  private func overriding(in file: String, like corrected: Stack) -> [String: [UInt8]]? {
+    var files: [String: [UInt8]] = [:]
+    for corrections in settings {
+      guard let right = corrected.setting(like: corrections[0].wrong.setting),
+        right.source == .variable
+      else { return nil }
+      func variables(_ edited: [String: [UInt8]]) -> [String: String] {
+        let all = text.project(with: edited)[service: right.service]?.environment ?? []
+        return Dictionary(all.map { ($0.name, $0.value) }) { $1 }
+      }
+      let wanted = variables(files).merging([right.name: right.text]) { $1 }
+      let spellings = [right.written, right.text.replacing("$", with: "$$")].compactMap { $0 }
+      let edits = spellings.compactMap { value in
+        ComposePatch.overriding(
+          .environment(right.service, right.name, value), in: file, of: text.project
+        ) { [files] in files[$0] ?? text.bytes($0) }
+      }
+      guard let edit = edits.first(where: { variables([file: $0]) == wanted }) else { return nil }
+      files[file] = edit
+    }
+    return files
+  }
+
+  /// The files with each value corrected where it is written.
+  private var inPlace: [String: [UInt8]]? {
     guard settings.count <= Self.maxSettings else { return nil }
     var files: [String: [UInt8]] = [:]
     var stack = text.stack(with: files)
@@ -41,17 +91,15 @@ struct ValueEdit {
         guard let setting = stack.setting(like: original) else { return nil }
         // The edit of an anchor or a variable has changed the setting of this service too.
         if setting.text == SettingMismatch.Correction.text(after: corrections) { break }
-        let trials = candidates(for: corrections[count - 1], in: setting, files)
-          .prefix(Self.maxCandidates).lazy.map { candidate in
-            let edited = applying(candidate, to: files)
-            return (files: edited, stack: text.stack(with: edited))
-          }
-        let accepted = trials.first { [stack] trial in
-          trial.stack.setting(like: original)?.text == wanted
-            && changesNothingElse(from: stack, to: trial.stack, than: setting)
+        let edits = candidates(for: corrections[count - 1], in: setting, files)
+          .prefix(Self.maxCandidates).map { applying($0, to: files) }
+        let valid = edits.lazy.filter { [stack] edited in
+          let after = text.stack(with: edited)
+          return after.setting(like: original)?.text == wanted
+            && changesNothingElse(from: stack, to: after, than: setting)
         }
-        guard let accepted else { return nil }
-        (files, stack) = accepted
+        guard let accepted = smallest(of: valid) else { return nil }
+        (files, stack) = (accepted, text.stack(with: accepted))
       }
     }
     return files
@@ -74,11 +122,8 @@ struct ValueEdit {
         ranges.reversed().map { Candidate(file: origin.file, range: $0, text: new) }
       }
     }
-    let definitions = setting.variables.compactMap { use -> SettingOrigin? in
-      if case .set(let origin) = use.outcome { origin } else { nil }
-    }
     let raw = correction.wrong.raw
-    return ([setting.origin] + definitions).flatMap { places(of: raw, in: $0) }
+    return ([setting.origin] + setting.definitions).flatMap { places(of: raw, in: $0) }
       + (references(in: setting) + [setting.written].compactMap { $0 }).distinct()
       .flatMap { places(of: $0, in: setting.origin) }
   }
@@ -137,11 +182,8 @@ struct ValueEdit {
 
   /// The texts that the engine gets and the program does not: ports, image, networks and so on.
   private static func engineSettings(_ service: ComposeService) -> [String] {
-    func flat(_ node: ComposeNode) -> [String] {
-      [node.text ?? ""] + node.items.flatMap(flat) + node.entries.flatMap { flat($0.value) }
-    }
     let others = ["environment", "command", "entrypoint", "volumes", "healthcheck"]
-    return service.node.entries.filter { !others.contains($0.key) }.flatMap { flat($0.value) }
+    return service.settings.filter { !others.contains(where: $0.path.hasPrefix) }.map(\.value)
       + service.volumes.map { $0.source ?? "" }
   }
 }

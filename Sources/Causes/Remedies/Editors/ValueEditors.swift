@@ -43,7 +43,8 @@ enum LimitEditor: Editor {
     let names = concerned.isEmpty && running.count == 1 ? running : concerned
     for service in names.compactMap({ fault.project[service: $0] }) {
       let lines = fault.programLines(of: service)
-      let found = lines.compactMap { line -> (line: SettingLine, text: Substring, amount: Int)? in
+      let hit = limits(limit.setting, in: lines, hitBy: fault)
+      let found = hit.compactMap { line -> (line: SettingLine, text: Substring, amount: Int)? in
         guard let text = line.amount(after: limit.setting),
           let amount = quantity(text, isTime: isTime), amount > 0
         else { return nil }
@@ -52,22 +53,38 @@ enum LimitEditor: Editor {
       if let need = need(of: fault), !found.isEmpty, found.allSatisfy({ $0.amount > need }) {
         return nil
       }
-      var changed = found.filter { $0.amount < wanted }.map {
+      var changed = found.filter { $0.amount < wanted && $0.amount <= need(of: fault) ?? .max }.map
+      {
         $0.line.replacing([$0.text.startIndex..<$0.text.endIndex], with: limit.value)
       }
       if found.count == 1, changed.isEmpty, let doubled = found[0].line.doubling(found[0].text) {
         changed = [doubled]
       }
-      let isSet = lines.contains { $0.amount(after: limit.setting) != nil }
+      let isSet = !hit.isEmpty
       if !isSet, let block = limit.block { changed = adding(limit, to: block, lines) }
       guard !changed.isEmpty else { continue }
+      let several = "This raises \(changed.count) limits, of which some may be low on purpose."
       return Proposal(
-        kind: .raisesLimit,
+        kind: changed.count == 1 ? .raisesLimit : .changesTarget(several),
         action: "Raise \(limit.setting) of \(service.name)",
         note: isSet ? "this limit was reached" : "the default limit was reached",
         files: fault.text.files(with: changed))
     }
     return nil
+  }
+
+  /// The lines that set a limit for the requests which the errors quote; all if they quote none.
+  private static func limits(_ setting: String, in lines: [SettingLine], hitBy fault: RepairCase)
+    -> [SettingLine]
+  {
+    let all = lines.filter { $0.amount(after: setting) != nil }
+    let paths = fault.findings.flatMap(\.samples).compactMap { sample -> String? in
+      let words = sample.text.split(separator: " ")
+      let target = zip(words, words.dropFirst()).first { $1.hasPrefix("HTTP/") }?.0
+      return target.map { String($0.prefix { $0 != "?" }) }
+    }
+    guard !paths.isEmpty else { return all }
+    return paths.distinct().flatMap { LimitScope(lines: lines).limits(all, for: $0) }.distinct()
   }
 
   /// Replaces the advice to raise a limit whose written value is enough, and so is not in force.

@@ -18,7 +18,7 @@ package struct RenewalRemedy {
 
   /// The remedy, with what else the new container would get or lose besides an intended change.
   ///
-  /// It is never automatic: only the user knows whether the edits are finished.
+  /// Only that of a variable is automatic: the user alone knows whether other edits are finished.
   package func remedy(
     _ cause: String, _ title: String, _ action: ContainerOperation.Action,
     intended: PendingChanges.Change?
@@ -41,7 +41,9 @@ package struct RenewalRemedy {
         to: operations, edited: project
       )
       .filter { $0.kind != .otherChanges } + others.obstacles.filter { $0.kind == .otherChanges }
-    remedy.appliesUsersEdits = intended != nil
+    remedy.deployedSetting = intended?.path
+    remedy.isApplicable =
+      intended?.path.hasPrefix("environment.") == true && remedy.steps[0].kind == .automatic
     return remedy
   }
 }

@@ -14,7 +14,7 @@ package enum Consent: Equatable, Sendable {
     return effect.kinds.isSubset(of: kinds.union([.corrects]))
   }
 
-  /// The consent of someone who reads a script and runs it, which answers its warnings.
+  /// What a script may hold; it asks the questions itself when it runs.
   var ofScript: Consent {
     guard case .given(let kinds) = self else { return self }
     return .given(kinds.union([.needsAnswer, .interruptsCluster]))

@@ -74,7 +74,12 @@ extension RepairEngine {
       // No node has seen these files, so even a cluster's repair can restore them.
       if failure != nil, remedy.isFinal { _ = try journal.restore(open.suffix(1).map(\.record)) }
     case .save(let copy): failure = save(copy)
-    case .containers(let operations): failure = run(operations)
+    case .containers(let operations):
+      failure = run(operations)
+      // A proxy refuses a reload while its upstream is down, and then goes on as before.
+      if operations.allSatisfy(\.reloads), !remedy.started.isEmpty, let refusal = failure.take() {
+        user.show(redacted(refusal))
+      }
     case .cluster(let call):
       let line = redacted(ShellWord.line(["logtriage"] + call.words) ?? "logtriage cluster")
       if !remedy.isFinal { user.show("running \(line)") }
@@ -158,8 +163,7 @@ extension RepairEngine {
     if attempt.record.entry.changesImage == true {
       return "The new image stays. " + FixJournal.imageDanger
     }
-    guard keepsProven, attempt.isComplete, attempt.remedy.effect.isProvenByFiles,
-      let now = try? site.diagnose(isTrial: true), stopped(by: attempt.remedy, in: now).isEmpty
+    guard keepsProven, attempt.isComplete, attempt.remedy.effect.isProvenByFiles, !attempt.isHarmful
     else { return nil }
     return "The edit stays, since the files alone prove it right."
   }

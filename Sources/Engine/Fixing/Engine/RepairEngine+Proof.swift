@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import Remedies
@@ -17,6 +18,7 @@ extension RepairEngine {
     }
     if remedy.isFinal { return judgeCluster(remedy, check: check).map { ($0, nil) } }
     guard let (outcome, sentences) = observe(remedy) else { return nil }
+    if open.last?.isHarmful == true { return (RepairResult(.notRepaired, sentences), nil) }
     // Only a proven state may be remembered as good.
     let fresh = try? site.diagnose(isTrial: outcome == .notShownYet)
     if outcome == .repaired {
@@ -31,11 +33,6 @@ extension RepairEngine {
         !remedy.effect.isNamedByError && remedy.started.contains(root)
         && fresh.status(of: root)?.state == .failing
       return (RepairResult(fails ? .notRepaired : .notShown, sentences), nil)
-    }
-    let stopped = stopped(by: remedy, in: fresh)
-    guard stopped.isEmpty else {
-      let harm = "\(stopped.joined(separator: ", ")) ran before the repair, and did not after it."
-      return (RepairResult(.notRepaired, sentences + [harm]), nil)
     }
     if fresh.hasEnded(incidentOf: root, in: diagnosis) {
       keep()
@@ -53,12 +50,6 @@ extension RepairEngine {
   private func rest(after remedy: Remedy) -> [String] {
     let cause = diagnosis.shown.causes.first(where: remedy.repairedCause.matches)
     return [cause?.afterwards ?? ""].filter { !$0.isEmpty }
-  }
-
-  /// The services that ran before a remedy started them anew, and do not now.
-  func stopped(by remedy: Remedy, in fresh: FixDiagnosis) -> [String] {
-    diagnosis.running.intersection(remedy.started).subtracting(fresh.running)
-      .subtracting(fresh.jobs).sorted()
   }
 
   /// A cluster is repaired if its own check has passed, and a diagnosis no longer finds the cause.
@@ -81,6 +72,9 @@ extension RepairEngine {
     var progress = RepairProgress(
       of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
     let proof = RepairProof(of: remedy, before: diagnosis)
+    var earlier = EarlierWork(beside: remedy, before: diagnosis)
+    var settled: Timestamp?
+    var loss: String?
     let clients = diagnosis.members(ofIncident: remedy.incident ?? "").subtracting(remedy.started)
     var lastLine = 0.0
     user.show("waiting for the result")
@@ -98,7 +92,14 @@ extension RepairEngine {
         // Nor has a client in the engine's back-off, which lasts up to a minute.
         let delayed = now?.awaitingRestart(since: since).intersection(clients) ?? []
         let starting = now?.starting.intersection(remedy.started).union(delayed).min()
-        let gap = now.flatMap(proof.gap)
+        if settled == nil || starting != nil {
+          settled = Timestamp(nanoseconds: since.nanoseconds + Int64(seconds * 1e9))
+        }
+        if let now {
+          earlier.observe(now, settled: settled ?? since)
+          loss = starting == nil ? earlier.loss(in: now) : nil
+        }
+        let gap = loss ?? now.flatMap { proof.gap(in: $0, since: since, after: seconds) }
         if let gap, now?.isBroken == false { summary = gap }
         if let starting { summary = "\(starting) is still starting." }
         outcome = progress.observe(
@@ -107,6 +108,10 @@ extension RepairEngine {
           showsWork: gap == nil, after: seconds)
       }
       if outcome == .repaired, let now { return (.repaired, proof.sentences(in: now)) }
+      if outcome != nil, let loss {
+        open[open.count - 1].isHarmful = true
+        return (.notRepaired, [summary, loss].distinct())
+      }
       if let outcome { return (outcome, [summary]) }
       if seconds - lastLine >= Self.silentSeconds {
         user.show("  after \(Int(seconds)) s:", summary)

@@ -21,6 +21,8 @@ package final class RepairEngine {
     var hasRun: Bool = false
     /// Whether all operations have succeeded.
     var isComplete: Bool = false
+    /// Whether work that succeeded before it fails now.
+    var isHarmful: Bool = false
   }
 
   let site: any RepairSite
@@ -122,10 +124,13 @@ package final class RepairEngine {
       guard try user.agrees(to: planned, in: site.name) else { break }
       // The question may have waited long, and an earlier trial may have replaced containers.
       let trial = try site.review(planned)
-      guard isClear(trial) else {
+      let further = trial.effect.concerns.filter { !planned.effect.concerns.contains($0) }
+      for concern in further { user.show("", redacted(concern.text)) }
+      guard diagnosis.permits(trial), isClear(trial) else {
         withheld = withheld ?? trial
         continue
       }
+      if !further.isEmpty, try !user.agrees(to: trial, in: site.name) { break }
       site.holdSignals()
       if !trial.effect.isNamedByError, let restart = trial.restart(without: restarted) {
         restarted.formUnion(restart.started)
@@ -144,9 +149,7 @@ package final class RepairEngine {
     }
     if let withheld, withheld.effect.options == nil, diagnosis.consent != .asked {
       user.show(
-        "",
-        "--yes does not agree to that. Answer on a terminal, or read the script that \(command) prints."
-      )
+        "", "--yes does not agree to that. Answer on a terminal, or take the steps by hand.")
     }
     end.continuation = withheld.map { diagnosis.command(applying: $0, by: command) }
     return (end, nil)

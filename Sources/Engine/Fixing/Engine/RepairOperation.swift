@@ -47,7 +47,7 @@ extension Remedy {
     let kept = steps.filter { $0.kind == .automatic }.compactMap { step -> Step? in
       var step = step
       step.operations.removeAll {
-        !$0.recreates && $0.action != .restart || spared.contains($0.service.service)
+        !$0.recreates && $0.action != .restart && !$0.reloads || spared.contains($0.service.service)
       }
       return step.operations.isEmpty ? nil : step
     }
@@ -58,11 +58,12 @@ extension Remedy {
   func restart(without spared: Set<String>) -> Remedy? {
     // A plain restart may give the nodes of a cluster each other's address.
     var operations = activation(without: spared).steps.filter { $0.clusterCalls == nil }
-      .flatMap(\.operations)
+      .flatMap(\.operations).filter(\.starts)
     guard !operations.isEmpty else { return nil }
     for index in operations.indices { operations[index].action = .restart }
     let task = "Restart " + operations.map(\.service.service).joined(separator: ", ")
     var restart = Remedy(cause: cause, title: task, steps: [Step(task, operations: operations)])
+    restart.steps += steps.filter { $0.operations.contains(where: \.reloads) }
     (restart.incident, restart.takenBack) = (incident, takenBack)
     restart.effect.isNamedByError = false
     return restart

@@ -1,5 +1,6 @@
 import Collecting
 import Diagnosis
+import Docker
 import Findings
 import Remedies
 import ReportModel
@@ -12,6 +13,13 @@ struct RepairProof {
   private let requests: [RecentRequest]
   /// Whether a running service failed after changes, so that a restart alone may silence it.
   private let doubtsChanges: Bool
+  /// The services that failed at work which is no request; what they log at a start proves nothing.
+  private var workers: Set<String> = []
+  /// The seconds that the fault took to show, or to show again.
+  private var period: Double = 0
+
+  /// For so long after its start, a program logs its banner and its settings.
+  private static let startSeconds = 5.0
 
   init(of remedy: Remedy, before: FixDiagnosis) {
     // Where only their clients failed, the services that were started have to show their work.
@@ -26,12 +34,38 @@ struct RepairProof {
     // A refusal is an ordinary answer, unless it is what shows the fault, or a change to be wrong.
     let countsRefusals = restsOnRefusals || errors.isEmpty && doubtsChanges
     requests = countsRefusals ? own.filter { $0.status >= 400 } : errors
+    guard requests.isEmpty else { return }
+    let lines = before.errors.filter { cause?.supporting.contains($0.id) == true }
+    for container in before.containers where failed.union(members).contains(container.service) {
+      let state = container.state
+      // A health check that failed is itself the work to wait for.
+      guard let start = state.started, state.health?.status != "unhealthy",
+        before.troubled.contains(container.service)
+      else { continue }
+      if !container.hasProcess, !remedy.files.isEmpty {
+        period = max(period, state.finished?.seconds(since: start) ?? 0)
+      }
+      guard before.running.contains(container.service),
+        let error = lines.first(where: { $0.subject?.name == container.service }),
+        let first = error.first, let last = error.last,
+        last.seconds(since: start) > Self.startSeconds
+      else { continue }
+      workers.insert(container.service)
+      period = max(period, last.seconds(since: first) / Double(max(1, error.count - 1)))
+    }
   }
 
   /// A sentence on what a diagnosis does not show yet; nil if it shows all.
-  func gap(in now: FixDiagnosis) -> String? {
+  func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String? {
     if let failed = requests.map(\.service).min(), success(in: now) == nil {
       return "No request that failed at \(failed) has succeeded since."
+    }
+    let lastLine = workers.compactMap { now.lastRecords[$0]?.seconds(since: repair) }.max() ?? 0
+    if let worker = workers.subtracting(now.jobs).min(), lastLine < Self.startSeconds {
+      return "\(worker) has not logged any work since its start."
+    }
+    if seconds < period, !now.jobs.isSuperset(of: services) {
+      return "The fault took \(Int(period)) s to show, and that time has not passed yet."
     }
     let unproven = now.changes.first { doubtsChanges && requests.isEmpty && !$0.hasWorkedSince }
     let silent = services.first { now.work(of: $0) == nil } ?? unproven?.service

@@ -1,4 +1,4 @@
-import Docker
+package import Docker
 import Findings
 
 /// The checks that read the host's own files, for an engine that runs on this machine.
@@ -97,4 +97,9 @@ struct HostCheck {
     }
     return false
   }
+}
+
+extension ContainerInspection {
+  /// Its root folder as its process sees it; nil unless it runs on this machine.
+  package var rootOnHost: String? { HostCheck.folder(of: self, in: "/proc").map { $0 + "/root" } }
 }

@@ -23,6 +23,8 @@ enum EditCommand: Command {
         + "@ FILE:LF gives a file Unix line ends.",
       "It changes all files or none, and only below the current folder. They keep their line ends, "
         + "owner and mode. logtriage fix --undo restores them.",
+      "Lines that begin with = are the plan of a script. It checks them against the running stack, "
+        + "and stops or asks where logtriage fix --apply would.",
     ],
     examples: ["logtriage edit < edits.txt"],
     statuses: [
@@ -34,10 +36,13 @@ enum EditCommand: Command {
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws
     -> CommandLineProgram.Outcome
   {
-    let list = try EditList(
-      parsing: commandContext.terminal.inputIsTerminal ? [] : commandContext.readFile("-"))
-    guard !list.paths.isEmpty else { return usageError("standard input has no edits") }
+    let input = try commandContext.terminal.inputIsTerminal ? [] : commandContext.readFile("-")
     let folder = FileManager.default.currentDirectoryPath
+    if let plan = ScriptPlan(parsing: input) {
+      return (try ScriptGuard.check(plan, in: folder, commandContext), "", 0)
+    }
+    let list = try EditList(parsing: input)
+    guard !list.paths.isEmpty else { return usageError("standard input has no edits") }
     var before: [String: [UInt8]] = [:]
     for name in list.paths {
       guard !name.hasPrefix("/"), let path = FileSystem.resolved(name), path.isWithin(folder),

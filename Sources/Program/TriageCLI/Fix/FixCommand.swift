@@ -46,7 +46,8 @@ struct FixCommand: Command {
       "--yes only corrects how a server is reached, a misspelling or broken syntax, or raises a "
         + "limit. To remove or restore a setting, answer the question or add --revert. Another "
         + "server, database or user, a job that runs again, the restart of a running database and a "
-        + "new owner of files always need your answer.",
+        + "new owner of files always need your answer. So does any change to a service that does "
+        + "not fail.",
     ],
     examples: [
       "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",

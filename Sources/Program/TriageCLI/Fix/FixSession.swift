@@ -34,7 +34,7 @@ final class FixSession: RepairUser {
     guard commandContext.canAsk else {
       let wayOn =
         remedy.effect.options.map { "use " + $0.joined(separator: " ") }
-        ?? "read the script that \(source.commandLine) prints, and run it if you agree"
+        ?? "run this on a terminal, or take the steps by hand"
       throw FixFailure(reason: "there is no terminal to ask on; \(wayOn)", kind: .usage)
     }
     if remedy.effect.kinds.contains(.interruptsCluster) {
@@ -74,7 +74,9 @@ final class FixSession: RepairUser {
     case .partlyRepaired: show("PARTLY REPAIRED", text)
     case .nextFault: show("NEXT FAULT", "\(text)\nSee \(source.commandLine).")
     case .notShown:
-      show("NOT SHOWN YET", "\(text)\nThe change stays. Try what failed, then run logtriage.")
+      show(
+        "NOT SHOWN YET",
+        "\(text)\nThe change is made, and not yet proven. Try what failed, then run logtriage.")
       status = .incomplete
     case .notRepaired: show("NOT REPAIRED", text)
     case .interrupted:

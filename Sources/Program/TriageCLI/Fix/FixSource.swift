@@ -24,6 +24,9 @@ struct FixSource {
   private let terminal: Terminal
   private let redacts: Bool
   private let allowsExec: Bool
+  /// The options that decide on the plan, and those that name rules on this machine.
+  private let planOptions: [String]
+  private let ruleOptions: [String]
   let accepted: Set<Remedy.Obstacle.Kind>
   let consent: Consent
   /// The command that diagnoses the same input again.
@@ -43,6 +46,10 @@ struct FixSource {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
+    planOptions =
+      ["--exec", "--revert", "--with-other-changes", "--discard-unsaved"].filter(words.has)
+      + words.all("--ignore").flatMap { ["--ignore", $0] }
+    ruleOptions = words.all("--patterns").flatMap { ["--patterns", FolderProject.resolved($0)] }
     accepted = Set([.otherChanges, .olderImage, .unsavedData].filter { words.has($0.option) })
     consent =
       words.has("--apply") && !words.has("--yes")
@@ -114,6 +121,7 @@ struct FixSource {
       var diagnosis = FixDiagnosis(reading, isRunning: isRunning, redacts: redacts)
       diagnosis.untrusted = knowledge.untrustedCauses(among: diagnosis.assessment.causes)
       (diagnosis.accepted, diagnosis.consent) = (accepted, consent)
+      diagnosis.options = planOptions + (isRunning ? ruleOptions : [])
       if isReviewed { diagnosis.unfinished = reading.unfinishedRepair(terminal.environment) }
       return diagnosis
     } catch {

@@ -48,9 +48,8 @@ struct LocalRepairSite: RepairSite {
   }
 
   func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
-    guard remedy.operations.contains(where: { $0.recreates || $0.action == .update }) else {
-      return remedy
-    }
+    let renews = remedy.operations.contains { $0.recreates || $0.action == .update }
+    guard renews || remedy.isApplicable else { return remedy }
     let present = try ProjectSite(diagnose(isTrial: true).containers, commandContext.environment)
     return RepairReview(present, isStrict: true).reviewed([remedy])[0]
   }

@@ -45,6 +45,9 @@ extension TriageConclusion {
     known.clusterNodes = base.clusterNodes
     known.userChanges = (evidence.workspace?.difference ?? Difference()).userChanges(
       in: stack.model)
+    known.mountedFiles = (evidence.workspace?.services ?? [:]).mapValues { service in
+      service.files.filter { $0.role == .mounted }.map { ($0.path, $0.saved) }
+    }
     for line in explained.decisive { known.places[line.service] = line.places.first }
     let paths = Set(evidence.paths).union((evidence.workspace?.difference?.texts ?? [:]).keys)
     var text = ProjectText(project, paths: Array(paths), readFile: evidence.editableFile)

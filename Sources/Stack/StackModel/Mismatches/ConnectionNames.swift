@@ -53,11 +53,17 @@ extension SettingMismatch {
       String(decoding: $0.last == UInt8(ascii: ".") ? $0.dropLast() : $0, as: UTF8.self)
     }
     // `127.0.0.1:6379` is about another server than `localhost:5432`.
-    let ports = text.split { !$0.isAlphanumeric(or: "._-:") }.flatMap {
+    let endpoints = text.split { !$0.isAlphanumeric(or: "._-:") }.flatMap {
       Endpoint.all(in: String(String(decoding: $0, as: UTF8.self).trimming { ":.".contains($0) }))
-    }.filter { ConnectionNames.loopback.contains($0.host) || names.own.contains($0.host) }
-      .compactMap(\.port)
-    if let port = names.port, !ports.isEmpty, !ports.contains(port) { return .another }
+    }
+    // A proxy also logs the address that its visitor has asked for, which may be on loopback.
+    if let port = names.port, !endpoints.contains(where: { $0.port == port }),
+      endpoints.contains(where: { endpoint in
+        endpoint.port != nil && names.own.union(ConnectionNames.loopback).contains(endpoint.host)
+      })
+    {
+      return .another
+    }
     let (own, others) = (names.own.intersection(words), names.others.intersection(words))
     if own.isEmpty { return others.isEmpty ? .none : .another }
     return own.count < others.count ? .another : .this

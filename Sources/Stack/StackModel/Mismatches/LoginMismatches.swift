@@ -40,9 +40,9 @@ struct LoginMismatches {
     guard let account = accounts.users.first(where: { $0.name == name }) else {
       return hasOneAccount ? nil : user(server, accounts)
     }
-    guard let right = account.password, right.text != connection.endpoint.password else {
-      return nil
-    }
+    guard let right = account.password else { return nil }
+    if let stale = stalePassword(server, written: right.text) { return stale }
+    guard right.text != connection.endpoint.password else { return nil }
     let place = right.place
     var result: SettingMismatch
     if let wrong = connection.password {
@@ -68,6 +68,33 @@ struct LoginMismatches {
     }
     result.source = right.setting.evidence
     return result
+  }
+
+  /// The password of a client that was forgotten when the running server got another one.
+  ///
+  /// A client that logs in has the right password, whatever the server was set up with.
+  private func stalePassword(_ server: ComposeService, written: String) -> SettingMismatch? {
+    guard let wrong = connection.password else { return nil }
+    for other in stack.services.flatMap(stack.connections) where other.client != client.name {
+      guard let right = other.password, right.isLiteral,
+        ![written, wrong.text].contains(right.text),
+        other.endpoint.user == connection.endpoint.user,
+        stack.server(of: other)?.name == server.name
+      else { continue }
+      let sockets = stack.observation(of: other.client).established
+      guard wrong.text == written || sockets.contains(where: { $0.port == other.requestedPort })
+      else { continue }
+      var result = mismatch(
+        .password, wrong, server,
+        statement: "the password in \(wrong.settingName) differs from \(right.place)",
+        note: "\(other.client) works with another password")
+      result.corrections = [SettingMismatch.Correction(wrong, like: right, isInURL: wrong.isInURL)]
+      result.source = right.setting.evidence
+      result.witness = other.client
+      if wrong.text == written { result.certainty = .doubtful }
+      return result
+    }
+    return nil
   }
 
   /// A password that no account has, of a client whose user is in its code.

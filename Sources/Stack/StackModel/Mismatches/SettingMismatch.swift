@@ -59,6 +59,10 @@ package struct SettingMismatch: Sendable {
   package var corrections: [Correction] = []
   /// Both possibilities, where the corrections would change a client's target or who may connect.
   package internal(set) var possibilities: String?
+  /// Whether the wrong address leads to the server from the host, through a published port.
+  package internal(set) var isRightOnHost: Bool = false
+  /// The other client whose value is the right one, provided that it works.
+  package internal(set) var witness: String?
   /// What the repair risks.
   package var caution: String?
   /// The product of the server, such as `postgres`, where that is known.
@@ -91,7 +95,9 @@ package struct SettingMismatch: Sendable {
     var result = self
     let setting = wrong.setting
     result.names = ConnectionNames(self, in: stack)
-    result.possibilities = TargetChange(of: self, in: stack)?.possibilities
+    let change = TargetChange(of: self, in: stack)
+    result.possibilities = change?.possibilities
+    result.isRightOnHost = kind == .localhost && change?.publishesPort == true
     result.product = server.flatMap(stack.service(named:))?.product?.family
     func limit(to certainty: Certainty) { result.certainty = min(result.certainty, certainty) }
     if [.file(isSurelyRead: false), .unwritten].contains(setting.source) { limit(to: .doubtful) }

@@ -1,5 +1,6 @@
 import Basics
 import ComposeFile
+import Docker
 import Findings
 
 /// Decides whether the correction of a mismatch leads a client to another target.
@@ -45,7 +46,11 @@ struct TargetChange {
       return "\(wrong) may stand for another server than \(right). Give \(client) the address of "
         + "that server, \(orElse)"
     case .port:
-      guard !publishesPort, let other = similarServers.first(where: hasPort) else { return nil }
+      guard let other = similarServers.first(where: hasPort), !publishesPort else {
+        return mayOpenPortLater
+          ? "\(server.name) may still open that port, and its other one may be private. Wait, \(orElse)"
+          : nil
+      }
       return "That port belongs to \(other.name), not to \(server.name). Change the host to "
         + "\(other.name), or the port if \(server.name) was meant."
     case .database:
@@ -78,9 +83,24 @@ struct TargetChange {
   private var isTypingError: Bool { Spelling.isTypingError(wrong, for: right) }
 
   /// Whether the client asks for a port of the host that leads to the server.
-  private var publishesPort: Bool {
+  var publishesPort: Bool {
     guard let port = mismatch.connection?.requestedPort else { return false }
     return server.ports.contains { $0.published?.contains(port) == true }
+  }
+
+  /// Whether the server declares the requested port, or a proxy would get one that nothing names.
+  private var mayOpenPortLater: Bool {
+    guard let requested = mismatch.connection?.requestedPort,
+      let port = right.split(separator: ":").last.flatMap({ Int($0) }),
+      ListeningPorts(server)?.main != port
+    else { return false }
+    if server.declaredPorts.contains(requested) { return true }
+    let seen = stack.observation(of: server.name)
+    var texts = stack.settings(of: server.name).map(\.text) + server.commandWords + seen.command
+    texts += stack.engine.container(of: server.name)?.exposedPorts ?? []
+    let named = texts.flatMap { $0.split { !$0.isNumber } }.compactMap { Int($0) }
+    return mismatch.connection?.isUpstream == true
+      && !server.likelyPorts.union(named + seen.loggedListeners.map(\.port)).contains(port)
   }
 
   private func hasPort(_ service: ComposeService) -> Bool {

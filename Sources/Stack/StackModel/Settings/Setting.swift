@@ -54,6 +54,11 @@ package struct Setting: Sendable {
     return inner.contains(quote) || inner.contains("{") ? nil : inner
   }
 
+  /// Where the variables behind it are set.
+  package var definitions: [SettingOrigin] {
+    variables.compactMap { if case .set(let origin) = $0.outcome { origin } else { nil } }
+  }
+
   var isInFile: Bool { if case .file = source { true } else { false } }
 
   /// Whether two settings are one entry, which their services share.
@@ -111,5 +116,9 @@ package struct SettingValue: Sendable {
   }
 
   /// How a compose file refers to the same value: `${DB_PASSWORD}`; nil for a literal.
-  var reference: String? { isWhole ? setting.written : nil }
+  var reference: String? {
+    guard isWhole else { return nil }
+    let isSecret = setting.origin.kind == .environmentFile && SecretName.isSecret(setting.name)
+    return setting.written ?? (isSecret ? "${\(setting.name)}" : nil)
+  }
 }

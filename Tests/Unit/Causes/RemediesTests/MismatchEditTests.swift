@@ -13,8 +13,7 @@ import Testing
     let found = stack.model.mismatches.ofSettings
     try #require(found.first?.certainty == .likely, "\(found.map(\.headline))")
     let remedy = stack.remedy(try #require(found[0].kind.failureClasses.first), of: "app")
-    return files.merging(remedy.files.map { ($0.path, String(decoding: $0.after, as: UTF8.self)) })
-    { $1 }
+    return stack.files(after: remedy)
   }
 
   private static let wrong: [(WiredStack.Part, String)] = [

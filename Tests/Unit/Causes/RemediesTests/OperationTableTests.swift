@@ -81,14 +81,6 @@ import Testing
         == isAsked)
   }
 
-  @Test(arguments: [(ServiceStatus.State.healthy, true), (.failing, false)])
-  func aStoppedServiceStartsOnlyForAFailingClient(client: ServiceStatus.State, isAsked: Bool) {
-    let stopped = Case(
-      settings: "image: nginx", status: "exited", state: .stopped,
-      client: ("depends_on: [it]", client))
-    #expect(stopped.isAsked(.start) == isAsked)
-  }
-
   @Test(arguments: [true, false])
   func onlyAnEmptyFolderChangesItsOwner(isEmpty: Bool) {
     let folder = Case(settings: "image: shop", isMountEmpty: isEmpty)

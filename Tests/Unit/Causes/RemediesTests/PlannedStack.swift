@@ -1,6 +1,7 @@
 import ComposeFile
 @testable import Docker
 import Findings
+@testable import Health
 import StackModel
 
 @testable import Diagnosis
@@ -18,6 +19,10 @@ struct PlannedStack {
   var site = Site()
   /// The changes that the cause file asks for.
   var changes: [SettingChange] = []
+  /// The operation that the cause file asks for.
+  var action: ContainerOperation.Action?
+  var mountedFiles: [String: [(path: String, saved: Timestamp)]] = [:]
+  private var health: [String: ServiceHealth] = [:]
 
   init(_ services: String, files: [String: String] = [:]) {
     let indented = services.split(separator: "\n").map { "  \($0)\n" }.joined()
@@ -29,6 +34,27 @@ struct PlannedStack {
       Finding(
         id: id, kind: .log, severity: .error, title: id, subject: .service(service), values: values)
     )
+  }
+
+  /// Gives a service a state, and a container of each status.
+  mutating func run(
+    _ name: String, _ state: ServiceStatus.State, containers all: [String] = ["running"]
+  ) {
+    health[name] = ServiceHealth(
+      status: ServiceStatus(name: name, state: state, reason: ""), symptoms: [],
+      isDown: !all.contains("running"), isLooping: false, isDead: false, blamesPeer: false,
+      pastTrouble: nil)
+    for status in all {
+      var container = ContainerInspection(service: name)
+      container.state.status = status
+      container.state.started = Timestamp(nanoseconds: 1)
+      container.state.exitCode = status == "exited" && state != .completed ? 1 : 0
+      containers.append(container)
+    }
+  }
+
+  func files(after remedy: Remedy) -> [String: String] {
+    files.merging(remedy.files.map { ($0.path, String(decoding: $0.after, as: UTF8.self)) }) { $1 }
   }
 
   private var read: ComposeProject.FileReader { { [files] in files[$0].map { Array($0.utf8) } } }
@@ -75,14 +101,21 @@ struct PlannedStack {
       $0.kind.failureClasses.contains(failureClass)
     }
     cause.group = Cause.Group(ofPath: id)
-    let written = Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")], changes: changes)
+    var written = Remedy(cause: id, title: "", steps: [Remedy.Step("By hand")], changes: changes)
+    if !changes.isEmpty { written.steps[0].kind = .edit }
+    if let action, let known = stack[service] {
+      written.steps = [Remedy.Step("Do it", operations: [stack.operation(action, on: known)])]
+    }
     var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
     evidence.model = model
+    evidence.health = health
+    evidence.mountedFiles = mountedFiles
     let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
-    return RemedyPlanner(text, evidence: evidence).completed(written, for: cause, plan: plan).remedy
+    let planner = RemedyPlanner(text, evidence: evidence)
+    return planner.judged(planner.completed(written, for: cause, plan: plan).remedy)
   }
 }
 

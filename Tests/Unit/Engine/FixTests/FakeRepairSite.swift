@@ -32,6 +32,10 @@ final class FakeRepairSite: RepairSite, RepairUser {
   /// The statuses of the kinds of requests, before and after the cure.
   var answers: (before: [UInt64: Int], after: [UInt64: Int]) = ([:], [:])
   var writesDataAfterStart: Bool = false
+  /// What only the review before the change finds.
+  var lateConcern: String?
+  /// The seconds between its errors before the cure, and those from the cure to its last line.
+  var log: (period: Int64, lastLine: Int64)?
   /// Whether an editor saves the user's text again while the repair waits.
   var savesOldText: Bool = false
   var mishap: (kind: Mishap, step: Int)?
@@ -106,7 +110,8 @@ final class FakeRepairSite: RepairSite, RepairUser {
 
   private static let inspect = """
     [{"Id": "a", "Name": "/app",
-      "State": {"Status": "running", "Running": true, "Health": {"Status": "healthy"}},
+      "State": {"Status": "running", "Running": true, "StartedAt": "2026-01-01T00:00:00Z",
+        "Health": {"Status": "healthy"}},
       "Config": {"Image": "app", "Labels": {"com.docker.compose.service": "app"}}}]
     """
 
@@ -129,6 +134,16 @@ final class FakeRepairSite: RepairSite, RepairUser {
     var diagnosis = FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor())
     diagnosis.containers = (try? ContainerInspection.list(json: Array(Self.inspect.utf8))) ?? []
     diagnosis.consent = consent
+    if let (period, lastLine) = log, let start = diagnosis.containers[0].state.started {
+      var error = Finding(
+        id: "app/error", kind: .log, severity: .error, title: "", subject: .service("app"), count: 2
+      )
+      error.first = start
+      error.last = Timestamp(nanoseconds: start.nanoseconds + period * 1_000_000_000)
+      diagnosis.errors = [error]
+      if !works { diagnosis.assessment.causes[0].supporting = [error.id] }
+      diagnosis.lastRecords["app"] = Timestamp(nanoseconds: lastLine * 1_000_000_000)
+    }
     diagnosis.requests = (works ? answers.after : answers.before).map {
       RecentRequest(service: "app", kind: $0.key, status: $0.value, time: engineTime)
     }
@@ -145,6 +160,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
   func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
     if fails() { throw FixFailure(reason: "no answer") }
     var remedy = remedy
+    if let lateConcern { remedy.effect.add(.init(lateConcern)) }
     if writesDataAfterStart, !starts.isEmpty {
       remedy.obstacles = [Remedy.Obstacle(.unsavedData, service: "app", "app has data.")]
     }

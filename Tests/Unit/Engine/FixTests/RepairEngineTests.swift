@@ -184,4 +184,32 @@ import Testing
     #expect(progress.observe(verified: faulty, after: 30) == (isNext ? .otherFault : .repaired))
     #expect(progress.observe(faulty, after: 60) == (isNext ? .otherFault : .notShownYet))
   }
+
+  @Test(arguments: [(200, "right\n"), (502, "user\n")])
+  func anEditGoesBackIfARequestThatSucceededFails(status: Int, text: String) throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.trials[0].effect.isProvenByFiles = true
+    site.answers = ([1: 500, 2: 200], [1: 200, 2: status])
+    _ = try site.repair()
+    #expect(site.texts == [text])
+  }
+
+  @Test(arguments: [
+    (Int64(20), Int64(21), RepairResult.Outcome.repaired), (20, 1, .notShown), (600, 21, .notShown),
+    (1, 1, .repaired),
+  ])
+  func aBannerProvesOnlyAStart(period: Int64, lastLine: Int64, outcome: RepairResult.Outcome) throws
+  {
+    let site = try Site([Site.remedy("right\n")])
+    site.log = (period, lastLine)
+    #expect(try site.repair().outcome == outcome)
+  }
+
+  @Test(arguments: [Consent.asked, .given([])])
+  func whatTheLastReviewFindsNeedsAnAnswer(consent: Consent) throws {
+    let site = try Site([Site.remedy("right\n")])
+    (site.consent, site.lateConcern) = (consent, "Another project reads the file.")
+    _ = try site.repair()
+    #expect(site.works == (consent == .asked))
+  }
 }

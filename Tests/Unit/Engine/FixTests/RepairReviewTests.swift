@@ -2,7 +2,7 @@ import Intake
 import StackModel
 import Analysis
 @testable import Diagnosis
-import Docker
+@testable import Docker
 @testable import Fixing
 import TestSupport
 import Testing
@@ -10,7 +10,9 @@ import Testing
 /// The review against a `docker` that is a shell script, for answers that no engine gives on demand.
 @Suite struct RepairReviewTests {
   /// The obstacles to a new container of `api`; `answers` are cases that go before the usual ones.
-  private static func kinds(_ answers: String = "", settings: String = "", isStrict: Bool = true)
+  private static func kinds(
+    _ answers: String = "", settings: String = "mem_limit: 64", isStrict: Bool = true
+  )
     throws
     -> [Remedy.Obstacle.Kind]
   {
@@ -27,7 +29,8 @@ import Testing
     try folder.write("inspect.json", inspect)
     try folder.write(
       "compose.yaml",
-      "services: {api: {image: api, \(settings)}}\nsecrets: {key: {environment: KEY}}\n")
+      "services: {api: {image: api, \(settings)}}\nsecrets: {key: {environment: KEY}}\n"
+        + "networks: {a: {name: shop_default}, b: {name: shop_b}}\n")
     let script = """
       #!/bin/sh
       cd \(folder.path)
@@ -92,7 +95,7 @@ import Testing
     #expect(try Self.kinds(answers, settings: settings).isEmpty == isSame)
   }
 
-  @Test(arguments: [("models: [llm]", false), ("", true)])
+  @Test(arguments: [("mem_limit: 64, models: [llm]", false), ("mem_limit: 64", true)])
   func aServiceWithAModelGetsNoDryRun(settings: String, isRun: Bool) throws {
     #expect(
       try Self.kinds("*--dry-run*) echo shop-api-1 Creating;;", settings: settings).isEmpty != isRun
@@ -101,5 +104,25 @@ import Testing
 
   @Test(arguments: [true, false]) func anImageWithoutAnAnswerIsNoChange(isStrict: Bool) throws {
     #expect(try Self.kinds("image*) exit 1;;", isStrict: isStrict).isEmpty != isStrict)
+  }
+
+  @Test(arguments: [
+    ("mem_limit: 32", true), ("mem_limit: 64, networks: [b]", true),
+    ("mem_limit: 64, networks: [a]", false), ("mem_limit: 64, networks: [a, b]", false),
+  ])
+  func whatAContainerGotByHandWouldBeLost(settings: String, isLost: Bool) throws {
+    #expect(try Self.kinds(settings: settings).contains(.otherChanges) == isLost)
+  }
+
+  @Test(arguments: [("a/order", true, true), ("app.pid", true, false), ("app.pid", false, true)])
+  func aTmpfsHoldsDataUnlessItIsSeenNotTo(file: String, isReadable: Bool, isLost: Bool) throws {
+    let root = try TemporaryFolder()
+    try root.write("spool/" + file, "1")
+    var container = ContainerInspection()
+    container.tmpfsPaths = ["/run", "/spool"]
+    let obstacle = withExtendedLifetime(root) {
+      MemoryFiles.obstacle(in: container, root: isReadable ? root.path : nil)
+    }
+    #expect((obstacle != nil) == isLost)
   }
 }
