@@ -25,7 +25,7 @@ package struct FixDiagnosis {
   /// When each service last wrote to its log, unless that line reports trouble.
   var lastRecords: [String: Timestamp] = [:]
   var requests: [RecentRequest] = []
-  /// The findings of the logs that report trouble.
+  /// The findings of the logs that are errors.
   var errors: [Finding] = []
   /// The options of `fix` that a script repeats for its own check.
   package var options: [String] = []
@@ -149,7 +149,7 @@ extension FixDiagnosis {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
     checks = reading.outcome.checks
-    errors = report.findings.filter { $0.kind == .log && $0.severity >= .warning }
+    errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
     for log in isRunning ? reading.intake.files(.log) : [] {
       let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []

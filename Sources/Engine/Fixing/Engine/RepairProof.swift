@@ -35,7 +35,6 @@ struct RepairProof {
     let countsRefusals = restsOnRefusals || errors.isEmpty && doubtsChanges
     requests = countsRefusals ? own.filter { $0.status >= 400 } : errors
     guard requests.isEmpty else { return }
-    let lines = before.errors.filter { cause?.supporting.contains($0.id) == true }
     for container in before.containers where failed.union(members).contains(container.service) {
       let state = container.state
       // A health check that failed is itself the work to wait for.
@@ -45,13 +44,14 @@ struct RepairProof {
       if !container.hasProcess, !remedy.files.isEmpty {
         period = max(period, state.finished?.seconds(since: start) ?? 0)
       }
-      guard before.running.contains(container.service),
-        let error = lines.first(where: { $0.subject?.name == container.service }),
-        let first = error.first, let last = error.last,
+      let error = before.errors.filter { $0.subject?.name == container.service }
+        .max { $0.last ?? start < $1.last ?? start }
+      guard before.running.contains(container.service), let last = error?.last ?? cause?.last,
         last.seconds(since: start) > Self.startSeconds
       else { continue }
       workers.insert(container.service)
-      period = max(period, last.seconds(since: first) / Double(max(1, error.count - 1)))
+      guard let error, let first = error.first, error.count > 1 else { continue }
+      period = max(period, last.seconds(since: first) / Double(error.count - 1))
     }
   }
 

@@ -141,7 +141,6 @@ final class FakeRepairSite: RepairSite, RepairUser {
       error.first = start
       error.last = Timestamp(nanoseconds: start.nanoseconds + period * 1_000_000_000)
       diagnosis.errors = [error]
-      if !works { diagnosis.assessment.causes[0].supporting = [error.id] }
       diagnosis.lastRecords["app"] = Timestamp(nanoseconds: lastLine * 1_000_000_000)
     }
     diagnosis.requests = (works ? answers.after : answers.before).map {
