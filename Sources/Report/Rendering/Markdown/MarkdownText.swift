@@ -34,7 +34,7 @@ enum MarkdownText {
   /// Keeps two code spans apart: their backticks would form one run, which closes neither.
   private static func append(_ markdown: String, to result: inout String) {
     if result.unicodeScalars.last == "`", markdown.unicodeScalars.first == "`" {
-      result += "&#8203;"
+      result += " "
     }
     result += markdown
   }

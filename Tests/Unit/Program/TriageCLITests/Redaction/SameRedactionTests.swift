@@ -56,7 +56,7 @@ import Testing
     #expect(redactor.holdsSecret("rejected marblecobaltfern") == isHidden, "\(folder.path)")
   }
 
-  @Test(arguments: [("`<b>`@a", "`<b>`&#8203;`@a`"), ("`a` `b`", "`a` `b`")])
+  @Test(arguments: [("`<b>`@a", "`<b>` `@a`"), ("`a` `b`", "`a` `b`")])
   func codeSpansDoNotMerge(text: String, markdown: String) {
     #expect(MarkdownText.inline(text) == markdown)
   }
