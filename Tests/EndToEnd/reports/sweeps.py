@@ -86,6 +86,15 @@ def shapes_agree(recording: pathlib.Path) -> None:
     assert set(files) == set(stamped), f"only json-file has {set(files) - set(stamped)}"
 
 
+def threads_agree(log: pathlib.Path) -> None:
+    """A log that is long enough to be divided gives the same report with any number of threads."""
+    with tempfile.TemporaryDirectory() as folder:
+        long_log = pathlib.Path(folder) / "node.log"
+        long_log.write_bytes(log.read_bytes() * ((40 << 20) // log.stat().st_size + 1))
+        reports = {analyze(long_log, "--json", "--reproducible", "--threads", count).stdout for count in ("1", "2", "7")}
+    assert len(reports) == 1 and len(reports.pop()) > 1000
+
+
 def sweep(check: Callable[[pathlib.Path], None], inputs: list[pathlib.Path]) -> str:
     assert inputs, "there is no input"
     failures = []
@@ -101,7 +110,12 @@ def sweep(check: Callable[[pathlib.Path], None], inputs: list[pathlib.Path]) -> 
 def main() -> int:
     recordings = sorted(path for path in pathlib.Path(sys.argv[2]).iterdir() if path.is_dir())
     stacks = [path for path in sorted(pathlib.Path("samples").iterdir()) + recordings if (path / COMPOSE).exists()]
-    sweeps = {explanation_agrees: stacks, risk_changes_nothing: stacks, shapes_agree: recordings}
+    sweeps: dict[Callable[[pathlib.Path], None], list[pathlib.Path]] = {
+        explanation_agrees: stacks,
+        risk_changes_nothing: stacks,
+        shapes_agree: recordings,
+        threads_agree: [pathlib.Path("samples/quorum-lost/logs/weaviate-node1.log")],
+    }
     cases = {check.__name__: functools.partial(sweep, check, inputs) for check, inputs in sweeps.items()}
     return run_cases(cases, sys.argv[3:])
 

@@ -2,6 +2,7 @@ import ComposeFile
 import Diagnosis
 import Findings
 import StackModel
+import TestSupport
 import Testing
 
 /// A wrong value is put right wherever it is written.
@@ -21,7 +22,7 @@ import Testing
     (.password, "Old-one-6"), (.database, "sales"),
   ]
 
-  @Test(arguments: WiredStack.Server.allCases, WiredStack.Place.allCases)
+  @Test(arguments: Sweep.of(WiredStack.Server.allCases, few: 2), WiredStack.Place.allCases)
   func eachWrongValueIsPutBack(server: WiredStack.Server, place: WiredStack.Place) throws {
     let good = WiredStack(server, place)
     for (part, value) in Self.wrong where good.values[part] != nil {

@@ -1,4 +1,5 @@
 import Platform
+import TestSupport
 import Testing
 
 @testable import YAML
@@ -61,36 +62,37 @@ struct YAMLLimitsTests {
 
   /// Each takes well under a second when time is linear, and minutes when it is not.
   @Test(
-    arguments: [
-      ("a long plain line", ["", "x"]),
-      ("a long key", ["", "k"]),
-      ("words", ["", "w "]),
-      ("colons", ["", "a:"]),
-      ("plain lines", ["a\n", "b\n"]),
-      ("blank lines in a text", ["a\n", "\n"]),
-      ("block text lines", ["a: |\n", " x\n"]),
-      ("folded lines", ["a: >\n", " x\n\n"]),
-      ("blank lines in a block text", ["a: |\n", "\n"]),
-      ("a deep indentation", ["a:\n", " "]),
-      ("quoted lines", ["\"", "x\n"]),
-      ("quoted blanks", ["'", " "]),
-      ("escapes", ["\"", "\\x41"]),
-      ("comments", ["", "# c\n"]),
-      ("items", ["", "- a\n"]),
-      ("flow items", ["[", "a,"]),
-      ("flow pairs", ["[", "a: b, "]),
-      ("flow lines", ["[", "a,\n"]),
-      ("empty flow collections", ["[", "[],"]),
-      ("anchors", ["", "- &a x\n"]),
-      ("aliases", ["- &a x\n", "- *a\n"]),
-      ("documents", ["", "---\n"]),
-      ("ends", ["", "...\n"]),
-      ("quotes", ["", "'"]),
-      ("bangs", ["a: ", "!"]),
-      ("tabs", ["a:\n", "\t"]),
-      ("carriage returns", ["a: b", "\r"]),
-      ("marks", ["", "\u{FEFF}"]),
-    ])
+    arguments: Sweep.of(
+      [
+        ("a long plain line", ["", "x"]),
+        ("a long key", ["", "k"]),
+        ("words", ["", "w "]),
+        ("colons", ["", "a:"]),
+        ("plain lines", ["a\n", "b\n"]),
+        ("blank lines in a text", ["a\n", "\n"]),
+        ("block text lines", ["a: |\n", " x\n"]),
+        ("folded lines", ["a: >\n", " x\n\n"]),
+        ("blank lines in a block text", ["a: |\n", "\n"]),
+        ("a deep indentation", ["a:\n", " "]),
+        ("quoted lines", ["\"", "x\n"]),
+        ("quoted blanks", ["'", " "]),
+        ("escapes", ["\"", "\\x41"]),
+        ("comments", ["", "# c\n"]),
+        ("items", ["", "- a\n"]),
+        ("flow items", ["[", "a,"]),
+        ("flow pairs", ["[", "a: b, "]),
+        ("flow lines", ["[", "a,\n"]),
+        ("empty flow collections", ["[", "[],"]),
+        ("anchors", ["", "- &a x\n"]),
+        ("aliases", ["- &a x\n", "- *a\n"]),
+        ("documents", ["", "---\n"]),
+        ("ends", ["", "...\n"]),
+        ("quotes", ["", "'"]),
+        ("bangs", ["a: ", "!"]),
+        ("tabs", ["a:\n", "\t"]),
+        ("carriage returns", ["a: b", "\r"]),
+        ("marks", ["", "\u{FEFF}"]),
+      ], few: 4))
   func readingTakesLinearTime(name: String, parts: [String]) {
     let unit = Array(parts[1].utf8)
     let count = (1 << 18) / unit.count

@@ -19,7 +19,7 @@ import Testing
     return site
   }
 
-  @Test(arguments: UInt64(0)..<12, FakeRepairSite.Mishap.allCases)
+  @Test(arguments: Sweep.of(UInt64(0)..<12, few: 2), FakeRepairSite.Mishap.allCases)
   func afterAMishapAtAnyStepTheTextIsSafeAndTheResultTrue(
     seed: UInt64, mishap: FakeRepairSite.Mishap
   ) throws {

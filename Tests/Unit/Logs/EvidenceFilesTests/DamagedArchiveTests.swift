@@ -35,7 +35,7 @@ import Testing
     try need(String(command.prefix(3)))
     let folder = try TemporaryFolder()
     let bytes = try packed(by: command, in: folder).prefix(2560)
-    for length in header...bytes.count {
+    for length in Sweep.of(header..<bytes.count, few: 200) + [bytes.count] {
       let (texts, isDamaged) = try read(bytes[..<length], in: folder)
       #expect(isDamaged || texts == Self.logs, "cut at \(length)")
     }

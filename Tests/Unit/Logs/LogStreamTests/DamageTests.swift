@@ -134,7 +134,8 @@ struct DamageTests {
     }
   }
 
-  @Test("seeded mutations of every format account for every byte", arguments: 0..<40)
+  @Test(
+    "seeded mutations of every format account for every byte", arguments: Sweep.of(0..<40, few: 8))
   func mutations(_ seed: Int) {
     var generator = SeededGenerator(seed: UInt64(seed))
     let base = Array(

@@ -28,7 +28,7 @@ import Testing
     return hits
   }
 
-  @Test(arguments: 0..<400)
+  @Test(arguments: Sweep.of(0..<400, few: 48))
   func agreesWithANaiveSearchOnRandomText(seed: Int) {
     var random = SeededGenerator(seed: UInt64(seed))
     // Few different bytes make many near misses; all 256 make the other extreme.

@@ -5,7 +5,7 @@ import Testing
 
 /// Messages that no program means to write.
 struct HostileMessagesTests {
-  @Test(arguments: 0..<40)
+  @Test(arguments: Sweep.of(0..<40, few: 5))
   func anyBytesAreMinedWithoutATrap(_ seed: Int) {
     var numbers = SeededGenerator(seed: seed)
     var miner = TemplateMiner()

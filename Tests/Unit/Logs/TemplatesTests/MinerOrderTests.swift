@@ -25,7 +25,7 @@ struct MinerOrderTests {
     #expect(merged(events, parts: 1 + numbers.below(6), &numbers) == miner(of: events))
   }
 
-  @Test(arguments: 0..<2)
+  @Test(arguments: Sweep.of(0..<2, few: 1))
   func shuffledMessagesBeyondTheBoundGiveTheSameShapes(_ seed: Int) {
     var numbers = SeededGenerator(seed: 200 + seed)
     let events = Self.flood(9000, &numbers)
@@ -33,7 +33,7 @@ struct MinerOrderTests {
     #expect(baseline(events) == other)
   }
 
-  @Test(arguments: 0..<2)
+  @Test(arguments: Sweep.of(0..<2, few: 1))
   func anySplitBeyondTheBoundGivesTheSameShapes(_ seed: Int) {
     var numbers = SeededGenerator(seed: 300 + seed)
     let events = Self.flood(9000, &numbers)

@@ -30,7 +30,9 @@ import TestSupport
     try expectGolden(text, at: "Tests/Unit/Report/ReportTests/Goldens/\(name).md")
   }
 
-  @Test(arguments: reports.indices, [2_000, 2_500, 4_000, 10_000, 32_767, 58_000, 65_536])
+  @Test(
+    arguments: reports.indices,
+    Sweep.of([2_000, 2_500, 4_000, 10_000, 32_767, 58_000, 65_536], few: 2))
   func budgetIsKeptAndVerdictAndCauseStay(index: Int, budget: Int) throws {
     let report = Self.reports[index]
     let text = MarkdownRenderer(budget: budget).render(report)

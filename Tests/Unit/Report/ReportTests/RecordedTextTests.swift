@@ -14,12 +14,14 @@ import TestSupport
     while let url = files?.nextObject() as? URL {
       guard url.pathExtension == "log", let text = try? String(contentsOf: url, encoding: .utf8)
       else { continue }
-      for line in text.split(separator: "\n").prefix(20).map(String.init) {
+      for line in text.split(separator: "\n", maxSplits: 20).prefix(Sweep.count(20, few: 1)).map(
+        String.init)
+      {
         lines += 1
         guard !line.contains("@"), !line.contains("PASSWORD=") else { continue }
         #expect(redactor.redact(line) == line, "\(url.lastPathComponent)")
       }
     }
-    #expect(lines > 3_000)
+    #expect(lines > Sweep.count(3_000, few: 150))
   }
 }

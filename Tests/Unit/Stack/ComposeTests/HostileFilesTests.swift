@@ -64,7 +64,7 @@ import Testing
     return bytes
   }
 
-  @Test(arguments: 0..<4)
+  @Test(arguments: Sweep.of(0..<4, few: 1))
   func damagedFilesAreReadAndPatchedOrRefused(run: Int) throws {
     var random = SplitMix64(state: UInt64(run))
     let samples =

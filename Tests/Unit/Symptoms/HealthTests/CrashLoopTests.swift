@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<36)
+  @Test(arguments: Sweep.of(0..<36, few: 7))
   func rootAndCauseStayUntilTheRepair(seed: Int) {
     let loop = Loop(seed: seed)
     for now in stride(from: loop.runs[0].end, to: loop.repair + loop.startup, by: 1) {
@@ -66,7 +66,7 @@ import Testing
     }
   }
 
-  @Test(arguments: 0..<36)
+  @Test(arguments: Sweep.of(0..<36, few: 5))
   func itRecoversOnce(seed: Int) {
     let loop = Loop(seed: seed)
     let isBroken = stride(from: loop.runs[0].end, to: loop.repair + 110, by: 1).map {

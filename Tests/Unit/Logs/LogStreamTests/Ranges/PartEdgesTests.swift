@@ -96,7 +96,7 @@ import Testing
     }
   }
 
-  @Test("sound parts hold the records of the whole", arguments: 0..<20)
+  @Test("sound parts hold the records of the whole", arguments: Sweep.of(0..<20, few: 5))
   func soundPartsAreTheWhole(seed: Int) throws {
     var sound = 0
     for run in 0..<10 { sound += try Self.sound(seed: seed * 10 + run) }

@@ -91,7 +91,9 @@ import Testing
 
   @Test(arguments: ["diagnose", "plan_fix", "log_lines", "stack"])
   func noAnswerAboutASampleIsLong(tool: String) {
-    for sample in ["naive-repair-lost-schema", "quorum-lost", "async-replication-disabled"] {
+    for sample in Sweep.of(
+      ["naive-repair-lost-schema", "quorum-lost", "async-replication-disabled"], few: 1)
+    {
       var arguments: [String: JSONValue] = ["target": .string(sample)]
       if tool == "log_lines" { arguments["service"] = .string("weaviate-node1") }
       let (text, isError) = call(tool, arguments)
@@ -123,7 +125,9 @@ import Testing
   }
 
   @Test func aLongAnswerSaysWhatItLeftOut() throws {
-    let text = try lines(Self.day.map { $0 + String(repeating: " é{}", count: 400) })
+    let text = try lines(
+      Self.day.suffix(Sweep.count(.max, few: 60)).map { $0 + String(repeating: " é{}", count: 400) }
+    )
     #expect(ToolAnswer.tokens(of: text) <= 2050 && text.contains("more left out; call again"))
   }
 

@@ -35,7 +35,7 @@ import Testing
       Repository.shared?.appending(path: $0)
     }
     let recorded = (own + others).flatMap(folders)
-    return Sweep.of(folders(Repository.samples) + recorded, few: 4)
+    return Sweep.of(folders(Repository.samples) + recorded, few: 2)
   }()
 
   private static let knowledge = try? TriageKnowledge([:], adding: [], inputs: [])

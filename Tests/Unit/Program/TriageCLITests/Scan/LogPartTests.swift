@@ -51,7 +51,7 @@ import Testing
     return again.logs(index)
   }
 
-  @Test(arguments: ScannedSamples.names, 0..<4)
+  @Test(arguments: Sweep.of(ScannedSamples.names, few: 3), Sweep.of(0..<4, few: 1))
   func partsInAnyOrderAreTheWhole(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
     let folder = Repository.samples.appending(path: name)
@@ -84,7 +84,7 @@ import Testing
         == (isUsed ? LogPart.read(set, Self.index).spans : nil))
   }
 
-  @Test(arguments: ScannedSamples.names, 0..<2)
+  @Test(arguments: Sweep.of(ScannedSamples.names, few: 2), Sweep.of(0..<2, few: 1))
   func whatWasMinedInPartsIsTheWhole(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
     let folder = Repository.samples.appending(path: name)

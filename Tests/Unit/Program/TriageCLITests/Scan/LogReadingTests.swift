@@ -33,7 +33,9 @@ import Testing
     return result
   }
 
-  @Test(arguments: ["quorum-lost", "nginx-upstream-timeout", "async-replication-disabled"], 0..<4)
+  @Test(
+    arguments: ["quorum-lost", "nginx-upstream-timeout", "async-replication-disabled"],
+    Sweep.of(0..<4, few: 1))
   func piecesOfAComposeLogSayWhatTheWholeSays(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: seed)
     let text = try Self.combined(name, &random)

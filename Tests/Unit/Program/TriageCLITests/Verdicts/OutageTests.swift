@@ -81,7 +81,9 @@ import Testing
 
   private static let fullDisk = #"ERROR:  could not extend file "base/1": No space left on device"#
 
-  @Test(arguments: 0..<5) func everyCountAndTimeEqualsANaiveCount(seed: Int) throws {
+  @Test(arguments: Sweep.of(0..<5, few: 2)) func everyCountAndTimeEqualsANaiveCount(seed: Int)
+    throws
+  {
     var random = SeededGenerator(seed: seed)
     let periods = (0..<3).map { index in
       let start = 200 + 400 * index + random.below(50)

@@ -93,7 +93,7 @@ import Testing
       String.init)
   }
 
-  @Test(arguments: Form.allCases, [1, 2])
+  @Test(arguments: Sweep.of(Form.allCases, few: 4), Sweep.of([1, 2], few: 1))
   func eachLineIsShownOnceInItsOrder(form: Form, seed: Int) throws {
     let (lines, folder) = (Self.lines(seed: seed), try TemporaryFolder())
     let path = try Self.save(lines, as: form, in: folder)

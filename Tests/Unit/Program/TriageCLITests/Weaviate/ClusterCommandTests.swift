@@ -39,7 +39,7 @@ struct ClusterCommandTests {
   ]
 
   @Test(
-    arguments: recordings)
+    arguments: Sweep.of(recordings, few: 4))
   func `The table of a recording`(recording: String, status: Int32) throws {
     let outcome = run([
       "--saved", Repository.recorded.appending(path: "recordings/\(recording)").path(),

@@ -26,31 +26,37 @@ import Testing
     return withExtendedLifetime(folder) { report(copy) }
   }
 
-  @Test(arguments: [
-    ("addresses-shifted", "HEALTHY", "swapped"),
-    ("swap-called-merge", "[weaviate/raft-address-swapped]", "merge of"),
-    ("swap-called-recovered", "FAULTY", "RECOVERED"),
-    ("writes-never-stored", "no node stored what was written to Orders (1 of 3", "empty volume"),
-    ("../../recordings/safe-repair@1.32.5", "FAULTY  weaviate-node2", "FAULTY  weaviate-node1"),
-    ("nine-shards", "[weaviate/raft-not-joined]", "Data is lost"),
-    ("node-came-back-empty", "held of LocalOnly (1 of 3", "FAULTY  weaviate-node1"),
-    ("own-restart-called-crash", "restarted to get new addresses", "crashed"),
-    ("disk-freed", "must be sent again", "DISK_USE_READONLY_PERCENTAGE"),
-    ("port-leads-to-gossip", "10480:8080", "RECOVERED"),
-    ("path-edited-not-recreated", "would delete it", "HEALTHY"),
-  ])
+  @Test(
+    arguments: Sweep.of(
+      [
+        ("addresses-shifted", "HEALTHY", "swapped"),
+        ("swap-called-merge", "[weaviate/raft-address-swapped]", "merge of"),
+        ("swap-called-recovered", "FAULTY", "RECOVERED"),
+        (
+          "writes-never-stored", "no node stored what was written to Orders (1 of 3", "empty volume"
+        ),
+        ("../../recordings/safe-repair@1.32.5", "FAULTY  weaviate-node2", "FAULTY  weaviate-node1"),
+        ("nine-shards", "[weaviate/raft-not-joined]", "Data is lost"),
+        ("node-came-back-empty", "held of LocalOnly (1 of 3", "FAULTY  weaviate-node1"),
+        ("own-restart-called-crash", "restarted to get new addresses", "crashed"),
+        ("disk-freed", "must be sent again", "DISK_USE_READONLY_PERCENTAGE"),
+        ("port-leads-to-gossip", "10480:8080", "RECOVERED"),
+        ("path-edited-not-recreated", "would delete it", "HEALTHY"),
+      ], few: 3))
   func `A bundle gets its answer`(name: String, right: String, wrong: String) throws {
     let text = report(try path(name))
     #expect(text.contains(right) && !text.contains(wrong), "\(text)")
   }
 
-  @Test(arguments: [
-    ("well-writer", "HEALTHY", "replicas-diverged"),
-    ("recover-swaps", "[weaviate/raft-address-swapped]", "lost"),
-    ("wrong-count", "FAULTY  weaviate-node3", "FAULTY  weaviate-node1"),
-    ("loss-called-healthy", "objects may be lost", "%"),
-    ("gossip-port-advised", "[docker/volume-shared]", "published-port-wrong"),
-  ])
+  @Test(
+    arguments: Sweep.of(
+      [
+        ("well-writer", "HEALTHY", "replicas-diverged"),
+        ("recover-swaps", "[weaviate/raft-address-swapped]", "lost"),
+        ("wrong-count", "FAULTY  weaviate-node3", "FAULTY  weaviate-node1"),
+        ("loss-called-healthy", "objects may be lost", "%"),
+        ("gossip-port-advised", "[docker/volume-shared]", "published-port-wrong"),
+      ], few: 2))
   func `A bundle of a repair gets its answer`(name: String, right: String, wrong: String) throws {
     let text = report(try path("../weaviate-repairs/\(name)/bundle"))
     #expect(text.contains(right) && !text.contains(wrong), "\(text)")

@@ -31,7 +31,7 @@ import Testing
   @Test func everySampleMayEndAtAnyByte() throws {
     let samples = try Self.samples()
     var random = SeededGenerator(seed: 1)
-    let cuts = samples.flatMap { sample -> [[UInt8]] in
+    let cuts = Sweep.of(samples, few: 20).flatMap { sample -> [[UInt8]] in
       let starts = (0..<4).map { _ in random.below(sample.count) }
       return sample.indices.map { Array(sample[..<$0]) } + starts.map { Array(sample[$0...]) }
     }
@@ -39,7 +39,7 @@ import Testing
     #expect(cuts.filter { !Self.hasValidSpans($0) } == [])
   }
 
-  @Test(arguments: 0..<4)
+  @Test(arguments: Sweep.of(0..<4, few: 1))
   func cutSamplesMayBeJoined(seed: Int) throws {
     let samples = try Self.samples()
     let joints = ["", "\n", " ", "'", "\"", "\\", "…", "\u{1b}[", "\\u00", "${", "://", "@", "%"]

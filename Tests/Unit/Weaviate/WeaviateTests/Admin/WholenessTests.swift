@@ -2,12 +2,13 @@
 @testable import WeaviateAdmin
 import Findings
 import JSON
+import TestSupport
 import Testing
 
 private typealias Replica = SimulatedCluster.Replica
 
 @Suite struct WholenessTests {
-  @Test(arguments: 1...48) func reportAndVerifyAgree(seed: Int) {
+  @Test(arguments: Sweep.of(1...48, few: 7)) func reportAndVerifyAgree(seed: Int) {
     var state = UInt64(seed)
     func random(_ limit: Int) -> Int {
       state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
