@@ -52,6 +52,13 @@ extension FixDiagnosis {
       && troubled.isDisjoint(with: judged)
   }
 
+  /// A number that grows with each error of a service, whether a level or a rule marks it.
+  func errorCount(of service: String) -> Int {
+    let levels = logs.first { $0.service == service }?.levels ?? [:]
+    let known = errors.filter { $0.subject?.name == service }.map(\.count)
+    return known.reduce(levels["error", default: 0] + levels["fatal", default: 0], +)
+  }
+
   /// The last answers of a service since its incident began.
   func requests(of service: String) -> [RecentRequest] {
     let incident = assessment.incidents.first { members(ofIncident: $0.root).contains(service) }

@@ -27,6 +27,7 @@ package struct FixDiagnosis {
   var requests: [RecentRequest] = []
   /// The findings of the logs that are errors.
   var errors: [Finding] = []
+  var logs: [ServiceLog] = []
   /// The options of `fix` that a script repeats for its own check.
   package var options: [String] = []
   /// A note on an earlier repair that has not ended.
@@ -148,6 +149,7 @@ extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
+    logs = reading.outcome.logs
     checks = reading.outcome.checks
     errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }

@@ -71,7 +71,7 @@ extension RepairEngine {
     let (start, since) = (site.seconds, site.engineTime)
     var progress = RepairProgress(
       of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
-    let proof = RepairProof(of: remedy, before: diagnosis)
+    var proof = RepairProof(of: remedy, before: diagnosis)
     var earlier = EarlierWork(beside: remedy, before: diagnosis)
     var settled: Timestamp?
     var loss: String?

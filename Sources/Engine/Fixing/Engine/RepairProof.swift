@@ -17,6 +17,8 @@ struct RepairProof {
   private var workers: Set<String> = []
   /// The seconds that the fault took to show, or to show again.
   private var period: Double = 0
+  /// The errors of the workers, and the seconds after the repair at which the newest was seen.
+  private var workErrors: (count: Int, seen: Double) = (0, 0)
 
   /// For so long after its start, a program logs its banner and its settings.
   private static let startSeconds = 5.0
@@ -56,15 +58,21 @@ struct RepairProof {
   }
 
   /// A sentence on what a diagnosis does not show yet; nil if it shows all.
-  func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String? {
+  mutating func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String?
+  {
     if let failed = requests.map(\.service).min(), success(in: now) == nil {
       return "No request that failed at \(failed) has succeeded since."
     }
     let lastLine = workers.compactMap { now.lastRecords[$0]?.seconds(since: repair) }.max() ?? 0
-    if let worker = workers.subtracting(now.jobs).min(), lastLine < Self.startSeconds {
-      return "\(worker) has not logged any work since its start."
+    // One new error is too little for a verdict, and its last line may look ordinary.
+    let count = workers.map(now.errorCount).reduce(0, +)
+    workErrors = (count, count > workErrors.count ? max(seconds, lastLine) : workErrors.seen)
+    if let worker = workers.subtracting(now.jobs).min(),
+      lastLine <= max(Self.startSeconds, workErrors.seen)
+    {
+      return "\(worker) has logged no work since its start or its last error."
     }
-    if seconds < period, !now.jobs.isSuperset(of: services) {
+    if seconds - workErrors.seen < period, !now.jobs.isSuperset(of: services) {
       return "The fault took \(Int(period)) s to show, and that time has not passed yet."
     }
     let unproven = now.changes.first { doubtsChanges && requests.isEmpty && !$0.hasWorkedSince }
