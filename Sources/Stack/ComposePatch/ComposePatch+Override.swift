@@ -18,7 +18,11 @@ extension ComposePatch {
       let services = text.root.slot("services")
     else { return nil }
     let edits: [TextEdit]?
-    if let trail = text.trail(service: service.name) {
+    if let node = wanted.written(in: service), node.origin.file == file, node.origin.anchor == nil,
+      let trail = text.trail(to: node.origin.range.lowerBound)
+    {
+      edits = try? text.replacing(trail, with: value, name: wanted.assignmentName, isText: true)
+    } else if let trail = text.trail(service: service.name) {
       edits = try? EditPlanner.inserting(
         wanted.keys[...], value, below: trail, service.node, text, wanted)
     } else {

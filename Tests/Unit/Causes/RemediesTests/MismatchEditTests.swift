@@ -27,7 +27,13 @@ import Testing
     for (part, value) in Self.wrong where good.values[part] != nil {
       var broken = good
       broken.values[part] = value
-      #expect(try Self.repaired(broken.files) == good.files, "\(part) is \(value)")
+      var wanted = good.files
+      if place == .dotEnv, part == .password {
+        // The password stays in the file that has it, so the client gets a line of its own.
+        let address = (good.files[".env"] ?? "").dropFirst("ADDRESS=".count).dropLast()
+        wanted = broken.files.mapValues { $0.replacing("${ADDRESS}", with: String(address)) }
+      }
+      #expect(try Self.repaired(broken.files) == wanted, "\(part) is \(value)")
     }
   }
 

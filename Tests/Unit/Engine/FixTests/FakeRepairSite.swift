@@ -36,6 +36,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
   var lateConcern: String?
   /// The seconds between its errors before the cure, and those from the cure to its last line.
   var log: (period: Int64, lastLine: Int64)?
+  var failsOnceMore: Bool = false
   /// Whether an editor saves the user's text again while the repair waits.
   var savesOldText: Bool = false
   var mishap: (kind: Mishap, step: Int)?
@@ -140,7 +141,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
       )
       error.first = start
       error.last = Timestamp(nanoseconds: start.nanoseconds + period * 1_000_000_000)
-      diagnosis.errors = [error]
+      diagnosis.errors = works && !failsOnceMore ? [] : [error]
       diagnosis.lastRecords["app"] = Timestamp(nanoseconds: lastLine * 1_000_000_000)
     }
     diagnosis.requests = (works ? answers.after : answers.before).map {

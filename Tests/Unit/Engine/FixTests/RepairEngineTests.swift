@@ -212,4 +212,10 @@ import Testing
     _ = try site.repair()
     #expect(site.works == (consent == .asked))
   }
+
+  @Test func theLinesOfANewErrorAreNoWork() throws {
+    let site = try Site([Site.remedy("right\n")])
+    (site.log, site.failsOnceMore) = ((20, 21), true)
+    #expect(try site.repair().outcome == .notShown)
+  }
 }
