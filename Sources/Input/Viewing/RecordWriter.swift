@@ -174,7 +174,7 @@ package final class RecordWriter {
         if parts == nil || parts?.message?.isEmpty == false { body.append(literal: "  ") }
       }
       guard let (message, fields) = parts else {
-        return body.append(printable: record.isEvent ? text : parser.message(of: text))
+        return body.append(printable: record.isEvent ? text : withoutHeader(text, of: record))
       }
       if let message { body.append(printable: message) }
       for field in fields {
@@ -191,6 +191,14 @@ package final class RecordWriter {
         if isQuoted { body.append(0x22) }
       }
     }
+  }
+
+  /// A line of syslog keeps its host and program, and its date too where no column shows the time.
+  private func withoutHeader(_ text: ByteText, of record: ViewedRecord) -> ByteText {
+    let message = parser.message(of: text)
+    let isSyslog = text.byte(0).isUpper && text.hasPrefix(":", at: 9) && text.hasPrefix(":", at: 12)
+    guard isSyslog, message.count < text.count, text.byte(15) == 0x20 else { return message }
+    return record.time == nil || record.isTimeInferred ? text : text.dropping(16)
   }
 
   /// `GET /carts/7 502 12ms 10.0.0.1 id=7f`, whatever the format of the line.

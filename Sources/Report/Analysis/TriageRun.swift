@@ -96,6 +96,7 @@ package struct TriageRun {
       (outcome.report.inputs[index].used, outcome.report.inputs[index].note) = (true, nil)
     }
     intake.noteSkippedText(in: &outcome.report.inputs)
+    outcome.report.restoreLanguage(of: intake.files)
     if options.linesAround > 0 {
       SurroundingLines(files: intake.files, count: options.linesAround).add(to: &outcome.report)
     }

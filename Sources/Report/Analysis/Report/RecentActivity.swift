@@ -54,6 +54,9 @@ struct RecentActivity {
     if counts.requests > 0 {
       row.summary =
         Phrase.count(counts.requests, activity.unit.rawValue) + scope + outcome(counts, activity)
+      if activity.unit == .job, counts.errors > counts.failed {
+        row.summary += ", " + Phrase.count(counts.errors, "error")
+      }
       row.isNotable = counts.failed > 0 || refusal(in: activity) != nil
     } else if let (kind, burst) = repeatedLine(of: service) {
       let start = burst.first.time.map { " since \(Phrase.clock($0).dropFirst(11))" } ?? ""
@@ -100,7 +103,8 @@ struct RecentActivity {
   ///
   /// Every site is asked for logins and for pages that it lacks, so 401 and 404 are only counted.
   private func refusal(in activity: Activity) -> String? {
-    let runs = activity.routes.filter { !$0.text.isEmpty }.compactMap {
+    // A job has no path, and no status to tell.
+    let runs = activity.routes.filter { $0.text.contains("/") }.compactMap {
       route -> (count: Int, text: String)? in
       guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
         !isOfPastOutage(burst),

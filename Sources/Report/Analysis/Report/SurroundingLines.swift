@@ -34,16 +34,7 @@ package struct SurroundingLines {
         }
       }
     }
-    func add(to evidence: inout Evidence) {
-      evidence.around = Self.location(of: evidence).flatMap { found[$0] }
-    }
-    for index in report.decisive.indices { add(to: &report.decisive[index].evidence) }
-    for index in report.unexplained.indices { add(to: &report.unexplained[index].sample) }
-    for index in report.findings.indices {
-      for sample in report.findings[index].samples.indices {
-        add(to: &report.findings[index].samples[sample])
-      }
-    }
+    report.changeQuotes { quote in quote.around = Self.location(of: quote).flatMap { found[$0] } }
   }
 
   private struct Location: Hashable {

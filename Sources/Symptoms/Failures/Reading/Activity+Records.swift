@@ -32,8 +32,8 @@ extension Activity {
     let role: LineRole =
       switch event.role {
       case .error: .error
-      case .warning: .warning
-      case .suspicious: .suspicious
+      // Without the level of a warning, the classifier may still find the line to be an error.
+      case .warning, .suspicious: event.level == .warning ? .warning : .suspicious
       case .ready, .start: .ready
       case .ordinary: .ordinary
       }

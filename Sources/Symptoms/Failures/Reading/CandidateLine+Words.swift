@@ -73,8 +73,9 @@ extension UnsafeRawBufferPointer {
     guard count > maxBytes else { return (String(decoding: self, as: UTF8.self), nil) }
     let end = SecretCut.text(self, keeping: (count - maxBytes / 2)..<count)
     // The rest of a Python frame has lost its indent, and would pass for the traceback's error.
+    // That of a Ruby frame has lost the folder that shows it to be a library's.
     let lines = end.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
-    let isInTraceback = lines.prefix(3).contains { $0.hasPrefix("  File \"") }
+    let isInTraceback = lines.prefix(3).contains { $0.hasPrefix("  File \"") || $0.holds(".rb:") }
     return (
       SecretCut.text(self, keeping: 0..<(maxBytes / 2)),
       isInTraceback ? lines.joined(separator: "\n") : end

@@ -98,7 +98,7 @@ struct OutagePeriods {
       }
     }
     for index in outages.indices {
-      outages[index].isCut = Self.beginsLog(outages[index].failures, of: service)
+      outages[index].isCut = beginsLog(outages[index].failures, of: service)
       outages[index].unit = activity.unit
       if Self.isOver(outages[index], in: service) { outages[index].status = .over }
     }
@@ -106,14 +106,20 @@ struct OutagePeriods {
   }
 
   /// Whether neither a success nor a start precedes the failures, as after a rotation.
-  private static func beginsLog(_ burst: Burst, of service: ServiceTimeline) -> Bool {
+  private func beginsLog(_ burst: Burst, of service: ServiceTimeline) -> Bool {
     let first = burst.first
     let hasBanner = service.activity.kinds.contains { kind in
       !kind.role.isTrouble && kind.bursts.kept.first?.first.record ?? .max < first.record
     }
+    // A client without a banner starts together with the servers that have one.
+    let isStackStarting = services.contains { other in
+      let distance = other.log.start.flatMap { first.time?.seconds(since: $0) } ?? .infinity
+      return other.name != service.name && other.log.starts > 0
+        && abs(distance) <= OutagePolicy.lead
+    }
     let age = service.container?.started.flatMap { first.time?.seconds(since: $0) } ?? .infinity
     return service.activity.failures.kept.first?.first == first && first.successes == 0
-      && !hasBanner && age > OutagePolicy.lead
+      && !hasBanner && !isStackStarting && age > OutagePolicy.lead
   }
 
   private static func onlyRoute(of burst: Burst, in activity: Activity) -> String? {
