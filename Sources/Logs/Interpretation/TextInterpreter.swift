@@ -43,6 +43,8 @@ package final class TextInterpreter {
       return true
     }
     if TraceRules.hasTrace(record.text) || TraceRules.isRestOfTrace(record.text) { return true }
+    // The frames after a line in the middle of a traceback belong to the record of that line.
+    if record.text.contains("\n  File \"") { return true }
     guard event.role.isTrouble, !event.isHarmless, !event.isNote else { return false }
     if TraceRules.opening(record.message.firstLine) != .none { return true }
     guard record.level != .warning else { return false }

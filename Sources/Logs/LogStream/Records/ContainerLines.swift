@@ -56,8 +56,6 @@ final class ContainerLines {
   @exclusivity(unchecked) var hasBegun = false
   /// Whether a blank line came before that one.
   @exclusivity(unchecked) var startsAfterBlank = false
-  /// The last trace, and the number of records since; a line of the other stream may have cut it.
-  @exclusivity(unchecked) private var lastTrace = (state: TraceState.none, age: 0)
 
   init(name: String?) {
     self.name = name
@@ -106,20 +104,6 @@ final class ContainerLines {
     if !lineOffsets.isEmpty { lineOffsets.removeAll(keepingCapacity: true) }
     trace = Self.trace(of: text, message: header.message, header.isPresent)
     held.removeAll(keepingCapacity: true)
-  }
-
-  func noteEndOfRecord() {
-    lastTrace = trace == .none || indent > 0 ? (lastTrace.state, lastTrace.age + 1) : (trace, 0)
-  }
-
-  /// The trace that an indented line goes on with, after a few ordinary lines in its middle.
-  func interruptedTrace(resumedBy line: ByteText) -> TraceState? {
-    let isOrdinary = trace == .none && lineCount == 1 && header.level ?? .info < .warning
-    guard lastTrace.age < 4, origin == nil || isOrdinary else { return nil }
-    if lastTrace.state == .python { return line.hasPrefix("  ") ? .python : nil }
-    let isFrame = line.hasPrefix("at ", at: line.skippingBlanks(from: 0))
-    return lastTrace.state == .frames && isFrame && (origin == nil || header.isPresent)
-      ? .frames : nil
   }
 
   /// The trace that the first line of a record opens.

@@ -64,12 +64,6 @@ final class RecordAssembler {
       if keepsUnsureStarts, !header.isPresent { keepStart(text, of: container) }
     }
     if keepsEveryLine, isFull(container, with: text) { flush(container, body) }
-    if first.isBlank, let trace = container.interruptedTrace(resumedBy: text) {
-      flush(container, body)
-      container.begin(text, origin, header)
-      (container.trace, container.indent) = (trace, 0)
-      return
-    }
     guard container.origin != nil else {
       container.begin(text, origin, header)
       return
@@ -141,7 +135,6 @@ final class RecordAssembler {
   private func finish(_ container: ContainerLines, _ body: (Record) -> Void) {
     guard let origin = container.origin else { return }
     container.origin = nil
-    container.noteEndOfRecord()
     emitText(container, origin, body)
     guard !container.held.isEmpty else { return }
     let held = container.held.filter { !$0.isBlank || keepsEveryLine }

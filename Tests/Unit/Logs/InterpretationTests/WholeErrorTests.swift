@@ -25,7 +25,8 @@ import Testing
       "\tat a.B.c(B.java:1)",
     ],
     [
-      "Traceback (most recent call last):", "  File \"a.py\", line 1, in f", note, "    f()",
+      "Traceback (most recent call last):", "  File \"a.py\", line 1, in f", note,
+      "  File \"b.py\", line 2, in g",
       "KeyError: 'to'",
     ],
     [
@@ -46,7 +47,7 @@ import Testing
 
   @Test(arguments: errors) func anErrorHasAllItsLinesAndNoOther(lines: [String]) {
     let shown = Self.events([Self.note] + lines + ["the next cart"]).filter(\.event.isError)
-    let wanted = lines.filter { $0 != Self.note && !$0.isEmpty }
+    let wanted = lines.filter { !$0.isEmpty }
     #expect(shown.map(\.text).joined(separator: "\n") == wanted.joined(separator: "\n"))
   }
 
