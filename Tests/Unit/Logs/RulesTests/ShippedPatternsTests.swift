@@ -30,7 +30,7 @@ import Testing
       contentsOf: Repository.patterns.appending(path: "README.md"), encoding: .utf8)
     let blocks = text.prefix(upTo: try #require(text.range(of: "\n## Causes")).lowerBound)
       .split(separator: "```yaml\n").dropFirst().map { $0.split(separator: "```")[0] }
-    #expect(blocks.count == 3)
+    #expect(blocks.count == 4)
     for block in blocks {
       let file = PatternFile(path: "README.md", id: "example", bytes: Array(block.utf8))
       #expect(RuleCheck(RuleLibrary([PatternFolder([file])])).problems.map(\.description) == [])
