@@ -55,7 +55,7 @@ struct EventHistory {
     return restored + lines
   }
 
-  /// Stores the runs that are over. An end without the next start would read as a lasting outage.
+  /// Stores the runs that are over: an end without the next start would read as a lasting outage.
   private func store(_ entries: [Entry], at path: String) {
     guard let lastStart = entries.lastIndex(where: { $0.event.action == "start" }), lastStart > 0
     else { return }

@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The files that ship. The CI step `30-patterns` checks their examples.
+/// The files that ship; the CI step `30-patterns` checks their examples.
 @Suite struct ShippedPatternsTests {
   private static let shipped = RuleLibrary([.builtIn])
 
