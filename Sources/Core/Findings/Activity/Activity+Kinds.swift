@@ -61,6 +61,8 @@ extension Activity {
     package private(set) var failures = Bursts()
     package private(set) var refusals = Bursts()
     package private(set) var redirects = Bursts()
+    /// Nil if the log tells no durations.
+    package private(set) var timing: Timing?
 
     private static let maxBursts = 8
     /// A route that has more statuses than this answers at random.
@@ -81,7 +83,11 @@ extension Activity {
       return candidates.max { $0.count < $1.count }
     }
 
-    mutating func add(status: Int, at place: Occurrence, sample: () -> Evidence) {
+    mutating func add(status: Int, seconds: Double?, at place: Occurrence, sample: () -> Evidence) {
+      if let seconds {
+        if case nil = timing { timing = Timing() }
+        timing?.add(seconds: seconds, at: place)
+      }
       var place = place
       place.successes = successes
       switch status {
@@ -106,6 +112,10 @@ extension Activity {
     }
 
     mutating func append(_ later: Route, after earlier: Occurrence) {
+      if let more = later.timing {
+        timing = timing ?? Timing()
+        timing?.append(more, after: earlier)
+      }
       var earlier = earlier
       earlier.successes = successes
       failures.append(later.failures, after: earlier, pause: .success, limit: Self.maxBursts)
@@ -132,7 +142,7 @@ extension Activity {
 
     var isPlausible: Bool {
       let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
-      return counts.allSatisfy(\.isPlausibleCount)
+      return counts.allSatisfy(\.isPlausibleCount) && timing?.isPlausible != false
         && [failures, refusals, redirects].allSatisfy(\.isPlausible)
     }
   }

@@ -41,8 +41,10 @@ package struct Activity: Equatable, Sendable, Codable {
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
 
   /// Counts any record in its interval; `trouble` is the severity of a warning or an error.
-  package mutating func count(at time: Timestamp, status: Int?, trouble: Severity?) {
-    intervals.add(at: time, status: status, trouble: trouble)
+  package mutating func count(
+    at time: Timestamp, status: Int?, seconds: Double? = nil, trouble: Severity?
+  ) {
+    intervals.add(at: time, status: status, seconds: seconds, trouble: trouble)
   }
 
   /// Adds a line; `sample` is called only for a new kind.
@@ -60,7 +62,8 @@ package struct Activity: Equatable, Sendable, Codable {
 
   /// Adds a request; where routes are too many, those with few `segments` in their path are kept.
   package mutating func addRequest(
-    status: Int, hash: UInt64, segments: Int, at place: Occurrence, route: () -> String,
+    status: Int, seconds: Double? = nil, hash: UInt64, segments: Int, at place: Occurrence,
+    route: () -> String,
     sample: () -> Evidence
   ) {
     lastRequests.add(
@@ -74,7 +77,7 @@ package struct Activity: Equatable, Sendable, Codable {
     }
     let rank = status == 404 ? Self.rankOfNotFound : min(segments, Self.rankOfNotFound - 1)
     routeTable.update(KindTable<Route>.key(rank: rank, hash: hash), new: { Route(route()) }) {
-      $0.add(status: status, at: place, sample: sample)
+      $0.add(status: status, seconds: seconds, at: place, sample: sample)
     }
   }
 

@@ -37,6 +37,8 @@ package struct Burst: Equatable, Sendable, Codable {
   package var first: Occurrence
   package var last: Occurrence
   package var count: Int
+  /// How long its work took; only a burst of long work has it.
+  package var spent: TimeSpent?
 
   package init(first: Occurrence, last: Occurrence, count: Int) {
     self.first = first
@@ -58,6 +60,7 @@ package struct Burst: Equatable, Sendable, Codable {
   /// Adds a burst that began during this one.
   package mutating func add(_ other: Burst) {
     count += other.count
+    if let more = other.spent { spent?.add(more) }
     if other.last.seconds(since: last) ?? 0 > 0 { last = other.last }
   }
 
@@ -119,18 +122,20 @@ package struct Bursts: Equatable, Sendable, Codable {
     kept.last.flatMap { $0.last.successes == successes ? $0 : nil }
   }
 
-  mutating func add(_ occurrence: Occurrence, pause: Pause, limit: Int) {
+  mutating func add(_ occurrence: Occurrence, spent: TimeSpent? = nil, pause: Pause, limit: Int) {
     count += 1
-    keep(Burst(first: occurrence, last: occurrence, count: 1), pause: pause, limit: limit)
+    var burst = Burst(first: occurrence, last: occurrence, count: 1)
+    burst.spent = spent
+    keep(burst, pause: pause, limit: limit)
   }
 
   /// Appends the series of a later part of the log, which begins after `earlier`.
   mutating func append(_ later: Bursts, after earlier: Occurrence, pause: Pause, limit: Int) {
     count += later.count
     for (index, burst) in later.kept.enumerated() {
-      let moved = Burst(
-        first: burst.first.following(earlier), last: burst.last.following(earlier),
-        count: burst.count)
+      var moved = burst
+      moved.first = burst.first.following(earlier)
+      moved.last = burst.last.following(earlier)
       keep(moved, pause: index == 0 ? pause : nil, limit: limit)
     }
   }
@@ -139,6 +144,7 @@ package struct Bursts: Equatable, Sendable, Codable {
     if let pause, let end = kept.last?.last, !pause.lies(between: end, and: burst.first) {
       kept[kept.count - 1].last = burst.last
       kept[kept.count - 1].count += burst.count
+      if let more = burst.spent { kept[kept.count - 1].spent?.add(more) }
       return
     }
     kept.append(burst)
@@ -153,6 +159,7 @@ package struct Bursts: Equatable, Sendable, Codable {
     count.isPlausibleCount
       && kept.allSatisfy {
         $0.count.isPlausibleCount && $0.first.isPlausible && $0.last.isPlausible
+          && $0.spent?.isPlausible != false
       }
   }
 }

@@ -14,6 +14,8 @@ package struct IntervalCounts: Equatable, Sendable {
     /// The requests with a 5xx status, and those with a 4xx status.
     package var failed: Int = 0
     package var refused: Int = 0
+    /// How long the requests took, as far as the log tells.
+    package var spent: TimeSpent = TimeSpent()
 
     package init() {}
 
@@ -24,6 +26,7 @@ package struct IntervalCounts: Equatable, Sendable {
       requests += other.requests
       failed += other.failed
       refused += other.refused
+      spent.add(other.spent)
     }
   }
 
@@ -60,7 +63,9 @@ package struct IntervalCounts: Equatable, Sendable {
   }
 
   /// Counts one record.
-  package mutating func add(at time: Timestamp, status: Int? = nil, trouble: Severity? = nil) {
+  package mutating func add(
+    at time: Timestamp, status: Int? = nil, seconds: Double? = nil, trouble: Severity? = nil
+  ) {
     var counts = Counts()
     counts.records = 1
     if trouble == .error { counts.errors = 1 } else if trouble != nil { counts.warnings = 1 }
@@ -68,6 +73,7 @@ package struct IntervalCounts: Equatable, Sendable {
       counts.requests = 1
       if status >= 500 { counts.failed = 1 } else if status >= 400 { counts.refused = 1 }
     }
+    if let seconds { counts.spent = TimeSpent(seconds: seconds) }
     // Nearly every record falls into the last interval, and that test needs no division.
     let nanoseconds = length * 1_000_000_000
     if let last = all.last?.index,
@@ -129,6 +135,8 @@ extension IntervalCounts: Codable {
     case length, bars
     /// Four more: records, requests, failed and refused. Parts of earlier releases lack them.
     case traffic
+    /// One sum for each interval; absent without durations.
+    case spent
   }
 
   package init(from decoder: any Decoder) throws {
@@ -139,9 +147,11 @@ extension IntervalCounts: Codable {
     let traffic =
       try values.decodeIfPresent([Int].self, forKey: .traffic)
       ?? Array(repeating: 0, count: 4 * count)
+    let spent = try values.decodeIfPresent([TimeSpent].self, forKey: .spent) ?? []
     // The file is untrusted, and later sums must not overflow.
     guard Self.lengths.contains(length), bars.count == 3 * count, traffic.count == 4 * count,
-      count <= Self.maxIntervals, (bars + traffic).allSatisfy({ $0.magnitude < 1 << 40 })
+      count <= Self.maxIntervals, (bars + traffic).allSatisfy({ $0.magnitude < 1 << 40 }),
+      spent.allSatisfy(\.isPlausible)
     else {
       throw DecodingError.dataCorruptedError(
         forKey: .bars, in: values, debugDescription: "no counts by interval")
@@ -154,6 +164,7 @@ extension IntervalCounts: Codable {
       counts.requests = max(0, traffic[4 * number + 1])
       counts.failed = max(0, traffic[4 * number + 2])
       counts.refused = max(0, traffic[4 * number + 3])
+      if number < spent.count { counts.spent = spent[number] }
       insert(Interval(index: Int64(bars[3 * number]), counts: counts))
     }
   }
@@ -165,6 +176,7 @@ extension IntervalCounts: Codable {
     try values.encode(bars, forKey: .bars)
     let traffic = all.map(\.counts).flatMap { [$0.records, $0.requests, $0.failed, $0.refused] }
     try values.encode(traffic, forKey: .traffic)
+    if sum().spent.count > 0 { try values.encode(all.map(\.counts.spent), forKey: .spent) }
   }
 }
 

@@ -13,11 +13,15 @@ extension Activity {
   /// Counts an event in its interval, and its work under its route or job.
   mutating func take(_ event: LogEvent, work: Work?, number: Int) {
     let status = work.flatMap(Self.countedStatus)
-    if let time = event.time { count(at: time, status: status, trouble: event.severity) }
+    // The duration of an upgraded connection is how long the client stayed.
+    let seconds = status == nil || status == 101 ? nil : work?.seconds
+    if let time = event.time {
+      count(at: time, status: status, seconds: seconds, trouble: event.severity)
+    }
     guard let work, let status else { return }
     if work.status == nil { jobs = (jobs ?? 0) + 1 }
     addRequest(
-      status: status, hash: work.kind, segments: work.path?.count(of: "/") ?? 0,
+      status: status, seconds: seconds, hash: work.kind, segments: work.path?.count(of: "/") ?? 0,
       at: event.place(number), route: { work.map(\.string).name }, sample: { event.evidence })
   }
 

@@ -8,6 +8,7 @@ import Testing
     var second: Int?
     var kind: UInt64
     var status: Int?
+    var seconds: Double?
   }
 
   private static func activity(_ entries: some Collection<Entry>) -> Activity {
@@ -15,7 +16,9 @@ import Testing
     for (index, entry) in entries.enumerated() {
       let time = entry.second.map { Timestamp(nanoseconds: Int64($0) * 1_000_000_000) }
       let place = Occurrence(record: index + 1, line: index + 1, time: time)
-      if let time { activity.count(at: time, status: entry.status, trouble: nil) }
+      if let time {
+        activity.count(at: time, status: entry.status, seconds: entry.seconds, trouble: nil)
+      }
       guard let status = entry.status else {
         activity.addLine(.error, hash: entry.kind, at: place) {
           Activity.Kind(.error, text: "kind \(entry.kind)", source: "a.log")
@@ -23,7 +26,8 @@ import Testing
         continue
       }
       activity.addRequest(
-        status: status, hash: entry.kind, segments: 1, at: place, route: { "GET /\(entry.kind)" },
+        status: status, seconds: entry.seconds, hash: entry.kind, segments: 1, at: place,
+        route: { "GET /\(entry.kind)" },
         sample: { Evidence(source: "a.log", line: index + 1) })
     }
     return activity
@@ -38,7 +42,8 @@ import Testing
       let kind = random.below(3) == 0 ? random.below(400) : random.below(3)
       return Entry(
         second: hasTimes ? second : nil, kind: UInt64(kind),
-        status: random.below(3) == 0 ? nil : statuses[random.below(statuses.count)])
+        status: random.below(3) == 0 ? nil : statuses[random.below(statuses.count)],
+        seconds: random.below(5) == 0 ? nil : 40 / Double(1 + random.below(300)))
     }
   }
 
@@ -63,6 +68,33 @@ import Testing
       let naive = entries.count { $0.status == nil && "kind \($0.kind)" == kind.text }
       #expect(kind.bursts.count == naive)
     }
+  }
+
+  @Test(arguments: 0..<4) func aPercentileIsWithinASixteenthOfTheTrueOne(seed: Int) throws {
+    var random = SeededGenerator(seed: seed)
+    let values = (0..<1000).map { _ in 500 / Double(1 + random.below(100_000)) }
+    var durations = Durations()
+    for value in values { durations.add(seconds: value) }
+    for percent in [1, 50, 95, 100] {
+      let exact = values.sorted()[percent * 10 - 1]
+      #expect(abs(try #require(durations.percentile(percent)) - exact) <= exact / 16)
+    }
+  }
+
+  @Test(arguments: [Double.nan, .infinity, -1, 1e300])
+  func anAbsurdDurationIsBounded(seconds: Double) {
+    #expect(Self.activity([Entry(second: 0, kind: 1, status: 200, seconds: seconds)]).isPlausible)
+  }
+
+  @Test func aSlowMinuteOutlastsAnyNumberOfStraySlowRequests() throws {
+    let entries = (0..<10_000).map { second in
+      let isSlow = (1000..<1060).contains(second) || second % 200 == 100 && second > 2000
+      return Entry(second: second, kind: 1, status: 200, seconds: isSlow ? 5 : 0.02)
+    }
+    let timing = try #require(Self.activity(entries).routes.first?.timing)
+    #expect(timing.longWork.map(\.limit) == [1, 2, 4])
+    let largest = try #require(timing.longWork[2].bursts.kept.max { $0.count < $1.count })
+    #expect(largest.count == 60 && largest.seconds == 59 && largest.spent?.mean == 5)
   }
 
   @Test func anOutageOutlastsAnyNumberOfStrayFailures() {
