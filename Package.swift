@@ -115,7 +115,10 @@ let package = Package(
       ]),
     module(
       "Logs/Interpretation",
-      ["Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules", "YAML"]),
+      [
+        "Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Redaction", "Rules",
+        "YAML",
+      ]),
 
     module("Symptoms/Health", ["Basics", "Findings"]),
     module("Symptoms/Places", ["Basics", "Findings"]),
@@ -164,7 +167,8 @@ let package = Package(
       "Causes/CauseSources",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "Failures", "Findings", "Health", "Intake", "LogStream", "Places", "Redaction", "Remedies",
+        "Failures", "Findings", "Health", "Intake", "Interpretation", "LogStream", "Places",
+        "Redaction", "Remedies",
         "Rules", "StackModel", "YAML",
       ]),
 
@@ -203,7 +207,8 @@ let package = Package(
       "Engine/Collecting",
       [
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "EvidenceFiles", "Failures", "Findings", "Intake", "Live", "LogStream", "Platform",
+        "EvidenceFiles", "Failures", "Findings", "Intake", "Interpretation", "Live", "LogStream",
+        "Platform",
         "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
       ]),
     module(
@@ -253,7 +258,7 @@ let package = Package(
     tests("Logs/EvidenceFilesTests", ["EvidenceFiles", "LogStream"]),
     tests("Logs/TemplatesTests", ["Findings", "LogStream", "Templates"]),
     tests("Logs/RulesTests", ["BuiltInPatterns", "Findings", "LogStream", "Matching", "Rules"]),
-    tests("Logs/InterpretationTests", ["Interpretation", "LogStream", "Rules"]),
+    tests("Logs/InterpretationTests", ["Findings", "Interpretation", "LogStream", "Rules"]),
     tests("Symptoms/HealthTests", ["Findings", "Health"]),
     tests("Symptoms/PlacesTests", ["Findings", "Places"]),
     tests(
@@ -271,7 +276,7 @@ let package = Package(
       "Causes/CauseSourcesTests",
       [
         "CauseSources", "ComposeFile", "Diagnosis", "Docker", "Failures", "Findings", "Health",
-        "Intake", "StackModel",
+        "Intake", "Interpretation", "StackModel",
       ]),
     tests(
       "Causes/RemediesTests",

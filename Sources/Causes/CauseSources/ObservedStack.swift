@@ -2,10 +2,10 @@ import Basics
 package import ComposeFile
 import Diagnosis
 package import Docker
-package import Failures
 package import Findings
 import Health
 package import Intake
+package import Interpretation
 package import Remedies
 package import StackModel
 

@@ -1,12 +1,13 @@
-import Intake
-import StackModel
-import Health
 import Basics
 import ComposeFile
 package import Diagnosis
 import Failures
 package import Findings
+import Health
+import Intake
+import Interpretation
 import Remedies
+import StackModel
 
 /// Leads from the stack trace of a failing service to the project's source file.
 package struct OwnCode: CauseSource {

@@ -6,6 +6,7 @@ package import Rules
 /// Interprets the records of one container, in their order.
 package struct EventReader: Sendable {
   private var links = WorkLinks()
+  private var grouping = ErrorGrouping()
   /// Whether the last record was an error or a part of one, and whether that had a trace.
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
   private var isInKey = false
@@ -42,6 +43,7 @@ package struct EventReader: Sendable {
     event.continuesError =
       lastError.isOpen && (hasTrace && !lastError.hasTrace || Self.isDetail(record.message))
     event.role = Self.role(of: event, hasTrace: hasTrace, bySignatures: matcher.severity)
+    if event.role.isTrouble { event.errorKey = grouping.key(of: event, rules: matcher.index) }
     if !record.text.isEmpty {
       lastError.isOpen = event.role == .error || event.continuesError
       lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil

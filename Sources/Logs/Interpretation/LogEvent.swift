@@ -31,6 +31,22 @@ package struct LogEvent {
   package var work: Work?
   /// Whether the record belongs to the error before it, as PostgreSQL's `STATEMENT:` does.
   package var continuesError: Bool = false
+  /// The group of the error or warning that the record reports.
+  package var errorKey: ErrorGroup.Key?
+
+  /// That error or warning; reading it is slow.
+  package var error: LoggedError? { errorKey == nil ? nil : ErrorReading(self).error }
+
+  /// An empty group with this record as its sample.
+  package func errorGroup(_ key: ErrorGroup.Key) -> ErrorGroup {
+    let reading = ErrorReading(self)
+    let offset = record.lineOffsets.prefix(reading.line.index + 1).last ?? 0
+    let sample = Evidence(
+      source: source, line: record.line + offset,
+      time: record.time.map(Timestamp.init(nanoseconds:)),
+      text: String(reading.line.text))
+    return ErrorGroup(key, reading.error, sample: sample, isHarmless: isHarmless)
+  }
 
   /// What the record counts as in a chart.
   package var severity: Severity? {

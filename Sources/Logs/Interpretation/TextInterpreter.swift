@@ -1,3 +1,4 @@
+import Findings
 package import LogStream
 import Matching
 package import Rules
@@ -45,13 +46,7 @@ package final class TextInterpreter {
     if TraceRules.hasTrace(record.text) || TraceRules.isRestOfTrace(record.text) { return true }
     // The frames after a line in the middle of a traceback belong to the record of that line.
     if record.text.contains("\n  File \"") { return true }
-    guard event.role.isTrouble, !event.isHarmless, !event.isNote else { return false }
-    if TraceRules.opening(record.message.firstLine) != .none { return true }
-    guard record.level != .warning else { return false }
-    let text = record.text.string(limit: 2000)
-    if let level = Complaints.level(of: text) { return level == .error }
-    return matcher.index.messageRules(matching: text).contains { rule in
-      rule.role == .failure || rule.role == .givenUp
-    }
+    guard let key = event.errorKey else { return false }
+    return !key.isWarning || TraceRules.opening(record.message.firstLine) != .none
   }
 }

@@ -18,6 +18,8 @@ package struct Activity: Equatable, Sendable, Codable {
   private var troubleKinds = KindTable<Kind>()
   private var otherKinds = KindTable<Kind>()
   private var routeTable = KindTable<Route>()
+  /// Nil without errors, and in what earlier releases stored.
+  private var errorGroups: ErrorGroups?
 
   /// The largest outages of a service that a report can tell.
   private static let maxFailureBursts = 64
@@ -28,6 +30,7 @@ package struct Activity: Equatable, Sendable, Codable {
 
   package var kinds: [Kind] { troubleKinds.values + otherKinds.values }
   package var routes: [Route] { routeTable.values }
+  package var errors: ErrorGroups { errorGroups ?? ErrorGroups() }
   package var requests: Int { answered + failures.count }
   /// The word for its work.
   package var unit: WorkUnit { jobs == nil ? .request : jobs == requests ? .job : .operation }
@@ -58,6 +61,13 @@ package struct Activity: Equatable, Sendable, Codable {
     } else {
       otherKinds.update(key, new: sample, add)
     }
+  }
+
+  /// Adds an error or a warning; `new` is called only for the first of its group.
+  package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
+  {
+    if errorGroups == nil { errorGroups = ErrorGroups() }
+    errorGroups?.add(key, at: place, new: new)
   }
 
   /// Adds a request; where routes are too many, those with few `segments` in their path are kept.
@@ -92,6 +102,10 @@ package struct Activity: Equatable, Sendable, Codable {
     if let more = later.jobs { jobs = (jobs ?? 0) + more }
     lastRequests.append(later.lastRequests, after: start)
     hasReplicas = hasReplicas || later.hasReplicas
+    if let more = later.errorGroups {
+      errorGroups = errors
+      errorGroups?.append(more, after: start)
+    }
     Self.append(later.troubleKinds, to: &troubleKinds, after: start)
     Self.append(later.otherKinds, to: &otherKinds, after: start)
     for (key, route) in zip(later.routeTable.keys, later.routeTable.values) {
@@ -114,7 +128,7 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Whether the numbers of a stored activity are ones that a log can have.
   package var isPlausible: Bool {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
-      && lastRequests.isPlausible
+      && lastRequests.isPlausible && errors.isPlausible
       && troubleKinds.isPlausible && otherKinds.isPlausible && routeTable.isPlausible
       && kinds.allSatisfy(\.bursts.isPlausible) && routes.allSatisfy(\.isPlausible)
   }

@@ -2,7 +2,9 @@ import Analysis
 import Basics
 import ComposeFile
 import Failures
+import Findings
 import Intake
+import Interpretation
 import Remedies
 import StackModel
 

@@ -1,6 +1,8 @@
-import Failures
 import Basics
 import Docker
+import Failures
+import Findings
+import Interpretation
 import LogImport
 import LogStream
 

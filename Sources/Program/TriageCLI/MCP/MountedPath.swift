@@ -3,16 +3,18 @@ import Basics
 import ComposeFile
 import Docker
 import Failures
+import Findings
+import Foundation
+import FoundationEssentials
 import Intake
+import Interpretation
 import LogStream
 import Platform
 import Redaction
 import StackModel
 
 #if canImport(FoundationEssentials)
-import FoundationEssentials
 #else
-import Foundation
 #endif
 
 /// A path that the project mounts or names, and what an assistant may see of it.

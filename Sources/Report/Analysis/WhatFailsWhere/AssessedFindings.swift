@@ -5,6 +5,7 @@ import Failures
 import Findings
 import Health
 import Intake
+import Interpretation
 import Places
 import ReportModel
 

@@ -1,3 +1,5 @@
+import Interpretation
+
 /// Finds the line that says why, in a record that holds a chain of errors.
 enum ErrorChain {
   /// Enough to come first, and too little to change the order of records.

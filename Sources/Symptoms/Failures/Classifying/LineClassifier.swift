@@ -1,5 +1,6 @@
 import Findings
 import Health
+import Interpretation
 import Matching
 import Redaction
 import Rules

@@ -1,4 +1,5 @@
 import Health
+import Interpretation
 
 /// What compose's `exited with code` lines say about the runs of one service.
 struct LoggedExits {

@@ -1,4 +1,5 @@
 import Basics
+import Interpretation
 
 /// Extracts the objects that a line names: quoted words, paths, addresses, variables, versions.
 enum NamedObjects {

@@ -74,7 +74,7 @@ extension LogEvent {
     }
   }
 
-  fileprivate func place(_ number: Int) -> Occurrence {
+  func place(_ number: Int) -> Occurrence {
     Occurrence(record: number, line: line, time: time)
   }
 

@@ -1,5 +1,6 @@
 import Basics
 import Findings
+import Interpretation
 import LogStream
 import Redaction
 import Rules

@@ -111,6 +111,9 @@ package struct FailureTally: Codable, Sendable {
       ends[ends.count - 1].record = records
     }
     activity.take(event, work: isOneOfMany ? nil : event.work, number: records)
+    if let key = event.errorKey, !isOneOfMany {
+      activity.addError(key, at: event.place(records)) { event.errorGroup(key) }
+    }
     if Self.isAddition(ByteText(event.message)),
       failures.add(to: records - 1, { event.message.bounded(500) })
     {

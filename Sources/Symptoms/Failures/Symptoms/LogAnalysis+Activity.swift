@@ -1,5 +1,6 @@
 package import Findings
 package import Health
+import Interpretation
 import Redaction
 
 /// The rules' reading of the kinds of lines that an activity holds.

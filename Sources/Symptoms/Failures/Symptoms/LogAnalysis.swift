@@ -1,5 +1,6 @@
 package import Findings
 package import Health
+package import Interpretation
 import Redaction
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.

@@ -6,6 +6,7 @@ import Testing
 @testable import CauseSources
 @testable import Docker
 @testable import Failures
+@testable import Interpretation
 
 /// A stack trace leads to a file of the project.
 @Suite struct OwnCodeTests {

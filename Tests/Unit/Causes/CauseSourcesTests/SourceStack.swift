@@ -2,6 +2,7 @@ import ComposeFile
 import Findings
 import Health
 import Intake
+import Interpretation
 import StackModel
 
 @testable import CauseSources

@@ -1,4 +1,5 @@
 import Findings
+import Interpretation
 import Testing
 import YAML
 

@@ -4,7 +4,7 @@ extension StringProtocol {
   /// Whether the text has the bytes of a word.
   ///
   /// `contains` compares characters, which is slow enough to show in each run.
-  func holds(_ word: StaticString) -> Bool {
+  package func holds(_ word: StaticString) -> Bool {
     var text = Substring(self)
     return text.withUTF8 { ByteText(UnsafeRawBufferPointer($0)).contains(word) }
   }

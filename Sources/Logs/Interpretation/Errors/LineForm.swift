@@ -1,19 +1,19 @@
 import Rules
 
 /// The shape of a line, independent of any rule.
-struct LineForm {
+package struct LineForm {
   /// Whether it is a stack frame: `at shop.open(fatal.js:7)`.
-  var isFrame: Bool
+  package var isFrame: Bool
   /// Whether it names an exception: `KeyError: 'x'`.
-  var isException: Bool
+  package var isException: Bool
   /// Whether it names an exception or a cause: `KeyError: 'x'`, `Caused by: x`.
-  var isReason: Bool
+  package var isReason: Bool
   /// Whether the next line continues it: `error: cannot make /x:`.
-  var endsWithColon: Bool
+  package var endsWithColon: Bool
 
   private static let reasonWords: [StaticString] = ["caused by", "reason:", "because", "[cause]"]
 
-  init(_ line: Substring) {
+  package init(_ line: Substring) {
     let rest = line.drop(while: \.isWhitespace)
     let isIndented = rest.startIndex != line.startIndex
     let lower = rest.prefix(200).lowercased()
@@ -71,7 +71,7 @@ struct LineForm {
   /// Whether a word that is also a level only begins a sentence: `Alert rules loaded`.
   ///
   /// A level is written in capitals, or a mark follows it. `Error` and `Fatal` begin real errors too.
-  static func beginsAsProse(_ text: Substring) -> Bool {
+  package static func beginsAsProse(_ text: Substring) -> Bool {
     let words = text.prefix(200).split(separator: " ", maxSplits: 1)
     guard words.count == 2, ["Alert", "Critical", "Panic", "Severe", "Warning"].contains(words[0]),
       words[1].first?.isLowercase == true

@@ -1,5 +1,5 @@
 import Basics
-import Findings
+package import Findings
 import Redaction
 
 /// An error of a program with the places in its own code that led to it.
@@ -11,8 +11,7 @@ package struct StackTrace: Equatable, Sendable {
 
   private static let maxFrames = 8
   /// A syntax error has no header that would join its lines, and its place is this far above it.
-  private static let maxLinesAbove = 5
-  private static let maxLinesBelow = 12
+  package static let maxLinesAbove = 5
 
   private static let compileError = "compile error: "
 
@@ -31,15 +30,18 @@ package struct StackTrace: Equatable, Sendable {
   package var isMistakeInCode: Bool { Self.mistakes.contains(where: error.hasPrefix) }
 
   /// `/app/shop.py:9`: the innermost frame.
-  package var place: String { frames.first.map { "\($0.path):\($0.line)" } ?? "" }
+  package var place: String { frames.first?.place ?? "" }
 }
 
 extension StackTrace {
-  /// Finds the trace of a line among the records of its log; nil without a frame of its own code.
-  init?(of line: ClassifiedLine, among records: [CandidateLine]) {
-    guard let number = line.evidence.line, !line.isHarmless else { return nil }
-    var (above, below) = Self.lines(around: number, of: line.candidate, records)
-    var message = line.messageText[...]
+  /// Reads the trace around the line of an error; nil without a frame of the program's own code.
+  ///
+  /// `written` is the line with its header, and `innermost` a frame that `above` has lost.
+  package init?(
+    _ message: Substring, above: [Substring], below: [Substring], written: Substring = "",
+    innermost: StackFrame? = nil
+  ) {
+    var (above, message, below) = (above, message, below)
     if let refused = CompilerError.reason(message, before: below.first) {
       guard let frame = StackFrame(refused.place), !frame.isOfLibrary else { return nil }
       self.frames = [frame]
@@ -53,10 +55,10 @@ extension StackTrace {
     let frames: [StackFrame]
     if above.suffix(Self.maxLinesAbove).contains(where: { $0.holds("File \"") }) {
       guard LineForm(message).isException || Self.endsTraceback(message) else { return nil }
-      frames = [line.candidate.innermostFrame].compactMap { $0 } + Self.quoted(above).reversed()
+      frames = [innermost].compactMap { $0 } + Self.quoted(above).reversed()
     } else {
       // The header of a record may hold the place: `psql:/init.sql:1: ERROR: …`.
-      let own = StackFrame(message) ?? StackFrame(line.evidence.text[...])
+      let own = StackFrame(message) ?? StackFrame(written)
       guard own != nil || isPanic || Self.isError(message) else { return nil }
       // Node and Rust write the place of the error above it.
       let header = above.suffix(Self.maxLinesAbove).drop { $0.first == " " || $0.first == "\t" }
@@ -82,24 +84,6 @@ extension StackTrace {
     }
   }
 
-  /// The other lines of a line's record, and those of other records close to it.
-  private static func lines(around number: Int, of own: CandidateLine, _ records: [CandidateLine])
-    -> (above: [Substring], below: [Substring])
-  {
-    let near = records.filter { record in
-      record.source == own.source && record.line != own.line
-        && (-maxLinesAbove...maxLinesBelow).contains(record.line &- number)
-    }
-    let lines = (near + [own]).sorted { $0.line < $1.line }.flatMap { record in
-      record.messageText.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
-        .map { (number: record.lineNumber(at: $0), text: $1, isOwn: record.line == own.line) }
-    }
-    let below = lines.filter { $0.number > number }.prefix { line in
-      line.isOwn || !isError(line.text)
-    }
-    return (lines.filter { $0.number < number }.map(\.text), below.map(\.text))
-  }
-
   /// The frames among some lines, each with the source line that Python or Node quotes below it.
   private static func quoted(_ lines: [Substring]) -> [StackFrame] {
     lines.indices.compactMap { index in
@@ -115,23 +99,23 @@ extension StackTrace {
   }
 
   /// Whether a line has the form of the last line of a Python traceback: `shop.NoTill: closed`.
-  private static func endsTraceback(_ message: Substring) -> Bool {
+  static func endsTraceback(_ message: Substring) -> Bool {
     let name = message.prefix { $0.isLetter || $0.isNumber || "._".contains($0) }
     return (name.split(separator: ".").last?.first?.isUppercase == true || name.contains("."))
       && name.contains(where: \.isLowercase) && message[name.endIndex...].first ?? ":" == ":"
   }
 
-  private static func isError(_ message: Substring) -> Bool {
+  package static func isError(_ message: Substring) -> Bool {
     let name = bare(message).prefix { $0 != ":" && $0 != " " }
     return name.hasSuffix("Error") || name.hasSuffix("Exception") || name == "panic"
       || message.hasPrefix("fatal error: ") || LineForm(message).isException
   }
 
   /// The error without the runtime's introduction, its place, and the package of its type.
-  private static func bare(_ message: Substring) -> String {
+  static func bare(_ message: Substring) -> String {
     var text = message.trimming(while: \.isWhitespace)
     for lead: StaticString in [
-      "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "PHP ",
+      "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "[cause]: ", "PHP ",
     ] where text.holds(lead) {
       text =
         text.prefix(100).firstRange(of: lead.description).map { text[$0.upperBound...] } ?? text
@@ -159,35 +143,5 @@ extension StackTrace {
       text = text[dot...].dropFirst()
     }
     return text.split(separator: " ").joined(separator: " ")
-  }
-}
-
-extension StackFrame {
-  /// The innermost own frame of a Python traceback that is too long to be kept whole.
-  ///
-  /// The frames of a framework stand before it and those of a driver after it, so it is in the part
-  /// that is cut out.
-  static func innermost(ofLong message: UnsafeRawBufferPointer) -> StackFrame? {
-    guard message.count > CandidateLine.maxMessageLength else { return nil }
-    let (start, library) = (Array("  File \"".utf8), Array("/lib/python".utf8))
-    var (end, next) = (message.count, message.count..<message.count)
-    var hasFrames = false
-    while let lineEnd = message[..<end].lastIndex(of: 0x0A) {
-      let line = message[(lineEnd + 1)..<end]
-      defer { (end, next) = (lineEnd, line.indices) }
-      guard line.starts(with: start) else {
-        if !hasFrames, message.count - lineEnd > CandidateLine.maxMessageLength { return nil }
-        continue
-      }
-      hasFrames = true
-      guard !line.indices.contains(where: { line[$0...].starts(with: library) }),
-        var frame = StackFrame(String(decoding: line, as: UTF8.self)[...]), !frame.isOfLibrary
-      else { continue }
-      if message[next].starts(with: "    ".utf8), next.count <= Evidence.maxTextLength {
-        frame.text = String(decoding: message[next], as: UTF8.self).trimmingBlanks
-      }
-      return frame
-    }
-    return nil
   }
 }

@@ -8,7 +8,7 @@ extension String {
   /// The message of a line that holds its stack trace too; nil for any other line.
   ///
   /// A trace that goes on to a cause ends with more than frames, so it has no such part.
-  var beforeInlineStack: Substring? {
+  package var beforeInlineStack: Substring? {
     guard let start = Self.inlineStackStarts.compactMap({ firstRange(of: $0)?.lowerBound }).min(),
       !self[start...].contains("Caused by")
     else { return nil }

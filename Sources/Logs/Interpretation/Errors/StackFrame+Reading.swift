@@ -1,14 +1,8 @@
 import Basics
+package import Findings
 
-/// One place in source code that a stack trace or an interpreter's error names.
-package struct StackFrame: Hashable, Sendable, Codable {
-  /// As logged; for Java and its relatives, the package's folders and the file.
-  package var path: String
-  /// 1-based.
-  package var line: Int
-  /// The source line, where the trace quotes it.
-  package var text: String?
-
+/// Reads the frames of the common runtimes and compilers.
+extension StackFrame {
   /// The endings of the files that a frame can name.
   package static let fileEndings: Set<String> = [
     "py", "js", "mjs", "cjs", "jsx", "ts", "mts", "tsx", "java", "kt", "scala", "groovy", "go",
@@ -52,7 +46,7 @@ package struct StackFrame: Hashable, Sendable, Codable {
       let ending = path.split(separator: ".").dropFirst().last,
       Self.fileEndings.contains(String(ending)), !path.contains(where: ":<>".contains)
     else { return nil }
-    (self.path, line) = (String(path), number)
+    self.init(path: String(path), line: number)
   }
 
   /// A path, and the text that begins with its line number.

@@ -1,0 +1,105 @@
+/// The errors or warnings of a service that have one type, own frame and kind of message.
+package struct ErrorGroup: Equatable, Sendable, Codable {
+  /// What the records of a group have in common.
+  package struct Key: Hashable, Sendable, Codable {
+    package var hash: UInt64
+    package var isWarning: Bool
+
+    package init(hash: UInt64, isWarning: Bool) { (self.hash, self.isWarning) = (hash, isWarning) }
+  }
+
+  package let key: Key
+  /// The error of its first record, and the line of that record which states it.
+  package let error: LoggedError
+  package fileprivate(set) var sample: Evidence
+  /// Whether a rule knows that record, and not as trouble.
+  package let isHarmless: Bool
+  package fileprivate(set) var bursts: Bursts = Bursts()
+
+  package init(_ key: Key, _ error: LoggedError, sample: Evidence, isHarmless: Bool = false) {
+    self.key = key
+    self.error = error
+    self.sample = sample
+    self.isHarmless = isHarmless
+  }
+
+  package var count: Int { bursts.count }
+  package var first: Occurrence { bursts.kept.first?.first ?? Self.nowhere }
+  package var last: Occurrence { bursts.kept.last?.last ?? Self.nowhere }
+
+  private static let nowhere = Occurrence(record: 0, line: 0, time: nil)
+}
+
+/// A bounded table of error groups, in which a new group always finds room.
+package struct ErrorGroups: Equatable, Sendable, Codable {
+  /// In the order of their first records.
+  package private(set) var all: [ErrorGroup] = []
+  /// The records of the groups that made room; a group that came back lacks those in its count.
+  package private(set) var omitted: Int = 0
+
+  private static let capacity = 256
+  private static let maxBursts = 16
+
+  package init() {}
+
+  /// Counts a record; `new` is called only for the first of its group.
+  package mutating func add(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup) {
+    let index = index(of: key, new: new)
+    all[index].bursts.add(place, pause: .silence, limit: Self.maxBursts)
+  }
+
+  /// Appends the groups of a later part of the log, which begins after `start`.
+  mutating func append(_ later: ErrorGroups, after start: Occurrence) {
+    omitted += later.omitted
+    for group in later.all {
+      var empty = group
+      empty.bursts = Bursts()
+      empty.sample.line = group.sample.line.map { $0 + start.line }
+      let index = index(of: group.key) { empty }
+      all[index].bursts.append(group.bursts, after: start, pause: .silence, limit: Self.maxBursts)
+    }
+  }
+
+  private mutating func index(of key: ErrorGroup.Key, new: () -> ErrorGroup) -> Int {
+    if let known = all.indices.last(where: { all[$0].key == key }) { return known }
+    if all.count >= Self.capacity { makeRoom() }
+    all.append(new())
+    return all.count - 1
+  }
+
+  /// Drops a quarter of the groups: none of the newest, warnings before errors, rare ones first.
+  private mutating func makeRoom() {
+    let quarter = Self.capacity / 4
+    let ranks = all.map { (level: $0.key.isWarning ? 0 : 1, count: $0.count, last: $0.last.record) }
+    let older = ranks.indices.sorted { ranks[$0].last < ranks[$1].last }.dropLast(quarter)
+    let dropped = Set(older.sorted { ranks[$0] < ranks[$1] }.prefix(quarter))
+    for index in dropped { omitted += ranks[index].count }
+    all = all.indices.filter { !dropped.contains($0) }.map { all[$0] }
+  }
+
+  var isPlausible: Bool {
+    omitted.isPlausibleCount && all.count <= Self.capacity
+      && all.allSatisfy { $0.bursts.isPlausible && $0.sample.line?.isPlausibleCount != false }
+  }
+}
+
+extension Activity {
+  /// A server logs an error and the end of its request at most so many records apart.
+  private static let maxRecordsToWork = 3
+
+  /// The routes and jobs whose failures began or ended with those of a group, the most failed first.
+  package func work(failedBy group: ErrorGroup) -> [Route] {
+    func areClose(_ error: Occurrence, _ failure: Occurrence) -> Bool {
+      abs(error.record - failure.record) <= Self.maxRecordsToWork
+        && abs(error.seconds(since: failure) ?? 0) <= 1
+    }
+    let failed = routes.filter { route in
+      route.failures.kept.contains { failures in
+        group.bursts.kept.contains { errors in
+          areClose(errors.first, failures.first) || areClose(errors.last, failures.last)
+        }
+      }
+    }
+    return failed.sorted { $0.failures.count > $1.failures.count }
+  }
+}

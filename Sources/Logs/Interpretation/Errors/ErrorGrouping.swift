@@ -1,0 +1,73 @@
+import Basics
+import Findings
+import LogStream
+import Rules
+
+/// Decides which records report an error or a warning, and to which group each belongs.
+///
+/// Reading an error is too slow for every record, so records of the same words share one reading.
+struct ErrorGrouping: Sendable {
+  private var known: [UInt64: ErrorGroup.Key?] = [:]
+
+  private static let maxKnown = 1024
+
+  mutating func key(of event: LogEvent, rules: RuleIndex) -> ErrorGroup.Key? {
+    let record = event.record
+    let isLong = record.text.firstIndex(of: 0x0A) != nil
+    guard isLong || !event.continuesError,
+      isLong || event.role != .suspicious || !event.isNote
+    else { return nil }
+    let role: UInt64 = event.role == .error ? 1 : event.role == .warning ? 2 : 3
+    let words = FNV.combine(Self.hashOfWords(record.text), role)
+    if let key = known[words] { return key }
+    if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
+    let key = Self.level(of: event, rules).flatMap { level -> ErrorGroup.Key? in
+      let error = ErrorReading(event).error
+      guard error.text.contains(where: \.isLetter) else { return nil }
+      let place = FNV.hash((error.frame?.place ?? "").utf8)
+      return ErrorGroup.Key(
+        hash: FNV.combine(LineKind.of(error.text), place), isWarning: level == .warning)
+    }
+    known[words] = .some(key)
+    return key
+  }
+
+  /// Whether a record is an error or a warning: by its role, or else by its form and its words.
+  private static func level(of event: LogEvent, _ rules: RuleIndex) -> Level? {
+    let record = event.record
+    guard event.role == .suspicious else { return event.role == .error ? .error : .warning }
+    if TraceRules.hasTrace(record.text) || record.text.contains("  File \"") {
+      return event.isNote ? .warning : .error
+    }
+    guard !event.isHarmless, !event.isNote else { return nil }
+    if TraceRules.opening(record.message.firstLine) != .none { return .error }
+    let text = record.text.string(limit: 2000)
+    if let level = Complaints.level(of: text) { return level }
+    let isKnown = rules.messageRules(matching: text).contains {
+      $0.role == .failure || $0.role == .givenUp
+    }
+    return isKnown ? .error : nil
+  }
+
+  /// Hashes the words without digits, and the numbers that may be a frame's line or a count of none.
+  private static func hashOfWords(_ text: ByteText) -> UInt64 {
+    var (hash, start) = (FNV.offsetBasis, 0)
+    while start < text.count {
+      let letters = text.end(from: start) { $0.isLetter }
+      let end = text.end(from: letters) { $0.isAlphanumeric }
+      if end - start == 8, let after = text.endOfUUID(at: start) {
+        start = after
+        continue
+      }
+      let isLineNumber =
+        end - start <= 4
+        && (text.hasPrefix(":", at: start - 1) && text.byte(start - 2).isLetter
+          || text.hasPrefix("line ", at: start - 5))
+      if letters == end || isLineNumber || text[start..<end].equals("0") {
+        for index in start..<end { hash = FNV.combine(hash, UInt64(text.byte(index))) }
+      }
+      start = end + 1
+    }
+    return hash
+  }
+}

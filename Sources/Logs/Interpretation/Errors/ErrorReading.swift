@@ -1,0 +1,114 @@
+import Basics
+import Findings
+import LogStream
+import Redaction
+
+/// Finds the innermost error of one record: in its trace, in its fields, or in its message.
+struct ErrorReading {
+  private(set) var error: LoggedError
+  /// The line that states the error, and its 0-based number in the record.
+  private(set) var line: (text: Substring, index: Int)
+
+  /// The fields in which loggers put a trace or an exception, the fullest first.
+  private static let traceFields = [
+    "err.stack", "error.stack", "error.stack_trace", "exception.stacktrace", "stack", "stack_trace",
+    "exc_info", "traceback", "exception", "Exception", "@x", "err.message", "error.message",
+  ]
+  private static let maxBytes = 1 << 17
+  private static let maxOuter = 4
+
+  init(_ event: LogEvent) {
+    let record = event.record
+    let message = (record.message.isEmpty ? record.text : record.message).string(
+      limit: Self.maxBytes)
+    let fields =
+      record.fields.isEmpty ? [] : Self.traceFields.compactMap(record.fields.value(atPath:))
+    let field = fields.first { $0.count > 4 && !$0.hasPrefix("{") }?.string(limit: Self.maxBytes)
+    let reason = (field ?? event.reasons.first).flatMap { message.contains($0) ? nil : $0 }
+    var text = message
+    if let reason { text += (reason.utf8.contains(0x0A) ? "\n" : ": ") + reason }
+    if text.holds(#"\n"#), text.beforeInlineStack != nil {
+      text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t")
+    }
+    self.init(
+      lines: text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init))
+  }
+
+  /// Reads at least one line.
+  private init(lines: [Substring]) {
+    let chain = Self.pythonChain(lines) ?? Self.chain(lines)
+    let index = chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? 0
+    let traces = (chain.isEmpty ? [0] : chain).lazy.compactMap { index in
+      StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
+    }
+    let trace = traces.first
+    var (type, message) = Self.parts(
+      of: chain.isEmpty ? trace?.error[...] ?? lines[0] : lines[index])
+    if message.isEmpty || message.last == ":" || type == nil && message.last == "]" {
+      // The line only announces the reason.
+      let rest = lines[(index + 1)...].prefix { !LineForm($0).isFrame }.map(\.trimmingBlanks)
+      message = ([message] + rest.prefix(8)).filter { !$0.isEmpty }.joined(separator: " ")
+    }
+    let isHeader = lines[0].holds("Traceback (most") || LineForm(lines[0]).isFrame
+    let outer = (chain + (isHeader ? [] : [0])).distinct().filter { $0 != index }
+    error = LoggedError(
+      type: type, message: Self.bounded(message),
+      outer: outer.suffix(Self.maxOuter).map { Self.bounded(StackTrace.bare(lines[$0])) },
+      frame: trace?.frames.first)
+    line = (lines[index], index)
+  }
+
+  /// The last lines of Python's tracebacks, the innermost first; nil without one.
+  ///
+  /// An exception that was raised while another was handled is an error of its own, so the chain
+  /// goes back only over direct causes.
+  private static func pythonChain(_ lines: [Substring]) -> [Int]? {
+    var chain: [Int] = []
+    var (depth, isCaused): (Int?, Bool) = (nil, false)
+    for (index, line) in lines.enumerated() {
+      let indent = line.utf8.prefix { $0 == 0x20 || $0 == UInt8(ascii: "|") }.count
+      let text = line.dropFirst(indent)
+      if text.hasPrefix("File \"") {
+        depth = indent
+      } else if text.hasPrefix("The above exception was the direct cause") {
+        isCaused = true
+      } else if indent < depth ?? 0, StackTrace.endsTraceback(text) {
+        chain = (isCaused ? chain : []) + [index]
+        (depth, isCaused) = (nil, false)
+      }
+    }
+    return chain.isEmpty ? nil : chain.suffix(2 * maxOuter)
+  }
+
+  /// The first exception of any other runtime and its causes, the innermost first.
+  private static func chain(_ lines: [Substring]) -> [Int] {
+    let first = lines.prefix(24).firstIndex { parts(of: $0).type != nil }
+    let causes = lines.indices.filter { index in
+      lines[index].hasPrefix("Caused by: ") || lines[index].hasPrefix(" ---> ")
+        || lines[index].holds("  [cause]: ")
+    }
+    return (causes.suffix(maxOuter).reversed() + [first].compactMap { $0 }).distinct()
+  }
+
+  /// Splits `KeyError: 'x'`; a line that does not begin with the name of an exception has no type.
+  private static func parts(of line: Substring) -> (type: String?, message: String) {
+    let text = StackTrace.bare(line.prefix(4000).drop { $0 == " " || $0 == "|" })
+    let name = text.prefix(120).prefix { $0.isLetter || $0.isNumber || "._$\\".contains($0) }
+    var rest = text[name.endIndex...]
+    // Node writes a code after the type: `Error [ERR_REQUIRE_ESM]: …`.
+    if rest.hasPrefix(" ["), let end = rest.prefix(60).firstRange(of: "]:") {
+      rest = rest[end.lowerBound...].dropFirst()
+    }
+    let type = name.split(separator: ".").last ?? ""
+    let isQualified =
+      name.first?.isLowercase == true && type.first?.isUppercase == true
+      && type.last?.isLowercase == true
+    let isType =
+      type.hasSuffix("Error") || type.hasSuffix("Exception") || type == "panic" || isQualified
+    guard isType, rest.isEmpty || rest.first == ":" else { return (nil, text) }
+    let message = rest.dropFirst().trimmingBlanks
+    return (String(type), message == "null" ? "" : message)
+  }
+
+  private static func bounded(_ text: String) -> String { Evidence(source: "", text: text).text }
+}
