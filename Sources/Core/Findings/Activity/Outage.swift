@@ -24,6 +24,7 @@ package struct Outage: Equatable, Sendable {
     case unknown
   }
 
+  package var kind: Incident.Kind = .failed
   /// The service in whose log the size is counted; for requests, the one nearest to the clients.
   package var front: String
   /// The first and the last failure in that log, and their number.
