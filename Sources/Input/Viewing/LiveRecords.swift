@@ -23,8 +23,6 @@ package struct LiveRecords {
   private var batch: [(order: Int64, record: ViewedRecord)] = []
   private var batchBytes = 0
 
-  /// The name for compose's own lines between those of containers.
-  static let compose = LineSource.compose.rawValue
   /// A record waits this long for a line that continues it.
   private static let idleTime = Duration.milliseconds(200)
   private static let maxBatchBytes = 8 << 20
@@ -67,10 +65,9 @@ package struct LiveRecords {
   }
 
   private mutating func add(_ record: Record, from stream: Stream) {
-    let exit =
-      record.container == nil ? ComposeExit(record.text, among: stream.containers.keys) : nil
-    let name = record.container ?? exit?.container ?? ""
-    let unnamed = stream.hasPrefixes ? Self.compose : stream.service
+    let exit = record.container == nil ? ComposeExit(record.text) : nil
+    let name = record.container ?? exit?.container(among: stream.containers.keys) ?? ""
+    let unnamed = stream.hasPrefixes ? LineSource.compose.rawValue : stream.service
     var known =
       stream.containers[name] ?? (name.isEmpty ? unnamed : ContainerName.service(from: name), nil)
     // A container keeps its own order, whatever times it writes.

@@ -1,6 +1,7 @@
 import Docker
 import Findings
 package import Intake
+import LogImport
 import LogStream
 
 /// The logs of some evidence by service, as the analysis chooses and names them.
@@ -83,7 +84,7 @@ package struct LogView {
     var nearby: Int64?
     func queue(of container: String) -> RecordQueue? {
       if let known = queues[container] { return known }
-      let service = container.isEmpty ? LiveRecords.compose : self.service(named: container)
+      let service = container.isEmpty ? LineSource.compose.rawValue : self.service(named: container)
       merged.services.insert(service)
       let isShown = isWanted(service) && !covered.contains(service)
       let added =
@@ -94,28 +95,14 @@ package struct LogView {
     }
     merged.readWhole(cursor) { record in
       nearby = record.time ?? nearby
-      guard record.container == nil, let exit = ComposeExit(record.text, among: queues.keys) else {
+      guard record.container == nil, let exit = ComposeExit(record.text) else {
         queue(of: record.container ?? "")?.append(record, nearby: nearby)
         return
       }
       var record = record
       record.level = exit.level
-      queue(of: exit.container)?.append(record, nearby: nearby, isEvent: true)
+      queue(of: exit.container(among: queues.keys) ?? "")?.append(
+        record, nearby: nearby, isEvent: true)
     }
-  }
-}
-
-/// Compose's line about the end of a container: `api-1 exited with code 3`.
-struct ComposeExit {
-  let container: String
-  let level: Level?
-
-  /// Some versions of compose name the project here, and not in their prefixes.
-  init?(_ text: ByteText, among containers: some Sequence<String>) {
-    guard let end = text.firstIndex(of: " exited with code ") else { return nil }
-    let name = text[0..<end].string(limit: 255)
-    let named = containers.filter { name == $0 || name.hasSuffix("-" + $0) }
-    container = named.max { $0.utf8.count < $1.utf8.count } ?? ""
-    level = text.contains(" exited with code 0") ? nil : .error
   }
 }

@@ -14,19 +14,23 @@ struct ErrorResponse: LineRewriter, Equatable, Sendable {
       text.byte(whole.lowerBound) == UInt8(ascii: "{"),
       text.dropping(whole.upperBound).string.allSatisfy(\.isWhitespace)
     else { return nil }
-    var (at, number, errorsEnd) = (0, 1, 0)
-    while at < whole.upperBound {
-      if let (key, value) = Self.member(of: text, at: text.skippingBlanks(from: at)) {
-        let isText = text.byte(value.lowerBound) == UInt8(ascii: "\"") && value.count > 2
+    var (lineStart, lineNumber) = (0, 1)
+    // A message before this offset belongs to an error.
+    var errorsEnd = 0
+    while lineStart < whole.upperBound {
+      if let (key, value) = Self.member(of: text, at: text.skippingBlanks(from: lineStart)) {
+        let unquoted = value.dropFirst().dropLast()
+        let isText = text.byte(value.lowerBound) == UInt8(ascii: "\"") && !unquoted.isEmpty
         // Beside `"error": "Bad Request"`, the message is a later member of the same object.
         if Self.errorKeys.contains(key) {
           errorsEnd = max(errorsEnd, isText ? whole.upperBound : value.upperBound)
         }
-        if isText, at < errorsEnd, Self.messageKeys.contains(key) {
-          messages[number] = JSONText.unescaped(text[value.dropFirst().dropLast()])
+        if isText, lineStart < errorsEnd, Self.messageKeys.contains(key) {
+          messages[lineNumber] = JSONText.unescaped(text[unquoted])
         }
       }
-      (at, number) = (text.lineEnd(from: at) + 1, number + 1)
+      lineStart = text.lineEnd(from: lineStart) + 1
+      lineNumber += 1
     }
     if messages.isEmpty { return nil }
   }

@@ -11,9 +11,7 @@ enum LogStart {
     let first = text.byte(0)
     if first == UInt8(ascii: "{") { return beginsObject(text) }
     if first.isDigit, InstantParser.dateTime(text, at: 0) != nil { return true }
-    if ComposePrefix.parse(text, blanks: 2) != nil || text.contains(" exited with code ") {
-      return true
-    }
+    if ComposePrefix.parse(text, blanks: 2) != nil || ComposeExit(text) != nil { return true }
     guard first.isDigit || first.isLetter || first == UInt8(ascii: "[") else { return false }
     let header = TextHeader.parse(text)
     return header.isPresent && (header.time != nil || header.level != nil)

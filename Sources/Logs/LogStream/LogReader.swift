@@ -89,7 +89,7 @@ package final class LogReader {
     defer {
       drain(atEnd: true, body)
       if let size = source.fileBytes { intake.tally.count(fileBytes: size, since: before) }
-      if options.isPart { edges = intake.edges }
+      if options.isPart { edges = intake.edges(body) }
       endFile(isLast: isLast, body)
     }
     while try readBlock(from: source, body) {

@@ -284,7 +284,7 @@ package enum EvidenceKind: Equatable, Sendable {
     let lines = text.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 60).prefix(60)
     let others = lines.filter { !isPrefixed($0) }
     // Compose prints `web-1 exited with code 1` without a prefix.
-    let ends = others.count { String(Substring($0)).containsBytes(of: " exited with code ") }
+    let ends = others.count { String(Substring($0)).withByteText(ComposeExit.init) != nil }
     let prefixed = lines.count - others.count
     return prefixed > 0 && prefixed * 10 >= (lines.count - ends) * 9
   }

@@ -58,13 +58,6 @@ enum PasteLine {
     return prefix
   }
 
-  /// Whether it is compose's `web-1 exited with code 1`.
-  static func isExit(_ line: ByteText) -> Bool {
-    let start = line.skippingBlanks(from: 0)
-    guard let end = line.firstIndex(of: UInt8(ascii: " "), from: start) else { return false }
-    return line.hasPrefix(" exited with code ", at: end)
-  }
-
   /// Whether it is the header of `docker ps` or `compose ps`: `CONTAINER ID   IMAGE   STATUS`.
   static func isListingHeader(_ line: ByteText) -> Bool {
     (line.hasPrefix("CONTAINER ID ") || line.hasPrefix("NAME  ") || line.hasPrefix("NAMES  "))

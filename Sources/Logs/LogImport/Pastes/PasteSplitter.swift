@@ -149,7 +149,7 @@ struct PasteSplitter {
       (name, payload) = (text[prefix.name], text.dropping(prefix.payload))
     }
     guard let name else {
-      if PasteLine.isExit(text) { return (.prefixed, text) }
+      if ComposeExit(text) != nil { return (.prefixed, text) }
       if let role = status(text) { return (role, text) }
       // systemd's messages about units concern no service of the stack.
       return (line[tag.name].equals("systemd") ? .skipped : .log, line)
@@ -234,7 +234,7 @@ struct PasteSplitter {
       return (.listing, line)
     }
     guard section.content != .document else { return (.document, line) }
-    if PasteLine.isExit(line), section.expectsPrefixes || previous == .prefixed {
+    if ComposeExit(line) != nil, section.expectsPrefixes || previous == .prefixed {
       return (.prefixed, line)
     }
     if let role = status(line) { return (role, line) }

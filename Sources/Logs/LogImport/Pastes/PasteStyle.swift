@@ -132,7 +132,7 @@ package struct PasteStyle: Equatable, Sendable {
     guard let start = lines.firstIndex(where: { PasteLine.prefix($0, isExpected: true) != nil })
     else { return StatusLine(lines[0], isExpected: false) == .progress }
     let prefixes = lines[start...].map { PasteLine.prefix($0, isExpected: true) }
-    let others = zip(lines[start...], prefixes).filter { $1 == nil && !PasteLine.isExit($0) }
+    let others = zip(lines[start...], prefixes).filter { $1 == nil && ComposeExit($0) == nil }
     let preamble = lines[..<start].filter { !$0.hasPrefix("Attaching to ") }
     if (preamble + others.map(\.0)).contains(where: { StatusLine($0, isExpected: false) != nil }) {
       return true

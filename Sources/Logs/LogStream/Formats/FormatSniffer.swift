@@ -123,7 +123,7 @@ private struct LineTally {
   /// Whether a line is compose's own, such as `Attaching to web-1`.
   private func isComposeMessage(_ line: ByteText) -> Bool {
     line.hasPrefix("Attaching to ") || line.hasPrefix(" Network ") || line.hasPrefix(" Container ")
-      || line.hasPrefix(" Volume ") || line.hasPrefix("\r") || line.contains(" exited with code ")
+      || line.hasPrefix(" Volume ") || line.hasPrefix("\r") || ComposeExit(line) != nil
   }
 
   private mutating func addDetails(_ line: ByteText) {

@@ -45,10 +45,11 @@ final class LineIntake {
   }
 
   /// The first lines that may continue an earlier part, and the records that are still open.
-  var edges: PartEdges {
+  func edges(_ body: (Record) -> Void) -> PartEdges {
     var edges = PartEdges()
     edges.starts = assembler.unsureStarts
     for container in directory.all {
+      if container.isInterrupted { assembler.finish(container, body) }
       let name = container.name ?? ""
       if container.hasBegun || container.hasPieces {
         edges.open[name] = .some(PartEdges.OpenRecord(container))
@@ -132,11 +133,11 @@ final class LineIntake {
       next = acceptStampedPart(line.text, from: begin, &origin, container, body)
     }
     // An exit must not wait for compose's next line, or it would follow the records of the next run.
-    if container === directory.unnamed, line.text.contains(" exited with code ") {
+    let payload = line.text.dropping(origin.time == nil ? start : start + EngineStamp.length)
+    if container === directory.unnamed, let exit = ComposeExit(payload) {
       // A reader wants the last line of the run above its exit.
-      for ended in directory.all where keepsEveryLine && !ended.nameBytes.isEmpty {
-        let isNamed = ended.nameBytes.withUnsafeBytes { line.text.firstIndex(of: ByteText($0)) }
-        if isNamed != nil { assembler.flush(ended, body) }
+      if keepsEveryLine, let name = exit.container(among: directory.all.compactMap(\.name)) {
+        for ended in directory.all where ended.name == name { assembler.flush(ended, body) }
       }
       assembler.flush(container, body)
     }

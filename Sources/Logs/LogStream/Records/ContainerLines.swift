@@ -48,6 +48,10 @@ final class ContainerLines {
   @exclusivity(unchecked) var textEnd = 0
   @exclusivity(unchecked) var firstLineEnd = 0
   @exclusivity(unchecked) var held: [HeldLine] = []
+  /// Lines that came in the middle of its trace or after it; they become records when it ends.
+  @exclusivity(unchecked) var deferred: [(text: [UInt8], origin: LineOrigin)] = []
+  /// How many of them came since the trace's last line.
+  @exclusivity(unchecked) var deferredInRow = 0
   /// See `Record.lineOffsets`; without those of `tail`.
   @exclusivity(unchecked) private var lineOffsets: [Int] = []
   /// The last lines of a record that has outgrown `bytes`.
@@ -70,6 +74,7 @@ final class ContainerLines {
   var bufferedBytes: Int {
     bytes.capacity + outputPieces.bytes.capacity + errorPieces.bytes.capacity
       + lineOffsets.capacity * MemoryLayout<Int>.size + tail.lines.reduce(0) { $0 + $1.count }
+      + deferred.reduce(0) { $0 + $1.text.count }
   }
 
   /// Releases unused capacity.
@@ -83,6 +88,8 @@ final class ContainerLines {
 
   /// Whether a piece of a line waits for the rest.
   var hasPieces: Bool { outputPieces.origin != nil || errorPieces.origin != nil }
+
+  var isInterrupted: Bool { deferredInRow > 0 }
 
   var context: TraceContext {
     TraceContext(

@@ -8,6 +8,10 @@ final class RecordAssembler {
   /// The limits on the start of a multi-line record; of the rest, a `RecordTail` is kept.
   static let lineLimit = 1000
   static let byteLimit = 1 << 18
+  /// The limits on the lines of another stream or thread within one trace.
+  private static let maxDeferred = (inRow: 3, all: 32, length: 8192)
+  /// A program writes a trace within so many nanoseconds.
+  private static let maxTraceTime: UInt64 = 1_000_000_000
 
   @exclusivity(unchecked) private(set) var recordCount = 0
   @exclusivity(unchecked) private(set) var blankLines = 0
@@ -34,6 +38,7 @@ final class RecordAssembler {
     _ text: ByteText, _ origin: LineOrigin, of container: ContainerLines,
     _ body: (Record) -> Void
   ) {
+    if container.trace != .none, defers(text, origin, container, body) { return }
     let first = text.byte(0)
     if first == UInt8(ascii: "{"), emitJSON(text, origin, container, body) {
       container.hasBegun = true
@@ -85,6 +90,29 @@ final class RecordAssembler {
     }
   }
 
+  /// Sets a line aside if the trace before it may go on after it.
+  private func defers(
+    _ text: ByteText, _ origin: LineOrigin, _ container: ContainerLines, _ body: (Record) -> Void
+  ) -> Bool {
+    guard let start = container.origin else { return false }
+    if container.isInterrupted, TraceRules.resumes(text, container.trace) {
+      container.deferredInRow = 0
+      return false
+    }
+    let limit = Self.maxDeferred
+    guard container.deferredInRow < limit.inRow, container.deferred.count < limit.all,
+      text.count <= limit.length,
+      ((origin.time ?? 0) &- (start.time ?? 0)).magnitude <= Self.maxTraceTime,
+      text.isEmpty ? container.isInterrupted : TraceRules.mayInterrupt(text, container.context)
+    else {
+      if container.isInterrupted { finish(container, body) }
+      return false
+    }
+    container.deferred.append((text.withBytes { Array($0) }, origin))
+    container.deferredInRow += 1
+    return true
+  }
+
   /// Whether a pending record would lose lines if it grew by one more.
   private func isFull(_ container: ContainerLines, with text: ByteText) -> Bool {
     container.lineCount + container.held.count >= Self.lineLimit
@@ -131,19 +159,20 @@ final class RecordAssembler {
     }
   }
 
-  /// Emits the pending record; held lines go through `accept` again.
-  private func finish(_ container: ContainerLines, _ body: (Record) -> Void) {
+  /// Emits the pending record; held and deferred lines go through `accept` again.
+  func finish(_ container: ContainerLines, _ body: (Record) -> Void) {
     guard let origin = container.origin else { return }
     container.origin = nil
     emitText(container, origin, body)
-    guard !container.held.isEmpty else { return }
-    let held = container.held.filter { !$0.isBlank || keepsEveryLine }
-    container.held.removeAll(keepingCapacity: true)
-    guard !held.isEmpty else { return }
-    let copy = ByteStore(capacity: container.bytes.count)
-    copy.append(container.bytes.text)
-    for line in held {
-      accept(copy.text[line.range], line.origin, of: container, body)
+    guard !container.held.isEmpty || !container.deferred.isEmpty else { return }
+    var lines = container.deferred
+    for line in container.held where !line.isBlank || keepsEveryLine {
+      lines.append((container.bytes.text[line.range].withBytes { Array($0) }, line.origin))
+    }
+    (container.held, container.deferred, container.deferredInRow) = ([], [], 0)
+    lines.sort { ($0.origin.file, $0.origin.line) < ($1.origin.file, $1.origin.line) }
+    for (text, origin) in lines {
+      text.withUnsafeBytes { accept(ByteText($0), origin, of: container, body) }
     }
   }
 

@@ -89,6 +89,43 @@ package enum TraceRules {
     }
   }
 
+  /// Whether a line is no part of a trace, and cannot own the frames that may follow it.
+  static func mayInterrupt(_ line: ByteText, _ record: TraceContext) -> Bool {
+    guard record.indent == 0, !record.holdsText, line.byte(0) > 0x20 else { return false }
+    if line.hasPrefix("{\"") { return line.hasSuffix("}") }
+    let header = TextHeader.parse(line)
+    guard ContainerLines.trace(of: line, message: header.message, header.isPresent) == .none else {
+      return false
+    }
+    if !header.isPresent {
+      guard case .starts = classify(line, after: record) else { return false }
+    }
+    // Only a Python traceback shows that it has not ended.
+    if record.state == .python { return true }
+    let mayBeException =
+      line.contains("Error:") || line.contains("Exception") || line.hasSuffix(":")
+      || !header.isPresent && (line.contains(": ") || !line.contains(" "))
+    return !mayBeException && header.level ?? .info < .warning
+  }
+
+  /// Whether a line surely belongs to a trace, although other lines came between them.
+  static func resumes(_ line: ByteText, _ state: TraceState) -> Bool {
+    let indent = line.skippingBlanks(from: 0)
+    switch state {
+    case .python:
+      return line.hasPrefix("  File \"") || indent >= 4 || isExceptionOpening(line)
+        || isExceptionLine(line) && line.prefix(before: ":").contains(".")
+    case .pythonEnd: return isPythonJoiner(line)
+    case .pythonJoined: return isTraceback(line)
+    case .exception, .frames, .node:
+      return isCause(line)
+        || indent > 0 && (line.hasPrefix("at ", at: indent) || line.hasPrefix("... ", at: indent))
+    case .go: return isGoFrame(line) || line.hasPrefix("\t/") || line.hasPrefix("created by ")
+    case .php: return line.hasPrefix("#") && isPHP(line)
+    case .none, .rust: return false
+    }
+  }
+
   /// Classifies a line that is indented further than the record's first:
   /// `  File "a.py", line 1, in f`.
   private static func classifyIndented(

@@ -186,6 +186,27 @@ struct TraceTests {
     #expect(found.map(\.text) == ["starting worker", sample.trace, "worker stopped"])
   }
 
+  private static let short = [
+    ["Traceback (most recent call last):", "  File \"a.py\", line 1", "    f()", "KeyError: 1"],
+    ["java.lang.IllegalStateException: no", "\tat a.B.c(B.java:1)", "\tat a.B.d(B.java:2)"],
+    ["goroutine 1 [running]:", "main.f()", "\t/a/main.go:7 +0x1"],
+  ]
+
+  @Test(arguments: short, [json, "2026-11-23 00:06:25 INFO GET /a 500 Internal Server Error"])
+  func anotherStreamsLineLeavesItWhole(trace: [String], other: String) {
+    for place in 1..<trace.count {
+      let found = records((trace[..<place] + [other] + trace[place...]).joined(separator: "\n"))
+      #expect(found.map(\.text) == [trace.joined(separator: "\n"), other])
+      #expect(found.map(\.line) == [1, place + 1])
+    }
+  }
+
+  @Test(arguments: ["2026-11-23 00:06:25 ERROR no till", "TillMissing: none", "Stack of main:"])
+  func aLaterErrorKeepsItsOwnFrames(error: String) {
+    let traces = ["TypeError: no\n    at f (a.js:1:1)", error + "\n    at g (b.js:1:1)"]
+    #expect(records(traces.joined(separator: "\n")).map(\.text) == traces)
+  }
+
   @Test("twice in a row, after a restart", arguments: TraceCase.all)
   func twice(_ sample: TraceCase) {
     let found = records(sample.trace + "\nstarting\n" + sample.trace + "\n")
