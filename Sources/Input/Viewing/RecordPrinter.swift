@@ -32,6 +32,15 @@ package struct RecordPrinter {
     choose(record) { printer, chosen in printer.show(chosen) }
   }
 
+  /// Hands a record that passes the filter to `body`, redacted, instead of writing it.
+  package mutating func pass(_ record: ViewedRecord, to body: (ViewedRecord) -> Void) {
+    choose(record) { printer, chosen in
+      guard var chosen else { return }
+      printer.redaction?.hide(in: &chosen)
+      body(chosen)
+    }
+  }
+
   /// Reads all records, and returns the last ones that pass the filter, for `show`.
   package mutating func last(_ count: Int, of records: some Sequence<ViewedRecord>)
     -> ArraySlice<ViewedRecord>

@@ -15,10 +15,10 @@ extension ViewCommand {
 
   /// How many past lines of each followed log are shown; nil for all since `--since`.
   private var pastLines: Int? {
-    words["--tail"].flatMap(Int.init) ?? (selection.since == nil ? 100 : nil)
+    words["--tail"].flatMap(Int.init) ?? (source.selection.since == nil ? 100 : nil)
   }
 
-  /// Returns standard  /// Returns standard input if it ends; one that stays open is shown as it comes.
+  /// Returns standard input if it ends; one that stays open is shown as it comes.
   func readOrFollowInput(mayFollow: Bool) throws -> ReplayedText? {
     let stays = Mutex(mayFollow && words.has("--follow"))
     let start = PipeSource(isInterrupted: { stays.withLock { $0 } }) { _, pace in
@@ -43,11 +43,9 @@ extension ViewCommand {
     return nil
   }
 
-  func follow(containers intake: EvidenceIntake, mountedLogs: [(path: String, service: String)])
-    throws
-  {
+  mutating func follow(containers intake: EvidenceIntake) throws {
     let containers = intake.containers
-    let files: [OpenFile] = try mountedLogs.map { path, service in
+    let files: [OpenFile] = try source.mountedLogs.map { path, service in
       (try FollowedFile(path: path, tail: pastLines, followsLinks: false), path, service)
     }
     warnOfUnfollowedLogs(intake, followed: files)
@@ -55,7 +53,7 @@ extension ViewCommand {
     let project = projects.count == 1 ? containers.first?.project : nil
     // In a project, a container that replaces another one is followed too.
     let names = containers.map { project == nil ? $0.name : $0.service }
-    let since = LogView(intake).resolvingForNewLines(selection).since
+    let since = LogView(intake).resolvingForNewLines(source.selection).since
     let follower = StackFollower(
       program: DockerProgram(environment: context.environment),
       choice: ContainerChoice(project: project), names: names,
@@ -105,8 +103,8 @@ extension ViewCommand {
   }
 
   /// Says at once which lines will not come, since following has no end to say it at.
-  private func warnOfUnfollowedLogs(_ intake: EvidenceIntake, followed: [OpenFile]) {
-    var warnings = exchange(&output.notes, with: [])
+  private mutating func warnOfUnfollowedLogs(_ intake: EvidenceIntake, followed: [OpenFile]) {
+    var warnings = exchange(&source.notes, with: [])
     for container in intake.containers {
       guard let driver = container.unreadableLogDriver else { continue }
       warnings.append("\(container.name): the log driver \(driver) keeps no lines to show")
@@ -124,7 +122,7 @@ extension ViewCommand {
     _ intake: EvidenceIntake = EvidenceIntake(paths: []), services: Set<String> = [],
     step: (inout LiveRecords) throws -> Bool
   ) throws {
-    var selection = self.selection
+    var selection = source.selection
     selection.now = Timestamp(rfc3339: Clock.now(context.environment))
     let chosen = LogView(intake).resolvingForNewLines(selection)
     var printer = self.printer(chosen, services: services.filter(chosen.isWanted))

@@ -8,8 +8,6 @@ final class ViewOutput {
   /// The output of a caller that takes no stream.
   private var held: [UInt8] = []
   private var failure: String?
-  /// Warnings that leave the exit status as it is.
-  var notes: [String] = []
 
   init(path: String?, _ context: CommandContext) throws(UsageError) {
     self.context = context
@@ -44,7 +42,7 @@ final class ViewOutput {
     while isOpen, case let bytes = next(), !bytes.isEmpty { write(bytes) }
   }
 
-  func finish(problems: [String]) throws -> CommandLineProgram.Outcome {
+  func finish(_ source: RecordSource) throws -> CommandLineProgram.Outcome {
     if let path, WatchedFiles.wasRead(path) { throw UsageError(OutputFile.refusal(path)) }
     do { if isOpen { try file?.finish() } } catch { failure = error.reason }
     // A reader such as `head` has left on purpose.
@@ -52,7 +50,6 @@ final class ViewOutput {
     if let failure, !hasLeft {
       return ExitStatus.incomplete.error("the output cannot be written: \(failure)")
     }
-    let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
-    return (String(decoding: held, as: UTF8.self), (notes + problems).warningLines, status.rawValue)
+    return source.outcome(String(decoding: held, as: UTF8.self))
   }
 }

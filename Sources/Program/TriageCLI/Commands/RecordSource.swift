@@ -1,0 +1,135 @@
+import Analysis
+import Collecting
+import EvidenceFiles
+import Findings
+import Intake
+import Live
+import Platform
+import Redaction
+import Viewing
+
+/// The logs that a command line names, with its filters, for the commands that read single records.
+struct RecordSource {
+  static let syntax: [OptionSyntax] =
+    LineSelection.syntax + [
+      OptionSyntax(
+        "--where", .text("CONDITION"), isRepeatable: true,
+        summary: "only records with status>=500, duration>1s, route~cart or the like; all must hold"
+      ),
+      PatternFolders.option,
+      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
+    ]
+
+  static let discussion: String =
+    "SOURCE is what analyze takes: a folder, a bundle, a log file, - for standard input, or the "
+    + "name of a container, a service or a project. Without one, it is piped input or else the "
+    + "compose project of this folder."
+
+  let input: AnalyzeInput
+  private(set) var selection: LineSelection
+  /// What was lost of the input, and warnings that leave the exit status as it is.
+  var problems: [String] = []
+  var notes: [String] = []
+  /// The log files that running containers write to this machine.
+  private(set) var mountedLogs: [(path: String, service: String)] = []
+  private let words: CommandWords
+  private let context: CommandContext
+  private let conditions: [FieldCondition]
+  private let knowledge: Background<TriageKnowledge>
+  /// It knows the secrets of the settings that were read.
+  private var redactor = Redactor()
+
+  init(_ words: CommandWords, _ context: CommandContext) throws {
+    (self.words, self.context) = (words, context)
+    selection = try LineSelection(words) ?? LineSelection()
+    conditions = try words.all("--where").map { text in
+      if let condition = FieldCondition(text) { return condition }
+      throw UsageError(
+        "--where \(text): write a field, one of = != ~ !~ and a text, or one of < <= > >= and a "
+          + "number, all in quotes: 'status>=500'")
+    }
+    input = try AnalyzeInput.of(words.operands, context.terminal, options: .init(words))
+    let sources = try TriageKnowledge.sources(
+      context.environment, adding: words.all("--patterns"),
+      inputs: input.ruleLocations(operands: words.operands))
+    knowledge = Background { TriageKnowledge(sources) }
+    redactor.hidesUsers = !context.terminal.outputIsTerminal || words["--output"] ?? "-" != "-"
+    if isPiped {
+      ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
+    }
+  }
+
+  var isPiped: Bool {
+    if case .paths(let paths) = input { paths.contains("-") } else { false }
+  }
+
+  /// Opens the files, or asks the engine; `piped` is what standard input held.
+  mutating func open(piped: ReplayedText?) throws -> EvidenceIntake {
+    let intake: EvidenceIntake
+    switch input {
+    case .paths(let paths):
+      intake = EvidenceIntake(
+        paths.map(EvidenceSource.path), input: piped?.tree,
+        temporaryFolder: context.environment["TMPDIR"])
+    case .running(var stack, _):
+      stack.isForViewing = true
+      let collected = try stack.collect(progress: context.terminal.showProgress)
+      context.terminal.showProgress("")
+      (notes, mountedLogs) = (collected.gaps, collected.mountedLogs)
+      selection.now = Timestamp(rfc3339: Clock.now(context.environment))
+      for text in collected.formerTexts { redactor.learn(text) }
+      intake = EvidenceIntake([.collected(collected)])
+    }
+    intake.learn(into: &redactor)
+    problems += intake.problems
+    return intake
+  }
+
+  /// The records of the wanted services, not yet filtered.
+  mutating func records(of intake: EvidenceIntake, withEvents: Bool) throws
+    -> (records: MergedRecords, chosen: ChosenLogs)
+  {
+    let logs = LogView(intake, temporaryFolder: context.environment["TMPDIR"])
+    guard !logs.isEmpty else {
+      throw AnalysisError.noEvidence(
+        problems.isEmpty ? ["there is no log in this input"] : problems)
+    }
+    let chosen = logs.resolving(selection)
+    let records = logs.records(withEvents: withEvents, of: chosen.isWanted)
+    if let error = chosen.missingService(among: records.services) { throw error }
+    redactor.keep(records.services)
+    return (records, chosen)
+  }
+
+  /// A printer with the filters and the redaction of the command line.
+  func printer(_ writer: RecordWriter, _ chosen: ChosenLogs) -> RecordPrinter {
+    var printer = RecordPrinter(
+      writer, redaction: words.has("--no-redact") ? nil : RecordRedaction(redactor),
+      rules: knowledge.value.index)
+    printer.filter = RecordFilter(chosen, context: words["--context"].flatMap(Int.init) ?? 0)
+    printer.filter.wantsErrorsOnly = words.has("--errors")
+    printer.filter.conditions = conditions
+    return printer
+  }
+
+  /// Passes each chosen record, interpreted and redacted; Ctrl-C ends a pipe that stays open.
+  mutating func read(_ body: (ViewedRecord) -> Void) throws {
+    var piped: ReplayedText?
+    if isPiped {
+      Interruption.holdAll()
+      piped = try ReplayedText(
+        path: "-", folder: context.environment["TMPDIR"] ?? "/tmp",
+        input: PipeSource(isInterrupted: context.isInterrupted))
+    }
+    let (records, chosen) = try records(of: try open(piped: piped), withEvents: false)
+    var printer = printer(RecordWriter(.columns), chosen)
+    for record in records { printer.pass(record, to: body) }
+    problems += records.problems + printer.filter.problems
+  }
+
+  /// A command's output with the warnings and the exit status of its input.
+  func outcome(_ output: String) -> CommandLineProgram.Outcome {
+    let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
+    return (output, (notes + problems).warningLines, status.rawValue)
+  }
+}
