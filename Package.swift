@@ -82,10 +82,12 @@ let package = Package(
   ],
   targets: [
     module("Core/Basics"),
-    module("Core/Platform"),
+    module("Core/CLibrary"),
+    module("Core/Essentials"),
+    module("Core/Platform", ["CLibrary"]),
     module("Core/JSON"),
     module("Core/YAML", ["Basics", "JSON"]),
-    module("Core/Redaction", ["Basics"]),
+    module("Core/Redaction", ["Basics", "Essentials"]),
     module("Core/Findings", ["Basics", "Redaction"]),
     // `Patterns/` becomes a part of the program: the plugin has the build write it as a source. A
     // build that is planned already takes a changed plugin only when this file changes, too.
@@ -110,8 +112,8 @@ let package = Package(
     module(
       "Logs/Rules",
       [
-        "Basics", "BuiltInPatterns", "Findings", "LogStream", "Matching", "Platform", "Redaction",
-        "YAML",
+        "Basics", "BuiltInPatterns", "Essentials", "Findings", "LogStream", "Matching", "Platform",
+        "Redaction", "YAML",
       ]),
     module(
       "Logs/Interpretation",
@@ -144,9 +146,9 @@ let package = Package(
     module(
       "Input/Intake",
       [
-        "Basics", "BuiltInPatterns", "ComposeFile", "Docker", "EvidenceFiles", "Failures",
-        "Findings", "Health", "Interpretation", "JSON", "LogImport", "LogStream", "Matching",
-        "Platform", "Redaction", "Rules", "StackModel", "Templates", "YAML",
+        "Basics", "BuiltInPatterns", "ComposeFile", "Docker", "Essentials", "EvidenceFiles",
+        "Failures", "Findings", "Health", "Interpretation", "JSON", "LogImport", "LogStream",
+        "Matching", "Platform", "Redaction", "Rules", "StackModel", "Templates", "YAML",
       ]),
     module(
       "Input/Viewing",
@@ -202,45 +204,46 @@ let package = Package(
         "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "YAML",
       ]),
 
-    module("Engine/Live", ["Basics", "Docker", "Findings", "LogStream", "Platform"]),
+    module("Engine/Live", ["Basics", "Docker", "Essentials", "Findings", "LogStream", "Platform"]),
     module(
       "Engine/Collecting",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "Essentials",
         "EvidenceFiles", "Failures", "Findings", "Intake", "Interpretation", "Live", "LogStream",
-        "Platform",
-        "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateTriage",
+        "Platform", "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate",
+        "WeaviateTriage",
       ]),
     module(
       "Engine/Monitoring",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "EvidenceFiles",
-        "Failures", "Findings", "Health", "Intake", "Interpretation", "Live", "LogImport",
-        "LogStream", "Platform", "Redaction", "Rendering", "ReportModel", "Rules", "Viewing",
-        "WeaviateTriage",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Essentials",
+        "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "Interpretation", "Live",
+        "LogImport", "LogStream", "Platform", "Redaction", "Rendering", "ReportModel", "Rules",
+        "Viewing", "WeaviateTriage",
       ]),
     module(
       "Engine/Fixing",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Findings",
-        "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel", "StackModel",
+        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Essentials",
+        "Findings", "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel",
+        "StackModel",
       ]),
 
     module(
       "Program/TriageKit",
       [
-        "Analysis", "Basics", "Diagnosis", "Findings", "Intake", "Platform", "Rendering",
-        "ReportModel", "Rules", "WeaviateTriage",
+        "Analysis", "Basics", "Diagnosis", "Essentials", "Findings", "Intake", "Platform",
+        "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
       "Program/TriageCLI",
       [
         "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
-        "ComposePatch", "Diagnosis", "Docker", "EvidenceFiles", "Failures", "Findings", "Fixing",
-        "Intake", "Interpretation", "JSON", "Live", "LogStream", "Matching", "Monitoring",
-        "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules", "StackModel",
-        "Templates", "Viewing", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "WeaviateTriage",
-        "YAML",
+        "ComposePatch", "Diagnosis", "Docker", "Essentials", "EvidenceFiles", "Failures",
+        "Findings", "Fixing", "Intake", "Interpretation", "JSON", "Live", "LogStream", "Matching",
+        "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
+        "StackModel", "Templates", "Viewing", "Weaviate", "WeaviateAdmin", "WeaviateCopy",
+        "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
       name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",

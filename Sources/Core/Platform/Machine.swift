@@ -1,9 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-import MachO
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// Facts about the machine that the program runs on.
 package enum Machine {

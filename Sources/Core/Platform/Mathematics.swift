@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// The natural logarithm.
 package func logarithm(_ value: Double) -> Double { log(value) }

@@ -1,9 +1,5 @@
 // Public, because inlined code calls it; a client still cannot name anything of it.
-#if canImport(Darwin)
-public import Darwin
-#else
-public import Glibc
-#endif
+public import CLibrary
 
 /// The address of the first `byte` among `count` bytes (`memchr`).
 @inlinable @inline(__always)

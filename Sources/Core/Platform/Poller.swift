@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// Waits for descriptors or for time to pass; a signal ends a wait early.
 package enum Poller {

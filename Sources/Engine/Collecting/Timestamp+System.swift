@@ -1,10 +1,5 @@
+import Essentials
 package import Findings
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 extension Timestamp {
   /// The current time of this machine.

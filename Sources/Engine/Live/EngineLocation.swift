@@ -1,10 +1,5 @@
+import Essentials
 import Basics
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The machine that the engine runs on, which is where its containers publish their ports.
 package enum EngineLocation: Equatable, Sendable {

@@ -1,8 +1,4 @@
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
+import Essentials
 
 extension Encodable {
   /// The value as indented JSON with sorted keys and a final line feed; nil if encoding fails.

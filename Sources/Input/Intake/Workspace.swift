@@ -1,12 +1,7 @@
+import Essentials
 package import StackModel
 package import Docker
 package import Findings
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `workspace.json` of a bundle: what the project folder, git and compose show about a stack.
 ///

@@ -1,15 +1,10 @@
+import Essentials
 import Analysis
 import Findings
 import Intake
 import LogStream
 import Collecting
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The program as started from a shell: the only place that reads the process's environment.
 package enum CommandLineProgram {

@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Intake
 import Platform
@@ -6,12 +7,6 @@ import ReportModel
 import Rules
 import Synchronization
 import WeaviateTriage
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Analyses logs, compose files and bundles, as `logtriage analyze` does.
 ///

@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// The kind, size and owner of a file.
 package struct FileMetadata: Sendable {

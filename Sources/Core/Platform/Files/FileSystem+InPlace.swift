@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 extension FileSystem {
   /// Replaces the text of a file in place, so that it keeps its inode, owner, mode and links.

@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// The user for whom root runs the program, by `sudo` or with that user's home folder.
 ///

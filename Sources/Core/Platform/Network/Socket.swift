@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// A TCP connection that never blocks and never raises SIGPIPE.
 package struct Socket {

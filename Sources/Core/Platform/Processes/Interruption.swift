@@ -1,8 +1,4 @@
-#if canImport(Darwin)
-import Darwin
-#else
-import Glibc
-#endif
+import CLibrary
 
 /// Records the first ctrl-C for the program to act on; the second one ends the program.
 package enum Interruption {

@@ -1,8 +1,4 @@
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
+import Essentials
 
 /// Base64 in both alphabets of RFC 4648, and without padding, on top of Foundation's coder.
 enum Base64 {

@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Basics
 import Diagnosis
@@ -8,12 +9,6 @@ package import Live
 import Redaction
 import StackModel
 import Weaviate
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The redacted evidence of a stack, as the members of an archive.
 ///

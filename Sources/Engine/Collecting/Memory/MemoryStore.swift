@@ -1,14 +1,9 @@
+import Essentials
 import Basics
 package import Findings
 import Live
 import LogStream
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The folder of good states: one private file for each project, replaced as a whole.
 package struct MemoryStore: Sendable {

@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Basics
 package import Diagnosis
@@ -5,12 +6,6 @@ import Findings
 import Intake
 import LogStream
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Hashes of the lines that repairs have written or removed, which are no changes of the user.
 package struct OwnEdits: Sendable {

@@ -1,3 +1,4 @@
+import Essentials
 import Basics
 package import ComposeFile
 import EvidenceFiles
@@ -6,12 +7,6 @@ import Platform
 import Redaction
 import Remedies
 import StackModel
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The project files, other than compose files, in which an error is looked up or repaired.
 package struct EditableFiles {

@@ -1,12 +1,7 @@
+import Essentials
 import Docker
 import Findings
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Keeps the starts and ends of containers that the engine may forget.
 ///

@@ -1,11 +1,6 @@
+import Essentials
 import StackModel
 import Diagnosis
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Finds the compose project of a folder.
 package enum FolderProject {

@@ -1,13 +1,8 @@
+import Essentials
 import Basics
 import Docker
 import Live
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The state of the engine's host: memory, disk, load, limits and clock.
 struct HostFacts: Encodable {

@@ -1,3 +1,4 @@
+import Essentials
 package import Intake
 package import StackModel
 import Analysis
@@ -5,12 +6,6 @@ import Basics
 import Diagnosis
 import EvidenceFiles
 import LogStream
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The files of a compose project on this machine, under the names that a bundle gives them.
 package struct LocalProjectFiles {

@@ -1,12 +1,7 @@
+import Essentials
 package import Docker
 import Findings
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The logins of `--exec` that a server has refused, kept in the state folder.
 ///

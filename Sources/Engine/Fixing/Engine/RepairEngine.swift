@@ -1,13 +1,8 @@
+import Essentials
 import Basics
 import Diagnosis
 import Redaction
 import Remedies
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The one loop of `fix --apply`: plan, ask, review, record, write, run, prove, keep or roll back.
 ///

@@ -1,10 +1,5 @@
+import Essentials
 import Basics
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 extension FixJournal.Entry.File {
   /// The comparison takes quadratic time at worst.

@@ -1,3 +1,4 @@
+import Essentials
 import Basics
 import Collecting
 import Diagnosis
@@ -5,12 +6,6 @@ import Findings
 import Platform
 import ReportModel
 import StackModel
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Restoring the user's text, for a rollback and for `fix --undo`.
 extension FixJournal {

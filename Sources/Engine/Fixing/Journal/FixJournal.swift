@@ -1,13 +1,8 @@
+package import Essentials
 import Basics
 import Collecting
 import Live
 import Platform
-
-#if canImport(FoundationEssentials)
-package import FoundationEssentials
-#else
-package import Foundation
-#endif
 
 /// The record of all repairs, and the only writer of the user's files.
 ///

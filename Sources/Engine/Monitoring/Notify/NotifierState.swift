@@ -1,13 +1,8 @@
+import Essentials
 import Collecting
 import Basics
 import Live
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// What a watch leaves to the next one, so that a restart neither repeats nor loses a message.
 struct NotifierState: Codable, Equatable {

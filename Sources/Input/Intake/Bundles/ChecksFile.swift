@@ -1,10 +1,5 @@
+import Essentials
 package import Docker
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `checks.json` of a bundle: the results of the checks of the running stack.
 package struct ChecksFile: Codable {

@@ -1,11 +1,6 @@
+import Essentials
 import Basics
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The folders outside of which no file of a project is read; only `mcp` sets such a limit.
 ///

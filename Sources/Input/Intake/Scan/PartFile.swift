@@ -1,13 +1,8 @@
+import Essentials
 import Failures
 import Findings
 package import Rules
 import Templates
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The file that `scan` writes and `merge` reads: log parts and input errors.
 package struct PartFile: Codable {

@@ -1,12 +1,7 @@
+import Essentials
 import BuiltInPatterns
 import Platform
 import Synchronization
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The files of one folder of patterns.
 package struct PatternFolder: Sendable {

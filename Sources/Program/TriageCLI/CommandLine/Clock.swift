@@ -1,10 +1,5 @@
+import Essentials
 import Findings
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The time at which a report is made.
 enum Clock {

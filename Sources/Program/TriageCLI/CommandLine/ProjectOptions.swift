@@ -1,10 +1,5 @@
+import Essentials
 import Collecting
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 extension ProjectChoice.Options {
   /// The options that select a project, spelled as in `docker compose`.

@@ -1,15 +1,10 @@
+import Essentials
 import Platform
 import Basics
 import Docker
 import Live
 import Collecting
 import WeaviateTriage
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The input of `analyze`: files, standard input or containers.
 enum AnalyzeInput {

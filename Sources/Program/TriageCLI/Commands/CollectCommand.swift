@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Diagnosis
 import Intake
@@ -7,12 +8,6 @@ import Findings
 import Live
 import Collecting
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `logtriage collect`: a support bundle of running containers.
 enum CollectCommand: Command {

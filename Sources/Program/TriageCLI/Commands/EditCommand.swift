@@ -1,12 +1,7 @@
+import Essentials
 import Basics
 import Fixing
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `logtriage edit`: makes the edits of a script of `fix` that no diff can carry.
 enum EditCommand: Command {

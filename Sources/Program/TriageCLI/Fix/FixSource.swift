@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Diagnosis
 import Docker
@@ -8,12 +9,6 @@ import Fixing
 import Remedies
 import ReportModel
 import Rules
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The input of `fix`, which can be analysed repeatedly.
 struct FixSource {

@@ -1,3 +1,4 @@
+import Essentials
 import Collecting
 import Diagnosis
 import Findings
@@ -6,12 +7,6 @@ import Live
 import Platform
 import Redaction
 import WeaviateAdmin
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// A compose project on this machine, as the site of `fix --apply`.
 struct LocalRepairSite: RepairSite {

@@ -1,12 +1,7 @@
+import Essentials
 import Analysis
 import Intake
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// `logtriage mcp`: the analysis as tools for an assistant, over standard input and output.
 enum MCPCommand: Command {

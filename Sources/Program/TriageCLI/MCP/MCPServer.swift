@@ -1,11 +1,6 @@
+import Essentials
 import JSON
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The loop of `logtriage mcp`: reads one message a line, and runs the calls of tools.
 final class MCPServer {

@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Basics
 import Diagnosis
@@ -5,12 +6,6 @@ import Fixing
 import Platform
 import Redaction
 import Remedies
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 extension MCPTool {
   static let planFix = MCPTool(

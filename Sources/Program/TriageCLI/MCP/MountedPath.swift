@@ -1,21 +1,16 @@
+import Essentials
 import Analysis
 import Basics
 import ComposeFile
 import Docker
 import Failures
 import Findings
-import Foundation
-import FoundationEssentials
 import Intake
 import Interpretation
 import LogStream
 import Platform
 import Redaction
 import StackModel
-
-#if canImport(FoundationEssentials)
-#else
-#endif
 
 /// A path that the project mounts or names, and what an assistant may see of it.
 struct MountedPath {

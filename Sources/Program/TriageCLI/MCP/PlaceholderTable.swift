@@ -1,12 +1,7 @@
+import Essentials
 import Basics
 import Platform
 import Redaction
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The placeholders that all calls of one server share, so that each means one value.
 ///

@@ -1,11 +1,6 @@
+import Essentials
 import JSON
 import Platform
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// One call of a tool, in a process of its own.
 ///

@@ -1,15 +1,10 @@
+import Essentials
 import Analysis
 import Findings
 import Intake
 import Platform
 import Rendering
 import ReportModel
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Redacts, renders and writes a report.
 struct ReportDelivery {

@@ -1,11 +1,6 @@
+import Essentials
 import Diagnosis
 import ReportModel
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 extension TriageReport {
   /// Says where the printed commands work, if that is not the current folder.

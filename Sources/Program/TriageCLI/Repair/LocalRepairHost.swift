@@ -1,3 +1,4 @@
+import Essentials
 import Analysis
 import Basics
 import Collecting
@@ -11,12 +12,6 @@ import Redaction
 import ReportModel
 import Weaviate
 import WeaviateAdmin
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// This machine, for the repair commands: its engine, the current folder and standard error.
 struct LocalRepairHost: RepairHost {

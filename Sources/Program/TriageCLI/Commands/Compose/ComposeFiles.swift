@@ -1,13 +1,8 @@
+import Essentials
 import Collecting
 import Basics
 import ComposeFile
 import EvidenceFiles
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// The compose files of a command line, relative to the folder of the first one.
 struct ComposeFiles {

@@ -1,11 +1,6 @@
+import Essentials
 import LogStream
 import Rules
-
-#if canImport(FoundationEssentials)
-import FoundationEssentials
-#else
-import Foundation
-#endif
 
 /// Drafts a rule file from a log line, for `logtriage patterns new`.
 enum RuleDraft {
