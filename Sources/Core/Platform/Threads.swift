@@ -1,3 +1,4 @@
+import Synchronization
 import CLibrary
 import Dispatch
 
@@ -51,5 +52,27 @@ package enum Threads {
       }
     }
     _ = group.wait(timeout: timeout.map { .now() + $0 } ?? .distantFuture)
+  }
+
+  private final class Results<Value: Sendable>: Sendable {
+    let next = Atomic(0)
+    let byIndex = Mutex<[Int: Value]>([:])
+  }
+
+  /// Transforms the items on at most `threads` threads, and keeps their order.
+  ///
+  /// Results that are not there after `timeout` seconds are left out.
+  package static func map<Item: Sendable, Value: Sendable>(
+    _ items: [Item], threads: Int, timeout: Double? = nil,
+    _ transform: @escaping @Sendable (Item) -> Value
+  ) -> [Value] {
+    let results = Results<Value>()
+    run(count: min(threads, items.count), timeout: timeout) { _ in
+      while case let index = results.next.add(1, ordering: .relaxed).oldValue, index < items.count {
+        let value = transform(items[index])
+        results.byIndex.withLock { $0[index] = value }
+      }
+    }
+    return results.byIndex.withLock { values in items.indices.compactMap { values[$0] } }
   }
 }

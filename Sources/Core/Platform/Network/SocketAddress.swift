@@ -1,5 +1,4 @@
 import CLibrary
-import Synchronization
 
 /// An IP address with a TCP port.
 package struct SocketAddress: Sendable {
@@ -21,16 +20,10 @@ package struct SocketAddress: Sendable {
   package static func resolve(_ names: Set<Name>, timeout: Double) -> [Name: [SocketAddress]] {
     let numeric = Dictionary(uniqueKeysWithValues: names.map { ($0, lookUp($0, AI_NUMERICHOST)) })
     let others = numeric.filter(\.value.isEmpty).map(\.key)
-    let results = Results()
-    Threads.run(count: others.count, timeout: timeout) { index in
-      let addresses = lookUp(others[index], 0)
-      results.byName.withLock { $0[others[index]] = addresses }
+    let found = Threads.map(others, threads: others.count, timeout: timeout) { name in
+      (name, lookUp(name, 0))
     }
-    return numeric.merging(results.byName.withLock { $0 }) { $1 }
-  }
-
-  private final class Results: Sendable {
-    let byName = Mutex<[Name: [SocketAddress]]>([:])
+    return numeric.merging(found) { $1 }
   }
 
   private static func lookUp(_ name: Name, _ flags: Int32) -> [SocketAddress] {

@@ -4,7 +4,6 @@ import Intake
 import Live
 import Platform
 import Rules
-import Synchronization
 
 /// Reads the logs of a stack's containers, several at a time.
 struct ContainerLogs: Sendable {
@@ -25,25 +24,12 @@ struct ContainerLogs: Sendable {
   /// The most logs that are read at once.
   private static let maxReaders = 4
 
-  private final class Queue: Sendable {
-    let next = Atomic(0)
-    let members = Mutex<[Int: SupportBundle.Member]>([:])
-  }
-
   /// Returns one member for each container, in their order.
   func members(of containers: [ListedContainer]) -> [SupportBundle.Member] {
     let limit = min(limit, Self.allLogsLimit / max(1, containers.count))
-    let queue = Queue()
     // More readers than processors would bring long logs nearer to their timeout.
-    Threads.run(count: min(Self.maxReaders, Machine.processorCount, containers.count)) { _ in
-      while case let index = queue.next.add(1, ordering: .relaxed).oldValue,
-        index < containers.count
-      {
-        let member = member(of: containers[index], limit)
-        queue.members.withLock { $0[index] = member }
-      }
-    }
-    return queue.members.withLock { members in containers.indices.compactMap { members[$0] } }
+    let readers = min(Self.maxReaders, Machine.processorCount)
+    return Threads.map(containers, threads: readers) { member(of: $0, limit) }
   }
 
   /// The name of a container's log in a bundle: that of its service, unless that has replicas.

@@ -4,7 +4,6 @@ import Findings
 import Intake
 import Live
 import Platform
-import Synchronization
 
 /// Finds the logs that containers have written to `*.log` in their mounts.
 struct LogFiles: Sendable {
@@ -87,30 +86,20 @@ struct LogFiles: Sendable {
       total: file.tail.mayLackLines(since: created) ? lines.count + file.tail.skippedBytes : nil)
   }
 
-  private final class Searches: Sendable {
-    let next = Atomic(0)
-    let finished = Mutex<[Int: MountedLogs]>([:])
-  }
-
   /// Searches each mount on the host, and through the engine where the host does not show all of it.
   private func searchMounts() -> [MountedLogs] {
     let mounts = containers.filter { !$0.isOneOff }.flatMap { container in
       Self.writableMounts(of: container).compactMap { MountedLogs($0, of: container, limit) }
     }
     let deadline = ContinuousClock.now + .seconds(Self.copySeconds)
-    let searches = Searches()
-    Threads.run(count: min(Self.maxCopies, mounts.count)) { _ in
-      while case let index = searches.next.add(1, ordering: .relaxed).oldValue, index < mounts.count
-      {
-        var search = mounts[index]
-        if isLocal { search.readHost() }
-        if !isLocal || !search.container.lacksMountSource {
-          search.copy(by: program, until: deadline)
-        }
-        searches.finished.withLock { [search] in $0[index] = search }
+    return Threads.map(mounts, threads: Self.maxCopies) { mount in
+      var search = mount
+      if isLocal { search.readHost() }
+      if !isLocal || !search.container.lacksMountSource {
+        search.copy(by: program, until: deadline)
       }
+      return search
     }
-    return searches.finished.withLock { finished in mounts.indices.compactMap { finished[$0] } }
   }
 
   private static func writableMounts(of container: ContainerInspection) -> [ContainerMount] {

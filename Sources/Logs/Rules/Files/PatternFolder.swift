@@ -1,7 +1,6 @@
 import Essentials
 import BuiltInPatterns
 import Platform
-import Synchronization
 
 /// The files of one folder of patterns.
 package struct PatternFolder: Sendable {
@@ -29,20 +28,9 @@ package struct PatternFolder: Sendable {
     for file in files where !file.hasRules { add(file) }
   }
 
-  private final class Shares: Sendable {
-    let files = Mutex<[Int: RuleFile]>([:])
-  }
-
   /// Parses rule files on a few threads, since every run waits for them.
   private static func parsed(_ files: [PatternFile]) -> [RuleFile] {
-    let (threads, shares) = (min(4, Machine.processorCount, files.count), Shares())
-    Threads.run(count: threads) { first in
-      for index in stride(from: first, to: files.count, by: threads) {
-        let file = RuleFile(files[index])
-        shares.files.withLock { $0[index] = file }
-      }
-    }
-    return shares.files.withLock { parsed in files.indices.compactMap { parsed[$0] } }
+    Threads.map(files, threads: min(4, Machine.processorCount)) { RuleFile($0) }
   }
 
   /// Reads a folder, or one file in a product's folder; a path that is neither is a problem.
