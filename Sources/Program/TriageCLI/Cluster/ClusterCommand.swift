@@ -36,9 +36,7 @@ enum ClusterCommand: Command {
     ],
     refused: ClusterArguments.refused)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 15)
@@ -71,7 +69,7 @@ enum ClusterCommand: Command {
 
   private static func outcome(
     _ source: ClusterSource, _ arguments: ClusterArguments, _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     let survey = ClusterSurvey(source.cluster)
     let text: String
     switch arguments.format {

@@ -51,9 +51,7 @@ enum ClusterCopyCommand: Command {
 
   private static let sharedOptions = ["--key-file", "--ca-file", "--timeout", "--width"]
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))
     guard !sources.isEmpty, !targets.isEmpty else {
       return usageError("--from URL and --to URL are required")

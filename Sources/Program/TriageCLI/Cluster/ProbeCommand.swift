@@ -42,9 +42,7 @@ enum ProbeCommand: Command {
     ],
     refused: ClusterArguments.refused)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments
     do {
       arguments = try ClusterArguments(words, timeout: 35)

@@ -11,6 +11,8 @@ import Rules
 ///
 /// A new command is one new file and its name in ``CommandRegistry``.
 protocol Command: SendableMetatype {
+  typealias Outcome = CommandLineProgram.Outcome
+
   static var syntax: CommandSyntax { get }
   /// Whether the output of `run` needs no further redaction; false by default.
   static var redactsItself: Bool { get }
@@ -18,8 +20,7 @@ protocol Command: SendableMetatype {
   /// Runs the command and returns its output, except what it has already streamed.
   ///
   /// `outcome(of:)` turns what it throws into a message and an exit status.
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws
-    -> CommandLineProgram.Outcome
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome
 }
 
 /// The input, output and environment of a command.
@@ -39,9 +40,7 @@ extension Command {
   static var redactsItself: Bool { false }
 
   /// Runs a command line without the words that name the command.
-  static func run(
-    arguments: [String], _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(arguments: [String], _ commandContext: CommandContext) -> Outcome {
     do {
       let words = try CommandWords(arguments, of: syntax)
       if words.wantsHelp { return (HelpPage(syntax).text, "", 0) }
@@ -65,9 +64,7 @@ extension Command {
   }
 
   /// Runs the command with the common options for output file and colour.
-  private static func outcome(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  private static func outcome(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var commandContext = commandContext
     commandContext.terminal.color = words["--color"] ?? "auto"
     if words.has("--no-remember") {
@@ -103,12 +100,12 @@ extension Command {
   }
 
   /// The outcome of a usage error.
-  static func usageError(_ reason: String) -> CommandLineProgram.Outcome {
+  static func usageError(_ reason: String) -> Outcome {
     ExitStatus.usage.error("\(reason)\nsee logtriage \(syntax.title) --help")
   }
 
   /// The message and exit status of an error that ends a command.
-  static func outcome(of error: any Error) -> CommandLineProgram.Outcome {
+  static func outcome(of error: any Error) -> Outcome {
     switch error {
     case let error as UsageError: usageError(error.description)
     case let error as AnalysisError: error.outcome

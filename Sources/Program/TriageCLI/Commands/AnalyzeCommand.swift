@@ -128,9 +128,7 @@ struct AnalyzeCommand: Command {
     }
   }
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal
     let keys = try ClusterKeyOptions(words, commandContext)
     let command = try AnalyzeCommand(words, terminal)
@@ -153,7 +151,7 @@ struct AnalyzeCommand: Command {
 
   private func waitAndRun(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     guard let timeout else { return run(stack, orElse: composeFile, terminal) }
     var wait = StackWait(timeout: timeout)
     let result = wait.run(stack, knowledge, terminal.environment)
@@ -167,7 +165,7 @@ struct AnalyzeCommand: Command {
 
   private func run(
     _ stack: RunningStack, orElse composeFile: String?, _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     do {
       return deliver(try reading(of: stack, terminal).reviewed(terminal.environment), terminal)
     } catch {
@@ -199,7 +197,7 @@ struct AnalyzeCommand: Command {
     return reading
   }
 
-  private func run(paths: [String], _ terminal: Terminal) -> CommandLineProgram.Outcome {
+  private func run(paths: [String], _ terminal: Terminal) -> Outcome {
     if paths.contains("-"), terminal.inputIsTerminal {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
@@ -215,9 +213,7 @@ struct AnalyzeCommand: Command {
   }
 
   /// Writes the report of some paths; without any, that of running containers.
-  func deliver(_ reading: BundleReading, of paths: [String] = [], _ terminal: Terminal)
-    -> CommandLineProgram.Outcome
-  {
+  func deliver(_ reading: BundleReading, of paths: [String] = [], _ terminal: Terminal) -> Outcome {
     var options = options
     options.fix?.isRunningStack = paths.isEmpty
     if paths.contains("-") { options.fix = nil }

@@ -26,9 +26,7 @@ enum BaselineCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     // Each path is a run of its own: services of the same names are in each.
     var runs = words.sources.map { MinedLogs([$0]) }
     let errors = runs.compactMap(\.noRecordsOutcome).map(\.errors).joined()

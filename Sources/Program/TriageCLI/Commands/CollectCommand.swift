@@ -57,9 +57,7 @@ enum CollectCommand: Command {
       .init(.incomplete, "the engine does not answer, or a part is missing or cannot be read back"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (options, environment) = (ProjectChoice.Options(words), commandContext.environment)
     let selected = try options.project(environment)
     guard selected == nil || !words.has("--all") else {
@@ -95,7 +93,7 @@ enum CollectCommand: Command {
 
   private static func write(
     _ collection: SupportBundle, to path: String, _ terminal: Terminal
-  ) throws -> CommandLineProgram.Outcome {
+  ) throws -> Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     // An earlier bundle in a mounted folder is looked at like any file there.
     if !isPacked, !path.hasSuffix(".tar"), WatchedFiles.wasRead(path) {

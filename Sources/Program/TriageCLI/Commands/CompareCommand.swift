@@ -37,9 +37,7 @@ struct CompareCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let inputs = try words.sources.map { source -> Input in
       let name = source.name
       let knowledge = try TriageKnowledge(
@@ -55,7 +53,7 @@ struct CompareCommand: Command {
 
   private static func outcome(
     _ words: CommandWords, _ inputs: [Input], _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     let readings = inputs.map(\.reading)
     let options = ReportOptions(words)
     var redaction = options.redaction

@@ -12,9 +12,7 @@ enum CompletionsCommand: Command {
     examples: ["logtriage completions zsh > _logtriage"],
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     switch words.operands[0] {
     case "zsh": (ZshCompletion().text, "", 0)
     case "fish": (FishCompletion().text, "", 0)

@@ -28,9 +28,7 @@ enum EditCommand: Command {
       .init(.incomplete, "a file cannot be read or written"),
     ])
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws
-    -> CommandLineProgram.Outcome
-  {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let input = try commandContext.terminal.inputIsTerminal ? [] : commandContext.readFile("-")
     let folder = FileManager.default.currentDirectoryPath
     if let plan = ScriptPlan(parsing: input) {

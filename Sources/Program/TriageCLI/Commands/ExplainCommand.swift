@@ -19,9 +19,7 @@ enum ExplainCommand: Command {
     examples: ["logtriage explain postgres/auth-failed"],
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error or unknown ID")])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }
     let catalog = try IDCatalog(commandContext.environment, adding: words.all("--patterns"))
     guard let page = catalog.page(of: id) else {

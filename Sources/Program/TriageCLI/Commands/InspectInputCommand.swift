@@ -29,9 +29,7 @@ struct InspectInputCommand: Command {
       .init(.incomplete, "something could not be read"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let linesOnly = words.has("--lines")
     var rows = words.sources.flatMap { read($0, linesOnly: linesOnly) }
     for (index, skew) in ClockOffset.skews(rows.map(\.offset)).enumerated() {

@@ -19,9 +19,7 @@ enum InstallDocsCommand: Command {
       .init(.incomplete, "a file cannot be written"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let named = words.operands[0]
     let root = named.hasSuffix("/") ? named : named + "/"
     let files = [

@@ -20,9 +20,7 @@ enum MemoryCommand: Command {
       .init(.incomplete, "a file cannot be deleted"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)
     let entries = (store?.entries ?? []).filter { entry in
       wanted == nil || entry.project?.name == wanted

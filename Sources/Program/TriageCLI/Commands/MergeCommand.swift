@@ -32,9 +32,7 @@ struct MergeCommand: Command {
     examples: ["logtriage merge a.part b.part --compose docker-compose.yaml"],
     statuses: AnalyzeCommand.syntax.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))
     return try MergeCommand(words: words, knowledge: knowledge).run(commandContext.terminal)
   }
@@ -46,7 +44,7 @@ struct MergeCommand: Command {
   /// The size limit of a part file; no valid part reaches it.
   private static let maxPartBytes = 1 << 30
 
-  private func run(_ terminal: Terminal) throws -> CommandLineProgram.Outcome {
+  private func run(_ terminal: Terminal) throws -> Outcome {
     var read: [PartFile] = []
     var problems: [String] = []
     var notices: [String] = []
@@ -96,7 +94,7 @@ struct MergeCommand: Command {
   private func report(
     _ parts: [LogPart], _ refused: Set<PartFile.UnusedInput>,
     _ messages: (problems: [String], notices: [String]), _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     let paths = [words["--compose"], words["--saved"]].compactMap { $0 }
     let intake = EvidenceIntake(paths: paths)
     var run = TriageRun(intake, knowledge, product: WeaviateAnalyzer())

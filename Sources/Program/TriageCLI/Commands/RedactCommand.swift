@@ -38,9 +38,7 @@ enum RedactCommand: Command {
     var status = ExitStatus.incomplete
   }
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let path = words.operands[0]
     let output = words["--output"].flatMap { $0 == "-" ? nil : $0 }
     var redactor = Redactor(hidesAddresses: words.has("--redact-addresses"))

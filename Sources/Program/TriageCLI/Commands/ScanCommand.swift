@@ -38,9 +38,7 @@ enum ScanCommand: Command {
       .init(.incomplete, "an input was missing, unreadable or damaged"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {
       return ExitStatus.usage.error("--output FILE is missing")
     }

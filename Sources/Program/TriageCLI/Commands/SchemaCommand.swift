@@ -9,9 +9,7 @@ enum SchemaCommand: Command {
     examples: ["logtriage schema > report.schema.json"],
     statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     (JSONRenderer.jsonSchema, "", 0)
   }
 }

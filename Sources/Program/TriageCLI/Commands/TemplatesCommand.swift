@@ -20,9 +20,7 @@ enum TemplatesCommand: Command {
     examples: ["logtriage templates samples/healthy-cluster --limit 20"],
     statuses: BaselineCommand.syntax.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var mined: MinedLogs
     do {
       mined = MinedLogs(words.sources, selection: try LineSelection(words))

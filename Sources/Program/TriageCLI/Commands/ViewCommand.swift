@@ -75,9 +75,7 @@ struct ViewCommand: Command {
     output = try ViewOutput(path: words["--output"], context)
   }
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var command = try ViewCommand(words, commandContext)
     try command.view()
     return try command.output.finish(command.source)

@@ -16,9 +16,7 @@ enum YAMLCommand: Command {
       .init(.incomplete, "the file cannot be read or is not valid YAML"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let file = words.operands[0]
     let bytes: [UInt8]
     do {

@@ -60,9 +60,7 @@ struct FixCommand: Command {
       .init(.incomplete, "an input cannot be read, or the repair has not shown itself yet"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal
     if words.has("--undo") {
       guard !words.has("--apply"), words.operands.count <= 1 else {

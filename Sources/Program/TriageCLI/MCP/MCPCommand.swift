@@ -28,9 +28,7 @@ enum MCPCommand: Command {
     ],
     refused: ["--no-redact": "an assistant passes on what it reads, so secrets are always hidden"])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     if let folder = commandContext.environment[ToolProcess.folderVariable] {
       let request = try commandContext.readFile("-")
       return ToolCall.outcome(of: request, in: folder, words, commandContext)

@@ -35,9 +35,7 @@ extension RepairCommand {
       ], refused: ClusterArguments.refused)
   }
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var output = ""
     do {
       try ClusterStep.perform(self, words, commandContext) { try run($0, words, output: &output) }

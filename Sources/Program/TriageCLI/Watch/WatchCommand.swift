@@ -57,9 +57,7 @@ enum WatchCommand: Command {
           + "--notify-test failed"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let environment = commandContext.environment
     let options = try WatchOptions(words, environment)
     if words.has("--notify-test"), let line = options.notifyCommand {
@@ -105,9 +103,7 @@ enum WatchCommand: Command {
     return PlainDisplay(page)
   }
 
-  private static func outcome(
-    _ session: WatchSession, _ terminal: Terminal
-  ) -> CommandLineProgram.Outcome {
+  private static func outcome(_ session: WatchSession, _ terminal: Terminal) -> Outcome {
     guard let last = session.present else { return ("", "", ExitStatus.incomplete.rawValue) }
     var report = last.outcome.report
     var redactor = session.redactor ?? Redactor()

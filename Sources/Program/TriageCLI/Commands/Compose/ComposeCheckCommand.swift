@@ -34,9 +34,7 @@ struct ComposeCheckCommand: Command {
       .init(.incomplete, "the file cannot be read"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var files = words.operands + words.all("--file")
     if files.isEmpty { files = ComposeFiles.found(commandContext.environment) }
     guard !files.isEmpty else {

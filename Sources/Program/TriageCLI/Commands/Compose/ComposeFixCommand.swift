@@ -36,9 +36,7 @@ struct ComposeFixCommand: Command {
       .init(.incomplete, "the file cannot be read, or the diff would show a secret"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) throws -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }
     guard !wanted.isEmpty else { return usageError("nothing to change; use --set or --unset") }
     let parsed = ComposeFiles(words.operands)
@@ -67,7 +65,7 @@ struct ComposeFixCommand: Command {
   /// it could not be applied with a pseudonym in it.
   private static func redacted(
     _ diff: UnifiedDiff, _ notes: String, _ changes: [SettingChange], _ files: SeenFiles
-  ) -> CommandLineProgram.Outcome {
+  ) -> Outcome {
     var redactor = Redactor()
     files.learn(into: &redactor)
     for change in changes { redactor.learn("\(change.path)=\(change.value ?? "")") }

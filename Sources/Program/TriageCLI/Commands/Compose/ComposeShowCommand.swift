@@ -25,9 +25,7 @@ struct ComposeShowCommand: Command {
       .init(.incomplete, "the file cannot be read"),
     ])
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let parsed = ComposeFiles(words.operands)
     let project = parsed.project(
       environmentFiles: words.all("--env-file"), commandContext

@@ -15,9 +15,7 @@ enum PatternsCheckCommand: Command {
     ],
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     PatternFolders(words, commandContext).use { sources in
       // In a checkout its own folder is meant, not what was built into the program.
       let here = [PatternSources.projectFolder, "Patterns"].first {

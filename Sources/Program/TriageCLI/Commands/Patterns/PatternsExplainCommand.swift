@@ -13,17 +13,13 @@ enum PatternsExplainCommand: Command {
     examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
     statuses: PatternFolders.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     PatternFolders(words, commandContext).withLibrary {
       explain($0, words.operands.joined(separator: " "))
     }
   }
 
-  private static func explain(_ library: RuleLibrary, _ line: String)
-    -> CommandLineProgram.Outcome
-  {
+  private static func explain(_ library: RuleLibrary, _ line: String) -> Outcome {
     let index = library.index
     let interpreter = TextInterpreter(index)
     var (text, events) = ("", "")

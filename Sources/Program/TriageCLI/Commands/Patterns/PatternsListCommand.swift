@@ -10,9 +10,7 @@ enum PatternsListCommand: Command {
     options: [PatternFolders.option],
     examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     PatternFolders(words, commandContext).withLibrary { library in
       let terms = words.operands.map { $0.lowercased() }
       let rules = library.rules.filter { rule in

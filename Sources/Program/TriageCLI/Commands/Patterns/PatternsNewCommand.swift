@@ -10,9 +10,7 @@ enum PatternsNewCommand: Command {
     ],
     examples: ["logtriage patterns new app.log:12"], statuses: PatternFolders.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     RuleDraft.run(words.operands[0])
   }
 }

@@ -13,13 +13,11 @@ enum PatternsShowCommand: Command {
     examples: ["logtriage patterns show weaviate/raft/leader-elected"],
     statuses: PatternFolders.statuses)
 
-  static func run(
-    _ words: CommandWords, _ commandContext: CommandContext
-  ) -> CommandLineProgram.Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
   }
 
-  private static func show(_ library: RuleLibrary, _ id: String) -> CommandLineProgram.Outcome {
+  private static func show(_ library: RuleLibrary, _ id: String) -> Outcome {
     guard let rule = library.rules.first(where: { $0.id == id }) else {
       let near = library.rules.map(\.id).filter { $0.contains(id) }.prefix(8)
       let help = near.isEmpty ? "see logtriage patterns list" : near.joined(separator: ", ")
