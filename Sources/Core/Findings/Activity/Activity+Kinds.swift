@@ -61,6 +61,8 @@ extension Activity {
     package private(set) var failures = Bursts()
     package private(set) var refusals = Bursts()
     package private(set) var redirects = Bursts()
+    /// The refusals with 499, whose clients gave up waiting; nil for none.
+    package private(set) var abandoned: Bursts?
     /// Nil if the log tells no durations.
     package private(set) var timing: Timing?
 
@@ -90,6 +92,10 @@ extension Activity {
       }
       var place = place
       place.successes = successes
+      if status == 499 {
+        abandoned = abandoned ?? Bursts()
+        abandoned?.add(place, pause: .work, limit: Self.maxBursts)
+      }
       switch status {
       case 500...: failures.add(place, pause: .success, limit: Self.maxBursts)
       case 400...: refusals.add(place, pause: .success, limit: 2)
@@ -120,6 +126,10 @@ extension Activity {
       earlier.successes = successes
       failures.append(later.failures, after: earlier, pause: .success, limit: Self.maxBursts)
       refusals.append(later.refusals, after: earlier, pause: .success, limit: 2)
+      if let more = later.abandoned {
+        abandoned = abandoned ?? Bursts()
+        abandoned?.append(more, after: earlier, pause: .work, limit: Self.maxBursts)
+      }
       earlier.successes = pages
       redirects.append(later.redirects, after: earlier, pause: .pageOrSecond, limit: 2)
       successes += later.successes
@@ -143,7 +153,7 @@ extension Activity {
     var isPlausible: Bool {
       let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
       return counts.allSatisfy(\.isPlausibleCount) && timing?.isPlausible != false
-        && [failures, refusals, redirects].allSatisfy(\.isPlausible)
+        && [failures, refusals, redirects, abandoned ?? Bursts()].allSatisfy(\.isPlausible)
     }
   }
 }

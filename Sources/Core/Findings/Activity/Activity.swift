@@ -10,6 +10,8 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The requests with any other status.
   package private(set) var answered: Int = 0
   package var lastRequests: LastRequests = LastRequests()
+  /// Nil without work, and in what earlier releases stored.
+  package private(set) var gaps: WorkGaps?
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
   /// How many of the requests are jobs, which count with the status 200 or 500; nil for none.
@@ -78,6 +80,8 @@ package struct Activity: Equatable, Sendable, Codable {
   ) {
     lastRequests.add(
       Request(kind: hash, status: status, record: place.record, time: place.time), line: sample)
+    if case nil = gaps { gaps = WorkGaps(at: place) }
+    gaps?.add(place)
     var place = place
     place.successes = answered
     if status >= 500 {
@@ -99,6 +103,7 @@ package struct Activity: Equatable, Sendable, Codable {
     failures.append(
       later.failures, after: afterRequests, pause: .work, limit: Self.maxFailureBursts)
     answered += later.answered
+    gaps = later.gaps?.appended(to: gaps, after: start) ?? gaps
     if let more = later.jobs { jobs = (jobs ?? 0) + more }
     lastRequests.append(later.lastRequests, after: start)
     hasReplicas = hasReplicas || later.hasReplicas
@@ -128,7 +133,7 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Whether the numbers of a stored activity are ones that a log can have.
   package var isPlausible: Bool {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
-      && lastRequests.isPlausible && errors.isPlausible
+      && gaps?.isPlausible != false && lastRequests.isPlausible && errors.isPlausible
       && troubleKinds.isPlausible && otherKinds.isPlausible && routeTable.isPlausible
       && kinds.allSatisfy(\.bursts.isPlausible) && routes.allSatisfy(\.isPlausible)
   }

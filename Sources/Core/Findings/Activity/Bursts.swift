@@ -126,6 +126,10 @@ package struct Bursts: Equatable, Sendable, Codable {
     count += 1
     var burst = Burst(first: occurrence, last: occurrence, count: 1)
     burst.spent = spent
+    // Work is logged at its end, and the wait began at its start.
+    if let seconds = spent?.mean {
+      burst.first.time = occurrence.time?.adding(seconds: -Int64(seconds))
+    }
     keep(burst, pause: pause, limit: limit)
   }
 

@@ -29,14 +29,20 @@ package enum Phrase {
     guard let first = first ?? last else { return nil }
     let start = clock(first)
     guard let last, last > first, clock(last) != start else { return start + " UTC" }
-    let end = clock(last)
-    let sameDay = start.prefix(10) == end.prefix(10)
-    return "\(start) to \(sameDay ? String(end.dropFirst(11)) : end) UTC"
+    return "\(start) to \(day(first) == day(last) ? timeOfDay(last) : clock(last)) UTC"
   }
 
   /// `2026-11-23 01:00:30`.
-  package static func clock(_ time: Timestamp) -> String {
-    String(time.description.prefix(19)).replacing("T", with: " ")
+  package static func clock(_ time: Timestamp) -> String { day(time) + " " + timeOfDay(time) }
+
+  /// `2026-11-23`.
+  package static func day(_ time: Timestamp) -> String {
+    String(time.description.prefix { $0 != "T" })
+  }
+
+  /// `01:00:30`.
+  package static func timeOfDay(_ time: Timestamp) -> String {
+    String(time.description.drop { $0 != "T" }.dropFirst().prefix { $0.isNumber || $0 == ":" })
   }
 
   /// `2,406`.

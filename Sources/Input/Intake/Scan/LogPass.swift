@@ -16,6 +16,8 @@ package struct LogPass {
   private var spans: [String: ServiceLog] = [:]
   /// The candidate failure lines, by service.
   package private(set) var failures: [String: FailureTally] = [:]
+  /// The activity of each log of a container, by service.
+  package private(set) var containers: [String: [(name: String, activity: Activity)]] = [:]
   /// The last record of the earlier run of each service that has a log of one.
   package private(set) var earlierRunEnds: [String: Int] = [:]
   /// All services that have a log, wanted or not.
@@ -141,6 +143,7 @@ package struct LogPass {
       + tallies.filter(\.value.endsWithCrash)
     {
       guard let name = service(container) else { continue }
+      if tally.records > 0 { containers[name, default: []].append((container, tally.activity)) }
       let hasOtherRequests = failures[name]?.activity.requests ?? 0 > 0
       failures[name, default: FailureTally()].append(tally)
       if hasOtherRequests { failures[name]?.activity.hasReplicas = true }
