@@ -31,4 +31,10 @@ package enum Repository {
     let folder = named ?? root.deletingLastPathComponent().appending(path: "shared")
     return FileManager.default.fileExists(atPath: folder.path()) ? folder : nil
   }()
+
+  /// Whether `shared` holds this outside suite; `Tests/README.md` says where each comes from.
+  package static func hasSuite(_ name: String) -> Bool {
+    guard let shared else { return false }
+    return FileManager.default.fileExists(atPath: shared.appending(path: "suites/\(name)").path())
+  }
 }

@@ -51,7 +51,7 @@ struct YAMLMutationTests {
 
   @Test(arguments: [UInt64(1), 2, 3, 4])
   func everyMutantEndsInATreeOrAnError(seed: UInt64) throws {
-    let suite = Repository.shared == nil ? [] : try SuiteCase.all().map(\.yaml)
+    let suite = Repository.hasSuite("yaml-test-suite.jsonl") ? try SuiteCase.all().map(\.yaml) : []
     let inputs = (suite + Self.seeds).map { Array($0.utf8) }
     var random = Random(state: seed)
     var trees = 0

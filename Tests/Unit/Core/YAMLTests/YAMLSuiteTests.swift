@@ -4,7 +4,7 @@ import Testing
 @testable import YAML
 
 /// Outside oracles: the official test suite, and compose files as PyYAML reads them.
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
+@Suite(.enabled(if: Repository.hasSuite("yaml-test-suite.jsonl"), "needs ../shared"))
 struct YAMLSuiteTests {
   @Test func everyValidCaseGivesTheSuitesEvents() throws {
     let cases = try SuiteCase.all().filter { !$0.error }
@@ -46,7 +46,9 @@ struct YAMLSuiteTests {
     }
   }
 
-  @Test(arguments: [YAMLDialect.yaml12, .lenient])
+  @Test(
+    .enabled(if: Repository.hasSuite("compose-files.jsonl"), "needs ../shared"),
+    arguments: [YAMLDialect.yaml12, .lenient])
   func everyComposeFileGivesTheTreeOfPyYAML(dialect: YAMLDialect) throws {
     let cases = try ComposeFileCase.all()
     #expect(cases.count == 163)
@@ -57,7 +59,8 @@ struct YAMLSuiteTests {
     }
   }
 
-  @Test func everyComposeFileReEmitsItsBytes() throws {
+  @Test(.enabled(if: Repository.hasSuite("compose-files.jsonl"), "needs ../shared"))
+  func everyComposeFileReEmitsItsBytes() throws {
     for testCase in try ComposeFileCase.all() {
       try expectByteExact(Array(testCase.text.utf8), testCase.id)
     }

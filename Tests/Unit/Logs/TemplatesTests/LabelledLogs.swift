@@ -21,11 +21,6 @@ struct LabelledLog {
     messages = rows.map { $0[message] }
     labels = rows.map { $0[label] }
   }
-
-  static var isPresent: Bool {
-    guard let shared = Repository.shared else { return false }
-    return FileManager.default.fileExists(atPath: shared.appending(path: "suites/loghub").path())
-  }
 }
 
 /// Comma-separated values with quoted fields (RFC 4180).

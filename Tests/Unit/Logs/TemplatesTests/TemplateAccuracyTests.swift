@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// One configuration on the labelled logs of `../shared/suites/loghub`.
-@Suite(.enabled(if: LabelledLog.isPresent, "needs ../shared/suites/loghub"))
+@Suite(.enabled(if: Repository.hasSuite("loghub"), "needs ../shared/suites/loghub"))
 struct TemplateAccuracyTests {
   @Test func theAverageOverEightLogsIsAboveTheBars() throws {
     var accuracy = 0.0

@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: Repository.shared != nil, "needs ../shared"),
+    .enabled(if: Repository.hasSuite("compose-files.jsonl"), "needs ../shared"),
     .enabled(if: PatchJudge.isAvailable, "needs python3 with PyYAML, patch and git"))
   func allServicesOfAFileCanBeEditedTogether() throws {
     var cases: [PatchJudge.Case] = []
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(
-    .enabled(if: Repository.shared != nil, "needs ../shared"),
+    .enabled(if: Repository.hasSuite("compose-files.jsonl"), "needs ../shared"),
     .enabled(if: PatchJudge.isAvailable, "needs python3 with PyYAML, patch and git"),
     arguments: Edit.allCases)
   func eachVariableCanBeEditedAlone(edit: Edit) throws {

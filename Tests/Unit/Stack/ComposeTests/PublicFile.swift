@@ -8,7 +8,9 @@ struct PublicFile: Decodable {
 
   /// All of them; empty without `../shared`.
   static func all() throws -> [PublicFile] {
-    guard let shared = Repository.shared else { return [] }
+    guard let shared = Repository.shared, Repository.hasSuite("compose-files.jsonl") else {
+      return []
+    }
     let lines = try String(
       contentsOf: shared.appending(path: "suites/compose-files.jsonl"), encoding: .utf8)
     return try lines.split(separator: "\n").map {

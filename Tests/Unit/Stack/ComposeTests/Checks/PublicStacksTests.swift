@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// The checks on compose files of public repositories, which mostly work.
-@Suite(.enabled(if: Repository.shared != nil, "needs ../shared"))
+@Suite(.enabled(if: Repository.hasSuite("compose-files.jsonl"), "needs ../shared"))
 struct PublicStacksTests {
   @Test func noCheckWarnsOnMoreThanATwelfthOfThem() throws {
     let rows = try PublicFile.all()
