@@ -52,7 +52,7 @@ package struct CommandSyntax: Sendable {
   /// The default options, which a command may override.
   private static let common = [
     OptionSyntax("--output", short: "o", .file, summary: "write the output to FILE"),
-    OptionSyntax("--quiet", short: "q", summary: "print nothing; only set the exit status"),
+    OptionSyntax("--quiet", short: "q", summary: "print no report, only errors of the run"),
     OptionSyntax(
       "--color", .choice("WHEN", ["auto", "always", "never"]), summary: "when to use colour"),
   ]

@@ -60,9 +60,9 @@ struct AnalyzeCommand: Command {
       "While a pipe stays open, a terminal shows the answer whenever it changes, and Ctrl-C ends "
         + "with the report. If the lines prove to be the present logs of this folder's project, "
         + "that project is analysed, with its files and state.",
-      "--since, --until, --service and --grep filter log lines. They do not apply to the "
-        + "compose file, container states or saved API responses. A filtered report says what was "
-        + "left out and never calls the stack healthy. Times are in UTC. A duration such as 10m "
+      "--since, --until, --service and --grep filter log lines. --until also leaves out later "
+        + "events, container states and files. A report that has left out lines says so, "
+        + "and does not call the stack healthy. Times are in UTC. A duration such as 10m "
         + "counts back from the newest line in any log, or from now for running containers.",
     ],
     examples: [
