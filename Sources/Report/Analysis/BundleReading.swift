@@ -13,6 +13,8 @@ package struct BundleReading {
   @Indirect package var outcome: TriageRun.Outcome
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
+  /// Teaches the secrets of settings that are no part of the input.
+  package var learnOtherSecrets: @Sendable (inout Redactor) -> Void = { _ in }
   /// The last lines of standard input, where that cannot be read again.
   var pipedTail: [UInt8]?
   /// The rules and formats by which the logs were read.
@@ -27,6 +29,7 @@ package struct BundleReading {
   /// unlabelled.
   package func learn(into redactor: inout Redactor) {
     intake.learn(into: &redactor)
+    learnOtherSecrets(&redactor)
     for text in formerTexts { redactor.learn(text) }
   }
 }

@@ -8,40 +8,43 @@ struct AnswerGate {
   }
 
   /// The time for which an answer must hold; it covers two diagnoses.
-  static let holdTime: Duration = .seconds(4)
+  static let holdTime: Duration = .seconds(2)
   /// The time for which a stopped service counts as restarting: the default timeout of `docker stop`.
   static let restartTime: Duration = .seconds(10)
   /// A stack that never settles still gets an answer after this time.
   static let maxWait: Duration = .seconds(30)
 
-  private var shown: [String]?
-  private var latest: (gist: [String], since: ContinuousClock.Instant)?
+  private var shown: (gist: [String], isBroken: Bool)?
+  private var latest: (gist: [String], isBroken: Bool, since: ContinuousClock.Instant)?
   private var waitingSince: ContinuousClock.Instant?
-  private var hasAnnounced = false
-
-  /// Whether an answer is held back.
-  var isWaiting: Bool { waitingSince != nil }
+  /// Whether the stack was broken when restarts were announced; nil if none are.
+  private var announced: Bool?
 
   /// Takes the gist of the present answer.
-  mutating func take(_ gist: [String], isRestarting: Bool, at now: ContinuousClock.Instant)
+  mutating func take(
+    _ gist: [String], isBroken: Bool, isRestarting: Bool, at now: ContinuousClock.Instant
+  )
     -> Decision
   {
-    let since = latest.flatMap { $0.gist == gist ? $0.since : nil } ?? now
-    latest = (gist, since)
+    // The cause of a new fault may change with each line, which must not hold its verdict back.
+    let isSame = latest?.gist == gist || latest?.isBroken == isBroken && shown?.isBroken != isBroken
+    let since = isSame ? latest?.since ?? now : now
+    latest = (gist, isBroken, since)
+    let hasAnnounced = announced != nil
     let isSettled = !isRestarting && (shown == nil && !hasAnnounced || now - since >= Self.holdTime)
     // Whoever was told to wait gets an answer, even the same one.
-    guard gist != shown || hasAnnounced else {
+    guard gist != shown?.gist || hasAnnounced else {
       if isSettled { waitingSince = nil }
       return .wait
     }
     let start = waitingSince ?? now
     if isSettled || now - start >= Self.maxWait {
-      (shown, waitingSince, hasAnnounced) = (gist, nil, false)
+      (shown, waitingSince, announced) = ((gist, isBroken), nil, nil)
       return .show
     }
     waitingSince = start
-    guard isRestarting, !hasAnnounced else { return .wait }
-    hasAnnounced = true
+    guard isRestarting, announced != isBroken else { return .wait }
+    announced = isBroken
     return .announceRestarts
   }
 }

@@ -1,10 +1,13 @@
 package import Collecting
 import Docker
 import Findings
+import Intake
 import Live
+import Platform
 import Synchronization
 
-/// Finds out whether a pipe carries the logs of a compose project on this engine.
+/// Finds out whether a pipe carries the logs of a compose project on this engine, and keeps
+/// the history of that project.
 package final class PipeOrigin: Sendable {
   private let project: ProjectChoice
   private let environment: [String: String]
@@ -12,6 +15,9 @@ package final class PipeOrigin: Sendable {
   private let start = Timestamp(nanoseconds: Timestamp.systemTime.nanoseconds - 5_000_000_000)
   private let window = Mutex(LineWindow(kept: (first: 0, newest: 128 << 10)))
   private let proven = Mutex<String?>(nil)
+  private let recorded = Mutex<ProjectHistory?>(nil)
+  private let thread = Mutex<Background<Void>?>(nil)
+  private let isStopped = Atomic(false)
 
   package init(_ project: ProjectChoice, _ environment: [String: String]) {
     (self.project, self.environment) = (project, environment)
@@ -25,6 +31,50 @@ package final class PipeOrigin: Sendable {
     return proven.withLock {
       $0 = $0 ?? name(writing: sample)
       return $0
+    }
+  }
+
+  /// Nil until the project is proven and followed.
+  package var history: ProjectHistory? { recorded.withLock { $0 } }
+
+  /// Follows the project on a thread of its own, as soon as the lines prove it.
+  package func follow() { thread.withLock { $0 = $0 ?? Background { self.awaitProof() } } }
+
+  package func stop() {
+    isStopped.store(true, ordering: .relaxed)
+    thread.withLock { $0.take() }?.value
+  }
+
+  private func awaitProof() {
+    var (due, pause) = (ContinuousClock.now, Duration.seconds(1))
+    while !isStopped.load(ordering: .relaxed) {
+      Poller.sleep(seconds: 0.1)
+      guard due <= .now else { continue }
+      if let name = provenName() { record(name) }
+      (due, pause) = (.now + pause, min(pause * 2, .seconds(30)))
+    }
+  }
+
+  private func record(_ name: String) {
+    let program = DockerProgram(environment: environment)
+    let follower = StackFollower(
+      program: program, choice: ContainerChoice(project: name), names: [],
+      tail: WatchOptions().tail, since: nil)
+    defer { follower.stop() }
+    func add(_ id: String, _ name: String) {
+      guard let inspection = try? program.query(.inspect([id])) else { return }
+      recorded.withLock { $0?.add(container: id, name: name, inspection: inspection) }
+    }
+    guard let listed = try? follower.start() else { return }
+    recorded.withLock { $0 = ProjectHistory() }
+    for container in listed { add(container.id, container.name) }
+    while !isStopped.load(ordering: .relaxed) {
+      _ = follower.poll(100) { happening in
+        if case .event(let event, _) = happening, event.action == "start" {
+          add(event.container, event.name)
+        }
+        recorded.withLock { $0?.take(happening) }
+      }
     }
   }
 

@@ -72,10 +72,11 @@ package final class PipeScreen: Sendable {
     }
   }
 
-  /// Says why the verdict waits.
-  package func show(remark: String) {
+  /// Says why the verdict waits, and takes away the one that no longer holds.
+  package func show(remark: String, isBroken: Bool) {
     state.withLock { state in
       state.remark = remark
+      state.verdict = isBroken ? ["FAULTY  The cause follows once the stack has settled."] : []
       draw([], &state)
     }
   }

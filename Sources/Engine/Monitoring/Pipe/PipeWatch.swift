@@ -1,24 +1,25 @@
 package import Analysis
 import Collecting
-import Diagnosis
-import Docker
+package import Diagnosis
 package import EvidenceFiles
 import Findings
 import Intake
 package import Live
+import Redaction
 import ReportModel
 import Synchronization
 
 /// Answers while a pipe stays open: a ``WatchSession`` on a thread beside the pipe's analysis.
 ///
-/// The session follows the pipe's project if that is proven, and else a copy of the lines.
+/// The session judges a copy of the lines. Where they prove a project, its analysis refines that.
 package final class PipeWatch: Sendable {
   private let knowledge: Background<TriageKnowledge>
   private let environment: [String: String]
   private let origin: PipeOrigin?
   private let analyzeProject: @Sendable () -> BundleReading?
   private let show: @Sendable (BundleReading) -> Void
-  private let announce: @Sendable (_ restarting: [String]) -> Void
+  private let announce: @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
+  private let shown = Mutex(ShownFaults())
   /// Compose prints short logs first, so the start of a long input is kept too.
   private let unread = Mutex(LineWindow(kept: (first: 512 << 10, newest: 1 << 20)))
   private let thread = Mutex<Background<Void>?>(nil)
@@ -29,7 +30,7 @@ package final class PipeWatch: Sendable {
     _ knowledge: Background<TriageKnowledge>, _ environment: [String: String], origin: PipeOrigin?,
     analyzeProject: @escaping @Sendable () -> BundleReading?,
     show: @escaping @Sendable (BundleReading) -> Void,
-    announce: @escaping @Sendable (_ restarting: [String]) -> Void
+    announce: @escaping @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
   ) {
     (self.knowledge, self.environment, self.origin) = (knowledge, environment, origin)
     self.analyzeProject = analyzeProject
@@ -49,97 +50,57 @@ package final class PipeWatch: Sendable {
     thread.withLock { $0.take() }?.value
   }
 
-  private var isEnded: Bool { isStopped.load(ordering: .relaxed) }
-
-  private func run() {
-    if let project = origin?.provenName() ?? followLines() { follow(project) }
+  /// A sentence for each fault that was shown, and that is not a present one of the last report.
+  package func notes(beside assessment: Assessment) -> [String] {
+    shown.withLock { $0.notes(beside: assessment) }
   }
 
-  /// Follows the lines until they end, or until they prove a project, which it returns.
-  private func followLines() -> String? {
+  private func run() {
     var options = WatchOptions()
     options.copiedInput = { self.unread.withLock { $0.take() } }
     options.readsInput = true
-    var project: String?
-    var (asked, pause) = (ContinuousClock.now, Duration.seconds(1))
-    var gate = AnswerGate()
-    watch(options, until: { project != nil }) { outcome, isNew, restarting in
-      guard isNew || gate.isWaiting else { return }
-      if .now - asked >= pause {
-        (project, asked, pause) = (origin?.provenName(), .now, min(pause * 2, .seconds(30)))
-      }
-      guard project == nil, !outcome.logs.isEmpty else { return }
-      var outcome = outcome
-      outcome.report.isLive = true
-      if unread.withLock({ $0.hasDroppedLines }) {
-        outcome.report.markIncomplete(by: ["Only the final report has all lines of a long log"])
-      }
-      offer(
-        BundleReading(intake: EvidenceIntake(paths: []), outcome: outcome), restarting, to: &gate)
-    }
-    return project
-  }
-
-  /// The session tells when to look; the answer is a whole analysis, with files and checks.
-  private func follow(_ project: String) {
-    var options = WatchOptions()
-    options.choice = ContainerChoice(project: project)
-    var (seen, due): ([String], ContinuousClock.Instant) = ([], .now)
-    var gate = AnswerGate()
-    func answer(_ restarting: [String]) {
-      let start = ContinuousClock.now
-      let reading = analyzeProject()
-      if let reading { offer(reading, restarting, to: &gate) }
-      if seen.isEmpty { seen = reading?.outcome.gist ?? [] }
-      // The two may see a change at different times, and only the analysis knows the good state.
-      let pause = Duration.seconds(reading?.outcome.gist == seen ? 20 : 2)
-      due = .now + (gate.isWaiting ? AnswerGate.holdTime : max(pause, (.now - start) * 10))
-    }
-    answer([])
-    watch(options, until: { false }) { outcome, isNew, restarting in
-      guard outcome.gist != seen || due <= .now && (isNew || gate.isWaiting) else { return }
-      seen = outcome.gist
-      answer(restarting)
-    }
-  }
-
-  /// Runs a session, and calls `body` with its last diagnosis at each turn of its loop.
-  private func watch(
-    _ options: WatchOptions, until isDone: () -> Bool,
-    _ body: (TriageRun.Outcome, _ isNew: Bool, _ restarting: [String]) -> Void
-  ) {
     let session = WatchSession(
       options, knowledge.value, source: LiveEvidence(environment: environment),
       display: SilentDisplay(), redactor: nil)
-    var last = session.concluded
+    var (gate, project) = (AnswerGate(), ProjectAnswers(analyzeProject))
     _ = session.run(takeReportRequest: { false }) {
-      if !isEnded, let present = session.present {
-        let isNew = exchange(&last, with: session.concluded) != session.concluded
-        body(present.outcome, isNew, session.restarting)
-      }
-      return isEnded || isDone()
+      if isStopped.load(ordering: .relaxed) { return true }
+      guard let lines = session.present?.outcome, !lines.logs.isEmpty else { return false }
+      let history = origin?.history
+      let analysis = history.flatMap { project.answer(beside: lines, changes: $0.changes) }
+      let stops = session.pipedStops.merging(history?.stops ?? [:], uniquingKeysWith: max)
+      let restarting = stops.filter { .now - $0.value < AnswerGate.restartTime }.keys.sorted()
+      offer(analysis ?? reading(of: lines), restarting, to: &gate)
+      return false
     }
+  }
+
+  private func reading(of lines: TriageRun.Outcome) -> BundleReading {
+    var reading = BundleReading(intake: EvidenceIntake(paths: []), outcome: lines)
+    reading.outcome.report.isLive = true
+    if unread.withLock({ $0.hasDroppedLines }) {
+      reading.outcome.report.markIncomplete(by: [
+        "Only the final report has all lines of a long log"
+      ])
+    }
+    reading.learnOtherSecrets = { [origin, environment] redactor in
+      ProjectChoice(from: ".", environment)?.learn(into: &redactor, environment)
+      origin?.history?.learn(into: &redactor)
+    }
+    return reading
   }
 
   private func offer(_ reading: BundleReading, _ restarting: [String], to gate: inout AnswerGate) {
-    guard !isEnded else { return }
-    switch gate.take(reading.outcome.gist, isRestarting: !restarting.isEmpty, at: .now) {
-    case .show: show(reading)
-    case .announceRestarts: announce(restarting)
+    let isBroken = reading.outcome.report.assessment.isBroken
+    switch gate.take(
+      reading.outcome.gist, isBroken: isBroken, isRestarting: !restarting.isEmpty, at: .now)
+    {
+    case .show:
+      shown.withLock { $0.take(reading, at: .systemTime) }
+      show(reading)
+    case .announceRestarts: announce(restarting, isBroken)
     case .wait: break
     }
-  }
-}
-
-extension WatchSession {
-  /// The services that somebody has just stopped or created, by the engine or by compose's lines.
-  fileprivate var restarting: [String] {
-    let recent = events.reversed().prefix { event in
-      event.time.map { .seconds(now.seconds(since: $0)) < AnswerGate.restartTime } ?? false
-    }
-    let byEngine = recent.filter { ["kill", "stop", "create"].contains($0.action) }.map(\.service)
-    let byLines = pipedStops.filter { .now - $0.value < AnswerGate.restartTime }.keys
-    return Set(byEngine + byLines).filter { !$0.isEmpty }.sorted()
   }
 }
 
@@ -148,7 +109,8 @@ extension TriageRun.Outcome {
   var gist: [String] {
     let assessment = report.assessment
     let causes = assessment.causes.filter { $0.confidence > .possible }
-    return [assessment.verdict.rawValue] + assessment.incidents.map(\.root).sorted()
+    let basis = containers.isEmpty ? "lines" : "project"
+    return [assessment.verdict.rawValue, basis] + assessment.incidents.map(\.root).sorted()
       + causes.map { $0.id + $0.title.filter(\.isLetter) }.sorted()
   }
 }

@@ -73,7 +73,7 @@ package final class WatchSession {
 
   private let began = ContinuousClock.now
   private var lastFindingsCheck = ContinuousClock.now
-  private(set) var concluded = ContinuousClock.now
+  private var concluded = ContinuousClock.now
   /// The record count at the last diagnosis: requests may fail without any error line.
   private var concludedRecords = 0
   private var reportedErrors = -1
@@ -215,16 +215,17 @@ package final class WatchSession {
     if display.isDue { showSnapshot(now) }
   }
 
-  /// How long after the last diagnosis the next one is due; nil while nothing can change.
+  /// How long after the last diagnosis the next one is due; nil while it has to wait.
   private var pauseToDiagnosis: Duration? {
     // The engine reports an exit before the last lines of the run, which name its cause.
     if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
     if present == nil, options.copiedInput != nil { return Self.lastLinesWithin }
-    if isStale || options.copiedInput != nil && logs.records != concludedRecords {
-      return Self.diagnosisEvery
-    }
-    return present?.assessment.verdict == .healthy && logs.records == concludedRecords
-      ? nil : Self.againEvery
+    let hasNewLines = logs.records != concludedRecords
+    if options.copiedInput != nil, isStale || hasNewLines { return Self.diagnosisEvery / 2 }
+    if isStale { return Self.diagnosisEvery }
+    // Work that has stalled may write no further line.
+    let isQuiet = present?.assessment.verdict == .healthy && !hasNewLines
+    return isQuiet ? Self.againEvery * 3 : Self.againEvery
   }
 
   func markStale() { isStale = true }

@@ -54,7 +54,7 @@ package struct CollectedStack: Sendable {
 
   /// What messages call the stack.
   package let name: String
-  package let members: [Member]
+  package var members: [Member]
   /// One message for each member that could not be read.
   package let problems: [String]
   /// One message for each log that is cut or may have been missed; only `view` collects them.

@@ -5,6 +5,7 @@ import Findings
 import Fixing
 import Intake
 import Live
+import Monitoring
 import ReportModel
 import Rules
 import Templates
@@ -180,15 +181,19 @@ struct AnalyzeCommand: Command {
   }
 
   /// Collects and analyses running containers.
-  func reading(of stack: RunningStack, _ terminal: Terminal) throws -> BundleReading {
+  func reading(of stack: RunningStack, history: ProjectHistory? = nil, _ terminal: Terminal) throws
+    -> BundleReading
+  {
     let canStream = analysis.selection == nil && analysis.baseline == nil
-    let collected = try stack.collect(
+    var collected = try stack.collect(
       analysingBy: canStream ? loading : nil, progress: terminal.showProgress)
+    history?.complete(&collected)
     terminal.showProgress("")
     var analysis = analysis
     // For a running stack, relative times count from now.
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
     var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
+    reading.learnOtherSecrets = { history?.learn(into: &$0) }
     // A request that a node left unanswered is evidence, which the report states itself.
     reading.outcome.notices += collected.problems.filter {
       !$0.hasPrefix("api/") || $0.contains("/not-asked")

@@ -66,11 +66,14 @@ struct PipeAnalysis: Sendable {
   }
 
   func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
-    let piped = try read()
-    if let project = project(context.terminal) {
-      return command.deliver(project.reviewed(context.environment), context.terminal)
-    }
-    var outcome = command.deliver(piped, of: paths, context.terminal)
+    let watch = showsAnswers ? makeWatch() : nil
+    let piped = try read(watch)
+    let project = project(context.terminal)
+    var reading = project ?? piped
+    let shown = watch?.notes(beside: reading.outcome.report.assessment) ?? []
+    reading.outcome.report.notes += shown
+    if project != nil { return command.deliver(reading, context.terminal) }
+    var outcome = command.deliver(reading, of: paths, context.terminal)
     if paths == ["-"], piped.outcome.mayLackStandardError {
       outcome.errors += "note: if this is docker logs without 2>&1, its errors are missing\n"
     }
@@ -78,12 +81,12 @@ struct PipeAnalysis: Sendable {
   }
 
   /// Analyses the input up to its end, or up to an interruption.
-  private func read() throws(AnalysisError) -> BundleReading {
+  private func read(_ watch: PipeWatch?) throws(AnalysisError) -> BundleReading {
     let terminal = context.terminal
-    let watch = showsAnswers ? makeWatch() : nil
     var analysis = command.analysis
     analysis.input = PipeSource(isInterrupted: context.isInterrupted) { bytes, pace in
       origin?.take(bytes)
+      if showsAnswers ? pace.isFollowed : pace.staysOpen { origin?.follow() }
       watch?.take(bytes, pace)
       screen?.take(bytes, pace)
     }
@@ -91,6 +94,7 @@ struct PipeAnalysis: Sendable {
     defer {
       screen?.close()
       watch?.stop()
+      origin?.stop()
       if showsAnswers, analysis.input.pace.isFollowed { writeHeading("the report") }
     }
     return try command.knowledge.analyze(
@@ -100,13 +104,13 @@ struct PipeAnalysis: Sendable {
   /// The analysis of the folder's project; nil unless the pipe is proven to come from it.
   private func project(_ terminal: Terminal) -> BundleReading? {
     guard let stack, let name = origin?.provenName(),
-      var reading = try? command.reading(of: stack, terminal),
+      var reading = try? command.reading(of: stack, history: origin?.history, terminal),
       // An engine that does not answer must not hide what the pipe shows.
       !reading.outcome.containers.isEmpty, !reading.outcome.logs.isEmpty
     else { return nil }
     reading.outcome.report.notes.append(
       "Used the files and state of project \(name) too (off: --no-project).")
-    return reading
+    return reading.reviewed(context.environment)
   }
 
   private func makeWatch() -> PipeWatch {
@@ -118,29 +122,22 @@ struct PipeAnalysis: Sendable {
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
       project(terminal)
     } show: { [command, terminal] reading in
-      func show(_ reading: BundleReading) {
-        // Ctrl-C also ends the commands that were asking the engine.
-        guard !context.isInterrupted() else { return }
-        let paths = reading.outcome.containers.isEmpty ? paths : []
-        let answer = command.deliver(reading, of: paths, terminal).output
-        if let screen { return screen.show(answer, of: reading) }
-        writeHeading("the answer so far; Ctrl-C ends with the report")
-        // Standard output that goes elsewhere gets only the report.
-        if terminal.outputIsTerminal {
-          CommandLineProgram.writeOutput(answer)
-        } else {
-          CommandLineProgram.writeError(answer)
-        }
+      // Ctrl-C also ends the commands that were asking the engine.
+      guard !context.isInterrupted() else { return }
+      let paths = reading.outcome.containers.isEmpty ? paths : []
+      let answer = command.deliver(reading, of: paths, terminal).output
+      if let screen { return screen.show(answer, of: reading) }
+      writeHeading("the answer so far; Ctrl-C ends with the report")
+      // Standard output that goes elsewhere gets only the report.
+      if terminal.outputIsTerminal {
+        CommandLineProgram.writeOutput(answer)
+      } else {
+        CommandLineProgram.writeError(answer)
       }
-      // The engine needs seconds to list a container's files, so a danger follows the answer.
-      show(reading)
-      let both = [reading, reading.reviewed(context.environment)]
-      let dangers = both.map { $0.outcome.report.assessment.remedies.map(\.danger) }
-      if dangers[0] != dangers[1] { show(both[1]) }
-    } announce: { services in
+    } announce: { services, isBroken in
       let text =
         "\(SanitizedText.line(Phrase.list(services, max: 3))) stopped or restarting; waiting"
-      if let screen { screen.show(remark: text) } else { writeHeading(text) }
+      if let screen { screen.show(remark: text, isBroken: isBroken) } else { writeHeading(text) }
     }
   }
 

@@ -3,6 +3,18 @@ import Findings
 package import ReportModel
 
 extension TriageReport {
+  /// The headline of each fault with its line and its change, for a later report to recall.
+  package var faultSummary: String {
+    let faults = Answer(self).faults.prefix(3).map { fault in
+      let line = fault.quotes.first.map { " (\($0.text(width: 140)))" } ?? ""
+      let change = fault.changes.first.map { change in
+        "; changed: " + ([change.place] + change.rows.prefix(2).map(\.text)).joined(separator: " ")
+      }
+      return fault.headline + line + (change ?? "")
+    }
+    return faults.isEmpty ? assessment.sentence : faults.joined(separator: ". ")
+  }
+
   /// For a notification: the line of a file and the change that the report shows for an incident.
   package func placeLines(of root: String) -> [String] {
     let faults = FaultSelection(self).faults

@@ -4,7 +4,7 @@ import Testing
 
 /// When a followed pipe shows an answer.
 @Suite struct AnswerGateTests {
-  /// Each letter is the answer of one second, a capital while a service restarts.
+  /// Each letter is the answer of one second, a capital while a service restarts; x to z are faults.
   ///
   /// The result has the answers that are shown, and `!` for an announcement.
   private static func shown(_ seconds: String) -> String {
@@ -12,7 +12,10 @@ import Testing
     let start = ContinuousClock.now
     return seconds.enumerated().map { second, letter -> String in
       let answer = letter.lowercased()
-      switch gate.take([answer], isRestarting: letter.isUppercase, at: start + .seconds(second)) {
+      switch gate.take(
+        [answer], isBroken: answer >= "x", isRestarting: letter.isUppercase,
+        at: start + .seconds(second))
+      {
       case .show: return answer
       case .announceRestarts: return "!"
       case .wait: return ""
@@ -23,6 +26,10 @@ import Testing
   @Test func theFirstAnswerComesAtOnce() { #expect(Self.shown("a") == "a") }
 
   @Test func onlyAnAnswerThatHoldsIsShown() { #expect(Self.shown("abbccdddddddddd") == "ad") }
+
+  @Test func aFaultWhoseCauseKeepsChangingIsShownInTime() { #expect(Self.shown("axyzxy") == "az") }
+
+  @Test func aFaultOfOneMomentIsNotShown() { #expect(Self.shown("axaaaa") == "a") }
 
   @Test func restartsAreAnnouncedOnceAndAwaited() { #expect(Self.shown("aBBBBBBBCCCccc") == "a!c") }
 
