@@ -26,11 +26,6 @@ package struct CheckList: Sendable {
     ])
   }
 
-  /// Every rule of every check, by id.
-  package var rules: [CheckRule] {
-    checks.flatMap { type(of: $0).rules }.sorted { $0.id < $1.id }
-  }
-
   /// Runs every check.
   ///
   /// - Parameters:

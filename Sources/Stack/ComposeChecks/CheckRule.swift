@@ -1,3 +1,5 @@
+import YAML
+import BuiltInPatterns
 package import ComposeFile
 package import Findings
 import StackModel
@@ -8,22 +10,36 @@ package struct CheckRule: Hashable, Sendable {
   package let id: String
   /// What is wrong when it is reported, in one sentence.
   package let summary: String
+  /// What follows from the fault, unless the check words that itself.
+  private let proves: String
 
-  package init(_ id: String, _ summary: String) {
+  /// The rows of `Patterns/tables/compose-checks.yaml`.
+  package static let listed: [CheckRule] = BuiltInPatterns.table("compose-checks").map { row in
+    CheckRule(
+      row["id"]?.text ?? "", row["summary"]?.text ?? "", proves: row["proves"]?.text ?? "")
+  }
+
+  /// The listed rule of this id; any other has no texts.
+  package init(_ id: String) {
+    self = Self.listed.first { $0.id == id } ?? CheckRule(id, "")
+  }
+
+  package init(_ id: String, _ summary: String, proves: String = "") {
     self.id = id
     self.summary = summary
+    self.proves = proves
   }
 
   /// A finding of this rule about one service; without evidence it points at the service's key.
   ///
   /// Nil items of `evidence` and `fixes` are left out. A `correction` is shown after `proves`, too.
   package func finding(
-    _ severity: Severity, _ service: ComposeService, _ title: String, proves: String,
+    _ severity: Severity, _ service: ComposeService, _ title: String, proves: String? = nil,
     correction: String? = nil, at evidence: [Evidence?] = [], values: [String: [String]] = [:],
     fixes: [SettingChange?] = []
   ) -> Finding {
     let samples = evidence.compactMap { $0 }
-    let explanation = proves + (correction.map { " " + $0 } ?? "")
+    let explanation = (proves ?? self.proves) + (correction.map { " " + $0 } ?? "")
     var finding = Finding(
       id: id, kind: .compose, severity: severity, title: title, proves: explanation,
       subject: .service(service.name), samples: samples.isEmpty ? [service.evidence] : samples,

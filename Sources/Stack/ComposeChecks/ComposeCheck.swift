@@ -3,9 +3,6 @@ package import StackModel
 
 /// A check of a compose project, with one rule or a few related ones.
 package protocol ComposeCheck: Sendable {
-  /// Every rule that it may report.
-  static var rules: [CheckRule] { get }
-
   /// The faults and risks in a stack; empty if there are none or they cannot be determined.
   func findings(in stack: Stack) -> [Finding]
 }

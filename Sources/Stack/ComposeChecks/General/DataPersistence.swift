@@ -4,17 +4,6 @@ import StackModel
 
 /// Checks that the data of servers outlives their containers.
 struct DataPersistence: ComposeCheck {
-  static let notOnVolume = CheckRule(
-    "compose/data-path-not-on-volume",
-    "A server's data is on no named volume or host folder.")
-  static let besidePath = CheckRule(
-    "compose/data-mount-beside-path",
-    "A volume is mounted near, but not at, the path where the server keeps its data.")
-  static let owner = CheckRule(
-    "compose/bind-data-owner",
-    "A host folder holds the data of a server that does not run as root and may not own it.")
-  static let rules = [notOnVolume, besidePath, owner]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.compactMap { service in
       guard WeaviateNode(service) == nil, let product = service.officialProduct,
@@ -32,13 +21,13 @@ struct DataPersistence: ComposeCheck {
     _ service: ComposeService, _ product: Product, _ path: String
   ) -> Finding? {
     if let near = near(service, path) {
-      return Self.besidePath.finding(
+      return CheckRule("compose/data-mount-beside-path").finding(
         .warning, service, "\(near.target) is a volume, but the data is in \(path)",
         proves: "The data goes to a volume without a name, which a new container does not get.",
         at: [near.evidence], values: ["path": [path], "mount": [near.target]])
     }
     guard product.kind != "redis" || service.redisIsStore else { return nil }
-    return Self.notOnVolume.finding(
+    return CheckRule("compose/data-path-not-on-volume").finding(
       .info, service, "\(product.title) keeps its data in \(path), which is on no named volume",
       proves: product.declaresVolume
         ? "The image makes a volume without a name; `down` and a new container leave it behind."
@@ -63,7 +52,7 @@ struct DataPersistence: ComposeCheck {
     guard product.kind == "postgres", mount.target == "/var/lib/postgresql",
       service[environment: "PGDATA"] == nil, let major = service.postgresMajor, major < 18
     else { return nil }
-    return Self.besidePath.finding(
+    return CheckRule("compose/data-mount-beside-path").finding(
       .warning, service,
       "\(mount.target) is mounted; PostgreSQL \(major) keeps its data in \(path)",
       proves: "The image declares a volume at \(path), which covers that part of the mount: the "
@@ -81,7 +70,7 @@ struct DataPersistence: ComposeCheck {
       SettingChange(
         service: service.name, path: "volumes", value: "\(source):/var/lib/postgresql")
     }
-    return Self.besidePath.finding(
+    return CheckRule("compose/data-mount-beside-path").finding(
       .error, service, "PostgreSQL \(major) keeps its data in \(path), not in \(old)",
       proves:
         "From release 18 on the image exits at startup when it finds a volume at the old path. "
@@ -100,12 +89,9 @@ struct DataPersistence: ComposeCheck {
     guard mount.kind == .bind, let user, !["0", "root", "0:0"].contains(user),
       mount.source?.hasPrefix("/") != true
     else { return nil }
-    return Self.owner.finding(
+    return CheckRule("compose/bind-data-owner").finding(
       service.user == nil ? .info : .warning, service,
       "\(product.title) runs as \(user) and keeps its data in the host folder \(mount.source ?? "")",
-      proves:
-        "A host folder that does not exist is created with root as its owner; the process then may not write "
-        + "to it. A named volume gets the image's owner.",
       at: [mount.evidence, service.user.map { $0.origin.evidence(text: "user: \($0.value)") }],
       values: ["user": [user], "source": [mount.source ?? ""]])
   }

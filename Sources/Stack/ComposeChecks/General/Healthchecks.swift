@@ -5,20 +5,6 @@ import StackModel
 
 /// Checks that health checks can succeed.
 struct Healthchecks: ComposeCheck {
-  static let command = CheckRule(
-    "compose/healthcheck-command-missing",
-    "The health check calls a program that the image does not have.")
-  static let port = CheckRule(
-    "compose/healthcheck-port-differs",
-    "The health check uses a port on which the service does not listen.")
-  static let awaited = CheckRule(
-    "compose/healthy-without-check",
-    "A service waits for another to be healthy that has no health check.")
-  static let form = CheckRule(
-    "compose/healthcheck-form",
-    "The list of the health check lacks CMD or CMD-SHELL, or has a whole command as one word.")
-  static let rules = [command, port, awaited, form]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { [command($0), port($0), form($0)].compactMap { $0 } }
       + stack.services.flatMap { awaited($0, stack) }
@@ -31,11 +17,8 @@ struct Healthchecks: ComposeCheck {
           || service.slimBaseLacks(program)
       })
     else { return nil }
-    return Self.command.finding(
+    return CheckRule("compose/healthcheck-command-missing").finding(
       .error, service, "The health check calls \(program), which the image does not have",
-      proves:
-        "The check always fails although the service works, and services that wait for it never "
-        + "start.",
       at: [check.evidence], values: ["program": [program]], fixes: weaviateFix(service))
   }
 
@@ -57,11 +40,10 @@ struct Healthchecks: ComposeCheck {
     guard let check = service.healthcheck, let probed = check.probedPort,
       let known = ListeningPorts(service), known.isComplete, !known.ports.contains(probed)
     else { return nil }
-    return Self.port.finding(
+    return CheckRule("compose/healthcheck-port-differs").finding(
       .warning, service,
       "The health check asks port \(probed); the service listens on "
         + known.ports.sorted().map(String.init).joined(separator: ", "),
-      proves: "A check of the wrong port fails although the service works.",
       at: [check.evidence, known.evidence],
       values: ["port": ["\(probed)"], "wanted": known.ports.map(String.init)])
   }
@@ -73,7 +55,7 @@ struct Healthchecks: ComposeCheck {
     let location = test.origin.evidenceWithColumn("test: \(words.joined(separator: " "))")
     if !["CMD", "CMD-SHELL", "NONE"].contains(first) {
       let wanted = words.count == 1 && first.contains(" ") ? ["CMD-SHELL"] : ["CMD"]
-      return Self.form.finding(
+      return CheckRule("compose/healthcheck-form").finding(
         .error, service,
         "healthcheck.test begins with \(first.prefix(40)), not with CMD or CMD-SHELL",
         proves: "Compose refuses the whole file.", at: [location], values: ["program": [first]],
@@ -82,7 +64,7 @@ struct Healthchecks: ComposeCheck {
     guard first == "CMD", words.count == 2, words[1].contains(" "), !words[1].hasPrefix("/") else {
       return nil
     }
-    return Self.form.finding(
+    return CheckRule("compose/healthcheck-form").finding(
       .error, service, "The health check has a whole command as one word",
       proves: "Behind CMD each word is an item of its own; the engine looks for one program of "
         + "that name, so the check always fails.",
@@ -107,11 +89,9 @@ struct Healthchecks: ComposeCheck {
       let hasNone = target.healthcheck == nil || target.healthcheck?.test == .image
       let imageHasNone = target.officialProduct != nil
       guard isOff || (hasNone && imageHasNone) else { return nil }
-      return Self.awaited.finding(
+      return CheckRule("compose/healthy-without-check").finding(
         .error, service,
         "\(service.name) waits for \(target.name) to be healthy, which has no health check",
-        proves: "A container without a check is never healthy: compose gives up with "
-          + "\"has no healthcheck configured\".",
         at: [dependency.origin.evidence(text: "depends_on: \(target.name)"), target.evidence],
         values: ["peer": [target.name]])
     }

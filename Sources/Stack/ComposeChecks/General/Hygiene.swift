@@ -5,20 +5,6 @@ import StackModel
 
 /// Checks for settings that work, but make failures more likely or harder to diagnose.
 struct Hygiene: ComposeCheck {
-  static let latest = CheckRule(
-    "compose/latest-tag", "An image has no fixed tag, so another release can come with any pull.")
-  static let secret = CheckRule(
-    "compose/secret-in-environment", "A secret is written in the compose file as plain text.")
-  static let logs = CheckRule(
-    "compose/no-log-rotation", "A service's log grows without a limit under the engine's default.")
-  static let driver = CheckRule(
-    "compose/log-driver-hides", "The log driver keeps nothing that `docker logs` can show.")
-  static let platform = CheckRule(
-    "compose/platform-differs", "Services of one stack ask for different CPU platforms.")
-  static let published = CheckRule(
-    "compose/database-published", "A database's port is published on every address of the host.")
-  static let rules = [latest, secret, logs, driver, platform, published]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [latest(service), secret(service), logs(service), published(service)].compactMap { $0 }
@@ -29,10 +15,8 @@ struct Hygiene: ComposeCheck {
     guard let image = service.imageReference, service.build == nil, !image.hasDigest,
       image.tag == nil || image.tag == "latest"
     else { return nil }
-    return Self.latest.finding(
+    return CheckRule("compose/latest-tag").finding(
       .info, service, "The image \(image.name) has no fixed tag",
-      proves: "The release that runs is the one of the last pull; a newer major release can meet "
-        + "data of an older one.",
       at: [service.evidence(of: "image")])
   }
 
@@ -43,25 +27,21 @@ struct Hygiene: ComposeCheck {
         && !["true", "false", "yes", "no", "0", "1"].contains(variable.value.lowercased())
     }
     guard !plain.isEmpty else { return nil }
-    return Self.secret.finding(
+    return CheckRule("compose/secret-in-environment").finding(
       .neutral, service, "\(plain.prefix(3).map(\.name).joined(separator: ", ")) in plain text",
-      proves: "Everybody who can read the file or inspect the container can read it.",
       at: plain.map(\.evidence), values: ["variable": plain.map(\.name)])
   }
 
   private func logs(_ service: ComposeService) -> Finding? {
     let driver = service.logging?.driver ?? "json-file"
     if ["none", "null"].contains(driver) {
-      return Self.driver.finding(
+      return CheckRule("compose/log-driver-hides").finding(
         .info, service, "The log driver is \(driver)",
-        proves: "`docker logs` shows nothing, so a failure leaves no trace.",
         at: [service.logging.map { $0.origin.evidence(text: "logging: \(driver)") }])
     }
     guard driver == "json-file", service.logging?.options["max-size"] == nil else { return nil }
-    return Self.logs.finding(
+    return CheckRule("compose/no-log-rotation").finding(
       .neutral, service, "The log has no size limit in this file",
-      proves: "Unless the engine's own configuration limits it, the log grows until the disk is "
-        + "full.",
       at: [service.logging.map { $0.origin.evidence(text: "logging:") }])
   }
 
@@ -69,10 +49,9 @@ struct Hygiene: ComposeCheck {
     let set = stack.services.filter { $0.platform?.value.isEmpty == false }
     guard Set(set.compactMap(\.platform?.value)).count > 1, let first = set.first else { return [] }
     return set.dropFirst().filter { $0.platform?.value != first.platform?.value }.map { service in
-      Self.platform.finding(
+      CheckRule("compose/platform-differs").finding(
         .info, service,
         "\(service.name) asks for \(service.platform?.value ?? ""), \(first.name) for another",
-        proves: "One of the two is emulated or does not start: \"exec format error\".",
         at: [service.evidence(of: "platform"), first.evidence(of: "platform")])
     }
   }
@@ -88,9 +67,8 @@ struct Hygiene: ComposeCheck {
         port.hostAddress == nil && product.ports.contains { port.target.contains($0) }
       })
     else { return nil }
-    return Self.published.finding(
+    return CheckRule("compose/database-published").finding(
       .neutral, service, "\(product.title) is reachable from outside the host",
-      proves: "The engine publishes on every address, and bypasses most host firewalls.",
       at: [port.evidence])
   }
 }

@@ -4,21 +4,6 @@ import StackModel
 
 /// Compares container memory limits with the heap sizes and needs of their programs.
 struct MemoryLimits: ComposeCheck {
-  static let heap = CheckRule(
-    LimitMismatch.heapID,
-    "A program may use more memory than its container's limit, so the kernel kills it first.")
-  static let low = CheckRule(
-    "compose/memory-limit-low", "A container's memory limit is below what its server needs.")
-  static let noMaximum = CheckRule(
-    "compose/redis-limit-without-maxmemory",
-    "Redis has a container memory limit and no maxmemory, so the kernel kills it when it is full.")
-  static let order = CheckRule(
-    "compose/memory-limits-disagree",
-    "The reserved memory, or memory with swap, does not fit the memory limit.")
-  static let small = CheckRule(
-    "compose/heap-small", "A runtime's own heap limit is below 128 MiB.")
-  static let rules = [heap, low, noMaximum, order, small]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.mismatches.ofLimits.compactMap(\.writtenFinding)
       + stack.services.flatMap { service in
@@ -29,10 +14,8 @@ struct MemoryLimits: ComposeCheck {
 
   private func small(_ service: ComposeService) -> Finding? {
     guard let heap = service.heapLimit, heap.bytes < 128 << 20, heap.isRuntime else { return nil }
-    return Self.small.finding(
+    return CheckRule("compose/heap-small").finding(
       .info, service, "\(heap.name) is \(RuntimeSize.text(heap.bytes))",
-      proves:
-        "A runtime that reaches its heap limit exits with its own error, not with status 137.",
       at: [heap.evidence], values: ["heap": ["\(heap.bytes)"]])
   }
 
@@ -48,7 +31,7 @@ struct MemoryLimits: ComposeCheck {
       let kind = WeaviateNode(service) != nil ? "weaviate" : service.product?.kind,
       let floor = Self.minMebibytes[kind], limit.value < floor << 20
     else { return nil }
-    return Self.low.finding(
+    return CheckRule("compose/memory-limit-low").finding(
       .warning, service, "The memory limit is \(RuntimeSize.text(limit.value))",
       proves:
         "\(service.product?.title ?? kind) takes about \(floor) MiB before it holds any data.",
@@ -59,11 +42,9 @@ struct MemoryLimits: ComposeCheck {
     guard service.product?.kind == "redis", let limit = service.memoryLimit, limit.value > 0,
       service.option("--maxmemory") == nil, !service.mountsConfiguration
     else { return nil }
-    return Self.noMaximum.finding(
+    return CheckRule("compose/redis-limit-without-maxmemory").finding(
       .warning, service,
       "Redis may grow without a limit of its own in \(RuntimeSize.text(limit.value))",
-      proves: "With maxmemory it evicts or refuses; without it the kernel kills it when the data "
-        + "reaches the container's limit.",
       at: [limit.evidence], values: ["limit": ["\(limit.value)"]])
   }
 
@@ -72,11 +53,10 @@ struct MemoryLimits: ComposeCheck {
     let reserved = service.memoryReservation.flatMap { $0.value > limit.value ? $0 : nil }
     let swap = service.memorySwapLimit.flatMap { 0 < $0.value && $0.value < limit.value ? $0 : nil }
     guard let wrong = reserved ?? swap else { return nil }
-    return Self.order.finding(
+    return CheckRule("compose/memory-limits-disagree").finding(
       .error, service,
       "\(reserved == nil ? "memory with swap" : "reserved memory") (\(RuntimeSize.text(wrong.value))) "
         + "does not fit the limit (\(RuntimeSize.text(limit.value)))",
-      proves: "The engine refuses to create the container.",
       at: [wrong.evidence, limit.evidence])
   }
 }

@@ -4,19 +4,6 @@ import StackModel
 
 /// Compares the settings of database servers with those of their clients.
 struct PostgresSettings: ComposeCheck {
-  static let pool = CheckRule(
-    "compose/connection-pool-above-max",
-    "The clients' connection pools together are larger than the server's max_connections.")
-  static let tls = CheckRule(
-    "compose/tls-mode-differs",
-    "A client requires TLS of a server that does not offer it, or the other way round.")
-  static let password = CheckRule(
-    "compose/database-password-unset",
-    "A database image gets no superuser password and refuses to make a new data directory.")
-  static let shm = CheckRule(
-    "compose/shm-small", "The shared memory of a database is below the engine's 64 MiB.")
-  static let rules = [pool, tls, password, shm]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { server in
       [pool(server, stack), password(server), shm(server)].compactMap { $0 }
@@ -50,10 +37,8 @@ struct PostgresSettings: ComposeCheck {
       samples += pools.map(\.evidence)
     }
     guard sum + 3 > maximum else { return nil }
-    return Self.pool.finding(
+    return CheckRule("compose/connection-pool-above-max").finding(
       .warning, server, "max_connections is \(maximum); the clients' pools add up to \(sum)",
-      proves: "Three connections are kept for superusers; clients beyond the rest are turned away "
-        + "with \"too many clients already\".",
       at: [server.evidence(of: "command")] + samples,
       values: ["maximum": ["\(maximum)"], "pools": ["\(sum)"]])
   }
@@ -92,10 +77,8 @@ struct PostgresSettings: ComposeCheck {
     _ client: ComposeService, _ server: ComposeService, _ evidence: Evidence, _ text: String,
     _ fixes: [SettingChange]
   ) -> Finding {
-    Self.tls.finding(
+    CheckRule("compose/tls-mode-differs").finding(
       .error, client, "\(text) demands TLS; \(server.name) does not offer it",
-      proves: "The image's server has no certificate unless one is configured, so the client "
-        + "closes the connection.",
       at: [evidence, server.evidence], values: ["peer": [server.name]], fixes: fixes)
   }
 
@@ -122,12 +105,10 @@ struct PostgresSettings: ComposeCheck {
     let passed = server.unsetPassThroughs.map(\.value).filter(SecretName.isSecret)
     let unset = given.flatMap(\.unsetVariables) + passed
     let hasOldData = server.dataMount?.source != nil
-    return Self.password.finding(
+    return CheckRule("compose/database-password-unset").finding(
       !unset.isEmpty || hasUnreadFile || hasOldData ? .warning : .error, server,
       "\(server.officialProduct?.title ?? "The image") gets no superuser password"
         + (unset.first.map { ": \($0) is not set" } ?? ""),
-      proves: "On an empty data directory the image prints how to set one and exits; with a "
-        + "restart policy it keeps doing so.",
       at: given.map { $0.evidence }, values: ["variable": unset])
   }
 
@@ -135,10 +116,8 @@ struct PostgresSettings: ComposeCheck {
     guard let size = server.sharedMemory, size.value < 64 << 20,
       ["postgres", "mysql", "mssql"].contains(server.product?.kind ?? "")
     else { return nil }
-    return Self.shm.finding(
+    return CheckRule("compose/shm-small").finding(
       .warning, server, "/dev/shm is \(RuntimeSize.text(size.value))",
-      proves: "Parallel queries allocate their shared memory there: \"could not resize shared "
-        + "memory segment\", \"No space left on device\", while the disk has room.",
       at: [size.origin.evidence(text: "shm_size: \(RuntimeSize.text(size.value))")],
       fixes: [SettingChange(service: server.name, path: "shm_size", value: "256m")])
   }

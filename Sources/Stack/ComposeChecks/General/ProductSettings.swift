@@ -5,23 +5,6 @@ import StackModel
 
 /// Settings of well-known servers that do not work in a stack.
 struct ProductSettings: ComposeCheck {
-  static let discovery = CheckRule(
-    "compose/elasticsearch-discovery-unset",
-    "Elasticsearch has no discovery setting, so it exits at its start-up checks.")
-  static let kafka = CheckRule(
-    "compose/kafka-advertises-localhost",
-    "Kafka tells clients of other containers to come to localhost.")
-  static let kafkaCluster = CheckRule(
-    "compose/kafka-cluster-id-differs", "KRaft brokers of one quorum have different cluster ids.")
-  static let mosquitto = CheckRule(
-    "compose/mosquitto-local-only",
-    "Mosquitto 2 without a configuration accepts clients of its own container only.")
-  static let eviction = CheckRule(
-    "compose/redis-noeviction", "Redis has a maxmemory and refuses writes when it is reached.")
-  static let packet = CheckRule(
-    "compose/max-allowed-packet-small", "max_allowed_packet of MySQL or MariaDB is below 16 MiB.")
-  static let rules = [discovery, kafka, kafkaCluster, mosquitto, eviction, packet]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [
@@ -44,10 +27,8 @@ struct ProductSettings: ComposeCheck {
         || name.contains("seedproviders")
     }
     guard !isSet, !service.hasOption("-Ediscovery.type") else { return nil }
-    return Self.discovery.finding(
+    return CheckRule("compose/elasticsearch-discovery-unset").finding(
       .error, service, "\(product.title) has no discovery setting",
-      proves: "On an address that other containers reach it enforces its start-up checks, which "
-        + "demand one: \"the default discovery settings are unsuitable for production use\".",
       at: [service.evidence(of: "image")],
       fixes: [.environment(service.name, "discovery.type", "single-node")])
   }
@@ -61,7 +42,7 @@ struct ProductSettings: ComposeCheck {
     let ends = variable.value.split(separator: ",").flatMap { Endpoint.all(in: String($0)) }
     guard !ends.isEmpty, ends.allSatisfy(\.isLoopback) else { return nil }
     guard let client = stack.clients(of: service).first else { return nil }
-    return Self.kafka.finding(
+    return CheckRule("compose/kafka-advertises-localhost").finding(
       .error, service, "Kafka advertises \(ends.map(\.host).joined(separator: ", "))",
       proves: "A client asks where the partitions are and is sent to localhost, its own container: "
         + "\(client.name) cannot produce or consume.",
@@ -77,9 +58,8 @@ struct ProductSettings: ComposeCheck {
       brokers.compactMap { $0.0[environment: "KAFKA_CONTROLLER_QUORUM_VOTERS"]?.value })
     guard voters.count == 1, let first = brokers.first else { return [] }
     return brokers.dropFirst().filter { $0.1.value != first.1.value }.map { service, id in
-      Self.kafkaCluster.finding(
+      CheckRule("compose/kafka-cluster-id-differs").finding(
         .error, service, "The cluster id is not that of \(first.0.name)",
-        proves: "Brokers of one quorum must have been formatted with one cluster id.",
         at: [id.evidence, first.1.evidence],
         fixes: [.environment(service.name, id.name, first.1.value)])
     }
@@ -93,10 +73,8 @@ struct ProductSettings: ComposeCheck {
         $0.target.hasPrefix("/mosquitto/config") || $0.target == "/mosquitto"
       })
     else { return nil }
-    return Self.mosquitto.finding(
+    return CheckRule("compose/mosquitto-local-only").finding(
       .warning, service, "Mosquitto \(major) has no configuration",
-      proves: "Without a listener in its configuration it starts in local only mode and other "
-        + "containers are refused.",
       at: [service.evidence(of: "image")])
   }
 
@@ -104,9 +82,8 @@ struct ProductSettings: ComposeCheck {
     guard service.product?.kind == "redis", let maximum = service.option("--maxmemory"),
       maximum != "0", (service.option("--maxmemory-policy") ?? "noeviction") == "noeviction"
     else { return nil }
-    return Self.eviction.finding(
+    return CheckRule("compose/redis-noeviction").finding(
       .info, service, "At \(maximum) Redis refuses writes (policy noeviction)",
-      proves: "Right for a store, an outage for a cache; Redis itself logs nothing about it.",
       at: [service.evidence(of: "command")], values: ["maxmemory": [maximum]])
   }
 
@@ -115,10 +92,8 @@ struct ProductSettings: ComposeCheck {
       let text = service.option("--max-allowed-packet", "--max_allowed_packet"),
       let bytes = ByteSize.bytes(text), bytes < 16 << 20
     else { return nil }
-    return Self.packet.finding(
+    return CheckRule("compose/max-allowed-packet-small").finding(
       .info, service, "The largest packet is \(RuntimeSize.text(bytes))",
-      proves: "A row or statement that is larger closes the connection; the default is 16 MiB "
-        + "or more.",
       at: [service.evidence(of: "command")], values: ["size": [text]])
   }
 }

@@ -4,16 +4,6 @@ import StackModel
 
 /// Checks the scripts, mount sources and env files that services need.
 struct ProjectFilesPresent: ComposeCheck {
-  static let crlf = CheckRule(
-    "compose/entrypoint-crlf",
-    "A script that starts a container has Windows line ends, so its interpreter is not found.")
-  static let source = CheckRule(
-    "compose/bind-source-missing",
-    "A mounted file is not there, so the engine makes a folder of its name.")
-  static let environment = CheckRule(
-    "compose/env-file-missing", "A file named under env_file or label_file is not there.")
-  static let rules = [crlf, source, environment]
-
   func findings(in stack: Stack) -> [Finding] {
     guard let readFile = stack.readFile else { return [] }
     let isComplete =
@@ -35,10 +25,8 @@ struct ProjectFilesPresent: ComposeCheck {
       readFile(path).map { (path, $0) }
     }
     return (mounted + built).filter { Self.isBrokenScript($0.1) }.prefix(1).map { path, _ in
-      Self.crlf.finding(
+      CheckRule("compose/entrypoint-crlf").finding(
         .error, service, "\(path) has Windows line ends",
-        proves: "The kernel looks for an interpreter whose name ends in a carriage return: \"no "
-          + "such file or directory\", exit 127 or 255, though the file is there.",
         at: [Evidence(source: path, line: 1, text: "#!… \\r\\n")], values: ["file": [path]])
     }
   }
@@ -59,10 +47,8 @@ struct ProjectFilesPresent: ComposeCheck {
         let path = ProjectPath.joined("", source), Self.looksLikeFile(path),
         Self.looksLikeFile(mount.target), readFile(path) == nil
       else { return nil }
-      return Self.source.finding(
+      return CheckRule("compose/bind-source-missing").finding(
         .info, service, "\(path) is mounted as a file and was not found beside the compose file",
-        proves: "Where the source of a bind mount does not exist, the engine makes a folder, which "
-          + "cannot be mounted over a file or is read as an empty one.",
         at: [mount.evidence], values: ["source": [path], "target": [mount.target]])
     }
   }
@@ -79,7 +65,7 @@ struct ProjectFilesPresent: ComposeCheck {
   private func environment(_ service: ComposeService, _ stack: Stack) -> [Finding] {
     func missing(_ files: [EnvironmentFile], _ key: String, _ remedy: String) -> [Finding] {
       files.filter { !$0.exists && $0.isRequired }.map { file in
-        Self.environment.finding(
+        CheckRule("compose/env-file-missing").finding(
           stack.hasAllFiles ? .error : .warning, service,
           "\(file.path) (\(key)) was not found beside the compose file",
           proves: "Compose refuses the whole file. " + remedy,

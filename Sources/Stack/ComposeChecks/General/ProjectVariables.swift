@@ -5,20 +5,6 @@ import StackModel
 
 /// Checks for unset variables and unescaped dollar signs.
 struct ProjectVariables: ComposeCheck {
-  static let unset = CheckRule(
-    "compose/variable-unset",
-    "A value is made of a variable that nothing sets, so an empty string takes its place.")
-  static let required = CheckRule(
-    "compose/variable-required",
-    "A required variable (`${NAME:?}`) is not set, so compose refuses to start anything.")
-  static let passThrough = CheckRule(
-    "compose/variable-not-passed",
-    "A variable is to be passed on from the shell, which does not set it.")
-  static let dollar = CheckRule(
-    "compose/dollar-in-secret",
-    "A secret has a `$` that compose takes for the start of a variable's name.")
-  static let rules = [unset, required, passThrough, dollar]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       unset(service) + passThrough(service) + dollar(service)
@@ -32,12 +18,10 @@ struct ProjectVariables: ComposeCheck {
     let settings = uses.map(\.shortName)
     let isEmpty = uses.contains { $0.value.isEmpty && SecretName.isSecret($0.shortName) }
     return [
-      Self.unset.finding(
+      CheckRule("compose/variable-unset").finding(
         isEmpty ? .warning : .info, service,
         "\(Self.listed(names)) \(Set(names).count == 1 ? "is" : "are") not set; "
           + "\(Self.listed(settings)) \(uses.count == 1 ? "gets" : "get") an empty string",
-        proves: "Nothing beside the compose file sets it, neither .env nor an env_file; the shell "
-          + "that starts the stack may.",
         at: uses.map { $0.origin.evidence(text: "\($0.shortName): \($0.shownText)") },
         values: ["variable": names, "setting": settings])
     ]
@@ -49,7 +33,7 @@ struct ProjectVariables: ComposeCheck {
       guard SecretName.isSecret(variable.name), let written = variable.written,
         !variable.unsetVariables.isEmpty, !written.contains("${"), written.first != "$"
       else { return nil }
-      return Self.dollar.finding(
+      return CheckRule("compose/dollar-in-secret").finding(
         .error, service, "\(variable.name) has a dollar sign that compose takes for a variable",
         proves:
           "$\(variable.unsetVariables[0]) is replaced by an empty string, so the secret is cut "
@@ -70,7 +54,7 @@ struct ProjectVariables: ComposeCheck {
     guard !unset.isEmpty else { return [] }
     return [
       Finding(
-        id: Self.unset.id, kind: .compose, severity: .info,
+        id: "compose/variable-unset", kind: .compose, severity: .info,
         title: "\(Self.listed(unset.map(\.name))) not set; compose uses an empty string",
         proves: "Neither .env nor an env_file sets it; the shell that starts the stack may.",
         samples: unset.map { $0.origin.evidence(text: "${\($0.name)}") },
@@ -84,10 +68,8 @@ struct ProjectVariables: ComposeCheck {
     guard let first = service.unsetPassThroughs.first else { return [] }
     let names = service.unsetPassThroughs.map(\.value)
     return [
-      Self.passThrough.finding(
+      CheckRule("compose/variable-not-passed").finding(
         .info, service, "\(Self.listed(names)) would come from the shell, which is not known here",
-        proves: "A variable written without a value is taken from the shell that starts the "
-          + "stack; where that has none, the container has none.",
         at: [first.origin.evidence(text: first.value)], values: ["variable": names])
     ]
   }
@@ -103,7 +85,7 @@ struct ProjectVariables: ComposeCheck {
       let lookups = Set(uses)
       let own = wanted.filter { lookups.contains($0.0) }
       guard let (first, message) = own.first else { return nil }
-      return Self.required.finding(
+      return CheckRule("compose/variable-required").finding(
         .warning, service, "\(first.name) is required and not set",
         proves: "compose stops before it starts anything"
           + (message.isEmpty ? "." : ": \"\(message)\"."),

@@ -4,16 +4,6 @@ import StackModel
 
 /// Checks for settings that contradict each other, and for required ones that are missing.
 struct SettingConflicts: ComposeCheck {
-  static let image = CheckRule(
-    "compose/image-unset", "A service has neither an image nor a build, so nothing can be started.")
-  static let together = CheckRule(
-    "compose/settings-contradict", "Two settings of a service contradict each other.")
-  static let restart = CheckRule(
-    "compose/restart-unknown", "The engine does not know the restart policy.")
-  static let source = CheckRule(
-    "compose/secret-without-source", "A secret or config does not say where its content is.")
-  static let rules = [image, together, restart, source]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       [image(service), modes(service), restart(service)].compactMap { $0 } + limits(service)
@@ -26,10 +16,8 @@ struct SettingConflicts: ComposeCheck {
     guard isUnset ?? true, service.build == nil, service.node["provider"] == nil,
       !service.node.entries.isEmpty
     else { return nil }
-    return Self.image.finding(
+    return CheckRule("compose/image-unset").finding(
       .error, service, "\(service.name) has neither image nor build",
-      proves:
-        "Compose refuses the whole file.",
       correction: "Add `image:` with a name, or `build:` with a folder.",
       at: [service.origin.evidenceWithColumn("\(service.name):")])
   }
@@ -38,7 +26,7 @@ struct SettingConflicts: ComposeCheck {
     guard let mode = service.networkMode, let networks = service.node["networks"],
       !networks.entries.isEmpty
     else { return nil }
-    return Self.together.finding(
+    return CheckRule("compose/settings-contradict").finding(
       .error, service, "network_mode and networks exclude each other",
       proves: "Compose refuses the whole file. Keep one of them.",
       at: [
@@ -60,7 +48,7 @@ struct SettingConflicts: ComposeCheck {
         one != other
       else { return nil }
       let full = "deploy.resources." + path.joined(separator: ".")
-      return Self.together.finding(
+      return CheckRule("compose/settings-contradict").finding(
         .error, service, "\(key) and \(full) are different",
         proves: "Compose refuses the whole file. Write one number in both, or remove one.",
         at: [
@@ -82,7 +70,7 @@ struct SettingConflicts: ComposeCheck {
     let name = String(restart.value.prefix { $0 != ":" })
     guard !Self.policies.contains(name) else { return nil }
     let near = Spelling.nearest(name, in: Self.policies)
-    return Self.restart.finding(
+    return CheckRule("compose/restart-unknown").finding(
       .error, service,
       "restart is \(name.prefix(40))" + (near.map { "; did you mean \($0)?" } ?? ""),
       proves: "The engine refuses to make the container: it knows "
@@ -96,7 +84,7 @@ struct SettingConflicts: ComposeCheck {
     return (project.secrets + project.configs).compactMap { resource in
       guard !keys.contains(where: { resource.node[$0] != nil }) else { return nil }
       return Finding(
-        id: Self.source.id, kind: .compose, severity: .error,
+        id: "compose/secret-without-source", kind: .compose, severity: .error,
         title: "\(resource.name) does not say where its content is",
         proves: "Compose refuses the whole file. Add `file:` or `environment:`, or "
           + "`external: true`.", samples: [resource.origin.evidenceWithColumn("\(resource.name):")])

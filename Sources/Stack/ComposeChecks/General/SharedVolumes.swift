@@ -4,16 +4,6 @@ import StackModel
 
 /// Volumes that two services use although only one may.
 struct SharedVolumes: ComposeCheck {
-  static let shared = CheckRule(
-    "compose/volume-shared",
-    "Two servers keep their data on one volume, which only one process may use.")
-  static let readOnly = CheckRule(
-    "compose/data-volume-read-only", "A server's data volume is mounted read-only.")
-  static let tiny = CheckRule(
-    "compose/volume-size-small",
-    "A server's data volume is a tmpfs or has a size limit of a few megabytes.")
-  static let rules = [shared, readOnly, tiny]
-
   func findings(in stack: Stack) -> [Finding] {
     var firstUser: [String: (service: ComposeService, mount: VolumeMount)] = [:]
     var found: [Finding] = []
@@ -51,20 +41,16 @@ struct SharedVolumes: ComposeCheck {
   ) -> Finding {
     var values = ["volume": [mount.source ?? ""], "other": [other.service.name]]
     if let spare { values["spare"] = [spare] }
-    return Self.shared.finding(
+    return CheckRule("compose/volume-shared").finding(
       .error, service,
       "\(service.name) and \(other.service.name) keep their data on one volume, \(mount.source ?? "")",
-      proves:
-        "Only one server process may use the data: the second waits for a lock without logging "
-        + "it, refuses to start, or damages it.",
       at: [mount.evidence, other.mount.evidence],
       values: values)
   }
 
   private func readOnly(_ service: ComposeService, _ mount: VolumeMount) -> Finding {
-    Self.readOnly.finding(
+    CheckRule("compose/data-volume-read-only").finding(
       .error, service, "\(service.name)'s data in \(mount.target) is mounted read-only",
-      proves: "The server has to write there; it exits at startup or refuses every write.",
       at: [mount.evidence], values: ["path": [mount.target]])
   }
 
@@ -79,9 +65,8 @@ struct SharedVolumes: ComposeCheck {
     guard let size, let bytes = ByteSize.bytes(size), (0..<(256 << 20)).contains(bytes) else {
       return nil
     }
-    return Self.tiny.finding(
+    return CheckRule("compose/volume-size-small").finding(
       .warning, service, "The data volume \(name) holds \(RuntimeSize.text(bytes))",
-      proves: "A server with a full data volume refuses writes or exits.",
       at: [volume.origin.evidence(text: "\(name): size=\(size)"), mount.evidence],
       values: ["size": [size]])
   }

@@ -4,22 +4,6 @@ import StackModel
 
 /// Checks dependencies and restart policies.
 struct StartOrder: ComposeCheck {
-  static let condition = CheckRule(
-    "compose/depends-on-without-condition",
-    "A service waits for a database's container, not for the database to be ready.")
-  static let restart = CheckRule(
-    "compose/no-restart-policy", "A long-running service is not started again when it ends.")
-  static let oneShot = CheckRule(
-    "compose/restart-of-one-shot",
-    "A task that is meant to end has a restart policy that runs it again for ever.")
-  static let unknown = CheckRule(
-    "compose/depends-on-unknown", "depends_on names a service that the project does not have.")
-  static let inactive = CheckRule(
-    "compose/depends-on-inactive", "A service depends on one whose profile is not active.")
-  static let cycle = CheckRule(
-    "compose/depends-on-cycle", "Services depend on each other in a cycle.")
-  static let rules = [condition, restart, oneShot, unknown, inactive, cycle]
-
   func findings(in stack: Stack) -> [Finding] {
     stack.services.flatMap { service in
       waits(service, stack) + named(service, stack)
@@ -37,9 +21,8 @@ struct StartOrder: ComposeCheck {
       }
       guard target.isActive else {
         guard dependency.isRequired else { return nil }
-        return Self.inactive.finding(
+        return CheckRule("compose/depends-on-inactive").finding(
           .warning, service, "depends_on names \(target.name), which is in no active profile",
-          proves: "Compose refuses to start it, or starts it without what it needs.",
           correction:
             "Give both services the same profiles, or start with the profile of \(target.name).",
           at: [evidence, target.evidence])
@@ -54,10 +37,9 @@ struct StartOrder: ComposeCheck {
   ) -> Finding {
     let others = stack.project.services.map(\.name).filter { $0 != service.name }
     let near = Spelling.nearest(name, in: others)
-    return Self.unknown.finding(
+    return CheckRule("compose/depends-on-unknown").finding(
       .error, service,
       "\(key) names \(name), which does not exist" + (near.map { "; did you mean \($0)?" } ?? ""),
-      proves: "Compose refuses the whole file.",
       correction: near.map { "Write \($0)." }
         ?? (others.isEmpty
           ? "Remove it."
@@ -99,7 +81,7 @@ struct StartOrder: ComposeCheck {
       !service.waitsItself
     else { return nil }
     let isFinal = service.restart == nil || service.restart?.value == "no"
-    return Self.condition.finding(
+    return CheckRule("compose/depends-on-without-condition").finding(
       isFinal ? .warning : .info, service,
       "depends_on waits for \(target.name)'s container, not for it to be ready",
       proves: "A program that does not retry exits if the database is still starting"
@@ -112,9 +94,8 @@ struct StartOrder: ComposeCheck {
       service.node["deploy"]?["restart_policy"] == nil, !stack.awaitedToEnd.contains(service.name),
       !service.looksOneShot
     else { return nil }
-    return Self.restart.finding(
+    return CheckRule("compose/no-restart-policy").finding(
       .neutral, service, "\(service.name) has no restart policy",
-      proves: "After its process exits or the host reboots, it stays down.",
       at: [service.restart.map { $0.origin.evidence(text: "restart: \($0.value)") }])
   }
 
@@ -123,7 +104,7 @@ struct StartOrder: ComposeCheck {
     else { return nil }
     let isAwaited = stack.awaitedToEnd.contains(service.name)
     guard isAwaited || service.looksOneShot else { return nil }
-    return Self.oneShot.finding(
+    return CheckRule("compose/restart-of-one-shot").finding(
       .warning, service, "restart: \(restart.value) runs a task that ends again and again",
       proves: isAwaited
         ? "Another service waits for it to complete, which a service that is always restarted "
@@ -166,10 +147,9 @@ struct StartOrder: ComposeCheck {
 
   private func cycle(_ services: [ComposeService]) -> Finding {
     let names = services.prefix(16).map(\.name)
-    return Self.cycle.finding(
+    return CheckRule("compose/depends-on-cycle").finding(
       .error, services[0],
       "depends_on leads back to itself: " + (names + [services[0].name]).joined(separator: " → "),
-      proves: "Compose refuses a file whose services wait for each other.",
       correction: "Remove one of these services from the depends_on of another.",
       at: [services[0].evidence(of: "depends_on")], values: ["cycle": names])
   }

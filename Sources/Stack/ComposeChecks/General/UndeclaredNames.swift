@@ -4,18 +4,6 @@ import StackModel
 
 /// Names that services use and that must be declared at the top level of the files.
 struct UndeclaredNames: ComposeCheck {
-  static let volume = CheckRule(
-    "compose/volume-undeclared", "A service mounts a named volume that the files do not declare.")
-  static let network = CheckRule(
-    "compose/network-undeclared", "A service joins a network that the files do not declare.")
-  static let grant = CheckRule(
-    "compose/secret-undeclared",
-    "A service uses a secret, config or model that the files do not declare.")
-  static let drive = CheckRule(
-    "compose/volume-name-letter",
-    "A volume's name is one letter, which compose takes for a drive of Windows.")
-  static let rules = [volume, network, grant, drive]
-
   func findings(in stack: Stack) -> [Finding] {
     let project = stack.project
     let volumes = project.volumes.map(\.name)
@@ -24,7 +12,8 @@ struct UndeclaredNames: ComposeCheck {
       service.volumes.compactMap { mount($0, service, volumes) }
         + service.networks.filter { !networks.contains($0.name) }.map { joined in
           missing(
-            Self.network, "network", joined.name, below: "networks", networks, service,
+            CheckRule("compose/network-undeclared"), "network", joined.name, below: "networks",
+            networks, service,
             joined.origin)
         }
         + grants(service, project)
@@ -37,7 +26,7 @@ struct UndeclaredNames: ComposeCheck {
     if mount.kind == .anonymous, let letter = mount.target.first, letter.isLetter,
       mount.target.dropFirst().hasPrefix(":/")
     {
-      return Self.drive.finding(
+      return CheckRule("compose/volume-name-letter").finding(
         .error, service, "compose takes \(letter): for a drive of Windows, not for a volume",
         proves: "The mount goes to \(mount.target), which is no path in the container. Give the "
           + "volume a longer name.",
@@ -47,7 +36,8 @@ struct UndeclaredNames: ComposeCheck {
       return nil
     }
     var finding = missing(
-      Self.volume, "volume", name, below: "volumes", declared, service, mount.origin)
+      CheckRule("compose/volume-undeclared"), "volume", name, below: "volumes", declared, service,
+      mount.origin)
     if let near = Spelling.nearest(name, in: declared) {
       let ending = mount.isReadOnly ? ":ro" : ""
       finding.fixes = [
@@ -77,7 +67,9 @@ struct UndeclaredNames: ComposeCheck {
     ]
     return used.flatMap { kind, section, declared, names in
       names.filter { !declared.contains($0.0) }.map { name, origin in
-        missing(Self.grant, kind, name, below: section, declared, service, origin)
+        missing(
+          CheckRule("compose/secret-undeclared"), kind, name, below: section, declared, service,
+          origin)
       }
     }
   }

@@ -4,12 +4,6 @@ import StackModel
 
 /// Checks that lists of allowed hosts have the names by which the stack reaches a service.
 struct AllowedHosts: ComposeCheck {
-  static let missing = CheckRule(
-    "compose/host-not-allowed",
-    "ALLOWED_HOSTS lacks a name by which a client, a proxy or a published port reaches the service."
-  )
-  static let rules = [missing]
-
   private static let loopback = ["localhost", "127.0.0.1"]
 
   func findings(in stack: Stack) -> [Finding] {
@@ -24,9 +18,8 @@ struct AllowedHosts: ComposeCheck {
           && !allowed.contains { $0 == name || $0.hasPrefix(".") && ("." + name).hasSuffix($0) }
       }.sorted()
       guard !names.isEmpty else { return nil }
-      return Self.missing.finding(
-        .info, service, "\(list.name) lacks \(names.joined(separator: ", "))",
-        proves: "A request whose Host header has such a name is refused.", at: [list.evidence],
+      return CheckRule("compose/host-not-allowed").finding(
+        .info, service, "\(list.name) lacks \(names.joined(separator: ", "))", at: [list.evidence],
         values: ["variable": [list.name], "missing-host": names])
     }
   }

@@ -4,21 +4,6 @@ import StackModel
 
 /// Member lists and shared secrets of clustered servers other than Weaviate.
 struct ClusterMembers: ComposeCheck {
-  static let etcd = CheckRule(
-    "compose/etcd-initial-cluster",
-    "An etcd member's name is not in its initial cluster list, or its peer URL differs there.")
-  static let etcdLists = CheckRule(
-    "compose/etcd-initial-cluster-differs",
-    "etcd members of one stack have different initial cluster lists.")
-  static let quota = CheckRule(
-    "compose/etcd-quota-small", "etcd's backend quota is below 64 MiB.")
-  static let cookie = CheckRule(
-    "compose/rabbitmq-cookie-differs", "RabbitMQ nodes of one stack have different Erlang cookies.")
-  static let hostname = CheckRule(
-    "compose/rabbitmq-hostname-unset",
-    "RabbitMQ keeps data on a volume under a node name that changes with the container.")
-  static let rules = [etcd, etcdLists, quota, cookie, hostname]
-
   func findings(in stack: Stack) -> [Finding] {
     let members = stack.services.filter { $0.product?.kind == "etcd" }
     let brokers = stack.services.filter { $0.product?.kind == "rabbitmq" }
@@ -42,16 +27,15 @@ struct ClusterMembers: ComposeCheck {
     if let other = peers.first(where: { Set($0.entries) != Set(list.entries) }),
       peers.allSatisfy({ !Set($0.entries).isDisjoint(with: list.entries) })
     {
-      return Self.etcdLists.finding(
+      return CheckRule("compose/etcd-initial-cluster-differs").finding(
         .warning, member, "The initial cluster list is not that of the other members",
-        proves: "Members with different lists refuse each other as members of another cluster.",
         at: [list.evidence, other.evidence])
     }
     guard let url = member.etcd("initial-advertise-peer-urls"),
       let entry = entries.first(where: { $0[0] == own }),
       !url.text.split(separator: ",").contains(Substring(entry[1]))
     else { return nil }
-    return Self.etcd.finding(
+    return CheckRule("compose/etcd-initial-cluster").finding(
       .error, member, "The initial cluster list has another peer URL for \(own) than it advertises",
       proves: "etcd exits at startup: the advertised peer URLs must be those of the list.",
       at: [list.evidence, url.evidence], values: ["name": [own]])
@@ -64,7 +48,7 @@ struct ClusterMembers: ComposeCheck {
     let others = members.filter { $0.name != member.name }.compactMap { $0.etcd("initial-cluster") }
     let better = others.first { $0.entries.contains { $0.hasPrefix(own + "=") } }
     let isVariable = member[environment: "ETCD_INITIAL_CLUSTER"] != nil
-    return Self.etcd.finding(
+    return CheckRule("compose/etcd-initial-cluster").finding(
       .error, member, "etcd's name \(own) is not in its initial cluster list",
       proves: "A member that does not find itself in the list exits at startup.",
       at: evidence, values: ["name": [own], "listed": entries.map { $0[0] }],
@@ -76,10 +60,8 @@ struct ClusterMembers: ComposeCheck {
     guard let quota = member.etcd("quota-backend-bytes"), let bytes = Int(quota.text),
       (1..<(64 << 20)).contains(bytes)
     else { return nil }
-    return Self.quota.finding(
+    return CheckRule("compose/etcd-quota-small").finding(
       .warning, member, "etcd's quota is \(RuntimeSize.text(bytes))",
-      proves: "At the quota etcd raises the NOSPACE alarm and refuses writes until it is "
-        + "compacted, defragmented and disarmed, whatever room the disk has; the default is 2 GiB.",
       at: [quota.evidence], values: ["quota": [quota.text]])
   }
 
@@ -89,9 +71,8 @@ struct ClusterMembers: ComposeCheck {
     }
     guard Set(set.map(\.1.value)).count > 1, let first = set.first else { return [] }
     return set.dropFirst().filter { $0.1.value != first.1.value }.map { broker, cookie in
-      Self.cookie.finding(
+      CheckRule("compose/rabbitmq-cookie-differs").finding(
         .error, broker, "RABBITMQ_ERLANG_COOKIE differs from that of \(first.0.name)",
-        proves: "Erlang nodes accept only peers with the same cookie, so no cluster forms.",
         at: [cookie.evidence, first.1.evidence], values: ["peer": [first.0.name]],
         fixes: [
           .environment(
@@ -104,10 +85,8 @@ struct ClusterMembers: ComposeCheck {
     guard broker.hostname == nil, broker[environment: "RABBITMQ_NODENAME"] == nil,
       let mount = broker.dataMount, mount.source != nil
     else { return nil }
-    return Self.hostname.finding(
+    return CheckRule("compose/rabbitmq-hostname-unset").finding(
       .warning, broker, "RabbitMQ has a data volume and no fixed hostname",
-      proves: "The data lies under rabbit@HOSTNAME; without a fixed hostname a new container has "
-        + "another name and starts empty.",
       at: [mount.evidence],
       fixes: [SettingChange(service: broker.name, path: "hostname", value: broker.name)])
   }

@@ -4,21 +4,6 @@ import StackModel
 
 /// Ports on the host and in shared network namespaces.
 struct HostPorts: ComposeCheck {
-  static let twice = CheckRule(
-    "compose/host-port-twice", "Two services publish one port of the host.")
-  static let replicas = CheckRule(
-    "compose/replicas-fixed-port",
-    "A service runs as several containers with one fixed host port or container name.")
-  static let namespace = CheckRule(
-    "compose/port-in-use-shared-namespace",
-    "Services that share one network namespace listen on one port.")
-  static let notListening = CheckRule(
-    "compose/published-port-not-listening",
-    "A published port leads to a port of the container where the server does not listen.")
-  static let name = CheckRule(
-    "compose/container-name-twice", "Two services want one container name.")
-  static let rules = [twice, replicas, namespace, notListening, name]
-
   func findings(in stack: Stack) -> [Finding] {
     published(stack) + stack.services.compactMap(replicas) + namespaces(stack)
       + stack.services.flatMap(notListening) + names(stack)
@@ -33,9 +18,8 @@ struct HostPorts: ComposeCheck {
       let clash = all.prefix(index).first { _, other in port.clashes(with: other) }
       guard let (first, other) = clash, let text = port.published?.lowerBound else { continue }
       found.append(
-        Self.twice.finding(
+        CheckRule("compose/host-port-twice").finding(
           .error, service, "Host port \(text) is also published by \(first.name)",
-          proves: "The engine starts only the first of them: \"port is already allocated\".",
           at: [port.evidence, other.evidence],
           values: ["port": ["\(text)"], "other": [first.name]]))
     }
@@ -47,11 +31,10 @@ struct HostPorts: ComposeCheck {
       $0.published.map { $0.count < service.replicaCount } ?? false
     }
     guard service.replicaCount > 1, fixed != nil || service.containerName != nil else { return nil }
-    return Self.replicas.finding(
+    return CheckRule("compose/replicas-fixed-port").finding(
       .error, service,
       "\(service.replicaCount) containers cannot share one "
         + (fixed == nil ? "container name" : "host port"),
-      proves: "Only the first replica starts.",
       at: [
         fixed?.evidence,
         service.containerName.map { $0.origin.evidence(text: "container_name: \($0.value)") },
@@ -87,12 +70,10 @@ struct HostPorts: ComposeCheck {
         && service.entrypoint == other.entrypoint && !service.setsPort && !other.setsPort
       let port = own == other.certainMainPort ? own : nil
       guard isSameProgram || port != nil else { continue }
-      return Self.namespace.finding(
+      return CheckRule("compose/port-in-use-shared-namespace").finding(
         .error, service,
         port.map { "\(service.name) and \(other.name) want port \($0) of one network namespace" }
           ?? "\(service.name) runs the same program as \(other.name) in one network namespace",
-        proves: "In one network namespace a port can be opened once; the second program gets "
-          + "\"Address already in use\".",
         at: [service.networkMode.map { $0.origin.evidence(text: "network_mode") }, other.evidence],
         values: ["other": [other.name], "port": port.map { ["\($0)"] } ?? []])
     }
@@ -108,7 +89,7 @@ struct HostPorts: ComposeCheck {
       guard port.target.count == 1, !product.ports.contains(port.target.lowerBound),
         port.networkProtocol == "tcp", product.ports.count <= 2
       else { return nil }
-      return Self.notListening.finding(
+      return CheckRule("compose/published-port-not-listening").finding(
         .warning, service,
         "A host port leads to \(port.target.lowerBound), where \(product.title) does not listen",
         proves:
@@ -126,9 +107,8 @@ struct HostPorts: ComposeCheck {
         first[name.value] = service
         return nil
       }
-      return Self.name.finding(
+      return CheckRule("compose/container-name-twice").finding(
         .error, service, "Container name \(name.value) is also that of \(other.name)",
-        proves: "The engine refuses the second container: the name is already in use.",
         correction: "Give one of them another container_name, or none.",
         at: [name.origin.evidence(text: "container_name: \(name.value)")],
         values: ["other": [other.name]])

@@ -6,17 +6,6 @@ import StackModel
 ///
 /// None of these is a fault by itself: most applications never look at the port or the scheme.
 struct Proxies: ComposeCheck {
-  static let port = CheckRule(
-    "compose/forwarded-host-lacks-port",
-    "nginx is published on a port of its own, and forwards the Host header without it.")
-  static let scheme = CheckRule(
-    "compose/forwarded-scheme-wrong",
-    "A proxy with TLS stands before nginx, which tells the application that the scheme is http.")
-  static let client = CheckRule(
-    "compose/client-proxied",
-    "A client has a proxy, and no_proxy does not exempt a service that it asks by HTTP.")
-  static let rules = [port, scheme, client]
-
   /// The hosts of these products have a check of their own.
   private static let ownChecks: Set<String?> = ["weaviate"]
 
@@ -33,9 +22,8 @@ struct Proxies: ComposeCheck {
     guard let port = published.first, Set(published).isDisjoint(with: [80, 443]),
       let header = header("Host", value: "$host", of: proxy, stack)
     else { return nil }
-    return Self.port.finding(
+    return CheckRule("compose/forwarded-host-lacks-port").finding(
       .neutral, proxy, "$host lacks the published port \(port)",
-      proves: "The application sees another address than the browser, and may refuse its forms.",
       at: [header], values: ["marked": ["$host"], "wanted": ["$http_host"]])
   }
 
@@ -49,9 +37,9 @@ struct Proxies: ComposeCheck {
     guard let front, !hasOwnTLS,
       let header = header("X-Forwarded-Proto", value: "$scheme", of: proxy, stack)
     else { return nil }
-    return Self.scheme.finding(
+    return CheckRule("compose/forwarded-scheme-wrong").finding(
       .neutral, proxy, "$scheme is http here, since \(front.name) ends the TLS connection",
-      proves: "The application takes each request for an insecure one.", at: [header],
+      at: [header],
       values: ["marked": ["$scheme"], "wanted": ["$http_x_forwarded_proto"]])
   }
 
@@ -77,6 +65,7 @@ struct Proxies: ComposeCheck {
       return connection.endpoint.scheme?.hasPrefix("http") == true
         && !Self.ownChecks.contains(server.productKind)
     }.map(\.endpoint.host).filter { $0 != proxy.host && !proxy.exempts($0) }
-    return hosts.isEmpty ? nil : proxy.finding(Self.client, missing: Set(hosts).sorted())
+    return hosts.isEmpty
+      ? nil : proxy.finding(CheckRule("compose/client-proxied"), missing: Set(hosts).sorted())
   }
 }

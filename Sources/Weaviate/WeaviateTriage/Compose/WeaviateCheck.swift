@@ -4,9 +4,6 @@ import StackModel
 
 /// A check of the Weaviate services in a compose project, with one rule or a few related ones.
 protocol WeaviateCheck: Sendable {
-  /// The rules that it adds to the list of all rules.
-  static var rules: [CheckRule] { get }
-
   /// The faults and risks in the clusters of a stack; a single node is a cluster too.
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding]
 }
@@ -17,10 +14,15 @@ extension CheckList {
     general(skippingHostsIn: WeaviateModule.endpointVariables).checks + [WeaviateChecks()])
 }
 
+extension CheckRule {
+  /// Every rule of `CheckList.all`, by id.
+  package static var all: [CheckRule] {
+    (listed + SettingCheck.all.map(\.rule)).sorted { $0.id < $1.id }
+  }
+}
+
 /// Groups the nodes of a stack into clusters once, and runs every `WeaviateCheck` on them.
 private struct WeaviateChecks: ComposeCheck {
-  static let rules = checks.flatMap { type(of: $0).rules }
-
   private static let checks: [any WeaviateCheck] = [
     RaftJoinUnset(), RaftJoinContent(), RaftBootstrapExpect(), RaftPorts(), GossipJoin(),
     GossipFounder(), NodeNames(), NodePorts(), NodeDataPath(), NodeVersions(),

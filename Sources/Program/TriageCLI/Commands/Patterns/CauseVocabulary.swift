@@ -18,7 +18,7 @@ struct CauseVocabulary {
     let builtIn = PatternFolder.builtIn
     findings = Set(
       (builtIn.ruleFiles.flatMap(\.rules) + library.signatures).map(\.id)
-        + CheckList.all.rules.map(\.id))
+        + CheckRule.all.map(\.id))
     findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
     names = Set(Self.otherNames + Self.products + ClusterCommands.names)

@@ -13,7 +13,7 @@ import YAML
 struct IDCatalog {
   private let causes: CauseLibrary
   private let library: RuleLibrary
-  private let checks = CheckList.all.rules
+  private let checks = CheckRule.all
 
   /// The titles of findings that code creates, by ID prefix.
   private static let families: [(prefix: String, title: String)] = [

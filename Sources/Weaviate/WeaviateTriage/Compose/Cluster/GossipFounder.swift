@@ -6,27 +6,10 @@ import Weaviate
 
 /// Checks which node founds the gossip cluster, and whether all others reach it.
 struct GossipFounder: WeaviateCheck {
-  static let unsetEverywhere = CheckRule(
-    "compose/weaviate/join-unset-everywhere",
-    "No node of a multi-node cluster has CLUSTER_JOIN, so gossip never unites them.")
-  static let unset = CheckRule(
-    "compose/weaviate/join-unset",
-    "A node that nobody joins has no CLUSTER_JOIN, so it stays alone.")
-  static let selfOnly = CheckRule(
-    "compose/weaviate/join-self",
-    "CLUSTER_JOIN leads only to the node itself or to nodes that do the same.")
-  static let founder = CheckRule(
-    "compose/weaviate/join-unset-founder",
-    "The founding node has no CLUSTER_JOIN: restarted alone, it does not look for the others.")
-  static let rejoin = CheckRule(
-    "compose/weaviate/founder-joins-nobody",
-    "With CLUSTER_JOIN, the founding node finds the others again after its own restart.")
-  static let rules = [unsetEverywhere, unset, selfOnly, founder, rejoin]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
       if cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) {
-        return cluster.nodes.dropFirst().map { unset(Self.unsetEverywhere, $0, cluster) }
+        return cluster.nodes.dropFirst().map { unset($0, cluster, isEverywhere: true) }
       }
       return alone(cluster, stack) + founder(cluster)
     }
@@ -48,17 +31,18 @@ struct GossipFounder: WeaviateCheck {
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
     return apart.map { index in
       nodes[index].setting("CLUSTER_JOIN") == nil
-        ? unset(Self.unset, nodes[index], cluster) : selfOnly(nodes[index], cluster)
+        ? unset(nodes[index], cluster, isEverywhere: false) : selfOnly(nodes[index], cluster)
     }
   }
 
   private func unset(
-    _ rule: CheckRule, _ node: WeaviateNode, _ cluster: WeaviateCluster
+    _ node: WeaviateNode, _ cluster: WeaviateCluster, isEverywhere: Bool
   ) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
-    return rule.finding(
+    let id = isEverywhere ? "compose/weaviate/join-unset-everywhere" : "compose/weaviate/join-unset"
+    return CheckRule(id).finding(
       .error, node.service,
-      "CLUSTER_JOIN is not set" + (rule == Self.unsetEverywhere ? " on any node" : ""),
+      "CLUSTER_JOIN is not set" + (isEverywhere ? " on any node" : ""),
       proves: "A node without it joins nobody; unless another node joins it, it is alone: nodes do "
         + "not find each other, whatever RAFT_JOIN says.",
       at: [node.hostnameEvidence], values: ["wanted": wanted.map { [$0] } ?? []],
@@ -67,9 +51,8 @@ struct GossipFounder: WeaviateCheck {
 
   private func selfOnly(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
-    return Self.selfOnly.finding(
+    return CheckRule("compose/weaviate/join-self").finding(
       .error, node.service, "CLUSTER_JOIN leads to no node of the rest of the cluster",
-      proves: "Joining oneself succeeds and changes nothing, so the node forms its own cluster.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["wanted": wanted.map { [$0] } ?? []],
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
@@ -85,9 +68,8 @@ struct GossipFounder: WeaviateCheck {
       peer.service.restart.map { $0.value == "no" } ?? true
     }.map { SettingChange(service: $0.service.name, path: "restart", value: "always") }
     return [
-      Self.rejoin.finding(
+      CheckRule("compose/weaviate/founder-joins-nobody").finding(
         .neutral, node.service, "The founding node could join another one",
-        proves: "Then it finds the others again when it alone is restarted.",
         at: [node.hostnameEvidence], fixes: [join] + policies)
     ]
   }
@@ -99,7 +81,7 @@ struct GossipFounder: WeaviateCheck {
     else { return [] }
     let rejoinsByItself = node.has(.periodicRejoin) ?? true
     return rejoin(node, cluster) + [
-      Self.founder.finding(
+      CheckRule("compose/weaviate/join-unset-founder").finding(
         .info, node.service, "The founding node has no CLUSTER_JOIN",
         proves: rejoinsByItself
           ? "This is usual. If only this node restarts, the others reconnect to it within a minute."

@@ -6,20 +6,6 @@ import Weaviate
 
 /// CLUSTER_JOIN against the services and the gossip ports that it names.
 struct GossipJoin: WeaviateCheck {
-  static let hostUnknown = CheckRule(
-    "compose/weaviate/join-host-unknown",
-    "CLUSTER_JOIN names a host that is no service, alias, container or host of the stack.")
-  static let notWeaviate = CheckRule(
-    "compose/weaviate/join-host-other-product",
-    "CLUSTER_JOIN names a service that is not a Weaviate node.")
-  static let portWrong = CheckRule(
-    "compose/weaviate/join-port-wrong",
-    "CLUSTER_JOIN names a port on which that node does not gossip.")
-  static let malformed = CheckRule(
-    "compose/weaviate/join-malformed",
-    "CLUSTER_JOIN has blanks, quotes, empty entries or a URL instead of host:port.")
-  static let rules = [hostUnknown, notWeaviate, portWrong, malformed]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { findings($0, cluster, stack) }
@@ -36,7 +22,8 @@ struct GossipJoin: WeaviateCheck {
     let problems = node.joinEntries.map { problem($0, node, cluster, stack) }
     let found = problems.compactMap { $0 }
     // One reachable entry is enough, but only the first is resolved, and its failure fails all.
-    guard found.count < problems.count, problems[0]?.id != Self.hostUnknown.id else { return found }
+    guard found.count < problems.count, problems[0]?.id != "compose/weaviate/join-host-unknown"
+    else { return found }
     return found.map { finding in
       var finding = finding
       finding.severity = .warning
@@ -56,10 +43,8 @@ struct GossipJoin: WeaviateCheck {
     _ node: WeaviateNode, _ cluster: WeaviateCluster, _ entry: String
   ) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
-    return Self.malformed.finding(
+    return CheckRule("compose/weaviate/join-malformed").finding(
       .error, node.service, "CLUSTER_JOIN has an entry that is not host:port: \"\(entry)\"",
-      proves: "The list is split at commas only; blanks, quotes and schemes become part of a host "
-        + "name that does not resolve.",
       at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["entry": [entry]],
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
@@ -77,7 +62,7 @@ struct GossipJoin: WeaviateCheck {
     else { return nil }
     let advertised = peer.port("CLUSTER_ADVERTISE_PORT", default: gossip)
     guard used != advertised else { return nil }
-    return Self.portWrong.finding(
+    return CheckRule("compose/weaviate/join-port-wrong").finding(
       .error, node.service,
       "CLUSTER_JOIN asks \(entry.host) on port \(used); it gossips on \(gossip)",
       proves: entry.port == nil
@@ -97,10 +82,8 @@ struct GossipJoin: WeaviateCheck {
     guard isPlainName, !stack.mayResolve(entry.host, node.service) else { return nil }
     let intended = cluster.nodeMeant(by: entry.host, from: node)
     let wanted = intended.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
-    return Self.hostUnknown.finding(
+    return CheckRule("compose/weaviate/join-host-unknown").finding(
       .error, node.service, "CLUSTER_JOIN names \(entry.host), which is not a host of this stack",
-      proves: "The name does not resolve, so the node stays alone in gossip; when it is the first "
-        + "of the list, the other entries are not tried either.",
       at: [node.setting("CLUSTER_JOIN")?.evidence, intended?.service.evidence],
       values: ["host": [entry.host], "wanted": wanted.map { [$0] } ?? []],
       fixes: wanted.map { replacing(entry, with: $0, node) } ?? [])
@@ -110,9 +93,8 @@ struct GossipJoin: WeaviateCheck {
     _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ target: ComposeService
   ) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
-    return Self.notWeaviate.finding(
+    return CheckRule("compose/weaviate/join-host-other-product").finding(
       .error, node.service, "CLUSTER_JOIN names \(entry.host), which runs no Weaviate",
-      proves: "The peers to join are Weaviate nodes; another product does not answer gossip.",
       at: [node.setting("CLUSTER_JOIN")?.evidence, target.evidence],
       values: ["host": [entry.host]],
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])

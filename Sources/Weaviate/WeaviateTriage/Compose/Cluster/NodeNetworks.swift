@@ -8,14 +8,6 @@ import StackModel
 /// A node advertises the address of its first interface. With a network that the peers lack, that
 /// may be an address which none of them can reach.
 struct NodeNetworks: WeaviateCheck {
-  static let notShared = CheckRule(
-    "compose/weaviate/network-not-shared",
-    "A node is on a network that its peers are not on, and may advertise its address there.")
-  static let publicSubnet = CheckRule(
-    "compose/weaviate/subnet-not-private",
-    "All networks of a node have public subnets, so gossip finds no address to advertise.")
-  static let rules = [publicSubnet, notShared]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).compactMap { publicSubnet($0, stack) }
       + clusters.filter(\.isMultiNode).flatMap { unshared($0) + unreachable($0, stack) }
@@ -29,9 +21,8 @@ struct NodeNetworks: WeaviateCheck {
     guard node.setting("CLUSTER_ADVERTISE_ADDR") == nil, let first = subnets.first ?? nil,
       let text = first.text, subnets.allSatisfy({ $0?.text.map(Self.isPublic) ?? false })
     else { return nil }
-    return Self.publicSubnet.finding(
+    return CheckRule("compose/weaviate/subnet-not-private").finding(
       .warning, node.service, "The subnet \(text) is not a private range",
-      proves: "Gossip advertises only a private address, and the node exits without one.",
       at: [first.origin.evidence(text: "subnet: \(text)")], values: ["object": [text]])
   }
 
@@ -63,10 +54,9 @@ struct NodeNetworks: WeaviateCheck {
     return cluster.nodes.compactMap { node in
       let others = node.service.networks.filter { !shared.contains($0.name) }
       guard !others.isEmpty, node.setting("CLUSTER_ADVERTISE_ADDR") == nil else { return nil }
-      return Self.notShared.finding(
+      return CheckRule("compose/weaviate/network-not-shared").finding(
         .neutral, node.service,
         "It is on \(others.map(\.name).joined(separator: ", ")), where not all its peers are",
-        proves: "The node advertises the address of its first interface, which may be that one.",
         at: others.map { $0.origin.evidence(text: "networks: \($0.name)") },
         values: ["networks": others.map(\.name), "shared": shared.sorted()],
         fixes: others.map {

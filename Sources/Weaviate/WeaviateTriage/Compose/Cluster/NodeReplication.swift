@@ -5,20 +5,6 @@ import StackModel
 
 /// Replication settings of the nodes of a cluster.
 struct NodeReplication: WeaviateCheck {
-  static let aboveNodes = CheckRule(
-    "compose/weaviate/minimum-factor-above-nodes",
-    "REPLICATION_MINIMUM_FACTOR is above the number of nodes, so no collection can be made.")
-  static let aboveMaximum = CheckRule(
-    "compose/weaviate/minimum-factor-above-maximum",
-    "REPLICATION_MINIMUM_FACTOR is above REPLICATION_MAXIMUM_FACTOR.")
-  static let auth = CheckRule(
-    "compose/weaviate/basic-auth-differs",
-    "CLUSTER_BASIC_AUTH_* is not the same on all nodes, so peers refuse each other's requests.")
-  static let settings = CheckRule(
-    "compose/weaviate/settings-differ",
-    "A setting that all nodes of a cluster must share is not the same on all of them.")
-  static let rules = [aboveNodes, aboveMaximum, auth, settings]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in
@@ -31,11 +17,10 @@ struct NodeReplication: WeaviateCheck {
     guard let setting = node.setting("REPLICATION_MINIMUM_FACTOR"), let factor = Int(setting.text),
       factor > cluster.nodes.count, factor > (node.raftJoin?.count ?? 1)
     else { return nil }
-    return Self.aboveNodes.finding(
+    return CheckRule("compose/weaviate/minimum-factor-above-nodes").finding(
       .error, node.service,
       "REPLICATION_MINIMUM_FACTOR is \(factor), the cluster has \(cluster.nodes.count) "
         + (cluster.nodes.count == 1 ? "node" : "nodes"),
-      proves: "It is also the factor of new collections, so every creation is refused.",
       at: [setting.evidence], values: ["factor": ["\(factor)"]],
       fixes: [
         node.change("REPLICATION_MINIMUM_FACTOR", to: "\(cluster.nodes.count)")
@@ -48,9 +33,8 @@ struct NodeReplication: WeaviateCheck {
       let low = Int(minimum.text), let high = Int(maximum.text), high > 0, low > high,
       !node.ignores(maximum.variable)
     else { return nil }
-    return Self.aboveMaximum.finding(
+    return CheckRule("compose/weaviate/minimum-factor-above-maximum").finding(
       .error, node.service, "The minimum factor \(low) is above the maximum factor \(high)",
-      proves: "The node exits at startup: the minimum cannot exceed the maximum.",
       at: [minimum.evidence, maximum.evidence])
   }
 
@@ -66,10 +50,8 @@ struct NodeReplication: WeaviateCheck {
     return cluster.nodes.compactMap { node in
       let unequal = names.filter { node.setting($0)?.text != right.setting($0)?.text }
       guard let name = unequal.first else { return nil }
-      return Self.auth.finding(
+      return CheckRule("compose/weaviate/basic-auth-differs").finding(
         .error, node.service, "\(name) is not that of \(right.service.name)",
-        proves: "It protects the data port: peers with other credentials get 401 for every "
-          + "request about shards, while gossip and RAFT work.",
         at: [node.setting(name)?.evidence, right.setting(name)?.evidence],
         values: ["variable": unequal, "agreed": [right.service.name]])
     }
@@ -82,11 +64,9 @@ struct NodeReplication: WeaviateCheck {
     return cluster.nodes.dropFirst().compactMap { node in
       let unequal = Self.sharedNames.filter { node.setting($0)?.text != first.setting($0)?.text }
       guard let name = unequal.first else { return nil }
-      return Self.settings.finding(
+      return CheckRule("compose/weaviate/settings-differ").finding(
         .warning, node.service,
         "\(unequal.prefix(3).joined(separator: ", ")) not as on \(first.service.name)",
-        proves: "What a client may do, or what a collection gets, then depends on the node that "
-          + "it asks.",
         at: [node.setting(name)?.evidence, first.setting(name)?.evidence],
         values: ["variable": unequal])
     }

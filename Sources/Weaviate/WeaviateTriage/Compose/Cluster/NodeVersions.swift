@@ -5,16 +5,6 @@ import StackModel
 
 /// The releases that the nodes of a cluster run.
 struct NodeVersions: WeaviateCheck {
-  static let mixed = CheckRule(
-    "compose/weaviate/mixed-versions", "The nodes of a cluster run different releases.")
-  static let knownBad = CheckRule(
-    "compose/weaviate/known-bad-release",
-    "The release has a fault in cluster formation or replication that a later patch repairs.")
-  static let wipes = CheckRule(
-    "compose/weaviate/release-wipes-data",
-    "A restart of this release can delete the objects of a collection that was made again.")
-  static let rules = [mixed, knownBad, wipes]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.filter(\.isMultiNode).flatMap { cluster in
       mixed(cluster) + cluster.nodes.compactMap(knownBad)
@@ -35,7 +25,7 @@ struct NodeVersions: WeaviateCheck {
     let wanted = image.ranges(of: version.description).last.map {
       image[..<$0.lowerBound] + repaired + image[$0.upperBound...]
     }
-    return Self.wipes.finding(
+    return CheckRule("compose/weaviate/release-wipes-data").finding(
       .warning, node.service, "Release \(version) can delete data at a restart",
       proves: "A collection that was deleted and made again under the same name loses its objects "
         + "when the node starts again. \(repaired) does not do this, its first start included.",
@@ -54,12 +44,9 @@ struct NodeVersions: WeaviateCheck {
     return cluster.nodes.compactMap { node in
       guard let version = node.version, version != newest else { return nil }
       let isPatch = version.major == newest.major && version.minor == newest.minor
-      return Self.mixed.finding(
+      return CheckRule("compose/weaviate/mixed-versions").finding(
         isPatch ? .warning : .error, node.service,
         "\(node.service.name) runs \(version), \(newestNode.service.name) runs \(newest)",
-        proves: "An older node does not know the commands and queries of newer ones and skips "
-          + "them; mixed releases are meant only for a rolling upgrade. Downgrading the newer "
-          + "nodes would lose data.",
         at: [node.service.evidence(of: "image"), newestNode.service.evidence(of: "image")],
         values: ["version": versions.map(\.description), "wanted": [image]],
         fixes: [SettingChange(service: node.service.name, path: "image", value: image)])
@@ -78,7 +65,7 @@ struct NodeVersions: WeaviateCheck {
       default: nil
       }
     guard let fixed else { return nil }
-    return Self.knownBad.finding(
+    return CheckRule("compose/weaviate/known-bad-release").finding(
       .info, node.service, "Release \(version) has known faults that \(fixed) repairs",
       proves: version.minor == 25
         ? "It is the first release with RAFT; bootstrap and recovery were repaired soon after."

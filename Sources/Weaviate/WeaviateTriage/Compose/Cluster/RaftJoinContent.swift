@@ -6,23 +6,6 @@ import StackModel
 
 /// Checks the RAFT_JOIN lists against the node names and against each other.
 struct RaftJoinContent: WeaviateCheck {
-  static let names = CheckRule(
-    "compose/weaviate/raft-join-names",
-    "RAFT_JOIN lists names that are no node's CLUSTER_HOSTNAME while a node's own name is missing.")
-  static let differs = CheckRule(
-    "compose/weaviate/raft-join-differs",
-    "RAFT_JOIN is not the same list in the same order on all nodes of a cluster.")
-  static let incomplete = CheckRule(
-    "compose/weaviate/raft-join-incomplete",
-    "A node of the cluster is missing from RAFT_JOIN, so it is not a voter.")
-  static let malformed = CheckRule(
-    "compose/weaviate/raft-join-malformed",
-    "RAFT_JOIN has blanks, quotes, empty entries or a port that is not a number.")
-  static let repeated = CheckRule(
-    "compose/weaviate/raft-join-repeats",
-    "RAFT_JOIN lists a name twice, so the process exits at startup.")
-  static let rules = [names, differs, incomplete, malformed, repeated]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster -> [Finding] in
       let nodes = cluster.nodes.filter(\.usesRaft)
@@ -34,10 +17,8 @@ struct RaftJoinContent: WeaviateCheck {
   private func malformed(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
     guard let setting = node.setting("RAFT_JOIN"), let entries = node.raftJoin else { return nil }
     guard let bad = entries.first(where: Self.isMalformed) else { return nil }
-    return Self.malformed.finding(
+    return CheckRule("compose/weaviate/raft-join-malformed").finding(
       .error, node.service, "RAFT_JOIN has an entry that is not a node name: \"\(bad)\"",
-      proves: "The list is split at commas only: blanks and quotes become part of a name that no "
-        + "node has, and a port that is not a number makes the process exit.",
       at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node, cluster))
   }
 
@@ -55,9 +36,8 @@ struct RaftJoinContent: WeaviateCheck {
     }
     let twice = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +).filter { $0.value > 1 }
     guard !twice.isEmpty else { return nil }
-    return Self.repeated.finding(
+    return CheckRule("compose/weaviate/raft-join-repeats").finding(
       .error, node.service, "RAFT_JOIN lists \(twice.keys.sorted().joined(separator: ", ")) twice",
-      proves: "The server refuses the list at start: joined nodes must have a unique id.",
       at: [setting.evidence], values: ["name": Array(twice.keys)], fixes: fix(node, cluster))
   }
 
@@ -76,7 +56,7 @@ struct RaftJoinContent: WeaviateCheck {
       let unknown = listed.filter { !hostnames.contains($0) }
       let missing = hostnames.subtracting(listed).sorted()
       guard !unknown.isEmpty, !missing.isEmpty else { return nil }
-      return Self.names.finding(
+      return CheckRule("compose/weaviate/raft-join-names").finding(
         .error, node.service,
         "RAFT_JOIN names \(unknown.joined(separator: ", ")), but no node has such a name",
         proves: "The entries are node names (CLUSTER_HOSTNAME), not services or hosts; the nodes "
@@ -102,7 +82,7 @@ struct RaftJoinContent: WeaviateCheck {
     return missing.enumerated().map { index, node in
       let voters = min(node.expect ?? 1, listed.count)
       let isIntended = voters >= 3 && voters % 2 == 1
-      return Self.incomplete.finding(
+      return CheckRule("compose/weaviate/raft-join-incomplete").finding(
         isIntended ? .info : .warning, node.service,
         "\(node.hostname ?? node.service.name) is not in RAFT_JOIN, so it is not a voter",
         proves: "A non-voter holds schema and data, but does not count for quorum: the "
@@ -120,7 +100,7 @@ struct RaftJoinContent: WeaviateCheck {
   ) -> Finding {
     let setting = node.setting("RAFT_JOIN")
     // Releases that also try gossip peers may still form one cluster.
-    return Self.differs.finding(
+    return CheckRule("compose/weaviate/raft-join-differs").finding(
       node.has(.gossipFallback) == false ? .error : .warning, node.service,
       "RAFT_JOIN is \(setting?.text ?? "unset") here and another list elsewhere",
       proves: "Nodes with different lists bootstrap different RAFT clusters; content and order "

@@ -4,11 +4,6 @@ import StackModel
 
 /// Detects cluster nodes without RAFT_JOIN.
 struct RaftJoinUnset: WeaviateCheck {
-  static let unset = CheckRule(
-    "compose/weaviate/raft-join-unset",
-    "A node of a multi-node cluster (1.25 and later) has no RAFT_JOIN, so it bootstraps alone.")
-  static let rules = [unset]
-
   /// Why a change of membership settings is not the whole repair.
   static let stateOnDisk = """
     Volumes that hold data keep the membership they were made with: adding the setting and \
@@ -36,7 +31,7 @@ struct RaftJoinUnset: WeaviateCheck {
       On \(release) a node also asks its gossip peers, so the nodes may form one cluster; each may \
       also bootstrap itself, and which of the two happens at a first start is a race.
       """
-    return Self.unset.finding(
+    return CheckRule("compose/weaviate/raft-join-unset").finding(
       isCertain ? .error : .warning, node.service,
       "RAFT_JOIN is not set in a cluster of \(cluster.nodes.count) nodes",
       proves: proves + " " + Self.stateOnDisk,

@@ -4,11 +4,6 @@ import StackModel
 
 /// RAFT ports that are not the same on all nodes.
 struct RaftPorts: WeaviateCheck {
-  static let differ = CheckRule(
-    "compose/weaviate/raft-ports-differ",
-    "RAFT_PORT or RAFT_INTERNAL_RPC_PORT differs between the nodes of a cluster.")
-  static let rules = [differ]
-
   private static let ports = [("RAFT_PORT", 8300), ("RAFT_INTERNAL_RPC_PORT", 8301)]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
@@ -33,11 +28,9 @@ struct RaftPorts: WeaviateCheck {
       fixes.append(node.change(variable, to: wanted == fallback ? nil : "\(wanted)"))
     }
     guard !values.isEmpty else { return nil }
-    return Self.differ.finding(
+    return CheckRule("compose/weaviate/raft-ports-differ").finding(
       .error, node.service,
       "\(values.keys.sorted().joined(separator: " and ")) differ between nodes",
-      proves: "A node dials its peers on its own values of these ports, so they must be equal on "
-        + "all nodes; ports inside RAFT_JOIN do not change that.",
       at: evidence, values: values, fixes: fixes)
   }
 

@@ -7,20 +7,6 @@ import Weaviate
 ///
 /// A diagnosis must not advise what is already set; these findings show it with the file and line.
 struct CorrectSettings: WeaviateCheck {
-  static let raftJoin = CheckRule(
-    "compose/weaviate/raft-join-complete",
-    "RAFT_JOIN is the same on all nodes and names all of them.")
-  static let unsetEverywhere = CheckRule(
-    "compose/weaviate/raft-join-unset-everywhere", "RAFT_JOIN is set on no node.")
-  static let hostnames = CheckRule(
-    "compose/weaviate/hostname-set-everywhere", "Every node has a fixed name.")
-  static let joinHosts = CheckRule(
-    "compose/weaviate/join-hosts-known", "Every host in CLUSTER_JOIN is a service of the stack.")
-  static let joinPorts = CheckRule(
-    "compose/weaviate/join-ports-right",
-    "Every entry of CLUSTER_JOIN has the gossip port of the node that it names.")
-  static let rules = [raftJoin, unsetEverywhere, hostnames, joinHosts, joinPorts]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     // Of several independent nodes, one with a name proves nothing about the others.
     let single = clusters.flatMap(\.nodes).count == 1 ? clusters.flatMap(names) : []
@@ -35,8 +21,8 @@ struct CorrectSettings: WeaviateCheck {
     let lists = cluster.nodes.map(\.raftJoinNames)
     if lists.allSatisfy({ $0 == nil }) {
       return [
-        Self.unsetEverywhere.finding(
-          .neutral, first.service, "RAFT_JOIN is set on no node", proves: "")
+        CheckRule("compose/weaviate/raft-join-unset-everywhere").finding(
+          .neutral, first.service, "RAFT_JOIN is set on no node")
       ]
     }
     let names = Set(cluster.nodes.compactMap(\.hostname))
@@ -44,10 +30,9 @@ struct CorrectSettings: WeaviateCheck {
       Set(list) == names, cluster.nodes.allSatisfy({ $0.expect == first.expect })
     else { return [] }
     return [
-      Self.raftJoin.finding(
+      CheckRule("compose/weaviate/raft-join-complete").finding(
         .neutral, first.service, "RAFT_JOIN is the same on all nodes and names all of them",
-        proves: "A first start of empty nodes forms one cluster. What nodes already have on disk "
-          + "is kept whatever this says.", at: [first.setting("RAFT_JOIN")?.evidence],
+        at: [first.setting("RAFT_JOIN")?.evidence],
         values: ["names": list])
     ]
   }
@@ -57,8 +42,8 @@ struct CorrectSettings: WeaviateCheck {
       return []
     }
     return [
-      Self.hostnames.finding(
-        .neutral, first.service, "Every node has a fixed name", proves: "",
+      CheckRule("compose/weaviate/hostname-set-everywhere").finding(
+        .neutral, first.service, "Every node has a fixed name",
         at: [first.hostnameEvidence])
     ]
   }
@@ -74,9 +59,9 @@ struct CorrectSettings: WeaviateCheck {
     }
     guard let first = joining.first, areRight else { return [] }
     return [
-      Self.joinPorts.finding(
+      CheckRule("compose/weaviate/join-ports-right").finding(
         .neutral, first.service, "CLUSTER_JOIN has the gossip ports of the nodes that it names",
-        proves: "", at: [first.setting("CLUSTER_JOIN")?.evidence])
+        at: [first.setting("CLUSTER_JOIN")?.evidence])
     ]
   }
 
@@ -92,8 +77,8 @@ struct CorrectSettings: WeaviateCheck {
     }
     guard let first = joining.first, areKnown else { return [] }
     return [
-      Self.joinHosts.finding(
-        .neutral, first.service, "Every host in CLUSTER_JOIN is a service of the stack", proves: "",
+      CheckRule("compose/weaviate/join-hosts-known").finding(
+        .neutral, first.service, "Every host in CLUSTER_JOIN is a service of the stack",
         at: [first.setting("CLUSTER_JOIN")?.evidence])
     ]
   }

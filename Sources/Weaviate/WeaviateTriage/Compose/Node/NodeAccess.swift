@@ -5,20 +5,6 @@ import StackModel
 
 /// Checks a node's command, its published REST port and its lists of API keys.
 struct NodeAccess: WeaviateCheck {
-  static let host = CheckRule(
-    "compose/weaviate/command-without-host",
-    "The command is overridden without --host 0.0.0.0, so REST listens inside the container only.")
-  static let scheme = CheckRule(
-    "compose/weaviate/command-without-scheme",
-    "The command is overridden without --scheme http; the default is https and needs certificates.")
-  static let open = CheckRule(
-    "compose/weaviate/anonymous-published",
-    "Everybody who reaches the host may read and write: anonymous access on a published port.")
-  static let keys = CheckRule(
-    "compose/weaviate/api-keys-malformed",
-    "The lists of API keys and users have blanks, empty entries, repeats or different lengths.")
-  static let rules = [host, scheme, open, keys]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [command(node), open(node), keys(node)].compactMap { $0 }
@@ -30,16 +16,12 @@ struct NodeAccess: WeaviateCheck {
     let at = [node.service.evidence(of: "command")]
     let given = node.service.option("--host") ?? node.setting("HOST")?.text
     if given == nil || given == "localhost" || given == "127.0.0.1" {
-      return Self.host.finding(
-        .error, node.service, "The command does not say --host 0.0.0.0",
-        proves: "An overridden command replaces the image's; the default host is localhost, which "
-          + "no other container and no published port reaches.", at: at)
+      return CheckRule("compose/weaviate/command-without-host").finding(
+        .error, node.service, "The command does not say --host 0.0.0.0", at: at)
     }
     guard node.service.option("--scheme") == nil, node.setting("SCHEME") == nil else { return nil }
-    return Self.scheme.finding(
-      .error, node.service, "The command does not say --scheme http",
-      proves: "An overridden command replaces the image's; the default scheme is https, and the "
-        + "server exits without a certificate.", at: at)
+    return CheckRule("compose/weaviate/command-without-scheme").finding(
+      .error, node.service, "The command does not say --scheme http", at: at)
   }
 
   private func open(_ node: WeaviateNode) -> Finding? {
@@ -49,9 +31,8 @@ struct NodeAccess: WeaviateCheck {
           && node.restPort.map { port.target.contains($0) } ?? false
       })
     else { return nil }
-    return Self.open.finding(
+    return CheckRule("compose/weaviate/anonymous-published").finding(
       .neutral, node.service, "Anonymous access on a port of the host",
-      proves: "Whoever reaches the host may read, change and delete everything.",
       at: [port.evidence, node.setting("AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED")?.evidence])
   }
 
@@ -67,12 +48,10 @@ struct NodeAccess: WeaviateCheck {
     let counts = (keys?.list.count ?? 0, users?.list.count ?? 0)
     let fits = users == nil || keys == nil || counts.1 == 1 || counts.0 == counts.1
     guard malformed != nil || repeated || !fits else { return nil }
-    return Self.keys.finding(
+    return CheckRule("compose/weaviate/api-keys-malformed").finding(
       fits ? .warning : .error, node.service,
       malformed.map { "\($0.variable) has blanks or empty entries" }
         ?? (fits ? "A key is listed twice" : "\(counts.0) keys and \(counts.1) users"),
-      proves: "The lists are split at commas without trimming, and each key belongs to the user "
-        + "at its place: there must be one user, or as many as keys.",
       at: lists.map(\.evidence))
   }
 }

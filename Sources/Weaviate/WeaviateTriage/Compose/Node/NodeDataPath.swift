@@ -5,14 +5,6 @@ import StackModel
 
 /// Whether a node's data lies on a volume that survives its container.
 struct NodeDataPath: WeaviateCheck {
-  static let notOnVolume = CheckRule(
-    "compose/weaviate/data-path-not-on-volume",
-    "PERSISTENCE_DATA_PATH is not on a volume, so all data is lost with the container.")
-  static let network = CheckRule(
-    "compose/weaviate/data-on-network-file-system",
-    "The data volume is an NFS or CIFS share, on which memory maps and file locks do not hold.")
-  static let rules = [notOnVolume, network]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [notOnVolume(node), network(node, stack)].compactMap { $0 }
@@ -29,7 +21,7 @@ struct NodeDataPath: WeaviateCheck {
     let isSet = node.setting("PERSISTENCE_DATA_PATH") != nil
     var values = ["path": [node.dataPath], "mounts": durable.map(\.target)]
     if mount == nil { values["in-container"] = [node.dataPath] }
-    return Self.notOnVolume.finding(
+    return CheckRule("compose/weaviate/data-path-not-on-volume").finding(
       .warning, node.service,
       "Data is kept in \(node.dataPath)\(isSet ? "" : " (the default)"), which is not on a volume",
       proves: (mount?.kind == .tmpfs
@@ -55,10 +47,8 @@ struct NodeDataPath: WeaviateCheck {
       let volume = stack.project.volumes.first(where: { $0.name == name }),
       let type = volume.driverOptions["type"], ["nfs", "nfs4", "cifs", "smb3"].contains(type)
     else { return nil }
-    return Self.network.finding(
+    return CheckRule("compose/weaviate/data-on-network-file-system").finding(
       .warning, node.service, "The data volume \(name) is an \(type) share",
-      proves: "The storage engine needs memory maps and file locks, which network shares keep "
-        + "only in part.",
       at: [volume.origin.evidence(text: "\(name): type \(type)")], values: ["type": [type]])
   }
 }

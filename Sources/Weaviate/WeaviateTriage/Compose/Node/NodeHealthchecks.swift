@@ -5,14 +5,6 @@ import StackModel
 
 /// Health checks of nodes that can never pass.
 struct NodeHealthchecks: WeaviateCheck {
-  static let deadlock = CheckRule(
-    "compose/weaviate/ready-deadlock",
-    "A node waits for another to be ready, which needs the waiting node to elect a leader.")
-  static let needsKey = CheckRule(
-    "compose/weaviate/healthcheck-authenticated",
-    "The health check requests a path that needs a key, so it always fails.")
-  static let rules = [deadlock, needsKey]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { [deadlock($0, cluster), needsKey($0)].compactMap { $0 } }
@@ -27,7 +19,7 @@ struct NodeHealthchecks: WeaviateCheck {
         let check = peer.service.healthcheck, check.evidence.text.contains("/ready"),
         (peer.expect ?? 1) > 1
       else { continue }
-      return Self.deadlock.finding(
+      return CheckRule("compose/weaviate/ready-deadlock").finding(
         .error, node.service, "It is not started before \(peer.service.name) is ready",
         proves: "/v1/.well-known/ready needs a leader, and a leader needs \(peer.expect ?? 1) "
           + "voters: the nodes that wait. Ask /live, or wait for the start only.",
@@ -46,9 +38,8 @@ struct NodeHealthchecks: WeaviateCheck {
       ["/v1/meta", "/v1/schema", "/v1/nodes"].contains(where: check.evidence.text.contains),
       !check.evidence.text.lowercased().contains("authorization")
     else { return nil }
-    return Self.needsKey.finding(
+    return CheckRule("compose/weaviate/healthcheck-authenticated").finding(
       .warning, node.service, "The health check requests a path that needs a key",
-      proves: "Without a key the answer is 401; /v1/.well-known/live and /ready need none.",
       at: [check.evidence, setting.evidence])
   }
 }

@@ -5,20 +5,6 @@ import StackModel
 
 /// Memory and disk settings of a node.
 struct NodeMemory: WeaviateCheck {
-  static let unlimited = CheckRule(
-    "compose/weaviate/memory-limit-without-gomemlimit",
-    "The container has a memory limit, and the server is not told about it.")
-  static let invalid = CheckRule(
-    "compose/weaviate/gomemlimit-invalid",
-    "GOMEMLIMIT is not a size that Go can read, so the process exits at startup.")
-  static let disk = CheckRule(
-    "compose/weaviate/disk-threshold-off",
-    "The disk threshold for read-only is off, above 95 % or not above the warning's.")
-  static let mapCount = CheckRule(
-    "compose/weaviate/max-map-count-in-compose",
-    "vm.max_map_count cannot be set per container; the engine refuses it.")
-  static let rules = [unlimited, invalid, disk, mapCount]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       [unlimited(node), invalid(node), disk(node), mapCount(node)].compactMap { $0 }
@@ -30,11 +16,9 @@ struct NodeMemory: WeaviateCheck {
       node.setting("GOMEMLIMIT") == nil, node.setting("LIMIT_RESOURCES")?.text != "true"
     else { return nil }
     let wanted = (limit.value / 10 * 9) >> 20
-    return Self.unlimited.finding(
+    return CheckRule("compose/weaviate/memory-limit-without-gomemlimit").finding(
       .info, node.service,
       "The memory limit is \(RuntimeSize.text(limit.value)), GOMEMLIMIT is not set",
-      proves: "The server's own memory guards are off and Go collects as if the host's memory "
-        + "were its own, so the kernel kills it where the server would have refused work.",
       at: [limit.origin.evidence(text: "mem_limit: \(RuntimeSize.text(limit.value))")],
       fixes: wanted > 0 ? [.environment(node.service.name, "GOMEMLIMIT", "\(wanted)MiB")] : [])
   }
@@ -44,10 +28,8 @@ struct NodeMemory: WeaviateCheck {
       return nil
     }
     let intended = ByteSize.bytes(setting.text).map { "\(max(1, $0 >> 20))MiB" }
-    return Self.invalid.finding(
+    return CheckRule("compose/weaviate/gomemlimit-invalid").finding(
       .error, node.service, "GOMEMLIMIT is \"\(setting.text)\", which Go cannot read",
-      proves: "Go takes B, KiB, MiB, GiB and TiB only; the process exits at once with \"malformed "
-        + "GOMEMLIMIT\".",
       at: [setting.evidence], values: ["value": [setting.text]],
       fixes: [intended.flatMap { node.change("GOMEMLIMIT", to: $0) }])
   }
@@ -58,7 +40,7 @@ struct NodeMemory: WeaviateCheck {
     else { return nil }
     let warning = node.setting("DISK_USE_WARNING_PERCENTAGE").flatMap { Int($0.text) } ?? 80
     guard limit == 0 || limit > 95 || limit <= warning else { return nil }
-    return Self.disk.finding(
+    return CheckRule("compose/weaviate/disk-threshold-off").finding(
       limit > 0 && limit < 50 ? .warning : .info, node.service,
       "Shards become read-only at \(limit) % disk use, the warning comes at \(warning) %",
       proves: limit == 0
@@ -70,9 +52,8 @@ struct NodeMemory: WeaviateCheck {
 
   private func mapCount(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.service.sysctls["vm.max_map_count"] else { return nil }
-    return Self.mapCount.finding(
+    return CheckRule("compose/weaviate/max-map-count-in-compose").finding(
       .error, node.service, "sysctls sets vm.max_map_count",
-      proves: "It is a setting of the whole host: the engine refuses to create the container.",
       at: [setting.origin.evidence(text: "vm.max_map_count: \(setting.value)")])
   }
 }

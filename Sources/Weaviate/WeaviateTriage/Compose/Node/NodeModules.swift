@@ -5,26 +5,6 @@ import StackModel
 
 /// Modules, and where their services are.
 struct NodeModules: WeaviateCheck {
-  static let hostUnknown = CheckRule(
-    "compose/weaviate/module-host-unknown",
-    "An enabled module's service is a host that the stack does not have; the node waits for it.")
-  static let localhost = CheckRule(
-    "compose/weaviate/module-localhost",
-    "An enabled module's service is asked on localhost, the node's own container.")
-  static let port = CheckRule(
-    "compose/weaviate/module-port-differs",
-    "An enabled module's service is asked on a port where it does not listen.")
-  static let endpoint = CheckRule(
-    "compose/weaviate/module-endpoint-unset",
-    "A module is enabled without the variable that says where its service or bucket is.")
-  static let notEnabled = CheckRule(
-    "compose/weaviate/module-not-enabled",
-    "DEFAULT_VECTORIZER_MODULE names a module that ENABLE_MODULES does not enable.")
-  static let unused = CheckRule(
-    "compose/weaviate/module-endpoint-unused",
-    "A module's address is set and the module is not enabled.")
-  static let rules = [hostUnknown, localhost, port, endpoint, notEnabled, unused]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { modules($0, stack) + [notEnabled($0)].compactMap { $0 } }
   }
@@ -43,9 +23,8 @@ struct NodeModules: WeaviateCheck {
   }
 
   private func unset(_ node: WeaviateNode, _ module: WeaviateModule) -> Finding {
-    Self.endpoint.finding(
+    CheckRule("compose/weaviate/module-endpoint-unset").finding(
       .error, node.service, "\(module.name) is enabled and \(module.variables[0]) is not set",
-      proves: "The module cannot be initialised, and the node exits at startup.",
       at: [node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [module.name], "variable": module.variables],
       fixes: module.name == "backup-filesystem"
@@ -70,9 +49,8 @@ struct NodeModules: WeaviateCheck {
   private func unused(
     _ node: WeaviateNode, _ module: WeaviateModule, _ setting: WeaviateSetting
   ) -> Finding {
-    Self.unused.finding(
+    CheckRule("compose/weaviate/module-endpoint-unused").finding(
       .info, node.service, "\(setting.variable) is set, \(module.name) is not enabled",
-      proves: "The setting has no effect until ENABLE_MODULES names the module.",
       at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [module.name]])
   }
@@ -84,9 +62,8 @@ struct NodeModules: WeaviateCheck {
     guard let end = Endpoint.all(in: setting.text, allowsBareHost: true).first else { return nil }
     let values = ["module": [module.name], "host": [end.host]]
     if end.isLoopback, node.service.networkMode == nil {
-      return Self.localhost.finding(
+      return CheckRule("compose/weaviate/module-localhost").finding(
         .error, node.service, "\(setting.variable) asks \(end.host) for \(module.name)",
-        proves: "localhost is the node's own container; the service is reached by its name.",
         at: [setting.evidence], values: values)
     }
     guard let target = stack.service(called: end.host, by: node.service) else {
@@ -98,7 +75,7 @@ struct NodeModules: WeaviateCheck {
           : node.change(
             setting.variable, to: setting.text.replacing(end.host, with: name, maxReplacements: 1))
       }
-      return Self.hostUnknown.finding(
+      return CheckRule("compose/weaviate/module-host-unknown").finding(
         .error, node.service,
         "\(setting.variable) names \(end.host), which is not a host of this stack",
         proves: "\(module.name) is enabled, so the node waits for that service at start and then "
@@ -109,11 +86,10 @@ struct NodeModules: WeaviateCheck {
     }
     let known = target.declaredPorts.union([module.port])
     guard let port = end.port, !known.contains(port), target.image != nil else { return nil }
-    return Self.port.finding(
+    return CheckRule("compose/weaviate/module-port-differs").finding(
       .warning, node.service,
       "\(setting.variable) asks \(target.name) on \(port); it listens on "
         + known.sorted().map(String.init).joined(separator: ", "),
-      proves: "Between services the port inside the container counts, not the one on the host.",
       at: [setting.evidence, target.evidence], values: values)
   }
 
@@ -121,9 +97,8 @@ struct NodeModules: WeaviateCheck {
     guard let setting = node.setting("DEFAULT_VECTORIZER_MODULE"), setting.text != "none",
       !node.enabledModules.contains(setting.text), !node.hasVendorModule(setting.text)
     else { return nil }
-    return Self.notEnabled.finding(
+    return CheckRule("compose/weaviate/module-not-enabled").finding(
       .error, node.service, "\(setting.text) is the default vectorizer and is not enabled",
-      proves: "The node exits at startup, or refuses every collection that names no vectorizer.",
       at: [setting.evidence, node.setting("ENABLE_MODULES")?.evidence],
       values: ["module": [setting.text]],
       fixes: [

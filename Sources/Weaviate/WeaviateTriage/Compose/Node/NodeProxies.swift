@@ -7,14 +7,6 @@ import StackModel
 ///
 /// The findings are no faults by themselves: a proxy may forward such requests.
 struct NodeProxies: WeaviateCheck {
-  static let node = CheckRule(
-    "compose/weaviate/node-proxied",
-    "A node has a proxy, and NO_PROXY does not exempt its own network or its modules' services.")
-  static let client = CheckRule(
-    "compose/weaviate/client-proxied",
-    "A client has a proxy, and no_proxy does not exempt the Weaviate service.")
-  static let rules = [node, client]
-
   private static let privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]
 
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
@@ -34,7 +26,7 @@ struct NodeProxies: WeaviateCheck {
     let catchesRaft = proxy.coversHTTPS && !proxy.exemptions.contains { $0.contains("/") }
     let missing = (catchesRaft ? Self.privateRanges : []) + Set(modules).sorted()
     guard !missing.isEmpty else { return nil }
-    return proxy.finding(Self.node, missing: missing)
+    return proxy.finding(CheckRule("compose/weaviate/node-proxied"), missing: missing)
   }
 
   private func client(
@@ -43,6 +35,8 @@ struct NodeProxies: WeaviateCheck {
     guard WeaviateNode(service) == nil, let proxy = ProxySettings(service) else { return nil }
     let hosts = stack.connections(of: service).map(\.endpoint.host)
       .filter { node.service.hasHostName($0) && !proxy.exempts($0) }
-    return hosts.isEmpty ? nil : proxy.finding(Self.client, missing: Set(hosts).sorted())
+    return hosts.isEmpty
+      ? nil
+      : proxy.finding(CheckRule("compose/weaviate/client-proxied"), missing: Set(hosts).sorted())
   }
 }

@@ -6,19 +6,13 @@ import StackModel
 
 /// Detects variables that the server ignores because of a slightly wrong name: `COHERE_API_KEY`.
 struct NodeSpelling: WeaviateCheck {
-  static let misspelled = CheckRule(
-    "compose/weaviate/variable-misspelled",
-    "A variable is unknown to the server and resembles one that it reads and that is not set.")
-  static let rules = [misspelled]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       node.misspellings.map { variable, intended in
         // An env_file is often shared with the application, which has its own names.
-        Self.misspelled.finding(
+        CheckRule("compose/weaviate/variable-misspelled").finding(
           variable.origin.kind == .compose ? .warning : .info, node.service,
           "Weaviate does not read \(variable.name); its variable is \(intended)",
-          proves: "The server ignores unknown variables without a message.",
           at: [variable.evidence], values: ["variable": [variable.name], "wanted": [intended]],
           fixes: node.rename(variable, to: intended))
       }

@@ -5,17 +5,6 @@ import StackModel
 
 /// Detects values that the server cannot parse, or interprets unexpectedly.
 struct NodeValues: WeaviateCheck {
-  static let invalid = CheckRule(
-    "compose/weaviate/env-value-invalid",
-    "A value is not the number, duration or port that the server needs; it exits at startup."
-  )
-  static let boolean = CheckRule(
-    "compose/weaviate/boolean-not-read",
-    "A boolean has a value that the server reads as its opposite.")
-  static let ignored = CheckRule(
-    "compose/weaviate/ignored-variable", "A variable has no effect on this release.")
-  static let rules = [invalid, boolean, ignored]
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap(\.nodes).flatMap { node in
       WeaviateVariables.all.flatMap { row -> [Finding] in
@@ -44,9 +33,8 @@ struct NodeValues: WeaviateCheck {
     case .percentage where !(0...100).contains(number): problem = "no percentage"
     default: return nil
     }
-    return Self.invalid.finding(
+    return CheckRule("compose/weaviate/env-value-invalid").finding(
       .error, node.service, "\(name) is \"\(variable.value)\": \(problem)",
-      proves: "The server reads its settings first and exits when one cannot be read.",
       at: [variable.evidence], values: ["variable": [name], "value": [variable.value]],
       fixes: [.environment(node.service.name, name, nil)])
   }
@@ -69,7 +57,7 @@ struct NodeValues: WeaviateCheck {
     default: return nil
     }
     let isMeantOn = kind != .autoSchema
-    return Self.boolean.finding(
+    return CheckRule("compose/weaviate/boolean-not-read").finding(
       .warning, node.service,
       "\(name) is \"\(setting.text)\", which \(isMeantOn ? "is read as no" : "leaves it on")",
       proves: proves, at: [setting.evidence], values: ["variable": [name]],
@@ -79,10 +67,10 @@ struct NodeValues: WeaviateCheck {
   private func ignored(_ node: WeaviateNode) -> Finding? {
     let present = node.ignoredSettings
     guard let version = node.version, let first = present.first else { return nil }
-    return Self.ignored.finding(
+    return CheckRule("compose/weaviate/ignored-variable").finding(
       .info, node.service,
       "\(present.prefix(3).map(\.variable).joined(separator: ", ")) has no effect on \(version)",
-      proves: "This release does not read it.", at: [first.evidence],
+      at: [first.evidence],
       values: ["variable": present.map(\.variable)])
   }
 }

@@ -5,8 +5,6 @@ import YAML
 
 /// Runs the checks of `weaviate-checks.yaml` on every node.
 struct SettingChecks: WeaviateCheck {
-  static let rules: [CheckRule] = SettingCheck.all.map(\.rule)
-
   func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
     clusters.flatMap { cluster in
       cluster.nodes.flatMap { node in SettingCheck.all.flatMap { $0.findings(node, cluster) } }

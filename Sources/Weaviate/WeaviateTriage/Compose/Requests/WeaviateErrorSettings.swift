@@ -69,8 +69,8 @@ struct WeaviateErrorSettings {
     _ name: String, _ service: ComposeService, _ title: String, objects: [String],
     fixes: [SettingChange?] = []
   ) -> Finding {
-    CheckRule("compose/weaviate/for-error/\(name)", "").finding(
-      .info, service, title, proves: "", at: objects.map { service.evidence(ofVariable: $0) },
+    CheckRule("compose/weaviate/for-error/\(name)").finding(
+      .info, service, title, at: objects.map { service.evidence(ofVariable: $0) },
       values: ["object": objects], fixes: fixes)
   }
 

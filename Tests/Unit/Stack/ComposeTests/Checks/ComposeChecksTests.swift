@@ -1,3 +1,4 @@
+import Foundation
 @testable import WeaviateTriage
 @testable import ComposeChecks
 @testable import StackModel
@@ -30,12 +31,26 @@ import Testing
 
   @Test func everyRuleHasACase() {
     let covered = Set(Self.cases.map { "compose/" + $0.rule })
-    #expect(CheckList.all.rules.map(\.id).filter { !covered.contains($0) } == [])
-    #expect(covered.subtracting(CheckList.all.rules.map(\.id)) == [])
+    #expect(CheckRule.all.map(\.id).filter { !covered.contains($0) } == [])
+    #expect(covered.subtracting(CheckRule.all.map(\.id)) == [])
+  }
+
+  @Test func everyIDThatACheckNamesIsListed() throws {
+    let listed = Set(CheckRule.all.map(\.id))
+    for folder in ["Stack/ComposeChecks", "Weaviate/WeaviateTriage/Compose"] {
+      let root = #filePath.split(separator: "/Tests/Unit/")[0] + "/Sources/\(folder)/"
+      let files = try FileManager.default.subpathsOfDirectory(atPath: String(root))
+      let named = try files.filter { $0.hasSuffix(".swift") }.flatMap { file in
+        try String(contentsOfFile: root + file, encoding: .utf8).split(separator: "\"")
+          .filter { $0.hasPrefix("compose/") && !$0.hasSuffix("/") && !$0.contains("(") }
+      }
+      #expect(!named.isEmpty)
+      #expect(named.filter { !listed.contains(String($0)) } == [])
+    }
   }
 
   @Test func idsAreDistinctAndLowerCase() {
-    let ids = CheckList.all.rules.map(\.id)
+    let ids = CheckRule.all.map(\.id)
     #expect(Set(ids).count == ids.count)
     for id in ids {
       #expect(id.hasPrefix("compose/") && id == id.lowercased() && !id.contains(" "))
@@ -43,7 +58,7 @@ import Testing
   }
 
   @Test func theListOfRulesIsUpToDate() throws {
-    let rules = CheckList.all.rules
+    let rules = CheckRule.all
     let weaviate = rules.filter { $0.id.hasPrefix("compose/weaviate/") }
     let general = rules.filter { !$0.id.hasPrefix("compose/weaviate/") }
     let text = (weaviate + general).map { "\($0.id): \($0.summary)\n" }.joined()

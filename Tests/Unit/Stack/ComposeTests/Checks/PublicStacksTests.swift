@@ -30,15 +30,13 @@ struct PublicStacksTests {
   /// that wants variables from the shell.
   @Test func onlyWhatComposeRefusesIsCalledRefused() throws {
     let rows = try PublicFile.all()
-    let rules = Set(
-      (ParserWarnings.rules + UndeclaredNames.rules + SettingConflicts.rules).map(\.id))
+    let checks = CheckList([ParserWarnings(), UndeclaredNames(), SettingConflicts()])
     var refused: Set<String> = []
     for row in rows {
       let project = ComposeProject(files: ["c.yaml"]) {
         $0 == "c.yaml" ? Array(row.text.utf8) : nil
       }
-      for finding in CheckList.all.findings(in: project).all
-      where finding.severity == .error && rules.contains(finding.id) {
+      for finding in checks.findings(in: project).all where finding.severity == .error {
         refused.insert("\(row.id): \(finding.title)")
       }
     }
