@@ -131,7 +131,7 @@ let package = Package(
         "Matching", "Places", "Platform", "Redaction", "Rules", "YAML",
       ]),
 
-    module("Stack/ComposeFile", ["Basics", "Findings", "Redaction", "YAML"]),
+    module("Stack/ComposeFile", ["Basics", "BuiltInPatterns", "Findings", "Redaction", "YAML"]),
     module("Stack/ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
     module(
       "Stack/Docker",

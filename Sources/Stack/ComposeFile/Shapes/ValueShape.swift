@@ -1,6 +1,6 @@
 /// The schema of a value in a compose file.
 ///
-/// The tables beside this file hold the facts of compose-spec/compose-go `schema/compose-spec.json`.
+/// `Patterns/tables/compose-schema.yaml` has that of a whole file.
 package indirect enum ValueShape: Sendable {
   /// A text. A plain `80`, `true` or `1.5` is none; in quotes it is one.
   case text
@@ -23,16 +23,6 @@ package indirect enum ValueShape: Sendable {
   package enum Plain: Sendable {
     case number, flag, null
   }
-
-  static let number = scalar([.number])
-  static let flag = scalar([.flag])
-  static let texts = list(text)
-  static let whole = form(.wholeNumber)
-  static let duration = form(.duration)
-  static let textOrTexts = either([text, texts])
-  /// `NAME: value` or `- NAME=value`.
-  static let assignments = either([map(scalar([.number, .flag, .null])), texts])
-  static let command = either([null, text, texts])
 }
 
 extension ValueShape {
