@@ -26,13 +26,29 @@ package struct RepairProgress {
     case otherFault
   }
 
+  /// What the analyses have shown without a break; times are seconds after the repair.
+  private enum State {
+    /// A service is starting, or shows neither work nor a new fault.
+    case undecided
+    case healthy(since: Double)
+    case failing(since: Double)
+
+    var isFailing: Bool { if case .failing = self { true } else { false } }
+
+    /// Enters the next state; one that goes on keeps its start.
+    mutating func enter(_ next: State) {
+      switch (self, next) {
+      case (.healthy, .healthy), (.failing, .failing): break
+      default: self = next
+      }
+    }
+  }
+
   private let cause: RepairedCause
   private let since: Timestamp
   private let timeout: Double
   private let startTimeout: Double
-  /// The seconds after the repair since which the stack has been healthy without a break.
-  private var healthySince: Double?
-  private var failingSince: Double?
+  private var state = State.undecided
   /// The seconds after the repair since which no service has been starting.
   private var startedAfter = 0.0
 
@@ -42,9 +58,6 @@ package struct RepairProgress {
   private static let minFailingSeconds = 30.0
   /// For so long after a start, an error may stem from the repair's own restart.
   private static let settlingSeconds = 15.0
-  private static let restartErrors: [FailureClass?] = [
-    .connectionRefused, .nameNotResolved, .peerUnreachable, .notReadyYet,
-  ]
 
   /// Begins to judge a repair.
   ///
@@ -61,41 +74,50 @@ package struct RepairProgress {
   /// Takes the next analysis, nil for one that failed, and returns the outcome once it is known.
   package mutating func observe(
     _ assessment: Assessment?, isStarting: Bool = false, hasCrashed: Bool = false,
-    showsWork: Bool = true,
-    after seconds: Double
-  )
-    -> Outcome?
-  {
-    let isHealthy =
-      showsWork && !isStarting && !hasCrashed
-      && [.healthy, .recovered].contains(assessment?.verdict)
+    showsWork: Bool = true, after seconds: Double
+  ) -> Outcome? {
+    let isHealthy = showsWork && [.healthy, .recovered].contains(assessment?.verdict)
+    let hasSettled = !hasCrashed && seconds >= startedAfter + Self.minFailingSeconds
+    let remaining = hasSettled ? assessment.flatMap(withoutRestartErrors) : assessment
     // An analysis that failed does not end a failure.
-    let wasFailing = assessment == nil && failingSince != nil
-    var assessment = assessment
-    if !hasCrashed, seconds >= startedAfter + Self.minFailingSeconds, let all = assessment?.causes,
-      !all.isEmpty
-    {
-      // Clients that could not reach their server while it restarted are no next fault.
-      let real = all.filter {
-        cause.matches($0) || !Self.restartErrors.contains($0.failureClass) || outlastsRestart($0)
-      }
-      if real.isEmpty { assessment = nil } else { assessment?.causes = real }
-    }
+    let showsFault = assessment == nil ? state.isFailing : remaining.map(hasNewFault) ?? false
     // A service may crash before the command that started it has ended.
-    let isFailing = hasCrashed || assessment.map(isFailing) ?? wasFailing
-    if isStarting { startedAfter = seconds }
-    healthySince = isHealthy ? healthySince ?? seconds : nil
-    // Clients fail while their server starts, so that time does not count.
-    failingSince = isFailing && !isStarting ? failingSince ?? seconds : nil
-    let causes = assessment?.causes.filter { $0.confidence >= .likely } ?? []
+    let isFailing = hasCrashed || showsFault
+
+    if isStarting {
+      // Clients fail while their server starts, so that time does not count.
+      startedAfter = seconds
+      state.enter(.undecided)
+    } else if isFailing {
+      state.enter(.failing(since: seconds))
+    } else {
+      state.enter(isHealthy ? .healthy(since: seconds) : .undecided)
+    }
+
+    let causes = remaining?.causes.filter { $0.confidence >= .likely } ?? []
     let failure: Outcome =
       causes.isEmpty || causes.contains(where: cause.matches) ? .notRepaired : .otherFault
-    if let healthySince, seconds - healthySince >= Self.minHealthySeconds { return .repaired }
-    if let failingSince, seconds - failingSince >= Self.minFailingSeconds { return failure }
-    // The timeout is extended for a stack that has just become healthy.
-    let end = isStarting ? startTimeout : min(startedAfter + timeout, startTimeout)
-    guard seconds >= end, !isHealthy else { return nil }
-    return isFailing || failure == .otherFault ? failure : .notShownYet
+    switch state {
+    case .healthy(let start):
+      // The timeout is extended for a stack that has just become healthy.
+      return seconds - start >= Self.minHealthySeconds ? .repaired : nil
+    case .failing(let start) where seconds - start >= Self.minFailingSeconds:
+      return failure
+    case .failing, .undecided:
+      let deadline = isStarting ? startTimeout : min(startedAfter + timeout, startTimeout)
+      guard seconds >= deadline else { return nil }
+      return isFailing || failure == .otherFault ? failure : .notShownYet
+    }
+  }
+
+  /// Drops clients that could not reach their server while it restarted; nil if that was all.
+  private func withoutRestartErrors(_ assessment: Assessment) -> Assessment? {
+    guard !assessment.causes.isEmpty else { return assessment }
+    var rest = assessment
+    rest.causes.removeAll { found in
+      found.failureClass?.isAboutPeer == true && !cause.matches(found) && !outlastsRestart(found)
+    }
+    return rest.causes.isEmpty ? nil : rest
   }
 
   /// As `observe`, for a cluster whose own check has passed: only a fault that goes on counts.
@@ -117,7 +139,7 @@ package struct RepairProgress {
   }
 
   /// Whether there is evidence of a fault that is newer than the repair.
-  private func isFailing(_ assessment: Assessment) -> Bool {
+  private func hasNewFault(_ assessment: Assessment) -> Bool {
     guard assessment.verdict == .faulty else { return false }
     guard !assessment.causes.isEmpty else {
       return assessment.timeline.contains { $0.severity == .error && $0.last > since }

@@ -1,42 +1,46 @@
+import Basics
+
 /// The files of one log that its driver rotated: `X.2.gz`, `X.1`, `X`.
 ///
 /// The log of an earlier run, `NAME.previous.log`, is the oldest part of `NAME.log`.
 package enum RotatedSet {
+  /// What a file's name says about its place in a log.
+  private struct Part {
+    /// The name of the log's newest file.
+    var log: String
+    /// 1 for `web.log.1`, and 0 for a file that was not rotated.
+    var rotation = 0
+    var isOfEarlierRun = false
+    var isPacked = false
+
+    func precedes(_ other: Part) -> Bool {
+      if isOfEarlierRun != other.isOfEarlierRun { return isOfEarlierRun }
+      if rotation != other.rotation { return rotation > other.rotation }
+      return !isPacked && other.isPacked
+    }
+  }
+
   /// Groups entries that are parts of one log, each group oldest first, by their names alone.
   ///
   /// The groups are in the order of their first names; an entry that is no part of a set is a group
   /// of its own. Where a part is there both packed and unpacked (as it is for a moment while the
   /// engine rotates), only the unpacked one is kept.
   package static func groups(of entries: [EvidenceEntry]) -> [[EvidenceEntry]] {
-    var order: [String] = []
-    var parts: [String: [(number: Int, isPacked: Bool, entry: EvidenceEntry)]] = [:]
-    let present = Set(entries.map { part(of: $0.path) }.filter { $0.number == 0 }.map(\.base))
-    for entry in entries {
-      var (base, number, isPacked) = part(of: entry.path)
-      // `node.1` alone may be anything; a set has its newest file, or names that end in `.log`.
-      if number > 0, !present.contains(base), !base.hasSuffix(".log") {
-        (base, number, isPacked) = (entry.path, 0, false)
+    let present = Set(entries.map { part(of: $0.path) }.filter { $0.rotation == 0 }.map(\.log))
+    let files = entries.map { entry in (part: part(of: entry.path, among: present), entry: entry) }
+    let byLog = Dictionary(grouping: files, by: \.part.log)
+    return files.map(\.part.log).distinct().map { log in
+      let oldestFirst = byLog[log, default: []].sorted { $0.part.precedes($1.part) }
+      var rotations: Set<Int> = []
+      return oldestFirst.compactMap { part, entry in
+        part.rotation == 0 || rotations.insert(part.rotation).inserted ? entry : nil
       }
-      if number == 0, let current = currentRun(of: entry.path, among: present) {
-        (base, number) = (current, .max)
-      }
-      if parts[base] == nil { order.append(base) }
-      parts[base, default: []].append((number, isPacked, entry))
-    }
-    return order.map { base in
-      let sorted = (parts[base] ?? []).sorted {
-        ($1.number, $0.isPacked ? 1 : 0) < ($0.number, $1.isPacked ? 1 : 0)
-      }
-      return sorted.indices.filter { index in
-        index == 0 || sorted[index].number != sorted[index - 1].number
-          || sorted[index].number == 0 || sorted[index].number == .max
-      }.map { sorted[$0].entry }
     }
   }
 
   /// How many of the first parts of a group are logs of an earlier run.
   package static func earlierRuns(in paths: [String]) -> Int {
-    let present = Set(paths.map { part(of: $0).base })
+    let present = Set(paths.map { part(of: $0).log })
     return paths.prefix { currentRun(of: $0, among: present) != nil }.count
   }
 
@@ -57,15 +61,26 @@ package enum RotatedSet {
     return ([""] + compressionSuffixes).map { plain + $0 }.first(where: present.contains)
   }
 
-  /// The log that a name belongs to, and its rotation number: 1 for `web.log.1`, 0 for the newest.
-  private static func part(of path: String) -> (base: String, number: Int, isPacked: Bool) {
+  /// The part that a file is beside the newest files of the logs that are `present`.
+  private static func part(of path: String, among present: Set<String>) -> Part {
+    var part = part(of: path)
+    // `node.1` alone may be anything; a set has its newest file, or names that end in `.log`.
+    if !present.contains(part.log), !part.log.hasSuffix(".log") { part = Part(log: path) }
+    guard part.rotation == 0, let current = currentRun(of: path, among: present) else {
+      return part
+    }
+    return Part(log: current, isOfEarlierRun: true, isPacked: part.isPacked)
+  }
+
+  /// The part that a file is by its name alone.
+  private static func part(of path: String) -> Part {
     let suffix = compressionSuffixes.first(where: path.hasSuffix)
     let (rest, isPacked) = (path.dropLast(suffix?.count ?? 0), suffix != nil)
     let digits = rest.reversed().prefix { $0.isASCII && $0.isNumber }.count
     let stem = rest.dropLast(digits)
     guard (1...4).contains(digits), stem.last == ".", stem.count > 1,
       let number = Int(rest.suffix(digits)), number > 0
-    else { return (path, 0, isPacked) }
-    return (String(stem.dropLast()), number, isPacked)
+    else { return Part(log: path, isPacked: isPacked) }
+    return Part(log: String(stem.dropLast()), rotation: number, isPacked: isPacked)
   }
 }

@@ -122,6 +122,6 @@ extension EditPlanner {
     let lines = NewSetting.nested([name], .null).lines(
       key: "volumes", indent: 0, layout: text.layout,
       style: text.style([], isFlow: false, keepsType: false))
-    return [text.insertion(of: lines, behindLineOf: max(text.root.range.upperBound - 1, 0))]
+    return [text.insertion(of: lines, behindLineOf: text.root.lastByte)]
   }
 }

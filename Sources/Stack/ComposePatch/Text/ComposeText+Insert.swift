@@ -75,10 +75,8 @@ extension ComposeText {
     let index = neighbour(of: key, in: map)
     let slot = Slot(container: map, index: index)
     let indent = column(slot.start(of: 0))
-    var offset = max(slot.end - 1, slot.start)
-    if !slot.value.isFlow, !slot.value.entries.isEmpty || !slot.value.items.isEmpty,
-      slot.value.alias == nil
-    {
+    var offset = slot.lastByte
+    if slot.value.isBlock {
       offset = skippingComments(from: offset, deeperThan: indent)
     }
     return insertion(
@@ -112,8 +110,7 @@ extension ComposeText {
     }
     let indent = column(slot.start) + layout.step
     let lines = value.lines(key: key, indent: indent, layout: layout, style: style)
-    let erased = slot.value.range.isEmpty ? [] : [TextEdit(slot.value.range, "")]
-    return erased + [insertion(of: lines, behindLineOf: max(slot.end - 1, slot.start))]
+    return replacingNull(of: slot, with: lines)
   }
 
   /// `key: *alias` becomes a map that merges the alias, or a copy where that cannot be.
@@ -137,7 +134,7 @@ extension ComposeText {
     if slot.container.isFlow { return [TextEdit(slot.value.range, new.text(style))] }
     let lines = new.lines(
       key: head.text ?? "", indent: column(slot.start), layout: layout, style: style)
-    let colon = bytes[head.range.upperBound...].firstIndex(of: UInt8(ascii: ":")) ?? slot.end
+    let colon = colon(behind: head) ?? slot.end
     return [
       TextEdit((colon + 1)..<slot.value.range.upperBound, ""),
       insertion(of: Array(lines.dropFirst()), behindLineOf: slot.end),

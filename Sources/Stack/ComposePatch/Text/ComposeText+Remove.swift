@@ -17,7 +17,7 @@ extension ComposeText {
     guard let key = holder.key, isFirstOnLine(slot.container.range.lowerBound) else {
       throw EditError("the last entry of this map cannot be removed")
     }
-    let colon = bytes[key.range.upperBound...].firstIndex(of: UInt8(ascii: ":")) ?? holder.start
+    let colon = colon(behind: key) ?? holder.start
     let head = max(colon + 1, slot.container.properties?.upperBound ?? 0)
     return [TextEdit(head..<head, " " + empty), TextEdit(linesOfBlock(slot.container), "")]
   }

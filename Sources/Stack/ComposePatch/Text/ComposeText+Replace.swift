@@ -16,20 +16,13 @@ extension ComposeText {
     guard let text = singleLine(value, name: slot.key == nil ? name : nil, style: style, old: old)
     else { return try replacingWithBlock(slot, value, style: style) }
 
-    if old.alias != nil || old.text != nil {
-      if old.range.isEmpty {
-        return [TextEdit(old.range, (needsColon(slot) ? ":" : "") + " " + text)]
-      }
-      return [TextEdit(old.range, text)]
+    if old.isBlock, let key = slot.key {
+      // The lines of a block are removed; the value moves behind its key.
+      let behindColon = (colon(behind: key) ?? key.range.upperBound) + 1
+      return [TextEdit(behindColon..<behindColon, " " + text), TextEdit(linesOfBlock(old), "")]
     }
-    guard !old.isFlow, let head = slot.key?.range.upperBound else {
-      return [TextEdit(old.range, text)]
-    }
-    // The lines of a block are removed; the value moves behind its key.
-    let colon = bytes[head...].firstIndex(of: UInt8(ascii: ":")) ?? head
-    return [
-      TextEdit((colon + 1)..<(colon + 1), " " + text), TextEdit(linesOfBlock(old), ""),
-    ]
+    guard old.range.isEmpty else { return [TextEdit(old.range, text)] }
+    return [TextEdit(old.range, (needsColon(slot) ? ": " : " ") + text)]
   }
 
   private func singleLine(_ value: NewSetting, name: String?, style: ScalarText, old: YAMLNode)
@@ -51,30 +44,34 @@ extension ComposeText {
       throw EditError("a list item cannot become a map")
     }
     let lines = value.lines(key: key, indent: column(slot.start), layout: layout, style: style)
-    let below = Array(lines.dropFirst())
-    if slot.value.isNull {
-      let erased = slot.value.range.isEmpty ? [] : [TextEdit(slot.value.range, "")]
-      return erased + [insertion(of: below, behindLineOf: max(slot.end - 1, slot.start))]
-    }
-    guard slot.value.text == nil, !slot.value.isFlow, slot.value.alias == nil else {
-      return [TextEdit(slot.value.range, value.text(style))]
-    }
-    return [
-      insertion(of: below, behindLineOf: slot.start), TextEdit(linesOfBlock(slot.value), ""),
-    ]
+    let belowKey = Array(lines.dropFirst())
+    let old = slot.value
+    if old.isNull { return replacingNull(of: slot, with: belowKey) }
+    guard old.isBlock else { return [TextEdit(old.range, value.text(style))] }
+    return [insertion(of: belowKey, behindLineOf: slot.start), TextEdit(linesOfBlock(old), "")]
+  }
+
+  /// Puts lines below a key that has no value, and erases a written `null` or `~`.
+  func replacingNull(of slot: Slot, with lines: [String]) -> [TextEdit] {
+    let erased = slot.value.range.isEmpty ? [] : [TextEdit(slot.value.range, "")]
+    return erased + [insertion(of: lines, behindLineOf: slot.lastByte)]
+  }
+
+  /// The offset of the first colon behind a key.
+  func colon(behind key: YAMLNode) -> Int? {
+    bytes[key.range.upperBound...].firstIndex(of: UInt8(ascii: ":"))
   }
 
   /// `{A, B}`: a key of a flow map without a colon.
   private func needsColon(_ slot: Slot) -> Bool {
     guard let key = slot.key else { return false }
-    return !bytes[key.range.upperBound..<max(slot.end, key.range.upperBound)].contains(
-      UInt8(ascii: ":"))
+    return colon(behind: key).map { colon in colon >= slot.end } ?? true
   }
 
   /// The whole lines of a block collection that starts on a line of its own.
   func linesOfBlock(_ node: YAMLNode) -> Range<Int> {
-    lineStart(
-      node.range.lowerBound)..<min(lineEnd(max(node.range.upperBound - 1, 0)) + 1, bytes.count)
+    let nextLine = min(lineEnd(node.lastByte) + 1, bytes.count)
+    return lineStart(node.range.lowerBound)..<nextLine
   }
 }
 
@@ -102,10 +99,10 @@ extension ComposeText {
       let entries = (names + missing).map { NewSetting.Entry(key: $0, value: value($0)) }
       return [TextEdit(list.range, NewSetting.map(entries).text(style))]
     }
-    var indent = column(list.range.lowerBound)
-    if indent <= column(key.range.lowerBound) {
-      indent = column(key.range.lowerBound) + layout.step
-    }
+    // The dashes of a list may stand in its key's column; the keys of a map may not.
+    let keyColumn = column(key.range.lowerBound)
+    let listColumn = column(list.range.lowerBound)
+    let indent = listColumn > keyColumn ? listColumn : keyColumn + layout.step
     var edits: [TextEdit] = []
     for (item, name) in zip(list.items, names) {
       guard let dash = dash(of: item), isFirstOnLine(dash), item.alias == nil else {
@@ -119,7 +116,7 @@ extension ComposeText {
     }
     for name in missing {
       let lines = value(name).lines(key: name, indent: indent, layout: layout, style: style)
-      edits.append(insertion(of: lines, behindLineOf: max(list.range.upperBound - 1, 0)))
+      edits.append(insertion(of: lines, behindLineOf: list.lastByte))
     }
     return edits
   }

@@ -44,6 +44,8 @@ extension ComposeText {
     var start: Int { start(of: index) }
     /// The offset after the last byte.
     var end: Int { end(of: index) }
+    /// An offset in its last line, also where the value is empty.
+    var lastByte: Int { max(end - 1, start) }
 
     func start(of index: Int) -> Int {
       let first = key == nil ? container.items[index] : container.entries[index].key
@@ -93,6 +95,12 @@ extension ComposeText {
 }
 
 extension YAMLNode {
+  /// An offset in its last line.
+  var lastByte: Int { max(range.upperBound - 1, 0) }
+
+  /// Whether it is a list or map that is written on lines of its own.
+  var isBlock: Bool { text == nil && !isFlow && alias == nil }
+
   /// The slot of a key that is written in this map; the last of several.
   func slot(_ key: String) -> ComposeText.Slot? {
     entries.lastIndex { $0.key.text == key }.map { ComposeText.Slot(container: self, index: $0) }

@@ -25,17 +25,18 @@ import Testing
   }
 
   @Test(arguments: [
-    ("README.txt", "The price page gives an error 500.\n", true),
+    ("README.txt", "The price page gives an error 500.\n", isLetter: true),
     (
       "from Ann.txt", "Hi,\nour checkout fails since 9.\n2026-01-01 10:00:00 ERROR no\nThanks\n",
-      true
+      isLetter: true
     ),
-    ("Anfrage", "Hallo, wir bekommen einen Error 502.\n", true),
-    ("notes.txt", line, false), ("notes.log", "Error: no such note\n", false),
-    ("db.txt", "Error: Database is uninitialized. Please specify a password.\n", false),
+    ("Anfrage", "Hallo, wir bekommen einen Error 502.\n", isLetter: true),
+    ("notes.txt", line, isLetter: false), ("notes.log", "Error: no such note\n", isLetter: false),
+    ("db.txt", "Error: Database is uninitialized. Please specify a password.\n", isLetter: false),
     (
       "crash.txt",
-      "Traceback (most recent call last):\n  File \"/my/we.py\", line 1\nKeyError: 'i'\n", false
+      "Traceback (most recent call last):\n  File \"/my/we.py\", line 1\nKeyError: 'i'\n",
+      isLetter: false
     ),
   ])
   func aLetterIsNoLog(name: String, text: String, isLetter: Bool) throws {
@@ -60,9 +61,10 @@ import Testing
   }
 
   @Test(arguments: [
-    (8444, "ERROR connection refused", true), (8443, "ERROR connection refused", false),
-    (8444, "ERROR dial tcp 10.0.0.9:5432: connection refused", false),
-    (8444, "INFO working", false),
+    (8444, "ERROR connection refused", isCause: true),
+    (8443, "ERROR connection refused", isCause: false),
+    (8444, "ERROR dial tcp 10.0.0.9:5432: connection refused", isCause: false),
+    (8444, "INFO working", isCause: false),
   ])
   func theServersOwnLineShowsAWrongPort(port: Int, error: String, isCause: Bool) throws {
     let folder = try TemporaryFolder()

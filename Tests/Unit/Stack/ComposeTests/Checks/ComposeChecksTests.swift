@@ -38,8 +38,8 @@ import Testing
   @Test func everyIDThatACheckNamesIsListed() throws {
     let listed = Set(CheckRule.all.map(\.id))
     for folder in ["Stack/ComposeChecks", "Weaviate/WeaviateTriage/Compose"] {
-      let root = #filePath.split(separator: "/Tests/Unit/")[0] + "/Sources/\(folder)/"
-      let files = try FileManager.default.subpathsOfDirectory(atPath: String(root))
+      let root = Repository.root.path + "/Sources/\(folder)/"
+      let files = try FileManager.default.subpathsOfDirectory(atPath: root)
       let named = try files.filter { $0.hasSuffix(".swift") }.flatMap { file in
         try String(contentsOfFile: root + file, encoding: .utf8).split(separator: "\"")
           .filter { $0.hasPrefix("compose/") && !$0.hasSuffix("/") && !$0.contains("(") }
