@@ -1,3 +1,4 @@
+import Basics
 import Live
 import Platform
 
@@ -32,8 +33,7 @@ enum InstallDocsCommand: Command {
     for (path, text) in files {
       let file = root + path
       do throws(SystemError) {
-        try FileSystem.makeFolders(
-          String(file.prefix(upTo: file.lastIndex(of: "/") ?? file.endIndex)))
+        try FileSystem.makeFolders(file.folderPrefix)
         try NewFile.write(text.utf8, to: file, isPrivate: false)
         written += file + "\n"
       } catch {

@@ -20,13 +20,8 @@ enum TemplatesCommand: Command {
     examples: ["logtriage templates samples/healthy-cluster --limit 20"],
     statuses: BaselineCommand.syntax.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    var mined: MinedLogs
-    do {
-      mined = MinedLogs(words.sources, selection: try LineSelection(words))
-    } catch {
-      return usageError("\(error)")
-    }
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    var mined = MinedLogs(words.sources, selection: try LineSelection(words))
     if let outcome = mined.noRecordsOutcome { return outcome }
     let templates = mined.lines.messages.miner.templates()
     let limit = words["--limit"].flatMap(Int.init) ?? .max

@@ -81,10 +81,7 @@ struct ComposeFixCommand: Command {
     _ option: (name: String, value: String), in project: ComposeProject
   ) -> SettingChange? {
     if option.name == "--unset" { return project.change(of: option.value, to: nil) }
-    guard let equals = option.value.firstIndex(of: "=") else { return nil }
-    return project.change(
-      of: String(option.value[..<equals]),
-      to: String(option.value[option.value.index(after: equals)...]))
+    return option.value.assignment.flatMap { name, value in project.change(of: name, to: value) }
   }
 
   private static func message(

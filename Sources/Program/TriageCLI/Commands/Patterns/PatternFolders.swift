@@ -5,7 +5,7 @@ import Rules
 
 /// The folders of patterns that a `patterns` command works on: the program's and the user's.
 struct PatternFolders {
-  private let sources: Result<PatternSources, PatternSources.Missing>
+  let sources: PatternSources
 
   static let option = OptionSyntax(
     "--patterns", .folder, isRepeatable: true,
@@ -16,36 +16,19 @@ struct PatternFolders {
     .init(.usage, "usage error"),
   ]
 
-  init(_ words: CommandWords, _ commandContext: CommandContext) {
-    sources = Result { () throws(PatternSources.Missing) in
-      var sources = try PatternSources(
-        named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
-      sources.addProjectFolders(of: [])
-      return sources
-    }
+  init(_ words: CommandWords, _ commandContext: CommandContext) throws {
+    var sources = try PatternSources(
+      named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))
+    sources.addProjectFolders(of: [])
+    self.sources = sources
   }
 
   /// Reads all folders and lets `body` work on them; problems in files become warnings.
-  func withLibrary(
-    _ body: (RuleLibrary) -> CommandLineProgram.Outcome
-  ) -> CommandLineProgram.Outcome {
-    use { sources in
-      let knowledge = TriageKnowledge(sources)
-      var outcome = body(knowledge.library)
-      outcome.errors += (knowledge.problems + knowledge.library.replacements)
-        .map { "warning: \($0)\n" }.joined()
-      return outcome
-    }
-  }
-
-  /// Runs `body` on the sources, or returns a usage error if they are missing.
-  func use(
-    _ body: (PatternSources) -> CommandLineProgram.Outcome
-  ) -> CommandLineProgram.Outcome {
-    switch sources {
-    case .success(let sources): body(sources)
-    case .failure(let missing): ("", "error: \(missing.message)\n", ExitStatus.usage.rawValue)
-    }
+  func withLibrary(_ body: (RuleLibrary) -> Command.Outcome) -> Command.Outcome {
+    let knowledge = TriageKnowledge(sources)
+    var outcome = body(knowledge.library)
+    outcome.errors += (knowledge.problems + knowledge.library.replacements).warningLines
+    return outcome
   }
 }
 

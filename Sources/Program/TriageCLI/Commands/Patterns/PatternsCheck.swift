@@ -29,10 +29,7 @@ enum PatternsCheck {
       all += RuleLibrary([.builtIn, PatternFolder(root, isOfProject: true)]).problems
         .map(\.description)
     }
-    var seen: Set<String> = []
-    let problems = all.filter {
-      (root == path || $0.hasPrefix(path ?? "")) && seen.insert($0).inserted
-    }
+    let problems = all.filter { root == path || $0.hasPrefix(path ?? "") }.distinct()
     let lines = problems.map { "\($0)\n" }.joined()
     let products = Set(library.products.map(\.name)).count
     let counts =

@@ -15,13 +15,12 @@ enum PatternsCheckCommand: Command {
     ],
     examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).use { sources in
-      // In a checkout its own folder is meant, not what was built into the program.
-      let here = [PatternSources.projectFolder, "Patterns"].first {
-        PatternFolder.isFolder($0) == true
-      }
-      return PatternsCheck.run(words.operands.first ?? here ?? sources.replacement, sources.added)
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    let sources = try PatternFolders(words, commandContext).sources
+    // In a checkout its own folder is meant, not what was built into the program.
+    let here = [PatternSources.projectFolder, "Patterns"].first {
+      PatternFolder.isFolder($0) == true
     }
+    return PatternsCheck.run(words.operands.first ?? here ?? sources.replacement, sources.added)
   }
 }

@@ -20,8 +20,8 @@ enum PatternsCountCommand: Command {
     examples: ["logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log"],
     statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).withLibrary { library in
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    try PatternFolders(words, commandContext).withLibrary { library in
       let templates = library.signatures.flatMap { $0.match + ($0.sequence?.templates ?? []) }
       let literals = Set(templates.map(\.longestLiteral)).sorted {
         $0.lexicographicallyPrecedes($1)

@@ -13,8 +13,8 @@ enum PatternsExplainCommand: Command {
     examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
     statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).withLibrary {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    try PatternFolders(words, commandContext).withLibrary {
       explain($0, words.operands.joined(separator: " "))
     }
   }

@@ -10,8 +10,8 @@ enum PatternsListCommand: Command {
     options: [PatternFolders.option],
     examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).withLibrary { library in
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    try PatternFolders(words, commandContext).withLibrary { library in
       let terms = words.operands.map { $0.lowercased() }
       let rules = library.rules.filter { rule in
         let text = "\(rule.id) \(rule.summary)".lowercased()

@@ -10,10 +10,9 @@ enum PatternsPathCommand: Command {
     options: [PatternFolders.option],
     examples: ["logtriage patterns path"], statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).use { sources in
-      let folders = [sources.replacement ?? "(built in)"] + sources.added + sources.ofProject
-      return (folders.map { $0 + "\n" }.joined(), "", 0)
-    }
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    let sources = try PatternFolders(words, commandContext).sources
+    let folders = [sources.replacement ?? "(built in)"] + sources.added + sources.ofProject
+    return (folders.map { $0 + "\n" }.joined(), "", 0)
   }
 }

@@ -13,8 +13,8 @@ enum PatternsShowCommand: Command {
     examples: ["logtriage patterns show weaviate/raft/leader-elected"],
     statuses: PatternFolders.statuses)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    try PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }
   }
 
   private static func show(_ library: RuleLibrary, _ id: String) -> Outcome {

@@ -43,7 +43,6 @@ enum RuleDraft {
   }
 
   private static func quoted(_ text: String) -> String {
-    let doubled = text.split(separator: "'", omittingEmptySubsequences: false)
-    return "'" + doubled.joined(separator: "''") + "'"
+    "'" + text.replacing("'", with: "''") + "'"
   }
 }
