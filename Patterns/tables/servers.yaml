@@ -3,6 +3,8 @@
 # product's file. Where several rows fit, the first one wins.
 - kind: postgres
   title: PostgreSQL
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 32
   database: true
   logins:
     accounts:
@@ -20,6 +22,8 @@
   log-marks: ['] LOG:', '] FATAL:', '] ERROR:', '] PANIC:', '] HINT:', '] WARNING:']
 - kind: mysql
   title: MySQL
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 160
   database: true
   logins:
     accounts:
@@ -35,6 +39,8 @@
   family: mariadb
 - kind: mysql
   title: MariaDB
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 160
   database: true
   logins:
     accounts:
@@ -53,6 +59,8 @@
   log-marks: ['[Note]', '[ERROR]', '[Warning]', '[System]', '[Entrypoint]']
 - kind: mongodb
   title: MongoDB
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 128
   database: true
   logins:
     accounts:
@@ -67,6 +75,8 @@
   family: mongodb
 - kind: mssql
   title: SQL Server
+  traits: [private, starts-slowly]
+  idle-mib: 1536
   database: true
   products: [sqlserver]
   ports: [1433]
@@ -74,29 +84,38 @@
   hints: [MSSQL]
 - kind: clickhouse
   title: ClickHouse
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 512
   ports: [8123, 9000, 9009]
   schemes: [clickhouse]
   hints: [CLICKHOUSE]
 - kind: cassandra
   title: Cassandra
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 1024
   ports: [9042, 7000, 7001, 7199]
   hints: [CASSANDRA]
   capabilities: [CHOWN, SETGID, SETUID]
 - kind: neo4j
   title: Neo4j
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 512
   ports: [7687, 7474, 7473]
   schemes: [neo4j, bolt]
   hints: [NEO4J]
 - kind: influxdb
   title: InfluxDB
+  traits: [private, starts-slowly]
   ports: [8086, 8088]
   hints: [INFLUX, INFLUXDB]
 - kind: couchdb
   title: CouchDB
+  traits: [private, starts-slowly]
   ports: [5984, 4369, 9100]
   hints: [COUCHDB]
 - kind: redis
   title: Redis
+  traits: [private, saves-at-stop]
   logins:
     accounts:
       - {name: default, password: [--requirepass, requirepass], packaged-password: [REDIS_PASSWORD, VALKEY_PASSWORD]}
@@ -111,6 +130,7 @@
   log-marks: [':M ', ':C ', ':S ', ':X ', '# Fatal', '*** FATAL']
 - kind: memcached
   title: Memcached
+  traits: [private]
   ports: [11211]
   hints: [MEMCACHED, MEMCACHE]
   lacks: [curl, wget]
@@ -118,18 +138,23 @@
   programs: [memcached]
 - kind: elasticsearch
   title: Elasticsearch
+  traits: [private, starts-slowly, saves-at-stop]
+  idle-mib: 768
   ports: [9200, 9300]
   hints: [ELASTICSEARCH, ELASTIC, ES]
   user: elasticsearch
   family: elasticsearch
 - kind: opensearch
   title: OpenSearch
+  traits: [starts-slowly]
+  idle-mib: 768
   ports: [9200, 9300, 9600]
   hints: [OPENSEARCH]
   user: opensearch
   family: elasticsearch
 - kind: etcd
   title: etcd
+  traits: [private, saves-at-stop]
   ports: [2379, 2380]
   hints: [ETCD]
   programs: [etcd]
@@ -149,12 +174,16 @@
   lacks: [curl, wget]
 - kind: weaviate
   title: Weaviate
+  traits: [saves-at-stop]
+  idle-mib: 192
   ports: [8080, 50051]
   hints: [WEAVIATE]
   lacks: [curl, bash]
   family: weaviate
 - kind: rabbitmq
   title: RabbitMQ
+  traits: [starts-slowly, saves-at-stop]
+  idle-mib: 96
   logins:
     accounts:
       - {user: [RABBITMQ_DEFAULT_USER, default_user], password: [RABBITMQ_DEFAULT_PASS, default_pass]}
@@ -168,6 +197,8 @@
   log-marks: ['] <0.', BOOT FAILED]
 - kind: kafka
   title: Kafka
+  traits: [starts-slowly, saves-at-stop]
+  idle-mib: 384
   ports: [9092]
   schemes: [kafka]
   hints: [KAFKA]

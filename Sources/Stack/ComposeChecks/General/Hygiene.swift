@@ -56,13 +56,8 @@ struct Hygiene: ComposeCheck {
     }
   }
 
-  private static let databases: Set<String> = [
-    "postgres", "mysql", "mongodb", "redis", "mssql", "clickhouse", "elasticsearch", "memcached",
-    "etcd", "cassandra", "couchdb", "influxdb", "neo4j",
-  ]
-
   private func published(_ service: ComposeService) -> Finding? {
-    guard let product = service.product, Self.databases.contains(product.kind),
+    guard let product = service.product, product.traits.contains("private"),
       let port = service.ports.first(where: { port in
         port.hostAddress == nil && product.ports.contains { port.target.contains($0) }
       })

@@ -19,17 +19,11 @@ struct MemoryLimits: ComposeCheck {
       at: [heap.evidence], values: ["heap": ["\(heap.bytes)"]])
   }
 
-  /// A lower bound for the memory of an idle server of each kind, in MiB.
-  private static let minMebibytes = [
-    "elasticsearch": 768, "opensearch": 768, "weaviate": 192, "mysql": 160, "kafka": 384,
-    "cassandra": 1024, "neo4j": 512, "rabbitmq": 96, "clickhouse": 512, "postgres": 32,
-    "mongodb": 128, "keycloak": 384, "mssql": 1536,
-  ]
-
   private func low(_ service: ComposeService) -> Finding? {
     guard let limit = service.memoryLimit, limit.value > 0,
       let kind = WeaviateNode(service) != nil ? "weaviate" : service.product?.kind,
-      let floor = Self.minMebibytes[kind], limit.value < floor << 20
+      let floor = Product.all.first(where: { $0.kind == kind })?.idleMebibytes,
+      limit.value < floor << 20
     else { return nil }
     return CheckRule("compose/memory-limit-low").finding(
       .warning, service, "The memory limit is \(RuntimeSize.text(limit.value))",

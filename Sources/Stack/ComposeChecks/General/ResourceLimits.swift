@@ -38,12 +38,10 @@ struct ResourceLimits: ComposeCheck {
   }
 
   private func grace(_ service: ComposeService) -> Finding? {
-    let kinds: Set<String> = [
-      "postgres", "mysql", "mongodb", "redis", "rabbitmq", "kafka", "elasticsearch", "weaviate",
-      "etcd", "clickhouse", "cassandra", "neo4j",
-    ]
     let isWeaviate = WeaviateNode(service) != nil
-    guard isWeaviate || kinds.contains(service.product?.kind ?? "") else { return nil }
+    guard isWeaviate || service.product?.traits.contains("saves-at-stop") == true else {
+      return nil
+    }
     guard let grace = service.stopGracePeriod else {
       return isWeaviate
         ? CheckRule("compose/stop-grace-short").finding(

@@ -66,18 +66,12 @@ struct StartOrder: ComposeCheck {
     }
   }
 
-  /// The servers that accept connections only some time after their container starts.
-  private static let slowStarters: Set<String> = [
-    "postgres", "mysql", "mongodb", "mssql", "rabbitmq", "kafka", "elasticsearch", "opensearch",
-    "cassandra", "neo4j", "clickhouse", "keycloak", "influxdb", "couchdb",
-  ]
-
   private func started(
     _ service: ComposeService, _ dependency: ServiceDependency, _ target: ComposeService,
     _ evidence: Evidence
   ) -> Finding? {
     guard dependency.condition == .started,
-      Self.slowStarters.contains(target.product?.kind ?? ""), !service.isPlainShell,
+      target.product?.traits.contains("starts-slowly") == true, !service.isPlainShell,
       !service.waitsItself
     else { return nil }
     let isFinal = service.restart == nil || service.restart?.value == "no"

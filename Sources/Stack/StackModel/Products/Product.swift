@@ -43,6 +43,11 @@ package struct Product: Sendable {
   let reads: [String]
   /// How its image sets up logins; nil where that is not known.
   let logins: LoginSettings?
+  /// `private`: not meant for the host's network; `starts-slowly`: accepts connections only some time
+  /// after its container starts; `saves-at-stop`: needs time to end.
+  package let traits: Set<String>
+  /// A lower bound for the memory of an idle server, in MiB.
+  package let idleMebibytes: Int?
 
   package static let all: [Product] = BuiltInPatterns.table("servers").map(Product.init)
 
@@ -59,6 +64,8 @@ package struct Product: Sendable {
     (isDatabase, reads) = (row["database"]?.text == "true", list("reads"))
     isStateless = row["stateless"]?.text == "true"
     directives = list("directives")
+    traits = Set(list("traits"))
+    idleMebibytes = row["idle-mib"]?.text.flatMap { Int($0) }
     logins = row["logins"].map(LoginSettings.init)
   }
 }
