@@ -44,7 +44,7 @@ package struct MemoryStore: Sendable {
   }
 
   /// The file of ``OwnEdits``.
-  var ownEdits: String { folder + "/own-edits" }
+  var ownEdits: StateFile { StateFile(folder + "/own-edits") }
 
   func path(of memory: ProjectMemory) -> String {
     let hash = FNV.hash("\(memory.project)\n\(memory.folder)\n\(engine)".utf8)

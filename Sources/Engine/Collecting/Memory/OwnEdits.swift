@@ -1,11 +1,8 @@
-import Essentials
 import Analysis
 import Basics
 package import Diagnosis
 import Findings
 import Intake
-import LogStream
-import Platform
 
 /// Hashes of the lines that repairs have written or removed, which are no changes of the user.
 package struct OwnEdits: Sendable {
@@ -15,18 +12,16 @@ package struct OwnEdits: Sendable {
   }
 
   private let folder: String
-  private let file: String?
+  private let file: StateFile?
   private let entries: [Entry]
 
   private static let maxEntries = 2000
-  private static let maxBytes = 1 << 20
 
   /// Reads the edits in a project's folder; a missing or damaged list is empty.
   init(in folder: String, environment: [String: String]) {
     self.folder = FolderProject.resolved(folder)
     file = MemoryStore.active(environment)?.ownEdits
-    let bytes = file.flatMap { try? DescriptorSource(path: $0).bytes(limit: Self.maxBytes) }
-    entries = (try? JSONDecoder().decode([Entry].self, from: Data(bytes ?? []))) ?? []
+    entries = file?.value() ?? []
   }
 
   /// Notes the edits of a repair, but not those of a rollback, which writes the user's text.
@@ -36,7 +31,7 @@ package struct OwnEdits: Sendable {
     _ files: [Remedy.EditedFile], in folder: String, environment: [String: String]
   ) {
     let known = OwnEdits(in: folder, environment: environment)
-    guard let path = known.file, let store = MemoryStore.active(environment) else { return }
+    guard let list = known.file else { return }
     let hashes = files.flatMap { file in
       LineChange.all(from: file.before, to: file.after).flatMap { change in
         known.hashes(of: change.lines.joined(separator: [0x0A]), in: file.path, isAdded: true)
@@ -46,9 +41,7 @@ package struct OwnEdits: Sendable {
         }
     }
     let entries = known.entries + hashes.map { Entry(line: $0, time: .systemTime) }
-    guard let data = try? JSONEncoder().encode(Array(entries.suffix(maxEntries))) else { return }
-    try? FileSystem.makeFolders(store.folder)
-    try? NewFile.write(Array(data), to: path, isPrivate: true)
+    try? list.write(json: Array(entries.suffix(maxEntries)))
   }
 
   /// Whether repairs after a time have made the whole of a change.

@@ -1,7 +1,5 @@
 import Basics
 import Live
-import LogStream
-import Platform
 package import Weaviate
 
 /// Keeps the `KnownDamage` of each Weaviate node in the state folder, beside the good states.
@@ -9,8 +7,6 @@ package struct ClusterDamageStore {
   /// Nil if nothing is to be remembered.
   private let folder: String?
   private let engine: String
-
-  private static let maxBytes = 1 << 20
 
   package init(_ environment: [String: String]) {
     folder = MemoryStore.active(environment).map { $0.folder + "/damage" }
@@ -22,14 +18,11 @@ package struct ClusterDamageStore {
     -> KnownDamage
   {
     let name = String(FNV.hash("\(project ?? "")\n\(service)\n\(engine)".utf8), radix: 16)
-    let path: String? = folder.map { "\($0)/\(name)" }
-    let stored = KnownDamage(
-      path.flatMap { try? DescriptorSource(path: $0).bytes(limit: Self.maxBytes) } ?? [])
+    let file = folder.map { StateFile("\($0)/\(name)") }
+    let stored = KnownDamage(file?.bytes ?? [])
     var damage: KnownDamage = stored
     change(&damage)
-    guard damage != stored, let folder, let path else { return damage }
-    try? FileSystem.makeFolders(folder)
-    try? NewFile.write(Array(damage.text.utf8), to: path, isPrivate: true)
+    if damage != stored { try? file?.write(damage.text.utf8) }
     return damage
   }
 }

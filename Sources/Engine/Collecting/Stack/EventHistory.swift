@@ -37,26 +37,23 @@ struct EventHistory {
     let present = Self.entries(lines)
     var restored: [UInt8] = []
     for id in containers {
-      let path = "\(folder)/\(SupportBundle.fileName(id)).jsonl"
-      let stored = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: 1 << 20)
+      let file = StateFile("\(folder)/\(SupportBundle.fileName(id)).jsonl")
       let known = present.filter { $0.event.container == id }
-      let forgotten = Self.entries(stored ?? []).filter { entry in
+      let forgotten = Self.entries(file.bytes).filter { entry in
         guard let time = entry.event.time else { return false }
         return time < known.first?.event.time ?? now && now.seconds(since: time) < Self.maxSeconds
       }
       restored += forgotten.flatMap(\.line)
-      store(forgotten + known, at: path)
+      store(forgotten + known, in: file)
     }
     return restored + lines
   }
 
   /// Stores the runs that are over: an end without the next start would read as a lasting outage.
-  private func store(_ entries: [Entry], at path: String) {
+  private func store(_ entries: [Entry], in file: StateFile) {
     guard let lastStart = entries.lastIndex(where: { $0.event.action == "start" }), lastStart > 0
     else { return }
-    try? FileSystem.makeFolders(folder)
-    try? NewFile.write(
-      entries[...lastStart].suffix(Self.maxEvents).flatMap(\.line), to: path, isPrivate: true)
+    try? file.write(entries[...lastStart].suffix(Self.maxEvents).flatMap(\.line))
   }
 
   private func removeOldFiles(now: Timestamp) {

@@ -1,4 +1,3 @@
-import Essentials
 package import Docker
 import Findings
 import Platform
@@ -38,11 +37,7 @@ package struct OwnLogins: Sendable {
 
   func record(_ login: RefusedLogin, by container: ContainerInspection) {
     let all = entries(of: container.id) + [Entry(run: container.state.started, login: login)]
-    guard let folder, let path = path(of: container.id),
-      let data = try? JSONEncoder().encode(Array(all.suffix(Self.maxEntries)))
-    else { return }
-    try? FileSystem.makeFolders(folder)
-    try? NewFile.write(Array(data), to: path, isPrivate: true)
+    try? file(of: container.id)?.write(json: Array(all.suffix(Self.maxEntries)))
   }
 
   /// A container's stamped log with a remark in the place of each refusal; nil if it has none.
@@ -81,14 +76,11 @@ package struct OwnLogins: Sendable {
     message.first == UInt8(ascii: "\t") || message.contains("DETAIL:".utf8)
   }
 
-  private func path(of id: String) -> String? {
-    folder.map { "\($0)/\(SupportBundle.fileName(id)).json" }
+  private func file(of id: String) -> StateFile? {
+    folder.map { StateFile("\($0)/\(SupportBundle.fileName(id)).json") }
   }
 
   private func entries(of id: String) -> [Entry] {
-    guard let path = path(of: id),
-      let bytes = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: 1 << 16)
-    else { return [] }
-    return (try? JSONDecoder().decode([Entry].self, from: Data(bytes))) ?? []
+    file(of: id)?.value() ?? []
   }
 }

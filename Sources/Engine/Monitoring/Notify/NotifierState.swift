@@ -1,4 +1,3 @@
-import Essentials
 import Collecting
 import Basics
 import Live
@@ -13,8 +12,6 @@ struct NotifierState: Codable, Equatable {
   /// What those incidents are about; nil in the file of an earlier release.
   var openings: [String: IncidentTracker.Opening]?
 
-  private static let maxBytes = 1 << 20
-
   /// The file of the watches with these containers and this command; nil without a home folder.
   static func path(_ options: WatchOptions, _ environment: [String: String]) -> String? {
     let words =
@@ -26,16 +23,14 @@ struct NotifierState: Codable, Equatable {
 
   /// Reads a file; a missing or damaged one is an empty state.
   static func read(_ path: String?) -> NotifierState {
-    let bytes = path.flatMap { try? FileDescriptor(reading: $0).contents(limit: maxBytes) }
-    return (try? JSONDecoder().decode(Self.self, from: Data(bytes ?? []))) ?? NotifierState()
+    path.flatMap { StateFile($0).value() } ?? NotifierState()
   }
 
   /// Replaces the file; returns why that failed.
   func write(to path: String?) -> String? {
     guard let path else { return "neither XDG_STATE_HOME nor HOME is set" }
     do {
-      try FileSystem.makeFolders(path.folderPrefix)
-      try NewFile.write((try? JSONEncoder().encode(self)) ?? Data(), to: path, isPrivate: true)
+      try StateFile(path).write(json: self)
       return nil
     } catch {
       return "\(path): \(error.reason)"
