@@ -293,6 +293,8 @@
 - kind: keycloak
   stateless: true
   title: Keycloak
+  traits: [starts-slowly]
+  idle-mib: 384
   ports: [8080, 8443, 9000]
   hints: [KEYCLOAK]
   lacks: [curl, wget]
