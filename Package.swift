@@ -122,7 +122,7 @@ let package = Package(
         "YAML",
       ]),
 
-    module("Symptoms/Health", ["Basics", "Findings"]),
+    module("Symptoms/Health", ["Basics", "BuiltInPatterns", "Findings", "Platform", "YAML"]),
     module("Symptoms/Places", ["Basics", "Findings"]),
     module(
       "Symptoms/Failures",

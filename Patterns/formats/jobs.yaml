@@ -27,6 +27,18 @@ formats:
       - line: '[ActiveJob] Error performing MailJob (Job ID: 7f) from Async(default) in 2.0ms: KeyError (to):'
         gives: {job: MailJob, outcome: failed}
 
+  # APScheduler
+  - match: 'Job "{job} (trigger: {} executed successfully'
+    outcome: done
+    examples:
+      - line: 'INFO Job "sync (trigger: interval[0:01:00], next run at: 2026-01-01 10:01:00 UTC)" executed successfully'
+        gives: {job: sync, outcome: done}
+  - match: 'Job "{job} (trigger: {} raised an exception'
+    outcome: failed
+    examples:
+      - line: 'ERROR Job "sync (trigger: interval[0:01:00], next run at: 2026-01-01 10:01:00 UTC)" raised an exception'
+        gives: {job: sync, outcome: failed}
+
   # Sidekiq
   - match:
       - 'class={job:word} {}elapsed={duration:float} INFO: {outcome:word}$'

@@ -569,7 +569,11 @@ rules:
   - id: weaviate/api/slow-query
     title: A query took longer than the limit
     severity: warning
-    match: 'Slow query detected ({time})'
+    match:
+      - '"collection":"{slowCollection}"{}Slow query detected ({time})'
+      - 'Slow query detected ({time}){} collection={slowCollection:word}'
+      - 'Slow query detected ({time})'
+    in: text
     proves: This query was slow.
     proves-not: Why.
     source: weaviate/weaviate adapters/repos/db/helpers/slow_queries.go

@@ -164,6 +164,9 @@ package struct RecoveredEpisode: Equatable, Sendable {
   package var root: String?
   /// The failures by which its period and its size are known.
   package var outage: Outage?
+  package var kind: Incident.Kind = .failed
+  /// Whether the explanation is the title of a cause, which does not name the root.
+  package var isTitle: Bool = false
 }
 
 /// The read-only command that best separates the undecided causes.

@@ -31,8 +31,9 @@ struct DiagnosisWriter {
     let accepted = result.causes.filter(\.isAccepted)
     let past = matches.flatMap(\.past).filter { past in !accepted.contains { $0.id == past.id } }
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
-    let story = PastOutages(outages: base.outages, causes: past, library: library)
-    result.recovered = story.joined(with: episodes(of: past.withStopsLast, result.services))
+    let supported = (past + accepted).map(\.id).distinct().compactMap(library.cause)
+    result.recovered = PeriodCauses(base: base, library: library, supported: supported)
+      .episodes(besides: past)
     // During a repair, settings and nodes are not yet as they will be.
     if choice.chosen.first?.ground != .openRepair {
       result.risks =
@@ -93,47 +94,6 @@ struct DiagnosisWriter {
         }
       }
     }
-  }
-
-  /// The past faults, beginning with the root of the latest.
-  ///
-  /// The errors of clients outlast the crash of their server, and only echo it.
-  private func episodes(of past: [FoundCause], _ services: [ServiceStatus]) -> [RecoveredEpisode] {
-    guard let latest = past.first, !latest.isAboutStop else {
-      return services.compactMap(episode) + past.map(episode)
-    }
-    guard latest.failureClass?.isAboutPeer == true else { return past.map(episode) }
-    let clients = services.filter { latest.subjects.contains(.service($0.name)) }
-    let server = services.first { server in
-      guard clients.contains(where: { $0.dependsOn.contains(server.name) }),
-        let trouble = base.health.services[server.name]?.pastTrouble, trouble.wasCrash,
-        let crash = trouble.last, let onset = latest.first
-      else { return false }
-      return onset.seconds(since: crash) < HealthPolicy.repairDelay
-    }
-    guard let server else { return past.map(episode) }
-    let own = past.first {
-      $0.subjects.contains(.service(server.name)) && $0.failureClass?.isAboutPeer != true
-    }
-    return ([own.map(episode) ?? episode(server)].compactMap { $0 } + past.map(episode))
-      .distinct(by: \.id)
-  }
-
-  private func episode(_ cause: FoundCause) -> RecoveredEpisode {
-    RecoveredEpisode(
-      id: cause.id, explanation: cause.title, first: cause.first, last: cause.last,
-      evidence: cause.supporting,
-      root: cause.service ?? cause.subjects.first { $0.kind == .service }?.name)
-  }
-
-  /// The episode of a service that recovered from a fault without a known cause.
-  private func episode(_ service: ServiceStatus) -> RecoveredEpisode? {
-    guard service.state == .recovered, let trouble = base.health.services[service.name]?.pastTrouble
-    else { return nil }
-    return RecoveredEpisode(
-      id: trouble.wasCrash ? "container/crashes" : FailureID.unexplained,
-      explanation: "\(service.name) \(trouble.text)", first: trouble.first, last: trouble.last,
-      root: service.name)
   }
 
   private func risk(after episode: FoundCause) -> Risk? {

@@ -24,8 +24,6 @@ package struct EvidenceBase: Sendable {
   package var hasWholeLogs = true
   /// What is failing now, and where each fault begins.
   package var health = StackHealth()
-  /// The periods in which work failed, past and present, in the order of time.
-  package var outages: [Outage] = []
   /// Those of `findings` that are over.
   package var ended = FindingSet()
   /// Those of `findings` that may support the cause of an incident, and prove no fault alone.

@@ -29,7 +29,8 @@ package struct StackDiagnosis {
 
   init(_ base: EvidenceBase, proving faults: [ProvenFault] = []) {
     let health = base.health.including(faults)
-    (self.base, services, incidents) = (base, health.statuses, health.incidents)
+    (self.base, services) = (base, health.statuses)
+    incidents = health.incidents.map(base.withCollections)
   }
 
   package var causes: [FoundCause] { entries.map(\.score) }
@@ -87,10 +88,10 @@ extension Assessment {
     self.init(
       verdict: verdict, summary: summary, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
       risks: diagnosis.risks, recovered: diagnosis.recovered,
-      interruptions: diagnosis.base.outages.filter { $0.status == .interruption },
-      effects: diagnosis.effects,
+      interruptions: diagnosis.base.health.outages.filter { $0.status == .interruption },
+      effects: diagnosis.effects + diagnosis.incidents.prefix(1).compactMap(\.slowWork),
       timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
       services: diagnosis.services,
-      incidents: diagnosis.incidents.sized(by: diagnosis.base.outages), guesses: diagnosis.guesses)
+      incidents: diagnosis.incidents, guesses: diagnosis.guesses)
   }
 }

@@ -150,7 +150,7 @@ extension [RecoveredEpisode] {
     guard !outages.isEmpty else {
       return "Earlier: \(map(\.explanation).distinct().prefix(2).joined(separator: "; "))."
     }
-    let days = outages.compactMap(\.first).sorted().map { Phrase.clock($0).prefix(10) }.distinct()
+    let days = outages.compactMap(\.first).sorted().map(Phrase.day).distinct()
     let when = days.isEmpty ? "" : days.count == 1 ? " on \(days[0])" : " since \(days[0])"
     let others =
       count > outages.count ? ", and \(Phrase.count(count - outages.count, "other fault"))" : ""

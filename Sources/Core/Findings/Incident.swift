@@ -18,6 +18,8 @@ package struct Incident: Equatable, Sendable {
   /// The services that the root blocks, sorted by name.
   package var affected: [String]
   package var since: Timestamp?
+  /// Nil while it goes on, and in a log without times.
+  package var until: Timestamp?
   /// The server that the errors of several members are about, although it shows no fault itself.
   package var server: String?
   /// Its period and its size, where the work or a series of errors shows them.
@@ -27,5 +29,11 @@ package struct Incident: Equatable, Sendable {
     self.root = root
     self.affected = affected
     self.since = since
+  }
+
+  /// Takes its kind and its times from a period.
+  package mutating func setPeriod(_ outage: Outage) {
+    (self.outage, kind, since) = (outage, outage.kind, outage.first ?? since)
+    until = outage.status == .ongoing ? nil : outage.last
   }
 }

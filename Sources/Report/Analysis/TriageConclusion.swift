@@ -37,7 +37,8 @@ package struct TriageConclusion {
     // 1: What is failing now?
     let states = ServiceStates(timelines.timelines, now: timelines.now)
     // 2: Where does it begin?
-    let health = StackHealth(states)
+    var health = StackHealth(states)
+    health.addPeriods(timelines.outages, of: timelines.timelines)
     // 3: Why?
     let assessed = findings(of: stack, timelines, health)
     let base = evidenceBase(of: stack, assessed, novelty)

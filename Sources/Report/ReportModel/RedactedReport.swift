@@ -217,6 +217,8 @@ private final class ReportRedaction {
 
   private func redact(_ outage: inout Outage) {
     hide(&outage.route)
+    hide(&outage.collections)
+    update(&outage.slowWork) { hide(&$0.route) }
     update(&outage.line) { hide(&$0.evidence) }
   }
 

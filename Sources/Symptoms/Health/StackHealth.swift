@@ -49,8 +49,13 @@ package struct ProvenFault: Equatable, Sendable {
 /// Where each fault begins, and which services only follow from it.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
-  /// The incidents, the most important first.
+  /// The open incidents, the most important first.
   package private(set) var incidents: [Incident] = []
+
+  /// The incidents that are over, the latest first.
+  package private(set) var past: [Incident] = []
+  /// The periods of all incidents and of interruptions, in the order of time.
+  package private(set) var outages: [Outage] = []
 
   /// The rule of a service that is in an incident although no dependency or address links it.
   package static let guessedLinkRule: String = ServiceStatus.Basis.guessedLink.rawValue
@@ -62,6 +67,33 @@ package struct StackHealth: Equatable, Sendable {
   package init(_ states: ServiceStates) {
     services = states.services
     apply(IncidentGrouping(states.troubled))
+  }
+
+  /// Gives the open incidents their periods, and adds those that are over.
+  package mutating func addPeriods(_ found: StackOutages?, of timelines: [ServiceTimeline]) {
+    outages = found?.concluded(timelines, self) ?? []
+    for var outage in outages {
+      if outage.status == .over {
+        past.insert(Incident(root: outage.root, affected: outage.affected.sorted()), at: 0)
+        past[0].setPeriod(outage)
+      } else if outage.status == .ongoing,
+        let index = incidents.firstIndex(where: { $0.root == root(of: outage.front) })
+      {
+        // The engine may show more than the logs: that the root waits for a paused server.
+        if outage.root != incidents[index].root { outage.replica = nil }
+        incidents[index].setPeriod(outage)
+      }
+    }
+    for status in statuses where status.state == .recovered {
+      guard let trouble = services[status.name]?.pastTrouble else { continue }
+      var incident = Incident(root: status.name, since: trouble.first)
+      (incident.kind, incident.until) = (trouble.wasCrash ? .down : .failed, trouble.last)
+      let isTold = outages.contains { outage in
+        outage.meets(trouble.first, trouble.last, of: status.name)
+          && (!trouble.wasCrash || outage.root == status.name && outage.status == .over)
+      }
+      if !isTold { past.append(incident) }
+    }
   }
 
   /// The services, sorted by name.
@@ -110,6 +142,9 @@ package struct StackHealth: Equatable, Sendable {
 
   private mutating func apply(_ grouping: IncidentGrouping) {
     incidents = grouping.incidents
+    for (index, incident) in incidents.enumerated() where services[incident.root]?.isDown == true {
+      incidents[index].kind = .down
+    }
     for (name, root) in grouping.roots { services[name]?.incident = root }
     for (name, link) in grouping.links {
       guard var status = services[name]?.status else { continue }

@@ -126,7 +126,8 @@ struct MeasuredIncident {
 
   /// Whether its errors are those of a client that gets no answer in time.
   var waits: Bool {
-    says(anyOf: ["timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 "])
+    stack.incidents.contains { $0.root == root && $0.outage?.isOfWaiting == true }
+      || says(anyOf: ["timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 "])
       || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
   }
 

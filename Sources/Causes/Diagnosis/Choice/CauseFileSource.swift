@@ -65,6 +65,9 @@ struct CauseFileSource {
   ///
   /// The product of the cause, or the only address with TLS, also tells peers apart.
   private func server(of cause: FoundCause) -> String? {
+    if let outage = scope.incident?.outage, outage.basis == .named, outage.root == cause.incident {
+      return outage.root
+    }
     let peers = cause.incident.flatMap { scope.base.health.services[$0]?.status.dependsOn } ?? []
     let words = evidence(of: cause).flatMap(\.samples).flatMap { sample in
       sample.text.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }

@@ -55,7 +55,7 @@ struct MatchedCauses {
   }
 
   /// Whether some of its evidence is present, and a finding of each group that it requires.
-  private static func isSupported(_ cause: Cause, _ observations: Observations) -> Bool {
+  static func isSupported(_ cause: Cause, _ observations: Observations) -> Bool {
     cause.evidence.contains { observations.contains($0.finding) }
       && cause.requires.allSatisfy(observations.containsAny)
   }

@@ -1,4 +1,4 @@
-/// A period in which the work of a stack failed: when, how badly, and where it began.
+/// The period of an incident: when the work of a stack suffered, how badly, and where that began.
 package struct Outage: Equatable, Sendable {
   package enum Status: Sendable {
     /// The work that failed has not been seen to succeed again.
@@ -20,8 +20,34 @@ package struct Outage: Equatable, Sendable {
     case restarted
     /// The root failed the requests that the front passed on to it.
     case failedRequests
+    /// The root is the innermost service whose work was slow or stood still.
+    case waited
     /// Nothing behind the front is known.
     case unknown
+  }
+
+  /// What `failures` counts.
+  package enum Measure: Sendable {
+    /// The requests or jobs that failed, or were slow.
+    case work
+    case abandoned, skipped, errorLines
+    /// The work that a gap lacks; it is an estimate, which no report states.
+    case gap
+  }
+
+  /// The slow work of one route or job.
+  package struct SlowWork: Equatable, Sendable {
+    package var service: String
+    package var route: String
+    package var count: Int
+    /// The median of the route's other work, and the mean of this, in seconds.
+    package var usual: Double
+    package var seconds: Double
+
+    package init(service: String, route: String, count: Int, usual: Double, seconds: Double) {
+      (self.service, self.route, self.count) = (service, route, count)
+      (self.usual, self.seconds) = (usual, seconds)
+    }
   }
 
   package var kind: Incident.Kind = .failed
@@ -29,8 +55,9 @@ package struct Outage: Equatable, Sendable {
   package var front: String
   /// The first and the last failure in that log, and their number.
   package var failures: Burst
-  /// Whether the failures are requests or jobs; otherwise they are error lines.
-  package var countsRequests: Bool
+  package var measure: Measure
+  /// In all services, the longest total wait first.
+  package var slowWork: [SlowWork] = []
   package var unit: WorkUnit = .request
   /// The number of all requests from the first failure to the last, where the log shows it exactly.
   package var requests: Int?
@@ -43,6 +70,12 @@ package struct Outage: Equatable, Sendable {
   package var isCut: Bool = false
   package var root: String
   package var basis: Basis = .unknown
+  /// The one replica of the root that shows the fault.
+  package var replica: String?
+  /// The collections that the warnings of a slow root name.
+  package var collections: [String] = []
+  /// The other services that show the fault: the front, and those that wait for the root or name it.
+  package var affected: Set<String> = []
   /// The line that shows the cause, and the service that logged it.
   package var line: DecisiveLine?
   /// The services that started anew during it or at its end.
@@ -50,32 +83,26 @@ package struct Outage: Equatable, Sendable {
   /// The services whose logs begin after it, since their containers were replaced.
   package var unlogged: [String] = []
 
-  package init(front: String, failures: Burst, countsRequests: Bool = true) {
+  package init(front: String, failures: Burst, measure: Measure = .work) {
     self.front = front
     self.failures = failures
-    self.countsRequests = countsRequests
+    self.measure = measure
     root = front
   }
 
   package var first: Timestamp? { failures.first.time }
   package var last: Timestamp? { failures.last.time }
-  package var failedRequests: Int? { countsRequests && unit != .job ? failures.count : nil }
+  /// Whether clients wait, so that no error need show it.
+  package var isOfWaiting: Bool { kind == .slow || kind == .stalled || measure == .abandoned }
+  /// Whether work shows it, and not only error lines.
+  package var countsRequests: Bool { measure != .errorLines }
+  package var failedRequests: Int? {
+    kind == .failed && countsRequests && unit != .job ? failures.count : nil
+  }
 
   /// Whether a period, widened by some seconds at both ends, overlaps that of the outage.
   package func overlaps(_ start: Timestamp?, _ end: Timestamp?, within seconds: Double) -> Bool {
     guard let first, let last, let start = start ?? end else { return false }
     return start.seconds(since: last) <= seconds && first.seconds(since: end ?? start) <= seconds
-  }
-
-  /// `19 of 102 requests to proxy failed, all of them GET /price`.
-  package var size: String {
-    guard countsRequests else { return "\(front) logged \(Phrase.count(failures.count, "error"))" }
-    let share =
-      (isCut ? nil : requests).map {
-        "\(Phrase.number(failures.count)) of \(Phrase.count($0, unit.rawValue))"
-      }
-      ?? Phrase.count(failures.count, unit.rawValue)
-    return "\(isCut ? "At least " : "")\(share) failed in the log of \(front)"
-      + (route.map { ", all of them \($0)" } ?? "")
   }
 }

@@ -25,10 +25,12 @@ package enum Phrase {
   }
 
   /// `2026-11-23 01:00:30 to 01:00:41 UTC`, to the second; nil without a time.
-  package static func period(_ first: Timestamp?, _ last: Timestamp?) -> String? {
+  package static func period(_ first: Timestamp?, _ last: Timestamp?, showsDay: Bool = true)
+    -> String?
+  {
     guard let first = first ?? last else { return nil }
-    let start = clock(first)
-    guard let last, last > first, clock(last) != start else { return start + " UTC" }
+    let start = showsDay ? clock(first) : timeOfDay(first)
+    guard let last, last > first, clock(last) != clock(first) else { return start + " UTC" }
     return "\(start) to \(day(first) == day(last) ? timeOfDay(last) : clock(last)) UTC"
   }
 
@@ -54,6 +56,12 @@ package enum Phrase {
       result.append(digit)
     }
     return value < 0 ? "-" + result : result
+  }
+
+  /// `4.2ms`, `450ms`, `36s`.
+  package static func elapsed(_ seconds: Double) -> String {
+    let (value, unit) = seconds < 1 ? (seconds * 1000, "ms") : (min(seconds, 1e9), "s")
+    return (value < 10 ? "\((value * 10).rounded() / 10)" : "\(Int(value.rounded()))") + unit
   }
 
   /// `1 log`, `3 logs`.

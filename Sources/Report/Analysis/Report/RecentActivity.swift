@@ -6,6 +6,7 @@ import ReportModel
 struct RecentActivity {
   private let services: [ServiceTimeline]
   private let outages: StackOutages?
+  private let health: StackHealth
   /// Nil for logs without times, which are summed up whole.
   private let since: Timestamp?
   private let end: Timestamp?
@@ -19,9 +20,10 @@ struct RecentActivity {
   /// The services whose starts are looked for; a chart has fewer rows.
   private static let maxCharted = 64
 
-  init(_ services: [ServiceTimeline], now: Timestamp?, outages: StackOutages?) {
+  init(_ services: [ServiceTimeline], now: Timestamp?, outages: StackOutages?, health: StackHealth)
+  {
     self.services = services.filter { $0.log.end.record > 0 || $0.container != nil }
-    self.outages = outages
+    (self.outages, self.health) = (outages, health)
     // The period begins with an interval of every log, so that its counts are exact.
     let length = services.map(\.activity.intervals.length).max() ?? 1
     let end = (services.map(\.log.end.time) + [now]).compactMap { $0 }.max()
@@ -137,7 +139,7 @@ struct RecentActivity {
   }
 
   private func isOfPastOutage(_ burst: Burst) -> Bool {
-    (outages?.all ?? []).contains {
+    health.outages.contains {
       $0.status != .ongoing && $0.overlaps(burst.last.time, nil, within: 0)
     }
   }

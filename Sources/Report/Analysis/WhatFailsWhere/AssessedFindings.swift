@@ -23,9 +23,6 @@ struct AssessedFindings {
   /// The settings that running programs warn about, and go on without.
   private(set) var ignoredSettings: [Risk] = []
 
-  /// The periods in which work failed, past and present.
-  let outages: StackOutages?
-
   private let ignored: IgnoreList
   private let timelines: StackTimelines
 
@@ -34,7 +31,6 @@ struct AssessedFindings {
     _ places: ServicePlaces
   ) {
     (self.timelines, self.health) = (timelines, health)
-    outages = timelines.outages?.concluded(timelines.timelines, health)
     let signatures = timelines.signatures
     ignored = signatures.ignored
     let revised = timelines.evidence.engine.revised(findings.all, by: timelines.timelines)
@@ -80,7 +76,9 @@ struct AssessedFindings {
 
   /// What each service's log holds over time and lately.
   var activity: ActivityTable {
-    RecentActivity(timelines.timelines, now: timelines.now, outages: outages).table
+    RecentActivity(
+      timelines.timelines, now: timelines.now, outages: timelines.outages, health: health
+    ).table
   }
 
   /// The findings that are not resolved.

@@ -45,7 +45,7 @@ struct IgnoreList {
     }
   }
 
-  private func covers(_ id: String, of service: String?) -> Bool {
+  func covers(_ id: String, of service: String?) -> Bool {
     findings[id].map { $0.contains(nil) || $0.contains(service) } ?? false
   }
 

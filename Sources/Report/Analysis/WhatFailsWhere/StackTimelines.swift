@@ -92,6 +92,8 @@ final class StackTimelines {
           addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
         }
         timeline.activity = tally.activity
+        let replicas = Dictionary(pass.containers[name] ?? []) { _, later in later }
+        if replicas.count > 1 { timeline.replicas = replicas }
         timeline.isProxy = logs[name]?.isProxy ?? false
         // If the current run has no output, use the earlier run.
         if let end = pass.earlierRunEnds[name], end < tally.records {
@@ -121,7 +123,12 @@ final class StackTimelines {
     for service in MeasuredContainer.all(in: engine) { addLeak(of: service, findings) }
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
-      outages = StackOutages(timelines, rules: StackLines(logs: logs, addresses: addresses))
+      outages = StackOutages(
+        timelines, rules: StackLines(logs: logs, addresses: addresses), now: now
+      ) { outage in
+        (outage.isOfWaiting || outage.kind == .down)
+          && signatures.ignored.covers(outage.id, of: outage.root)
+      }
       timelines = outages?.applied(to: timelines, now: now) ?? timelines
     }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {

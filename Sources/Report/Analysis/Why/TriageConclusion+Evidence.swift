@@ -30,7 +30,6 @@ extension TriageConclusion {
     )
     (base.clusterNodes, base.isStopExpected) = (stack.clusterNodes, evidence.isStopExpected)
     (base.mismatches, base.decisive) = (stack.model.mismatches.ofSettings, assessed.decisive)
-    base.outages = assessed.outages?.all ?? []
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
     base.stack = stack.model.deployment(
       of: base.services, unnamedLogs: stack.facts.unnamedLogs, assessed.all)

@@ -39,14 +39,14 @@ struct IncidentFacts {
       return sentence
     }
     let word = Self.eventRules.contains(status.basis) ? "at" : "since"
-    return "\(sentence) (\(word) \(Phrase.clock(time).dropFirst(11)) UTC)"
+    return "\(sentence) (\(word) \(Phrase.timeOfDay(time)) UTC)"
   }
 
   /// How many requests have failed, and since when.
   var size: String? {
     incident.outage.map { outage in
-      outage.first.map { "Since \(Phrase.clock($0).dropFirst(11)) UTC, \(outage.size)" }
-        ?? outage.size
+      let since = outage.first.map { "Since \(Phrase.timeOfDay($0)) UTC, " } ?? ""
+      return ([since + outage.size] + outage.parts).joined(separator: ". ")
     }
   }
 
@@ -61,6 +61,9 @@ struct IncidentFacts {
     // Without a dependency or an address, only the time links them.
     if others.contains(where: { statuses[$0]?.basis == .guessedLink }) {
       return "Also failing: \(list)"
+    }
+    if incident.outage?.isOfWaiting == true {
+      return "\(list) \(others.count == 1 ? "waits" : "wait") for \(incident.root)"
     }
     return "\(list) \(others.count == 1 ? "fails" : "fail") because of \(incident.root)"
   }

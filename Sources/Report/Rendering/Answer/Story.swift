@@ -32,7 +32,10 @@ struct Story {
       let untried =
         outage.isRouteUntried ? ["No such \(outage.unit) has succeeded since; try one"] : []
       let cut = outage.isCut ? ["That log begins within the outage, which may be older"] : []
-      return [outage.size] + cut + untried
+      let routes = outage.slowWork.prefix(Story.maxRoutes).map { work in
+        (work.service == outage.front ? "" : work.service + ": ") + work.comparison("took")
+      }
+      return [outage.size] + routes + outage.parts + cut + untried
         + (missingLogs.isEmpty ? [] : [gap + " only after this outage"])
     }
 
@@ -44,12 +47,11 @@ struct Story {
 
   /// The seconds before and after a moment that the command for its lines covers.
   private static let context: Int64 = 30
+  private static let maxRoutes = 3
 
   init(_ assessment: Assessment) {
     let past = assessment.recovered.map { episode in
-      let words = episode.explanation.lowercased().split(separator: " ").map(String.init)
-      let isNamed = words.contains(episode.root?.lowercased() ?? "")
-      let root = isNamed || episode.outage?.basis == .unknown ? nil : episode.root
+      let root = episode.isTitle && episode.outage?.basis != .unknown ? episode.root : nil
       return Event(
         kind: .past, first: episode.first, last: episode.last, outage: episode.outage,
         headline: root.map { "\($0): \(Prose.continuing(episode.explanation))" }
@@ -70,8 +72,7 @@ struct Story {
     }
     var events = (past.reversed() + interruptions + present)
       .sorted { $0.first?.nanoseconds ?? .min < $1.first?.nanoseconds ?? .min }
-    let days = Set(
-      events.flatMap { [$0.first, $0.last] }.compactMap { $0.map { Phrase.clock($0).prefix(10) } })
+    let days = Set((events.compactMap(\.first) + events.compactMap(\.last)).map(Phrase.day))
     // The summary of a recovered stack has the day of its outages.
     let showsDays =
       days.count > 1
@@ -88,12 +89,11 @@ struct Story {
   }
 
   private static func period(of event: Event, showsDays: Bool) -> String {
-    guard let period = Phrase.period(event.first, event.last) else {
+    guard let period = Phrase.period(event.first, event.last, showsDay: showsDays) else {
       guard let failures = event.outage?.failures else { return "" }
       return "lines \(failures.first.line) to \(failures.last.line)"
     }
-    let text = showsDays ? period : String(period.dropFirst(11))
-    return event.kind == .present ? "since " + text : text
+    return event.kind == .present ? "since " + period : period
   }
 
   /// The options of `view` for the lines of the present fault, or of the largest past one.
@@ -107,7 +107,8 @@ struct Story {
       return assessment.isBroken || largest != nil ? filter(showing: line) : nil
     }
     func option(_ name: String, _ time: Timestamp?, _ seconds: Int64) -> String {
-      "\(name) \(Phrase.clock((time ?? start).adding(seconds: seconds)).replacing(" ", with: "T"))Z"
+      let limit = (time ?? start).adding(seconds: seconds)
+      return "\(name) \(Phrase.day(limit))T\(Phrase.timeOfDay(limit))Z"
     }
     let times = [start, line?.time, incident?.outage?.first, past?.last].compactMap { $0 }
     let since = option("--since", times.min(), -context)

@@ -7,6 +7,7 @@ import ReportModel
 enum JSONOutages {
   static func incident(_ incident: Incident) -> JSONOutput {
     .members([
+      "kind": .string(incident.kind.rawValue),
       "root": .string(incident.root), "affected": .strings(incident.affected),
       "since": .time(incident.since), "server": .optional(incident.server),
       "failedRequests": .optional(integer: incident.outage?.failedRequests),
@@ -18,7 +19,7 @@ enum JSONOutages {
     .members([
       "id": .string(episode.id), "first": .time(episode.first), "last": .time(episode.last),
       "explanation": .string(episode.explanation), "evidence": .strings(episode.evidence),
-      "root": .optional(episode.root),
+      "kind": .string(episode.kind.rawValue), "root": .optional(episode.root),
       "failedRequests": .optional(integer: episode.outage?.failedRequests),
       "outage": episode.outage.map(details) ?? .null,
     ])
@@ -35,10 +36,21 @@ enum JSONOutages {
   private static func details(_ outage: Outage) -> JSONOutput {
     .members([
       "front": .string(outage.front), "requests": .optional(integer: outage.requests),
-      "errors": .optional(integer: outage.failedRequests != nil ? nil : outage.failures.count),
+      "errors": .optional(
+        integer: outage.kind == .failed && outage.failedRequests == nil
+          ? outage.failures.count : nil),
       "route": .optional(outage.route), "firstLine": .integer(outage.failures.first.line),
-      "lastLine": .integer(outage.failures.last.line), "basis": .string(outage.basis.rawValue),
-      "line": .optional(outage.line?.evidence.text),
+      "lastLine": .integer(max(outage.failures.first.line, outage.failures.last.line)),
+      "basis": .string(outage.basis.rawValue),
+      "line": .optional(outage.line?.evidence.text), "replica": .optional(outage.replica),
+      "collections": .strings(outage.collections), "slow": .array(outage.slowWork.map(slowWork)),
+    ])
+  }
+
+  private static func slowWork(_ work: Outage.SlowWork) -> JSONOutput {
+    .members([
+      "service": .string(work.service), "route": .string(work.route), "count": .integer(work.count),
+      "usualSeconds": .number(work.usual), "seconds": .number(work.seconds),
     ])
   }
 

@@ -62,8 +62,12 @@ struct OutageOnset {
   let services: [ServiceTimeline]
   /// The best explanation first.
   private(set) var lines: [Line] = []
+  /// The new lines about long waits, such as slow queries, the earliest first.
+  private(set) var waits: [DecisiveLine] = []
   /// The services that started anew during the outage or at its end, the earliest first.
   private(set) var restarted: [ServiceTimeline] = []
+  /// The services that started just before it, as after a deployment.
+  private(set) var deployed: Set<String> = []
   /// The services whose program ended or was paused when it began, or that started again and again.
   private(set) var ended: [ServiceTimeline] = []
 
@@ -76,13 +80,23 @@ struct OutageOnset {
     self.services = outage.first == nil ? services.filter { $0.name == outage.front } : services
     var starts: [(service: ServiceTimeline, time: Timestamp)] = []
     for service in self.services.prefix(OutagePolicy.maxServices) {
-      let own = Self.starts(of: service, rules).filter { isDuring($0) }
+      let every = Self.starts(of: service, rules)
+      let ages = every.compactMap { outage.failures.first.seconds(since: $0.last) }
+      if ages.contains(where: (0...HealthPolicy.repairDelay).contains) {
+        deployed.insert(service.name)
+      }
+      let own = every.filter { isDuring($0) }
       if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
       let isLooping = own.contains { $0.count >= HealthPolicy.minLoopStarts }
       if isLooping || endedAtOnset(service) { ended.append(service) }
     }
     restarted = starts.sorted { $0.time < $1.time }.map(\.service)
     lines = newLines(among: all, rules).sorted { Self.rank($0) > Self.rank($1) }
+    guard outage.isOfWaiting else { return }
+    waits = newKinds(among: all) { WorkSign.wait.isIn($0.text) }
+      .filter { $0.burst.count >= HealthPolicy.minRepeats }
+      .sorted { $0.burst.first.record < $1.burst.first.record }
+      .map { service, kind, burst in DecisiveLine(kind, at: burst.first, of: service.name) }
   }
 
   /// A reason of its own goes before an echo, a known message before an unknown one, and an error
@@ -117,28 +131,32 @@ struct OutageOnset {
   }
 
   private func endedAtOnset(_ service: ServiceTimeline) -> Bool {
-    guard let container = service.container, let first = outage.first, !service.isFinishedJob
-    else { return false }
-    let ends = (container.earlierRuns + container.runs).map(\.end) + [container.finished]
-    return ends.contains { end in
-      end.map { (-OutagePolicy.lead...OutagePolicy.lag).contains($0.seconds(since: first)) }
-        ?? false
+    guard let first = outage.first, !service.isFinishedJob else { return false }
+    return service.ends.contains { end in
+      (-OutagePolicy.lead...OutagePolicy.lag).contains(end.seconds(since: first))
     }
   }
 
   // MARK: Lines
 
-  private func newLines(among all: [Outage], _ rules: any LineInterpreter) -> [Line] {
-    var found: [(service: ServiceTimeline, kind: Activity.Kind, burst: Burst)] = []
+  private typealias NewKind = (service: ServiceTimeline, kind: Activity.Kind, burst: Burst)
+
+  private func newKinds(among all: [Outage], where isWanted: (Activity.Kind) -> Bool) -> [NewKind] {
+    var found: [NewKind] = []
     for service in services.prefix(OutagePolicy.maxServices) {
-      for kind in service.activity.kinds where kind.role.isTrouble {
+      for kind in service.activity.kinds {
         let bursts = kind.bursts.kept.filter(beganWithOutage)
         guard let burst = bursts.max(by: { $0.count < $1.count }),
-          isNew(kind, burst, in: service, among: all)
+          isWanted(kind), isNew(kind, burst, in: service, among: all)
         else { continue }
         found.append((service, kind, burst))
       }
     }
+    return found
+  }
+
+  private func newLines(among all: [Outage], _ rules: any LineInterpreter) -> [Line] {
+    let found = newKinds(among: all, where: \.role.isTrouble)
     let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
       guard let meaning = rules.meaning(of: kind, in: service.name) else { return nil }
@@ -193,5 +211,21 @@ struct OutageOnset {
     let expected = Double(elsewhere) * during / max(1, whole - during)
     return burst.count >= HealthPolicy.minRepeats
       && Double(burst.count) >= OutagePolicy.newLineFactor * expected
+  }
+}
+
+extension ServiceTimeline {
+  /// The ends of its runs that the engine knows.
+  var ends: [Timestamp] {
+    let runs = (container?.earlierRuns ?? []) + (container?.runs ?? [])
+    return (runs.map(\.end) + [container?.finished]).compactMap { $0 }
+  }
+}
+
+extension DecisiveLine {
+  init(_ kind: Activity.Kind, at place: Occurrence, of service: String) {
+    let text = String(kind.text.prefix { $0 != "\n" })
+    let evidence = Evidence(source: kind.source, line: place.line, time: place.time, text: text)
+    self.init(service: service, evidence: evidence)
   }
 }

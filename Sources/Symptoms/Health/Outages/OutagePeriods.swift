@@ -1,17 +1,48 @@
-import Findings
+import Basics
+package import Findings
 
-/// Finds the periods in which the work of a stack failed, and the size of each.
+/// Finds the periods in which the work of a stack suffered, and the size of each.
 ///
 /// A proxy and its application both log a failed request. Bursts that overlap in time are therefore
 /// one outage, whose size is counted once: in the log of the service nearest to the clients.
 struct OutagePeriods {
   let services: [ServiceTimeline]
 
-  /// The outages of requests, in the order of time.
-  var ofRequests: [Outage] {
-    let all = services.flatMap(outages(of:))
-    let groups = Self.overlapping(Self.largest(all))
-    return groups.compactMap(atFront)
+  /// The outages of work; of several kinds at one time, the gravest stands for all.
+  func ofWork(_ rules: any LineInterpreter, now: Timestamp?) -> [Outage] {
+    let time = (services.map(\.log.end.time) + [now]).compactMap { $0 }.max()
+    let logs = services.flatMap { service in
+      let replicas = service.replicas.sorted { $0.key < $1.key }.map(\.value)
+      let end = Occurrence(record: service.log.end.record + 1, line: 0, time: time)
+      return (replicas.isEmpty ? [service.activity] : replicas).map { activity in
+        WorkLog(service: service, activity: activity, end: end, rules: rules)
+      }
+    }
+    let gaps = logs.map { GapPeriods(log: $0, services: services) }
+    let waits = logs.map(SlowPeriods.init)
+    let kinds: [[Outage]] = [
+      services.flatMap(outages(of:)), waits.flatMap(\.abandoned), gaps.flatMap(\.stalled),
+      gaps.flatMap(\.down), gaps.flatMap(\.skipped), waits.flatMap(\.slow),
+    ]
+    var found: [Outage] = []
+    for outage in kinds.flatMap({ Self.overlapping($0).compactMap(atFront) }) {
+      if let graver = found.firstIndex(where: { Self.covers($0, outage) }) {
+        found[graver].slowWork += outage.slowWork
+      } else {
+        found.append(outage)
+      }
+    }
+    return found
+  }
+
+  /// Whether an outage has most of the time of another, and does not end while that goes on.
+  private static func covers(_ outage: Outage, _ other: Outage) -> Bool {
+    guard outage.overlaps(other.first, other.last, within: 0) else { return false }
+    let before = outage.failures.first.seconds(since: other.failures.first) ?? 0
+    let after = other.failures.last.seconds(since: outage.failures.last) ?? 0
+    if other.status == .ongoing { return outage.status == .ongoing && after <= OutagePolicy.lead }
+    let outside = max(0, before) + max(0, after)
+    return outside <= max(OutagePolicy.lead, (other.failures.seconds ?? 0) / 2)
   }
 
   /// The periods in which services logged errors that have ended, apart from the known outages.
@@ -19,19 +50,18 @@ struct OutagePeriods {
     let all = services.flatMap { service in
       service.activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
         .filter { Self.isSeries($0) && isEnded(service, $0) }
-        .map { Outage(front: service.name, failures: $0, countsRequests: false) }
+        .map { Outage(front: service.name, failures: $0, measure: .errorLines) }
     }
     let others = all.filter { outage in
       !known.contains { $0.overlaps(outage.first, outage.last, within: OutagePolicy.lead) }
     }
-    return Self.overlapping(Self.largest(others)).compactMap { group in
+    return Self.overlapping(others).compactMap { group in
       guard var outage = group.max(by: { $0.failures.count < $1.failures.count }) else {
         return nil
       }
       // The size is that of all kinds of errors in the log that has the largest one.
       let bursts = group.filter { $0.front == outage.front }.map(\.failures)
-      outage.failures = bursts[0]
-      for burst in bursts.dropFirst() { outage.failures.add(burst) }
+      outage.failures = Burst(joining: bursts) ?? outage.failures
       outage.status = .over
       return outage
     }
@@ -42,31 +72,9 @@ struct OutagePeriods {
     burst.count >= HealthPolicy.minRepeats && burst.seconds ?? 0 > HealthPolicy.sameEvent
   }
 
-  private static func largest(_ outages: [Outage]) -> [Outage] {
-    let sorted = outages.sorted { $0.failures.count > $1.failures.count }
-    return Array(sorted.prefix(OutagePolicy.maxOutages * OutagePolicy.maxServices))
-  }
-
-  /// Groups outages by time.
-  ///
-  /// Without times, nothing links two logs, and each stands alone.
+  /// The largest groups of outages that overlap in time.
   private static func overlapping(_ outages: [Outage]) -> [[Outage]] {
-    func order(_ outage: Outage) -> (Int64, String, Int) {
-      (outage.first?.nanoseconds ?? .max, outage.front, outage.failures.first.record)
-    }
-    var groups: [[Outage]] = []
-    var end: Timestamp?
-    for outage in outages.sorted(by: { order($0) < order($1) }) {
-      if let last = end, let first = outage.first,
-        first.seconds(since: last) <= HealthPolicy.sameEvent
-      {
-        groups[groups.count - 1].append(outage)
-        end = max(last, outage.last ?? last)
-      } else {
-        groups.append([outage])
-        end = outage.last
-      }
-    }
+    let groups = outages.overlapping(within: HealthPolicy.sameEvent, by: \.failures)
     let sizes = groups.map { group in group.map(\.failures.count).max() ?? 0 }
     let kept = groups.indices.sorted { (sizes[$0], $0) > (sizes[$1], $1) }.prefix(
       OutagePolicy.maxOutages)
@@ -169,7 +177,9 @@ struct OutagePeriods {
     func rank(_ service: ServiceTimeline) -> (Int, Int, Int) {
       let failed = group.filter { $0.front == service.name }.reduce(0) { $0 + $1.failures.count }
       let nearness = service.isProxy ? 2 : service.activity.unit == .job ? 0 : 1
-      return (nearness, needed.contains(service.name) ? 0 : 1, failed)
+      // A caller is as often slow as its server, but has other work too.
+      let size = group[0].kind == .slow ? service.activity.requests : failed
+      return (nearness, needed.contains(service.name) ? 0 : 1, size)
     }
     let front = failing.max { rank($0) < rank($1) }
     let own = group.filter { $0.front == front?.name }
@@ -181,6 +191,27 @@ struct OutagePeriods {
       if other.route != outage.route { outage.route = nil }
       if other.status == .ongoing { outage.status = .ongoing }
     }
+    outage.affected = names
+    outage.slowWork = Self.joined(group.flatMap(\.slowWork))
     return outage
+  }
+
+  /// One entry for each route of a service, the longest total wait first.
+  private static func joined(_ work: [Outage.SlowWork]) -> [Outage.SlowWork] {
+    func wait(_ work: Outage.SlowWork) -> Double { work.seconds * Double(work.count) }
+    return work.distinct { [$0.service, $0.route] }.map { first in
+      let same = work.filter { $0.service == first.service && $0.route == first.route }
+      var sum = first
+      sum.count = same.map(\.count).reduce(0, +)
+      sum.seconds = same.map(wait).reduce(0, +) / Double(sum.count)
+      return sum
+    }.sorted { wait($0) > wait($1) }
+  }
+}
+
+extension Outage {
+  /// Whether something of a service happened in its time; without times, only the service tells.
+  package func meets(_ start: Timestamp?, _ end: Timestamp?, of service: String?) -> Bool {
+    first == nil ? service == front : overlaps(start, end, within: OutagePolicy.lead)
   }
 }

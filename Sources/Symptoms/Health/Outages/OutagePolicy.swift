@@ -22,6 +22,18 @@ enum OutagePolicy {
   static let newLineFactor = 5.0
   /// The number of separate runs of failures on one route that shows a fault that comes and goes.
   static let minFlaps = 3
+  /// How many times its usual duration slow work takes; a busy noon stays below that.
+  static let slowFactor = 8.0
+  /// The most ordinary work for each piece that is slow or abandoned; one replica of four counts.
+  static let maxOrdinaryPerSlow = 4
+  /// The surprise of a slow period; chance gives one like it to a route in e⁸, or 3,000.
+  static let minSurprise = 8.0
+  /// The shortest stall; a line that has not come for so long also ends its burst.
+  static let minStall = 30.0
+  /// The work that a gap must lack, at the rate of the time before it.
+  static let minMissedWork = 10
+  /// The time before a gap that gives this rate.
+  static let steadyTime = 300.0
   /// The outages that are explained, the largest first; a report cannot tell more.
   static let maxOutages = 24
   /// The kinds of lines that are classified for one outage, the most frequent first.

@@ -1,6 +1,7 @@
+import Basics
 import Findings
 
-/// Decides in which service an outage began.
+/// Decides in which service an outage began, whether it is over or not.
 ///
 /// The first row that names a service decides. The comment above each row gives a case that it is for.
 enum RootTable {
@@ -15,10 +16,16 @@ enum RootTable {
   }
 
   static let rows: [RootRow] = [
+    // The proxy itself was stopped.
+    RootRow(.ended) { $0.outage.kind == .down ? $0.outage.front : nil },
+    // A scheduler logs `another run holds the lock, skipping`.
+    RootRow(.logged) { $0.outage.line?.service },
     // Redis is killed for its memory again and again.
     RootRow(.ended) { $0.endedServer },
     // The application logs `cache:6379: OOM command not allowed`.
     RootRow(.named) { $0.namedPeer { !$0.service.isProxy } },
+    // The checkout is slow, and so are the quotes that it asks for, or the queries of its database.
+    RootRow(.waited) { $0.innermostWaiting },
     // PostgreSQL logs `No space left on device`, and its client repeats that.
     RootRow(.logged) { $0.deepestWithOwnError },
     // The application was deployed, failed, and was deployed again; its log went with it.
@@ -41,13 +48,16 @@ enum RootTable {
       (outage.root, outage.basis) = (root, row.basis)
       break
     }
-    outage.line = onset.line(about: outage.root).map { line in
-      let first = line.burst.first
-      let evidence = Evidence(
-        source: line.kind.source, line: first.line, time: first.time, text: line.meaning.text)
-      return DecisiveLine(
-        service: line.service.name, evidence: evidence, failureClass: line.meaning.failureClass)
+    let root = outage.root
+    let witnesses = onset.lines.filter { $0.meaning.peers.contains(root) }.map(\.service.name)
+    outage.affected = outage.affected.union(witnesses).subtracting([root])
+    outage.replica = onset.onlyReplica(of: root)
+    let error = onset.line(about: root).map { line in
+      var result = DecisiveLine(line.kind, at: line.burst.first, of: line.service.name)
+      (result.evidence.text, result.failureClass) = (line.meaning.text, line.meaning.failureClass)
+      return result
     }
+    outage.line = outage.line ?? onset.waits.first { $0.service == root } ?? error
     return outage
   }
 }
@@ -79,11 +89,49 @@ extension OutageOnset {
 
   fileprivate func namedPeer(by isWitness: (Line) -> Bool) -> String? {
     let naming = lines.filter { isWitness($0) && $0.meaning.failureClass?.isAboutClient != true }
-    let named = naming.flatMap(\.meaning.peers).filter { $0 != outage.front && mayCause($0) }
+    // A client that fails since its own start may have a wrong address, so the peer must show a fault.
+    let troubled = Set((lines.map(\.service) + ended + restarted).map(\.name))
+    let named = naming.flatMap { line in
+      let hasWorked = !deployed.contains(line.service.name)
+      return line.meaning.peers.filter { hasWorked || troubled.contains($0) }
+    }.filter { $0 != outage.front && mayCause($0) }
     // A service that names another one in turn only passes the failure on.
     return named.first { name in
       !naming.contains { $0.service.name == name && !$0.meaning.peers.isEmpty }
     }
+  }
+
+  fileprivate var innermostWaiting: String? {
+    guard outage.isOfWaiting else { return nil }
+    // Where connections are unknown, a server's work is a part of its caller's, and so is shorter.
+    let slowed = outage.slowWork.map(\.service).distinct().reversed()
+    let names =
+      (waits.map(\.service).filter { !slowed.contains($0) } + slowed + outage.affected.sorted())
+      .filter { $0 != outage.front && mayCause($0) }
+    return names.first { name in
+      services.first { $0.name == name }?.dependencies.isDisjoint(with: names) ?? false
+    }
+  }
+
+  /// The replica that fails, waits or is silent, if all others work.
+  fileprivate func onlyReplica(of root: String) -> String? {
+    func isDuring(_ burst: Burst) -> Bool {
+      burst.count >= HealthPolicy.minRepeats
+        && outage.overlaps(burst.first.time, burst.last.time, within: 0)
+    }
+    let replicas = services.first { $0.name == root }?.replicas ?? [:]
+    let faulty = replicas.filter { _, activity in
+      let slow = activity.routes.filter { outage.slowWork.map(\.route).contains($0.text) }
+        .compactMap(\.timing?.longWork.first?.bursts)
+      let errors = activity.kinds.filter { $0.role == .error }.map(\.bursts)
+      let works = activity.intervals.all.contains { interval in
+        interval.counts.requests > 0
+          && outage.overlaps(activity.intervals.start(of: interval), nil, within: -OutagePolicy.lag)
+      }
+      return ([activity.failures] + slow + errors).flatMap(\.kept).contains(where: isDuring)
+        || activity.requests > 0 && !works
+    }
+    return faulty.count == 1 ? faulty.first?.key : nil
   }
 
   fileprivate var deepestWithOwnError: String? {

@@ -2,21 +2,24 @@ package import Findings
 
 /// The outages of a stack, past and present, and what they say about the symptoms of its services.
 package struct StackOutages {
-  /// In the order of time.
-  package private(set) var all: [Outage] = []
+  private var all: [Outage] = []
   private let rules: any LineInterpreter
 
-  /// Finds and explains the outages of requests.
-  package init(_ services: [ServiceTimeline], rules: any LineInterpreter) {
+  /// Finds and explains the outages of work, apart from those that the user accepts.
+  package init(
+    _ services: [ServiceTimeline], rules: any LineInterpreter, now: Timestamp?,
+    isIgnored: (Outage) -> Bool
+  ) {
     self.rules = rules
-    all = explained(OutagePeriods(services: services).ofRequests, services)
+    all = explained(OutagePeriods(services: services).ofWork(rules, now: now), services)
+      .filter { !isIgnored($0) }
   }
 
   private func explained(_ periods: [Outage], _ services: [ServiceTimeline]) -> [Outage] {
     periods.map { period in
       let onset = OutageOnset(period, among: all + periods, services, rules)
       var outage = RootTable.explained(onset)
-      if outage.status == .over, Self.isInterruption(outage, onset) {
+      if outage.status == .over, outage.kind == .failed, Self.isInterruption(outage, onset) {
         outage.status = .interruption
       }
       return outage
@@ -47,15 +50,16 @@ package struct StackOutages {
     for index in services.indices { services[index].endLoop(among: all, end: end) }
     let ongoing = all.filter { $0.status == .ongoing }
     guard !ongoing.isEmpty else { return services }
-    for outage in ongoing {
+    for outage in ongoing where !outage.isOfWaiting {
       guard let front = services.firstIndex(where: { $0.name == outage.front }) else { continue }
       services[front].addIntermittentFailures(of: outage)
       services[front].addFailingRoute(of: outage)
     }
     // What began with an outage is a fault only while the requests fail.
     let states = ServiceStates(services, now: now).services
-    for outage in ongoing where states[outage.front]?.status.state == .failing {
-      for index in services.indices { services[index].markBeginning(of: outage) }
+    for outage in ongoing where outage.isOfWaiting || states[outage.front]?.status.state == .failing
+    {
+      for index in services.indices { services[index].takePart(in: outage) }
     }
     return services
   }
@@ -64,13 +68,13 @@ package struct StackOutages {
   ///
   /// An outage in which no incident takes part is over. Errors that have ended are outages too,
   /// where no requests show them.
-  package func concluded(_ services: [ServiceTimeline], _ health: StackHealth) -> StackOutages {
-    var result = self
+  func concluded(_ services: [ServiceTimeline], _ health: StackHealth) -> [Outage] {
+    var result = all
     for (index, outage) in all.enumerated() where outage.status == .ongoing {
       guard health.services[outage.front]?.incident == nil else { continue }
-      result.all[index].status = .over
+      result[index].status = .over
       let routes = services.first { $0.name == outage.front }?.activity.routes ?? []
-      result.all[index].isRouteUntried = routes.contains {
+      result[index].isRouteUntried = routes.contains {
         $0.text == outage.route && $0.openFailures != nil
       }
     }
@@ -79,9 +83,8 @@ package struct StackOutages {
         health.services[service.name].map { Self.isEnded(burst, service, $0) } ?? false
       },
       besides: all)
-    result.all += explained(errors, services)
-    result.all.sort { $0.first?.nanoseconds ?? .max < $1.first?.nanoseconds ?? .max }
-    return result
+    return (result + explained(errors, services))
+      .sorted { $0.first?.nanoseconds ?? .max < $1.first?.nanoseconds ?? .max }
   }
 
   /// Whether a burst of errors belongs to a symptom from which its service has recovered.
@@ -209,16 +212,31 @@ extension ServiceTimeline {
     symptoms.append(symptom)
   }
 
-  /// Links the front to the root of a present outage, and marks the line that shows its cause.
-  fileprivate mutating func markBeginning(of outage: Outage) {
-    let behind = [outage.root, outage.line?.service].compactMap { $0 }
-    if name == outage.front { dependencies.formUnion(behind.filter { $0 != name }) }
-    guard let line = outage.line, line.service == name, name != outage.front else { return }
+  /// Joins an open outage that it shows or causes, and marks the line that shows the cause.
+  fileprivate mutating func takePart(in outage: Outage) {
+    guard name == outage.root || outage.affected.contains(name) else { return }
+    if self.outage == nil { self.outage = outage }
+    let behind = [outage.root] + (name == outage.front ? [outage.line?.service] : [])
+    dependencies.formUnion(behind.compactMap { $0 }.filter { $0 != name })
+    guard let line = outage.line, line.service == name, name != outage.front, !outage.isOfWaiting
+    else { return }
     for (index, symptom) in symptoms.enumerated() where symptom.text == line.evidence.text {
       let silence = symptom.last.time.flatMap { outage.last?.seconds(since: $0) } ?? 0
       if symptom.count >= HealthPolicy.minRepeats, silence <= OutagePolicy.lead {
         symptoms[index].beganWithOutage = true
       }
     }
+  }
+}
+
+extension ServiceTimeline {
+  /// Whether an open outage makes it fail, although it may log no error.
+  ///
+  /// That clients cannot reach a server says nothing against it, if it runs or has started since.
+  var failsByOutage: Bool {
+    guard let outage, !outage.isOfWaiting else { return outage != nil }
+    let isReached = outage.line?.failureClass?.isAboutPeer == false
+    return name == outage.root && outage.basis == .named && !outage.restarted.contains(name)
+      && (isReached || isLogOnly && outage.failures.first.successes > 0)
   }
 }

@@ -36,6 +36,7 @@ struct IncidentGrouping {
     linkMembers()
     linkSameReasons(\.refusal)
     linkSameMessages()
+    linkOutages()
     linkDependencies()
     linkServersOfFailingClients()
     linkRefusedLogins()
@@ -127,6 +128,18 @@ struct IncidentGrouping {
       link(server, to: client, .witness)
     } else {
       link(client, to: server, .blocked)
+    }
+  }
+
+  /// Links the services of an open outage to its root, unless they or their servers are down.
+  private mutating func linkOutages() {
+    for service in ordered where service.isUp {
+      guard let root = service.outageRoot.flatMap({ services[$0] }),
+        service.dependencies.allSatisfy({ $0 == root.name || services[$0]?.isUp != false }),
+        // A server that turns a client away is only a witness, as the later links find.
+        root.symptom?.isAboutClient != true
+      else { continue }
+      link(service, to: root, .blocked)
     }
   }
 

@@ -27,6 +27,8 @@ struct TroubledService {
   let dependencies: Set<String>
   let mentioned: Set<String>
   let cluster: String?
+  /// The root that `RootTable` gives the open outage in which it takes part.
+  let outageRoot: String?
   /// Whether compose still waits for a dependency before it starts the container.
   let isWaiting: Bool
   /// Whether its container was inspected, so that its peers' addresses are known too.
@@ -49,7 +51,7 @@ struct TroubledService {
       }
     let failsRequests =
       active.contains { $0.kind != .line } || facts.container?.probe == .failing
-      || !facts.timeline.faults.isEmpty
+      || !facts.timeline.faults.isEmpty || facts.timeline.failsByOutage
     harm =
       facts.isDead
       ? .dead : severity != .failing ? .doubtful : failsRequests ? .failsRequests : .noisy
@@ -58,6 +60,7 @@ struct TroubledService {
     named = Set(active.flatMap(\.peers)).subtracting([status.name])
     dependencies = named.union(facts.timeline.dependencies).subtracting([status.name])
     mentioned = Set(symptom?.mentions ?? []).subtracting([status.name])
+    outageRoot = facts.timeline.outage?.root
     cluster = facts.timeline.cluster
     isWaiting = facts.container?.phase == .created
     isInspected = facts.container != nil

@@ -108,6 +108,11 @@ struct Reason {
     return Reason(text, since: symptom.first.time)
   }
 
+  static func outage(_ facts: ServiceFacts) -> Reason {
+    let outage = facts.timeline.outage
+    return Reason(outage?.state(of: facts.timeline.name) ?? "", since: outage?.first)
+  }
+
   static func notRetried(_ facts: ServiceFacts) -> Reason {
     Reason(
       "has logged no error since a restart, and no success either",

@@ -30,6 +30,8 @@ enum ServiceTable {
     Row("fault-reported", (.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
     // nginx has logged 36 failed requests, and no later success.
     Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
+    // Each checkout takes 18 s in place of half a second.
+    Row("in-outage", (.failing, Reason.outage)) { $0.timeline.failsByOutage },
     // An excerpt ends with `panic: runtime error: index out of range`.
     Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
     // The last error precedes a restart, and no request has come since.

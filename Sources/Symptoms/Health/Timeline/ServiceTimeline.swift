@@ -61,6 +61,10 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var log = Log()
   /// The counts over its whole log.
   @Indirect package var activity: Activity = Activity()
+  /// The counts of each container, if it has several.
+  package var replicas: [String: Activity] = [:]
+  /// The open outage in which it takes part.
+  @Indirect var outage: Outage?
   /// Whether it mostly passes requests on, so that its failures may be those of another service.
   package var isProxy = false
   package var symptoms: [Symptom] = []

@@ -94,7 +94,7 @@ import Testing
     let timing = try #require(Self.activity(entries).routes.first?.timing)
     #expect(timing.longWork.map(\.limit) == [1, 2, 4])
     let largest = try #require(timing.longWork[2].bursts.kept.max { $0.count < $1.count })
-    #expect(largest.count == 60 && largest.seconds == 59 && largest.spent?.mean == 5)
+    #expect(largest.count == 60 && largest.seconds == 64 && largest.spent?.mean == 5)
   }
 
   @Test func anOutageOutlastsAnyNumberOfStrayFailures() {

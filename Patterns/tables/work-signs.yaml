@@ -1,0 +1,15 @@
+# What a line or a route says about work that has not ended. A text needs one word of each list; case does not count.
+# No sign is a fault by itself: it only says how to read the counts.
+- is: arrival
+  words: [[received, enqueued, queued, sending, running, performing, start, started]]
+- is: skip
+  words:
+    - [skip, skips, skipped, skipping]
+    - [lock, locked, lockfile, running, progress, busy, overlap, overlapping]
+- is: wait
+  words: [[slow, slowlog, duration, waiting, blocked]]
+# Routes whose answer waits for an event on purpose.
+- is: heldOpen
+  words:
+    - [poll, polling, longpoll, longpolling, stream, streaming, sse, eventsource, watch, subscribe, ws, websocket, socket,
+      sockjs, cable, signalr]

@@ -1,0 +1,151 @@
+import Findings
+
+/// Finds the periods in which one container finished no work, although it should have.
+///
+/// A time without visitors leaves a gap too, so each needs a second sign.
+struct GapPeriods {
+  let log: WorkLog
+  /// All services, since a scheduler logs the jobs that it sends to this one.
+  let services: [ServiceTimeline]
+
+  private var activity: Activity { log.activity }
+
+  /// The gaps from which a start of the program brought the work back.
+  var down: [Outage] {
+    let gaps = (activity.gaps?.kept ?? []).compactMap(missedWork)
+    let starts = gaps.isEmpty ? [] : log.starts
+    let stops = gaps.filter { gap in
+      starts.contains { start in
+        let delay = gap.last.time?.seconds(since: start) ?? .infinity
+        return (0...min(gap.seconds ?? 0, Self.slack(of: gap))).contains(delay)
+      } && !ranOn(in: gap) && !isServed(gap)
+    }
+    return stops.overlapping(within: OutagePolicy.minStall) { $0 }.compactMap { gaps in
+      guard gaps.compactMap(\.seconds).reduce(0, +) > OutagePolicy.maxInterruption else {
+        return nil
+      }
+      return Burst(joining: gaps).map { outage(.down, $0) }
+    }
+  }
+
+  /// The gaps in which work was under way or arrived.
+  var stalled: [Outage] {
+    guard let gaps = activity.gaps else { return [] }
+    let isRunning = log.service.isRunning || log.service.isLogOnly
+    let open = isRunning ? [WorkGaps.Gap(before: gaps.last, after: log.end)] : []
+    let longest = activity.routes.compactMap(\.timing?.durations.median).max() ?? 0
+    let limit = max(OutagePolicy.minStall, 2 * longest)
+    return (gaps.kept + open).filter { $0.seconds > limit }.compactMap(missedWork)
+      .filter { isSpannedByWork($0) || hasArrivals($0) }.map { outage(.stalled, $0) }
+  }
+
+  /// The series of runs that a scheduler skipped, while a line of its former runs stayed away.
+  var skipped: [Outage] {
+    activity.kinds.compactMap { kind in
+      guard kind.bursts.count >= OutagePolicy.minFailures, WorkSign.skip.isIn(kind.text),
+        let latest = kind.bursts.kept.last, var series = Burst(joining: kind.bursts.kept)
+      else { return nil }
+      series.count = kind.bursts.count
+      // One run may have been skipped long before; runs that are minutes apart form no burst.
+      if latest.count >= OutagePolicy.minFailures, 2 * latest.count > series.count {
+        series = latest
+      }
+      let slack = Self.slack(of: series)
+      let results = activity.kinds.filter { isMissing($0, during: series) }
+      guard series.seconds ?? 0 > OutagePolicy.minStall, !results.isEmpty else { return nil }
+      let hasResumed = results.contains {
+        $0.bursts.kept.last?.last.record ?? 0 > series.last.record
+      }
+      let isOver = hasResumed || log.end.seconds(since: series.last) ?? 0 > slack
+      var outage = log.outage(.stalled, series, isOver: isOver)
+      outage.measure = .skipped
+      outage.line = DecisiveLine(kind, at: series.first, of: outage.front)
+      // Of replicas that share a lock, all but one skip each run.
+      return log.service.replicas.isEmpty ? outage : nil
+    }
+  }
+
+  /// Whether a line came regularly until the series began, and not in it.
+  private func isMissing(_ kind: Activity.Kind, during series: Burst) -> Bool {
+    let bursts = kind.bursts.kept
+    guard !kind.role.isTrouble, kind.bursts.count >= HealthPolicy.minRepeats,
+      !bursts.contains(where: series.meets),
+      let before = bursts.last(where: { $0.last.record < series.first.record })
+    else { return false }
+    return series.first.seconds(since: before.last) ?? .infinity <= Self.slack(of: series)
+      && before.last.seconds(since: bursts[0].first) ?? 0 > OutagePolicy.lead
+  }
+
+  private func outage(_ kind: Incident.Kind, _ gap: Burst) -> Outage {
+    var outage = log.outage(kind, gap, isOver: gap.last != log.end)
+    outage.measure = .gap
+    return outage
+  }
+
+  /// The time within which steady work of this rate comes again.
+  private static func slack(of work: Burst) -> Double {
+    max(OutagePolicy.lead, HealthPolicy.quietGaps * (work.seconds ?? 0) / Double(work.count))
+  }
+
+  /// A gap with the count of the work that it lacks; nil unless the work before it was steady.
+  private func missedWork(in gap: WorkGaps.Gap) -> Burst? {
+    let intervals = activity.intervals
+    guard let start = gap.before.time else { return nil }
+    let window = max(OutagePolicy.steadyTime, gap.seconds, Double(intervals.length))
+    let before = intervals.all.filter { interval in
+      interval.counts.requests > 0
+        && (0...window).contains(start.seconds(since: intervals.start(of: interval)))
+    }
+    let done = before.map(\.counts.requests).reduce(0, +)
+    let seconds = before.first.map { start.seconds(since: intervals.start(of: $0)) } ?? 0
+    guard done >= OutagePolicy.minMissedWork, seconds >= OutagePolicy.minStall else { return nil }
+    let missed = Int(min(1e9, Double(done) * gap.seconds / seconds))
+    guard missed >= OutagePolicy.minMissedWork else { return nil }
+    return Burst(first: gap.before, last: gap.after, count: missed)
+  }
+
+  /// Whether the other replicas went on working.
+  private func isServed(_ gap: Burst) -> Bool {
+    guard let start = gap.first.time, let seconds = gap.seconds else { return false }
+    let all = log.service.activity.intervals
+    return all.all.contains { interval in
+      let offset = all.start(of: interval).seconds(since: start)
+      return interval.counts.requests > 0 && offset > seconds / 4
+        && offset + Double(all.length) < seconds * 3 / 4
+    }
+  }
+
+  /// Whether the engine shows that the program ended only well after its work did.
+  private func ranOn(in gap: Burst) -> Bool {
+    let delays = log.service.ends.compactMap { end in gap.first.time.map(end.seconds(since:)) }
+    return delays.filter((0...(gap.seconds ?? 0)).contains).min() ?? 0 > Self.slack(of: gap)
+  }
+
+  /// Whether work that is usually quick began with the gap and ended with it.
+  private func isSpannedByWork(_ gap: Burst) -> Bool {
+    activity.routes.contains { route in
+      let long = route.timing?.longWork.last { $0.limit <= (gap.seconds ?? 0) / 2 }
+      return (long?.bursts.kept ?? []).contains { burst in
+        abs(burst.first.seconds(since: gap.first) ?? .infinity) <= OutagePolicy.lead
+          && burst.first.record >= gap.last.record && !WorkSign.heldOpen.isIn(route.text)
+      }
+    }
+  }
+
+  /// Whether its jobs went on arriving after the last one was finished.
+  private func hasArrivals(_ gap: Burst) -> Bool {
+    let jobs = activity.routes.map(\.text).filter { !$0.isEmpty && !$0.contains("/") }
+    guard !jobs.isEmpty, let seconds = gap.seconds else { return false }
+    let senders = services.prefix(OutagePolicy.maxServices).map(\.activity).filter {
+      $0.jobs == nil
+    }
+    return ([activity] + (isServed(gap) ? [] : senders)).flatMap(\.kinds).contains { kind in
+      kind.bursts.kept.contains { burst in
+        let first = burst.first.seconds(since: gap.first) ?? .infinity
+        let last = burst.last.seconds(since: gap.first) ?? 0
+        return burst.count >= HealthPolicy.minRepeats && last > OutagePolicy.lag
+          && first <= min(Self.slack(of: gap), seconds - OutagePolicy.minStall)
+      } && WorkSign.arrival.isIn(kind.text) && jobs.contains { kind.text.contains($0) }
+    }
+  }
+}

@@ -1,0 +1,112 @@
+import Findings
+import Platform
+
+/// Finds the periods in which the work of one container was slow, or its clients gave up waiting.
+///
+/// Each route is compared with its own past, so an export that is always slow has no such period.
+struct SlowPeriods {
+  let log: WorkLog
+
+  /// A burst of slow or abandoned work of one route.
+  private struct Run {
+    let route: String
+    let burst: Burst
+    let surprise: Double
+    /// The route's ordinary work since.
+    let later: Int
+    /// The route's median in seconds, without its slow work.
+    var usual: Double = 0
+  }
+
+  var slow: [Outage] { outages(.slow, of: log.activity.routes.flatMap(slowRuns)) }
+
+  var abandoned: [Outage] {
+    let all = log.activity.routes.flatMap { route in
+      route.abandoned.map { runs(of: route, $0, ordinary: route.successes) } ?? []
+    }
+    return outages(.failed, of: all)
+  }
+
+  /// The runs at the limit that best parts the slow work from the rest.
+  private func slowRuns(of route: Activity.Route) -> [Run] {
+    guard let timing = route.timing else { return [] }
+    let unserved = route.responses.filter { $0.status >= 304 && ![499, 504].contains($0.status) }
+    let choices = timing.longWork.map { limit, bursts -> [Run] in
+      let faster = timing.durations.below(limit)
+      // A quick error or `Not Modified` does not show how long the work takes.
+      guard let usual = faster.median, limit >= 2 * usual,
+        faster.count > unserved.map(\.count).reduce(0, +)
+      else { return [] }
+      return runs(of: route, bursts, ordinary: faster.count, usual: usual).filter { run in
+        run.burst.spent?.mean ?? 0 >= OutagePolicy.slowFactor * usual
+      }
+    }
+    func surprise(of runs: [Run]) -> Double { runs.map(\.surprise).reduce(0, +) }
+    return choices.max { surprise(of: $0) < surprise(of: $1) } ?? []
+  }
+
+  /// The bursts that follow ordinary work, and are too dense for chance.
+  private func runs(of route: Activity.Route, _ bursts: Bursts, ordinary: Int, usual: Double = 0)
+    -> [Run]
+  {
+    bursts.kept.compactMap { burst in
+      guard burst.count > 1, burst.first.successes >= OutagePolicy.minFailures,
+        burst.successes <= burst.count * OutagePolicy.maxOrdinaryPerSlow
+      else { return nil }
+      let surprise = Self.surprise(of: burst, among: bursts.count, ordinary: ordinary)
+      guard surprise > 0, !WorkSign.heldOpen.isIn(route.text) else { return nil }
+      let later = ordinary - burst.last.successes
+      return Run(route: route.text, burst: burst, surprise: surprise, later: later, usual: usual)
+    }
+  }
+
+  /// The log-likelihood ratio of a share of slow work that differs in the burst, against an even one.
+  ///
+  /// A long log has many places for a burst by chance, so their number is taken off.
+  private static func surprise(of burst: Burst, among slow: Int, ordinary: Int) -> Double {
+    func fit(_ slow: Int, _ ordinary: Int) -> Double {
+      let counts = [slow, ordinary].filter { $0 > 0 }.map(Double.init)
+      return counts.map { $0 * logarithm($0 / counts.reduce(0, +)) }.reduce(0, +)
+    }
+    let apart =
+      fit(burst.count, burst.successes) + fit(slow - burst.count, ordinary - burst.successes)
+    return apart - fit(slow, ordinary) - logarithm(Double(slow + ordinary))
+  }
+
+  private func outages(_ kind: Incident.Kind, of runs: [Run]) -> [Outage] {
+    runs.overlapping(within: OutagePolicy.lead, by: \.burst).compactMap { runs in
+      guard let whole = Burst(joining: runs.map(\.burst)), whole.count >= OutagePolicy.minFailures,
+        whole.seconds ?? 0 > OutagePolicy.maxInterruption,
+        runs.map(\.surprise).reduce(0, +) >= OutagePolicy.minSurprise, !isWarmUp(whole)
+      else { return nil }
+      var outage = log.outage(kind, whole, isOver: isOver(runs, at: whole.last))
+      outage.measure = kind == .slow ? .work : .abandoned
+      outage.slowWork = runs.compactMap { run in
+        run.burst.spent?.mean.map { mean in
+          Outage.SlowWork(
+            service: outage.front, route: run.route, count: run.burst.count, usual: run.usual,
+            seconds: mean)
+        }
+      }
+      return outage
+    }
+  }
+
+  /// Whether the routes that were slow to the end have done more ordinary work than in between.
+  private func isOver(_ runs: [Run], at end: Occurrence) -> Bool {
+    let last = runs.filter { end.seconds(since: $0.burst.last) ?? 0 <= OutagePolicy.lead }
+    let inBetween = last.map { $0.burst.successes / $0.burst.count }.min() ?? 0
+    let needed = OutagePolicy.minFailures * (1 + 2 * inBetween)
+    let quiet = log.end.seconds(since: end) ?? 0
+    return last.map(\.later).reduce(0, +) >= needed && quiet >= HealthPolicy.minQuiet
+      || quiet > HealthPolicy.longTime
+  }
+
+  /// A program fills its caches with the first work after its start.
+  private func isWarmUp(_ burst: Burst) -> Bool {
+    log.starts.contains { start in
+      abs(burst.first.time?.seconds(since: start) ?? .infinity) <= OutagePolicy.lead
+        && burst.seconds ?? 0 <= HealthPolicy.repairDelay
+    }
+  }
+}
