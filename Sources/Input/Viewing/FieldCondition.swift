@@ -33,14 +33,18 @@ package struct FieldCondition: Sendable {
     guard !name.isEmpty, !needsOrder || number(wanted) != nil else { return nil }
   }
 
-  /// The value of its field in an event, or else in the line; nil if neither has one.
-  func value(in event: EventSummary, _ record: Record) -> String? {
+  /// The value of a field in an event, or else in the line; nil if neither has one.
+  static func value(of name: String, in event: EventSummary, _ record: Record) -> String? {
     if let known = event.fields.first(where: { $0.name == name }) { return known.value }
     if name == "message" { return record.message.string }
-    let value = record.fields.value(atPath: name) ?? pair(in: record.text.firstLine)
-    // A bare number of an unknown unit cannot be compared with a time.
-    let lacksUnit = value?.duration() == nil && wanted.withByteText { $0.duration() != nil }
-    return lacksUnit && Double(value?.string ?? "") != nil ? nil : value?.string
+    return (record.fields.value(atPath: name) ?? pair(name, in: record.text.firstLine))?.string
+  }
+
+  /// The value of its field; a line's bare number has no unit, and cannot be compared with a time.
+  func value(in event: EventSummary, _ record: Record) -> String? {
+    let value = Self.value(of: name, in: event, record)
+    let lacksUnit = Double(value ?? "") != nil && wanted.withByteText { $0.duration() != nil }
+    return lacksUnit && !event.fields.contains { $0.name == name } ? nil : value
   }
 
   func holds(for value: String) -> Bool {
@@ -72,7 +76,7 @@ package struct FieldCondition: Sendable {
   }
 
   /// The value of `name=value` among the words of a plain line.
-  private func pair(in line: ByteText) -> ByteText? {
+  private static func pair(_ name: String, in line: ByteText) -> ByteText? {
     " \(name)=".withByteText { key in
       let start = line.holds(key.dropping(1), at: 0) ? -1 : line.firstIndex(of: key)
       guard let value = start.map({ line.dropping($0 + key.count) }) else { return nil }

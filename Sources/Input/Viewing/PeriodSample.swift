@@ -53,7 +53,8 @@ package struct PeriodSample {
     guard firsts.count < Self.maxFirsts else { return }
     let isOrdinary = !record.isEvent && record.gravity ?? .info < .warning
     guard !isOrdinary || ordinaryCount < Self.maxOrdinary else { return }
-    let kind = FNV.combine(record.event?.kind ?? 0, FNV.hash(record.service.utf8))
+    let kind = FNV.combine(
+      record.event?.kind ?? 0, FNV.hash((record.replica ?? record.service).utf8))
     guard counts[kind, default: 0] < Self.maxOfOneKind else { return }
     counts[kind, default: 0] += 1
     if isOrdinary { ordinaryCount += 1 }

@@ -203,10 +203,7 @@ package final class RecordWriter {
 
   /// `GET /carts/7 502 12ms 10.0.0.1 id=7f`, whatever the format of the line.
   private func writeRow(of request: LoggedWork<String>) {
-    let duration = request.seconds.map { seconds in
-      let (value, unit) = seconds < 1 ? (seconds * 1000, "ms") : (min(seconds, 1e9), "s")
-      return (value < 10 ? "\((value * 10).rounded() / 10)" : "\(Int(value.rounded()))") + unit
-    }
+    let duration = request.seconds.map(Phrase.elapsed)
     let words = [
       request.method, request.target, request.status.map(String.init), duration, request.client,
       request.id.map { "id=\($0)" },

@@ -9,6 +9,10 @@ package struct ActivityTable: Equatable, Sendable {
     package var starts: [Timestamp] = []
     /// `150 requests, none failed`.
     package var summary: String = "no lines"
+    /// The same of its whole log, which is the period of a chart.
+    package var total: String = "no lines"
+    /// Of all its work.
+    package var durations: Durations = Durations()
     /// The line that it keeps repeating, or else the last one of a program that is not ready.
     package var line: String?
     /// Whether it has errors or repeats itself; other rows are folded where there are many.

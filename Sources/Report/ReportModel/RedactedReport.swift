@@ -74,6 +74,7 @@ private final class ReportRedaction {
     update(&report.selection) { hide(&$0.words) }
     update(&report.activity.rows) { row in
       hide(&row.summary)
+      hide(&row.total)
       hide(&row.line)
     }
     hide(&report.notes)

@@ -21,6 +21,14 @@ package struct LoggedWork<Text> {
   /// Whether a plain line has a sentence beside these values.
   package var hasRemark: Bool
 
+  /// The status by which it counts; nil for a repeat, and for a job that was neither done nor failed.
+  package var countedStatus: Int? {
+    isRepeat ? nil : status ?? (outcome == .done ? 200 : outcome == .failed ? 500 : nil)
+  }
+
+  /// The duration of an upgraded connection is only how long the client stayed.
+  package var countedSeconds: Double? { countedStatus == nil || status == 101 ? nil : seconds }
+
   package func map<Other>(_ convert: (Text) -> Other) -> LoggedWork<Other> {
     LoggedWork<Other>(
       method: method.map(convert), target: target.map(convert), status: status, outcome: outcome,
@@ -37,20 +45,34 @@ extension LoggedWork<ByteText> {
 
   /// A hash of the method and the path, in which ids do not count; good states store it.
   package var kind: UInt64 { (method.map(LineKind.of) ?? 0) &* 31 &+ (path.map(LineKind.of) ?? 0) }
+
+  /// The same, apart for each version of an API, as the names of routes are.
+  package var routeKind: UInt64 { kind &+ UInt64(path?.apiVersion?.digit ?? 0) }
+}
+
+extension ByteText {
+  /// The first segment of a path such as `v2`, with the offset of its letter.
+  fileprivate var apiVersion: (offset: Int, digit: UInt8)? {
+    let offset = (0..<count).first { index in
+      hasPrefix("/v", at: index) && byte(index + 2).isDigit && !byte(index + 3).isAlphanumeric
+    }
+    return offset.map { ($0 + 1, byte($0 + 2)) }
+  }
 }
 
 extension LoggedWork<String> {
-  /// A job's name, or a route such as `GET /items/*`, with a star for each word that has a digit.
+  /// A job's name, or a route such as `GET /items/*`, with a star for each id.
   package var name: String {
     guard let target else { return "" }
     var name = method.map { Array("\($0) ".utf8) } ?? []
     target.withByteText { target in
       let path = target.prefix(before: "?")[0..<120]
+      let version = path.apiVersion?.offset
       var start = 0
       while start < path.count {
         let wordEnd = path.endOfUUID(at: start) ?? path.end(from: start, while: \.isAlphanumeric)
         let word = path[start..<max(wordEnd, start + 1)].withBytes { Array($0) }
-        name += word.contains(where: \.isDigit) ? [UInt8(ascii: "*")] : word
+        name += word.contains(where: \.isDigit) && start != version ? [UInt8(ascii: "*")] : word
         start += word.count
       }
     }

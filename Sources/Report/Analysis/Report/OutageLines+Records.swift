@@ -51,7 +51,8 @@ extension [OutageLines] {
         let severity: Severity? =
           record.gravity.flatMap { $0 >= .error ? .error : $0 == .warning ? .warning : nil }
         return OutageLines.Row(
-          time: record.time.map(Timestamp.init(nanoseconds:)), service: record.service,
+          time: record.time.map(Timestamp.init(nanoseconds:)),
+          service: record.replica ?? record.service,
           severity: severity, text: (record.isEvent ? "*** " : "") + writer.message(of: record))
       }
     }

@@ -38,7 +38,11 @@ struct RecentActivity {
   var table: ActivityTable {
     let begin = services.compactMap(\.log.start).min()
     let rows = services.enumerated().map { index, service in
-      var row = row(of: service)
+      var row = row(of: service, since: since)
+      row.total = self.row(of: service, since: nil).summary
+      for timing in service.activity.routes.compactMap(\.timing) {
+        row.durations.merge(timing.durations)
+      }
       if index < Self.maxCharted, let begin, let outages {
         row.starts = outages.laterStarts(of: service, since: begin)
       }
@@ -47,7 +51,7 @@ struct RecentActivity {
     return ActivityTable(rows: rows, since: since.map { max($0, begin ?? $0) })
   }
 
-  private func row(of service: ServiceTimeline) -> ActivityTable.Row {
+  private func row(of service: ServiceTimeline, since: Timestamp?) -> ActivityTable.Row {
     let activity = service.activity
     var row = ActivityTable.Row(service.name, intervals: activity.intervals)
     let isTimed = !activity.intervals.all.isEmpty

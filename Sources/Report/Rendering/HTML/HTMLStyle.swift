@@ -60,12 +60,14 @@ enum HTMLStyle {
     svg .root .node{fill:var(--removed-ground);stroke-width:3}
     svg .group{fill:none;stroke:var(--muted);stroke-dasharray:3 4}
     svg .arrow{fill:none;stroke:var(--link);stroke-width:2}svg .head{fill:var(--link)}
-    .lane{display:grid;grid-template:"name bars counts"/minmax(0,11rem) minmax(0,1fr) 13rem;\
+    .lane{display:grid;grid-template:"name bars counts"/minmax(0,9rem) minmax(0,1fr) 16rem;\
     gap:.1rem 1rem;align-items:end;margin:.5rem 0}
     .lane svg{grid-area:bars;width:100%;height:2.6rem;border-bottom:1px solid var(--muted)}
     .lane .outage{fill:var(--bad);opacity:.14}
     .lane .start{stroke:var(--link);stroke-dasharray:3 3;vector-effect:non-scaling-stroke}
-    .lane rect{stroke:none}.lane i{font-style:normal}
+    .lane .traffic{fill:var(--muted);opacity:.45}
+    .durations{margin:-.3rem 0 1rem;font-size:.85rem;color:var(--muted)}.durations svg{height:1.8rem}
+    .lane rect,.lane svg path{stroke:none}.lane i{font-style:normal}
     .lane span{grid-area:name;overflow-wrap:anywhere}.lane .faint{grid-area:counts}
     .lane div{grid-area:bars;display:flex;justify-content:space-between;color:var(--muted)}
     @media (max-width:45rem){.lane{grid-template:"name counts" "bars bars"/auto minmax(0,1fr)}\

@@ -9,6 +9,18 @@ struct ActivityChart {
     let columns: [IntervalCounts.Counts]
     /// The columns in which the service was deployed or restarted.
     let starts: Set<Int>
+
+    /// Its requests and jobs in each column, or else its lines.
+    var traffic: [Int] { columns.map(hasWork ? \.requests : \.records) }
+    var hasWork: Bool { columns.contains { $0.requests > 0 } }
+
+    /// The columns whose mean duration is noticeable, and five times that of its faster columns.
+    var slowColumns: Set<Int> {
+      let means = columns.compactMap(\.spent.mean).sorted()
+      guard !means.isEmpty else { return [] }
+      let limit = max(0.5, 5 * means[means.count / 4])
+      return Set(columns.indices.filter { columns[$0].spent.mean ?? 0 >= limit })
+    }
   }
 
   private(set) var lanes: [Lane] = []
@@ -51,16 +63,13 @@ struct ActivityChart {
     min(count - 1, max(0, Int(time.seconds(since: first) / Double(seconds))))
   }
 
-  /// The times of the two ends, with their days where these differ from each other.
-  var ends: (first: String, last: String) {
-    let isLong = last.seconds(since: first) >= 86_400
-    func label(_ time: Timestamp) -> String {
-      String(
-        isLong
-          ? Phrase.clock(time).dropFirst(5).prefix(11)
-          : Phrase.clock(time).dropFirst(11).prefix(seconds < 15 ? 8 : 5))
-    }
-    return (label(first), label(last))
+  var ends: (first: String, last: String) { (label(first), label(last)) }
+
+  /// A time on the axis, with its day where the axis is longer than one.
+  func label(_ time: Timestamp) -> String {
+    let (clock, length) = (Phrase.clock(time), last.seconds(since: first))
+    if length >= 86_400 { return String(clock.dropFirst(5).prefix(11)) }
+    return String(clock.dropFirst(11).prefix(seconds < 15 ? 8 : 5))
   }
 }
 

@@ -12,23 +12,16 @@ extension Activity {
 
   /// Counts an event in its interval, and its work under its route or job.
   mutating func take(_ event: LogEvent, work: Work?, number: Int) {
-    let status = work.flatMap(Self.countedStatus)
-    // The duration of an upgraded connection is how long the client stayed.
-    let seconds = status == nil || status == 101 ? nil : work?.seconds
+    let (status, seconds) = (work?.countedStatus, work?.countedSeconds)
     if let time = event.time {
       count(at: time, status: status, seconds: seconds, trouble: event.severity)
     }
     guard let work, let status else { return }
     if work.status == nil { jobs = (jobs ?? 0) + 1 }
     addRequest(
-      status: status, seconds: seconds, hash: work.kind, segments: work.path?.count(of: "/") ?? 0,
+      status: status, seconds: seconds, hash: work.routeKind,
+      segments: work.path?.count(of: "/") ?? 0,
       at: event.place(number), route: { work.map(\.string).name }, sample: { event.evidence })
-  }
-
-  /// Nil for work that was counted before, and for a job that was neither done nor failed.
-  private static func countedStatus(of work: Work) -> Int? {
-    guard !work.isRepeat else { return nil }
-    return work.status ?? (work.outcome == .done ? 200 : work.outcome == .failed ? 500 : nil)
   }
 
   /// Counts an event that is no access line under its kind.

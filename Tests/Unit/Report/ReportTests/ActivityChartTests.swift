@@ -51,6 +51,24 @@ import Testing
     #expect(!MarkdownRenderer().render(Self.report([Self.row("db")])).contains("█"))
   }
 
+  @Test(arguments: [(4.0, true), (0.03, false)])
+  func slowWorkIsMarkedWithoutAnyFailure(seconds: Double, isMarked: Bool) throws {
+    var intervals = IntervalCounts()
+    for second in 0..<Int64(240) {
+      intervals.add(at: Self.time(second), status: 200, seconds: second > 180 ? seconds : 0.02)
+    }
+    let report = Self.report([ActivityTable.Row("web", intervals: intervals)])
+    #expect(MarkdownRenderer().render(report).contains("·~~") == isMarked)
+  }
+
+  @Test(arguments: [(true, "all of it"), (false, "lately")])
+  func theNumbersBesideAChartCoverItsPeriod(hasChart: Bool, shown: String) {
+    var row = Self.row("web", failing: 0..<9)
+    (row.summary, row.total) = ("lately", "all of it")
+    let figure = ActivityFigure(table: ActivityTable(rows: [row]), events: [], isWhole: hasChart)
+    #expect(figure.lines(width: 80)[1].plain.hasSuffix(shown))
+  }
+
   @Test func aPageDescribesWhatItDraws() {
     let html = HTMLRenderer().render(Self.report(Self.rows))
     #expect(html.contains("aria-label=\"web: 30 failed requests and 0 errors in all\""))

@@ -1,0 +1,85 @@
+import Findings
+import ReportModel
+
+/// The traffic, the failures and the duration of each service on one time axis.
+struct HTMLActivity {
+  let chart: ActivityChart
+  let events: [Story.Event]
+  /// Names the services that have no lane.
+  let folded: String?
+
+  /// The height of the highest bar in SVG units; a column is 10 wide.
+  private static let height = 40
+
+  var html: String {
+    let ticks = (0...Int64(2)).map { half in
+      let time = chart.first.adding(seconds: chart.seconds * Int64(chart.count) * half / 2)
+      return "<i>\(chart.label(time))</i>"
+    }
+    let legend =
+      "Grey bars are requests and jobs, or else lines; red ones are failures. Below them is the mean "
+      + "duration. Each row has its own scale. Outages are shaded, and a dashed line is a start. "
+      + "Times are in UTC, and the numbers cover the whole chart."
+      + (folded.map { " Not shown: \($0)." } ?? "")
+    return chart.lanes.map { traffic(of: $0) + durations(of: $0) }.joined()
+      + "<div class=\"lane\"><div>\(ticks.joined())</div></div>\n"
+      + "<p class=\"faint\">\(HTMLText.escaped(legend))</p>\n"
+  }
+
+  private func traffic(of lane: ActivityChart.Lane) -> String {
+    let (all, failures) = (lane.traffic.map(Double.init), lane.columns.map { Double($0.failures) })
+    let highest = (all + failures).max() ?? 0
+    var shapes =
+      Self.bars(all, upTo: highest, "traffic") + Self.bars(failures, upTo: highest, "error")
+    for x in lane.starts.sorted().map({ $0 * 10 + 5 }) {
+      shapes += "<line class=\"start\" x1=\"\(x)\" x2=\"\(x)\" y1=\"0\" y2=\"\(Self.height)\"/>"
+    }
+    let (row, total) = (lane.row, lane.row.intervals.sum())
+    let label =
+      "\(row.service): \(Phrase.count(total.failed, "failed request")) and \(Phrase.count(total.errors, "error")) in all"
+    let line = row.line.map { ": " + Wrapping.cut($0, width: 120) } ?? ""
+    return strip(
+      "lane", Wrapping.cut(row.service, width: 60), shapes, label, beside: row.total + line)
+  }
+
+  private func durations(of lane: ActivityChart.Lane) -> String {
+    let means = lane.columns.map { $0.spent.mean ?? 0 }
+    guard let median = lane.row.durations.median, let peak = means.max(), peak > 0 else {
+      return ""
+    }
+    let numbers = "median \(Phrase.elapsed(median)), highest bar \(Phrase.elapsed(peak))"
+    // Level durations stay low, so that only a slow period stands out.
+    let shapes = Self.bars(means, upTo: max(peak, 10 * median, 0.5), "warning")
+    return strip(
+      "lane durations", "duration", shapes, "\(lane.row.service): \(numbers)", beside: numbers)
+  }
+
+  private func strip(
+    _ style: String, _ name: String, _ shapes: String, _ label: String, beside numbers: String
+  ) -> String {
+    "<div class=\"\(style)\"><span>\(HTMLText.escaped(name))</span><span class=\"faint\">"
+      + "\(HTMLText.escaped(numbers))</span><svg role=\"img\" aria-label=\"\(HTMLText.escaped(label))\" "
+      + "preserveAspectRatio=\"none\" viewBox=\"0 0 \(chart.count * 10) \(Self.height)\">"
+      + "\(shapes)\(outages)</svg></div>\n"
+  }
+
+  private static func bars(_ values: [Double], upTo highest: Double, _ style: String) -> String {
+    let outlines = values.enumerated().filter { $0.element > 0 }.map { index, value in
+      // The smallest bar can still be seen.
+      let bar = max(3, Int(Double(height) * value / highest))
+      return "M\(index * 10 + 1) \(height)v-\(bar)h8v\(bar)z"
+    }
+    return outlines.isEmpty ? "" : "<path class=\"\(style)\" d=\"\(outlines.joined())\"/>"
+  }
+
+  /// The shade of each outage, which leads to its lines.
+  private var outages: String {
+    events.filter { $0.kind != .interruption }.enumerated().map { number, event in
+      guard let first = event.first.map(chart.column(of:)) else { return "" }
+      let last = max(first, event.last.map(chart.column(of:)) ?? chart.count - 1)
+      return
+        "<a href=\"#lines-\(number + 1)\" tabindex=\"-1\"><rect class=\"outage\" x=\"\(first * 10)\" y=\"0\" "
+        + "width=\"\((last - first + 1) * 10)\" height=\"\(Self.height)\"/></a>"
+    }.joined()
+  }
+}
