@@ -21,6 +21,7 @@ rules:
       - 'Rocket has launched from'
       - 'Running on local URL'
       - 'You can now view your Streamlit app'
+      - '[vite] server restarted'
       - listening at
       - listening on
       - listening for

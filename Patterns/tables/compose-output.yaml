@@ -5,6 +5,7 @@
     - 'Error response from daemon'
     - 'dependency failed to start'
     - '^failed to solve'
+    - '^target {name:host}: failed to solve'
     - '^env file '
     - '^no matching manifest'
     - 'declared as external, but could not be found'
@@ -17,6 +18,23 @@
     - '^environment variable "{}" required by {} is not set'
     - '^external volume "{} not found$'
     - '^failed to resolve reference "'
+- id: started
+  match:
+    - 'Container {name:host} {}Started'
+    - '^Creating {name:host} {}.. done'
+    - '^Recreating {name:host} {}.. done'
+    - '^Starting {name:host} {}.. done'
+# Compose has got this far, so nothing before has stopped it.
+- id: progress
+  match:
+    - '^#{step:int} '
+    - '^Step {step:int}/'
+    - '^Successfully built '
+    - '^Attaching to '
+    - 'Container {} Created'
+    - 'Container {} Running'
+    - ' Built$'
+    - ' Pulled$'
 - id: unset-variable
   match:
     - '{name:word} variable is not set. Defaulting to a blank string'

@@ -27,7 +27,7 @@ struct VerdictTable {
       return (.faulty, titles + ".", isFaultSeen: true)
     }
     if has(.failing) || has(.blocked) && !has(.recovering) || has(.stopped) && !base.isStopExpected
-      || !stackErrors.isEmpty && !diagnosis.causes.isEmpty
+      || stackErrors.contains(where: { $0.kind == .container || !diagnosis.causes.isEmpty })
     {
       return (.faulty, unprovenSummary, isFaultSeen: true)
     }

@@ -22,13 +22,32 @@ package struct EngineMessage: Equatable, Sendable {
   /// The size limit of one output.
   package static let maxBytes = 4 << 20
 
-  /// Parses an output; progress and build lines are left out.
+  /// Parses an output; progress, build lines and errors that a later try overcame are left out.
   package static func list(output bytes: [UInt8]) -> [EngineMessage] {
     let lines = bytes.prefix(maxBytes).split(separator: 10, omittingEmptySubsequences: false)
-    return lines.enumerated().compactMap { index, line in
-      let text = withoutColours(String(decoding: line.prefix(8192), as: UTF8.self)).trimmingBlanks
-      return read(text, line: index + 1)
+    var messages: [EngineMessage] = []
+    for (index, line) in lines.enumerated() {
+      let text = plainText(of: line)
+      if let message = read(text, line: index + 1) {
+        messages.append(message)
+      } else if let name = messages.isEmpty ? nil : captures("started", in: text)?.first {
+        messages.removeAll { $0.name == name }
+      }
     }
+    return messages
+  }
+
+  /// Whether it reports that a build or a start failed.
+  package var isFailure: Bool { if case .failure = meaning { true } else { false } }
+
+  /// Whether a line belongs to a step of a build, or says that a step or a start has succeeded.
+  package static func isProgress(_ line: ArraySlice<UInt8>) -> Bool {
+    let text = plainText(of: line)
+    return captures("started", in: text) ?? captures("progress", in: text) != nil
+  }
+
+  private static func plainText(of line: ArraySlice<UInt8>) -> String {
+    withoutColours(String(decoding: line.prefix(8192), as: UTF8.self)).trimmingBlanks
   }
 
   private static func read(_ text: String, line: Int) -> EngineMessage? {

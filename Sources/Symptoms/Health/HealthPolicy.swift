@@ -123,6 +123,8 @@ package enum HealthPolicy {
   ///
   /// One `password authentication failed` is over when only checkpoints follow for days.
   static let longTime = 3600.0
+  /// The period of a nightly job.
+  static let day = 86_400.0
   /// The maximum time between the lines of one event, also across containers.
   ///
   /// nginx's `connect() failed (111: Connection refused)` and the 502 in its access log.

@@ -54,8 +54,9 @@ package struct ServiceStates {
     where requests.symptom.kind == .failedRequests || requests.symptom.route != nil {
       let status = SymptomTable.decision(for: requests).status
       for index in all.indices where all[index].symptom.level > .note {
-        let apart = all[index].symptom.last.seconds(since: requests.symptom.last).map(abs)
-        if apart ?? .infinity <= HealthPolicy.sameEvent, all[index].requestsBeside != .current {
+        if all[index].symptom.last.isBeside(requests.symptom.last),
+          all[index].requestsBeside != .current
+        {
           all[index].requestsBeside = status
         }
       }

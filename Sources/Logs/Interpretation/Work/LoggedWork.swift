@@ -80,8 +80,10 @@ extension LoggedWork<String> {
   }
 
   /// Whether the path is that of a health check or a scrape.
-  package var isProbe: Bool {
-    guard status != nil, let last = name.split(separator: "/").last else { return false }
+  package var isProbe: Bool { status != nil && Self.isProbe(route: name) }
+
+  package static func isProbe(route: String) -> Bool {
+    guard route.contains("/"), let last = route.split(separator: "/").last else { return false }
     return String(last).withByteText { WorkWords.values[$0] } == .probe
   }
 }

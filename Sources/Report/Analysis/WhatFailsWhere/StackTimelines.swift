@@ -101,7 +101,11 @@ final class StackTimelines {
         }
       }
       for finding in own where finding.kind == .log { add(finding, to: &timeline, signatures) }
-      let hasFailed = timeline.symptoms.contains { $0.level >= .error } || !own.isEmpty
+      let hasFailed =
+        timeline.symptoms.contains {
+          $0.level >= .error && !EngineMessage.isProgress(ArraySlice($0.text.utf8))
+        }
+        || own.contains { $0.severity == .error }
       if name == compose, containers[name] == nil, names.count > 1, !hasFailed {
         logs[name] = nil
         continue
@@ -165,6 +169,13 @@ final class StackTimelines {
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })
     else { return }
+    // A new warning is no fault of a service that goes on serving.
+    let isRequest = TextInterpreter().summary(of: departure.line.text).work != nil
+    if !isRequest, let time = departure.line.time,
+      timelines[index].log.successes.last?.time ?? time > time
+    {
+      return
+    }
     let end = timelines[index].log.end.record
     var symptom = Symptom(
       .error, departure.phrase, first: Moment(record: end, time: departure.first),
@@ -301,7 +312,12 @@ final class StackTimelines {
     let interpreter = TextInterpreter()
     for output in outputs {
       let lines = output.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
-      for (number, line) in lines.enumerated() where !line.isEmpty {
+      let hasFailed =
+        EngineMessage.list(output: output.bytes).contains(where: \.isFailure)
+        || FailedBuild(output.bytes, source: output.path) != nil
+      // What build tools print is no symptom once the build has gone on.
+      let passed = hasFailed ? nil : lines.lastIndex(where: EngineMessage.isProgress)
+      for (number, line) in lines.enumerated().dropFirst(passed ?? 0) where !line.isEmpty {
         Array(line).withUnsafeBytes { text in
           let event = interpreter.event(of: ByteText(text), source: output.path) { record in
             (record.line, record.level, record.message) = (number + 1, nil, record.text)

@@ -14,7 +14,7 @@ struct LoggedExits {
 
   init(_ tally: FailureTally, _ log: ServiceTimeline.Log, lastError: Int) {
     guard let last = tally.ends.last else { return }
-    let sign = [log.ready, log.successes.last, log.work].compactMap { $0?.record }.max() ?? 0
+    let sign = (log.signsOfLife + [log.work]).compactMap { $0?.record }.max() ?? 0
     let crashes = tally.ends.filter(\.isCrash)
     if let end = crashes.last {
       // Compose may print the last lines of a run after its exit, so a run without lines is skipped.

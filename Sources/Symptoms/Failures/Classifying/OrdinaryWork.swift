@@ -32,7 +32,7 @@ enum OrdinaryWork {
     else { return false }
     let text = line.messageText.prefix(LastLines.maxLength).lowercased()
     let work = TextInterpreter().summary(of: line.written).work
-    return work?.outcome ?? .done == .done && !text.hasPrefix("at ")
+    return work?.outcome ?? .done == .done && work?.isProbe != true && !text.hasPrefix("at ")
       && !idleWords.contains { text.contains($0) }
   }
 

@@ -61,7 +61,8 @@ package struct LogAnalysis: Sendable {
     log = ServiceTimeline.Log(end: Moment(record: tally.records))
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
     log.starts = ready?.count ?? 0
-    log.successes = requests.successes
+    log.firstReady = ready.map { Moment(record: $0.first, time: $0.firstTime ?? $0.time) }
+    (log.successes, log.probes) = (requests.successes, requests.probes)
     log.lastServerError = requests.lastServerError
     let lines = suspects.flatMap(classifier.lines)
     let known = Set(lines.filter { $0.quality >= .knownMessage }.map(\.last))
@@ -114,6 +115,12 @@ package struct LogAnalysis: Sendable {
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error && tally.activity.unit != .job
     }
+    // Some servers log each 4xx as an error; the symptoms of the requests judge those.
+    let refusals = Set(
+      tally.activity.lastRequests.all.filter { $0.status / 100 == 4 }.map(\.record))
+    for (index, entry) in entries.enumerated() where refusals.contains(entry.symptom.last.record) {
+      if entry.symptom.failureClass == nil { entries[index].symptom.level = .warning }
+    }
     // A server may log such an answer as an error, or warn in the record before it.
     entries.removeAll { entry in
       let reach = entry.lines.first?.recordLevel == .warning ? 1 : 0
@@ -153,6 +160,9 @@ package struct LogAnalysis: Sendable {
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
     symptom.isException =
       LineForm(line.messageText[...]).isException || ErrorChain.hasTrace(line.candidate)
+    symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
+      line.candidate.messageText.contains($0)
+    }
     symptom.isPeriodic = line.candidate.isSteady
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom

@@ -6,6 +6,7 @@ struct RequestSymptoms {
   /// At most one each for server errors, client errors and a refused route, each with its last line.
   private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
   let successes: [Moment]
+  let probes: [Moment]
   /// The last request with a server error, whatever came after it.
   private(set) var lastServerError: Symptom?
   /// The records of the answers that belong to a protocol, and after which the client succeeded.
@@ -14,10 +15,17 @@ struct RequestSymptoms {
   /// The success follows within so many requests and seconds; a client may send several at once.
   private static let maxStep = (requests: 12, seconds: 5.0)
 
+  static let gatewayStatuses: ClosedRange<Int> = 502...504
+
   init(_ activity: Activity) {
     let last = activity.lastRequests
     let all = last.all
-    successes = all.filter(\.isSuccess).map(\.moment)
+    // A probe that has failed tests something, so its success counts.
+    let probeKinds = Set(all.map(\.kind)).filter { kind in
+      activity.routes(hash: kind).contains { $0.isProbe && $0.failures.count == 0 }
+    }
+    successes = all.filter { $0.isSuccess && !probeKinds.contains($0.kind) }.map(\.moment)
+    probes = all.filter { $0.isSuccess && probeKinds.contains($0.kind) }.map(\.moment)
     if let request = all.last(where: \.isServerError), let line = last.lastFailure {
       lastServerError = Symptom(.error, line.text, first: request.moment)
       lastServerError?.kind = .failedRequests
@@ -47,7 +55,11 @@ struct RequestSymptoms {
     let isFailing = symptoms.contains {
       $0.symptom.count >= HealthPolicy.minRepeats && $0.symptom.kind == .failedRequests
     }
-    if !isFailing, let route = RefusedRoutes(activity: activity).latest { symptoms.append(route) }
+    guard !isFailing, let route = FailingRoutes(activity: activity).latest else { return }
+    if route.symptom.kind == .failedRequests {
+      symptoms.removeAll { $0.symptom.kind == .failedRequests }
+    }
+    symptoms.append(route)
   }
 
   /// Whether it is a 404 before an upload, or a 401 before a login.
@@ -75,6 +87,7 @@ struct RequestSymptoms {
       .error, line?.text ?? "status \(last.status)", count: requests.count, first: first.moment,
       last: last.moment, recent: requests.map(\.moment))
     symptom.kind = kind
+    symptom.isOfGateway = requests.allSatisfy { Self.gatewayStatuses.contains($0.status) }
     // The 404s of a missing icon come all day, and must not date a series of 401s back.
     let usualStatus = groups.max { ($0.count, $0[0].record) < ($1.count, $1[0].record) }?[0].status
     for group in groups where kind == .failedRequests || group[0].status == usualStatus {

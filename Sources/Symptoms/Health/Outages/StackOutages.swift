@@ -53,7 +53,6 @@ package struct StackOutages {
     for outage in ongoing where !outage.isOfWaiting {
       guard let front = services.firstIndex(where: { $0.name == outage.front }) else { continue }
       services[front].addIntermittentFailures(of: outage)
-      services[front].addFailingRoute(of: outage)
     }
     // What began with an outage is a fault only while the requests fail.
     let states = ServiceStates(services, now: now).services
@@ -193,23 +192,6 @@ extension ServiceTimeline {
     } else {
       symptoms.append(symptom)
     }
-  }
-
-  /// Adds a route that has not succeeded since it failed, however many other requests have.
-  fileprivate mutating func addFailingRoute(of outage: Outage) {
-    guard let route = activity.routes.first(where: { $0.text == outage.route }),
-      let run = route.openFailures, run.count >= OutagePolicy.minFailures,
-      let responses = route.responses(ending: run, among: 500..<600),
-      !symptoms.contains(where: { $0.kind == .failedRequests })
-    else { return }
-    var symptom = Symptom(
-      .error, responses.sample.text, count: run.count, first: Moment(run.first),
-      last: Moment(run.last))
-    symptom.kind = .failedRequests
-    let what = activity.unit == .job ? "runs of" : "requests to"
-    symptom.route = RouteFault(
-      .serverError, "has failed the last \(run.count) \(what) \(route.text)")
-    symptoms.append(symptom)
   }
 
   /// Joins an open outage that it shows or causes, and marks the line that shows the cause.

@@ -145,6 +145,8 @@ struct Reason {
         "passes its health check"
       } else if facts.timeline.isAPIReady || !facts.timeline.log.successes.isEmpty {
         "has had successful requests"
+      } else if !facts.timeline.log.probes.isEmpty {
+        "answers its health checks"
       } else {
         facts.container == nil ? "has logged that it is ready" : "runs"
       }

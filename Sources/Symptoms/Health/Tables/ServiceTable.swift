@@ -95,15 +95,19 @@ struct ServiceFacts {
     decisions.contains { statuses.contains($0.status) }
   }
 
-  /// Whether requests fail, or a running service logs repeated or fatal errors.
+  /// Whether work fails, the program ends in an exception, or it runs and logs severe errors.
   ///
-  /// Lines alone prove nothing: many working programs log the same error for years.
+  /// Other lines prove nothing: many working programs log the same error for years.
   var failsAtWork: Bool {
-    symptoms(.current).contains { symptom in
+    zip(symptomFacts, decisions).contains { facts, decision in
+      guard decision.status == .current else { return false }
+      let symptom = facts.symptom
+      let isCrash = symptom.isException || symptom.level == .fatal && !symptom.isAboutClient
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
         || symptom.rejectsSetting
-      return symptom.kind != .line || isSevere && timeline.isRunning
+      return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
+        || isCrash && facts.isError && facts.isWithoutWorkSince
     }
   }
 

@@ -14,8 +14,14 @@ struct StackActivity {
   /// The successful requests of the service that has the most.
   let successes: [Timestamp]
   let lastSuccess: Timestamp?
-  /// For each server, the successful requests of a client that needs it and fails none.
-  let successesOfClients: [String: [Timestamp]]
+  /// For each service, the successes since the last server error: its own and those of its clients.
+  let served: [String: [Timestamp]]
+  /// When routes failed for the last time before they succeeded again.
+  let endsOfFailures: [Timestamp]
+  /// When the services that have not crashed were started, and got ready.
+  let starts: [Timestamp]
+  /// The times that the logs cover.
+  let spans: [ClosedRange<Timestamp>]
   /// The time of the last ready line, by service.
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
@@ -49,14 +55,21 @@ struct StackActivity {
     readyTimes = working.reduce(into: [:]) { $0[$1.name] = $1.log.ready?.time }
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
-    let content = working.filter { client in
-      !client.symptoms.contains { $0.kind == .failedRequests }
+    let nodes = timelines.filter { $0.cluster != nil }.map(\.name)
+    served = working.reduce(into: [:]) { served, client in
+      let lastError = client.log.lastServerError?.last.record ?? 0
+      let times = client.log.successes.filter { $0.record > lastError }.compactMap(\.time)
+      // Logs alone do not say who needs whom, but the applications beside a cluster use it.
+      for name in client.dependencies.union(client.isLogOnly ? nodes : []).union([client.name]) {
+        served[name, default: []] += times
+      }
     }
-    successesOfClients = Dictionary(
-      content.flatMap { client in
-        client.dependencies.map { ($0, client.log.successes.compactMap(\.time)) }
-      },
-      uniquingKeysWith: +)
+    endsOfFailures = working.flatMap(\.activity.routes).filter { $0.openFailures == nil }
+      .flatMap(\.failures.kept).compactMap(\.last.time)
+    starts = working.flatMap { [$0.container?.started, $0.log.ready?.time] }.compactMap { $0 }
+    spans = timelines.map(\.log).compactMap { log in
+      log.start.map { start in start...max(start, log.end.time ?? start) }
+    }
     let completions = timelines.filter(\.isFinishedJob).flatMap { job in
       job.dependencies.compactMap { server in job.container?.finished.map { (server, $0) } }
     }

@@ -43,17 +43,16 @@ extension SymptomFacts {
   /// Without the engine: a rejection at a fixed interval from the start on, that no client logs.
   private var looksLikeHealthCheck: Bool {
     guard isRejection, isLoggedByNoClient else { return false }
-    let isKnownCheck = symptom.betterCheck != nil
-    guard let gap = cadence?.meanGap else {
-      return isKnownCheck && log.ready != nil && !stack.atWork.isEmpty
-    }
+    guard symptom.betterCheck == nil else { return true }
+    guard let gap = cadence?.meanGap else { return false }
     let delay = seconds(from: log.ready?.time ?? log.start, to: symptom.first.time) ?? .infinity
     guard isEvenlySpaced, delay <= gap * HealthPolicy.quietGaps else { return false }
     // A client with a wrong password retries at a fixed interval too.
     let mayBeClient = symptom.failureClass == .wrongCredentials && !isFromOwnContainer
-    return isKnownCheck
-      || log.ready != nil && !mayBeClient && stack.lastSuccess != nil
-        && log.successes.isEmpty && !stack.atWork.isEmpty
+    let isStackWell =
+      stack.lastSuccess != nil && !stack.atWork.isEmpty
+      || symptom.isPeriodic && stack.readyTimes.count > 1
+    return log.ready != nil && !mayBeClient && log.successes.isEmpty && isStackWell
   }
 
   private var isEvenlySpaced: Bool {

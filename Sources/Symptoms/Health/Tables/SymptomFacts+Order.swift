@@ -8,7 +8,7 @@ extension SymptomFacts {
       symptom.kind == .line, isLoggedAtEachAttempt
     else { return false }
     return hasFallenSilent
-      && service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.lastRecords
+      && ordinarySince >= HealthPolicy.lastRecords
   }
 
   /// Whether the work since has lasted longer than a pause between two occurrences.
@@ -84,12 +84,6 @@ extension SymptomFacts {
     guard service.isLogOnly, symptom.persistence == .state, log.starts > 1, let ready = log.ready
     else { return false }
     return ready.record > symptom.last.record && service.successes(after: ready.record) > 0
-  }
-
-  /// Whether it is a single warning of the start, in a stack that works.
-  var isLoneStartWarning: Bool {
-    service.isLogOnly && symptom.level == .warning && symptom.count == 1 && isOfStart
-      && log.ready != nil && !stack.atWork.isEmpty
   }
 
   /// Whether its log shows that it keeps working, as the engine's state otherwise would.

@@ -2,7 +2,10 @@ import Findings
 
 /// The position of a symptom in its log and in the runs of its container.
 extension SymptomFacts {
-  var recordsSince: Int { log.end.record - symptom.last.record }
+  /// The later records, without the probes.
+  var recordsSince: Int {
+    log.end.record - symptom.last.record - log.probes.count { $0.record > symptom.last.record }
+  }
 
   /// The seconds since the last occurrence: until now if it runs, else until the log ends.
   var secondsSince: Double? {
@@ -41,7 +44,7 @@ extension SymptomFacts {
   /// Whether the service runs, or has logged ordinary records since.
   var hasGoneOn: Bool {
     service.isRunning
-      || service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.minRepeats
+      || ordinarySince >= HealthPolicy.minRepeats
   }
 
   /// Whether it is in the last quarter of the log, of which at most `manyRecords` count.
@@ -79,7 +82,7 @@ extension SymptomFacts {
 
   /// Whether a program that never got ready ends its log with this error.
   var isStuck: Bool {
-    guard isError, isInLogTail, log.ready == nil, log.successes.isEmpty,
+    guard isError, isInLogTail, log.signsOfLife.isEmpty,
       service.container?.probe != .passing,
       symptom.first.record < HealthPolicy.manyRecords, !service.isAPIReady
     else { return false }
@@ -93,8 +96,6 @@ extension SymptomFacts {
     }
   }
 
-  /// Whether it is a warning or a peer error of a server that got ready.
-  var isToleratedByServer: Bool {
-    log.ready != nil && (symptom.isAboutPeer || symptom.level < .error)
-  }
+  /// Whether it is a peer error of a server that got ready.
+  var isToleratedByServer: Bool { log.ready != nil && symptom.isAboutPeer }
 }

@@ -14,7 +14,7 @@ extension SymptomFacts {
 
   /// Whether it is infrequent while the service works; a rarer one needs less activity.
   var isOccasional: Bool {
-    guard !isStored else { return false }
+    guard !isStored, !isOpenRoute, requestsBeside != .current else { return false }
     return isRare && isBesideSomeWork
       || cadence?.meanGap ?? 0 > HealthPolicy.maxRetryGap && !dominates
   }
@@ -71,12 +71,6 @@ extension SymptomFacts {
     let successes = stack.successes.count { seconds(from: cadence.from.time, to: $0) ?? 0 > 0 }
     return cadence.isResumed || cadence.meanGap ?? 0 > HealthPolicy.maxRetryGap
       || successes >= HealthPolicy.workPerError * occurrences
-  }
-
-  /// Whether it is a route that has not succeeded since it failed, and that was tried lately.
-  var isRouteRefused: Bool {
-    guard symptom.route != nil else { return false }
-    return secondsSince.map { $0 < HealthPolicy.longTime } ?? !isFarBack
   }
 
   /// Whether server errors form a series, or 4xx responses continue and outweigh successes.

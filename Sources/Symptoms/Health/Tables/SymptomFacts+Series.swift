@@ -11,7 +11,7 @@ extension SymptomFacts {
       let gap = cadence?.maxGap, let silence = secondsSince
     else { return false }
     return silence <= gap * HealthPolicy.margin + HealthPolicy.sameEvent
-      && service.ordinaryRecords(after: symptom.last.record) < HealthPolicy.minRepeats
+      && ordinarySince < HealthPolicy.minRepeats
   }
 
   var isRare: Bool { cadence?.meanGap ?? 0 > HealthPolicy.rareGap }
@@ -43,7 +43,7 @@ extension SymptomFacts {
   var isServedSinceRestart: Bool {
     symptom.isAboutPeer && !isOfStart
       && seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > 0
-      && service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
+      && successesSince >= HealthPolicy.minRepeats
   }
 
   /// Whether a client that logs no requests has worked since a server that it needs got ready.
@@ -55,7 +55,7 @@ extension SymptomFacts {
         seconds(from: symptom.last.time, to: stack.readyTimes[server]) ?? 0 > 0
       })
     else { return false }
-    let since = service.ordinaryRecords(after: symptom.last.record)
+    let since = ordinarySince
     let between = service.ordinaryRecords(after: cadence.from.record) - since
     let usual = Double(between) / Double(max(1, cadence.count - 1))
     return since >= (hasStopped && symptom.isAboutPeer ? 1 : HealthPolicy.minRepeats)
@@ -77,6 +77,7 @@ extension SymptomFacts {
 
   var isBeforeLastStart: Bool {
     seconds(from: symptom.last.time, to: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
+      || isBeforeReady
   }
 
   var isBeforeRestart: Bool { isBeforeLastStart || hasStopped && followsRestart }
@@ -102,18 +103,6 @@ extension SymptomFacts {
     return known.persistence != .stored
   }
 
-  /// Whether it is a complaint of the start, since which the service's clients have been served.
-  var isStartBeforeServedClients: Bool {
-    let sinceReady = log.ready.flatMap(symptom.last.seconds(since:)) ?? .infinity
-    guard abs(sinceReady) <= HealthPolicy.minQuiet, service.isRunning, cadence == nil,
-      symptom.level < .fatal,
-      !symptom.isKnownFault, !symptom.isException, symptom.failureClass != .diskFull
-    else { return false }
-    let served = stack.successesOfClients[service.name] ?? []
-    return served.count { seconds(from: symptom.last.time, to: $0) ?? 0 > 0 }
-      >= HealthPolicy.longSeries
-  }
-
   /// Whether a persistent fault was repaired; silence alone does not show that.
   var isShownRepaired: Bool {
     seconds(from: symptom.first.time, to: stack.lastStartByHand) ?? 0 > HealthPolicy.startPeriod
@@ -130,8 +119,8 @@ extension SymptomFacts {
   /// Whether the service has written ordinary records or served requests since.
   var isFollowedByWork: Bool {
     guard secondsSince ?? .infinity >= HealthPolicy.minQuiet else { return false }
-    return service.successes(after: symptom.last.record) > 0
-      || service.ordinaryRecords(after: symptom.last.record)
+    return successesSince > 0
+      || ordinarySince
         >= (cadence == nil ? HealthPolicy.lastRecords : HealthPolicy.minRepeats)
   }
 
@@ -143,8 +132,8 @@ extension SymptomFacts {
 
   /// Whether a series of successes, or a long one of ordinary records, has come since.
   var hasWorkedOn: Bool {
-    service.successes(after: symptom.last.record) >= HealthPolicy.minRepeats
-      || service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.longSeries
+    successesSince >= HealthPolicy.minRepeats
+      || ordinarySince >= HealthPolicy.longSeries
   }
 
   /// Whether a series of another error has come since.
@@ -174,7 +163,7 @@ extension SymptomFacts {
     // Without times, a success of another request may come between any two failures.
     if isOfStart, isFollowedByWork, symptom.last.time != nil || hasStopped { return true }
     guard hasStopped else { return false }
-    if isFarBack { return service.successes(after: symptom.last.record) > 0 }
+    if isFarBack { return successesSince > 0 }
     // A client such as `curl --fail` logs no success.
     return followsRestart
       && (symptom.count >= HealthPolicy.longSeries || log.successes.isEmpty && precedesAnySuccess)

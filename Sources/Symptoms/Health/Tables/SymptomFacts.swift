@@ -33,11 +33,14 @@ struct SymptomFacts {
   var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
   var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
 
-  /// Whether it shows no fault even in an excerpt: a harmless line, or an unknown one of a server.
+  /// Whether it shows no fault even in an excerpt: a harmless line, or an old unknown one of a server.
   var isWeak: Bool {
     symptom.isRoutine || symptom.level == .note
-      || !isKnown && log.ready != nil && !(isError && isNearEnd)
+      || !isKnown && log.ready != nil && !isNearEnd
   }
+
+  /// Whether it is a warning, unless that names a known fault of a program which never got ready.
+  var isMereWarning: Bool { symptom.level == .warning && (!isKnown || service.hasServed) }
 
   /// Whether it is about a rejected client, in a service that calls no other.
   var isAboutUnknownClient: Bool {

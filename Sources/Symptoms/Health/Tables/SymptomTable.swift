@@ -50,6 +50,8 @@ enum SymptomTable {
     Row("began-with-outage", .current) {
       $0.symptom.beganWithOutage && !$0.isOfEarlierRun && !$0.hasCrashed
     },
+    // `Dump failed` at 23:00 of each day.
+    Row("fails-each-day", .current) { !$0.hasCrashed && $0.failsEachDay },
     // An hourly error, with an ordinary line every five minutes.
     Row("rare", .background) { $0.isOccasional },
     // A stranger's login is refused every two minutes.
@@ -65,15 +67,17 @@ enum SymptomTable {
     Row("before-crash", .current) { $0.hasCrashed || $0.hasComeBackAsAnother },
 
     // `No space left on device` for twenty minutes, and then five hours of good orders.
-    Row("work-succeeds-again", .over) { $0.isEndedByWork },
+    Row("work-succeeds-again", .over) { $0.isEndedByWork || $0.isGatewayBack },
+    // `failed to query leader` during a rolling restart; the clients have been served since.
+    Row("start-then-served", .over) { $0.isOfFinishedStart },
 
     // MARK: Requests that have not succeeded since they failed
 
-    // Each `POST /login` gets 403, while the page of its form is served.
-    Row("route-refused", .current) { $0.isRouteRefused && !$0.isBeforeLastStart },
+    // Each `POST /login` gets 403 or 500, while the page of its form is served.
+    Row("route-refused", .current) { $0.isOpenRoute && !$0.isBeforeLastStart },
     // The proxy was restarted since, and nobody has sent the form again.
-    Row("route-not-retried", .awaitingRetry) { $0.isRouteRefused },
-    // `"POST /items HTTP/1.1" 502`, only twice.
+    Row("route-not-retried", .awaitingRetry) { $0.isOpenRoute },
+    // `"POST /items HTTP/1.1" 502` twice, among many successes.
     Row("few-requests", .background) { $0.isRequests && !$0.failsEnoughRequests },
     // A proxy returns 502 in its first seconds, then serves other requests.
     Row("requests-stopped", .over) { $0.isRequests && $0.areRequestsOver },
@@ -97,6 +101,10 @@ enum SymptomTable {
 
     // MARK: Lines that a later event may have ended
 
+    // gunicorn logs `Listening at` before each `Worker failed to boot`.
+    Row("only-banner-since", .awaitingRetry) { $0.isBeforeMereBanner },
+    // `localhost:27017` refuses the connection, and the application starts all the same.
+    Row("started-without-peer", .unconfirmed) { $0.hasStartedWithoutPeer },
     // `*** FATAL CONFIG FILE ERROR`, but the present run of Redis is ready.
     Row("earlier-run", .past) {
       $0.isOfEarlierRun && $0.hasWorkedInThisRun || $0.isReplacedByNewError
@@ -141,20 +149,20 @@ enum SymptomTable {
 
     // MARK: Single lines
 
-    // `Control server error: Permission denied` at the start; its proxy has served pages since.
-    Row("start-then-served", .startup) { $0.isStartBeforeServedClients },
     // Logs alone: one unknown error or exception, then ordinary work until the log ends.
-    Row("once-then-work", .background) { $0.isBeforeOwnWork },
+    Row("once-then-work", .background) { $0.isBeforeOwnWork || $0.isOutlivedByStack },
     // `curl: (7) Failed to connect to web port 80`, before `web` got ready.
     Row("before-peer-ready", .startup) { $0.isBeforePeerReady && $0.hasGoneOn },
     // `fatal error: runtime: out of memory` at the end of the log.
     Row("cannot-go-on", .current) { $0.endsProgram },
+    // A traceback, and since then only health checks.
+    Row("no-work-since", .current) { $0.endsLastWork },
     // `etcdserver: alarm NOSPACE raised` at the end of the log.
     Row("error-at-end", .unconfirmed) { $0.isUnresolvedAtEnd },
     // `login failed for user anna: invalid password`, then normal work.
     Row("followed-by-work", .background) { $0.isLeftBehind },
     // One recent error of a running server: `cluster name from remote server conflicts`.
-    Row("single", .minor) { $0.isEstablished || $0.isWeak || $0.isLoneStartWarning },
+    Row("single", .minor) { $0.isEstablished || $0.isWeak || $0.isMereWarning },
     // `WeaviateGRPCUnavailableError` at the end of an excerpt, which somebody chose for a reason.
     Row("ends-excerpt", .current) { $0.isNearEnd && !$0.isToleratedByServer },
   ]

@@ -16,6 +16,12 @@ package struct Moment: Equatable, Sendable {
     self.init(record: occurrence.record, time: occurrence.time)
   }
 
+  /// Whether two records belong to one event, by their times or else by their distance.
+  func isBeside(_ other: Moment) -> Bool {
+    seconds(since: other).map { abs($0) <= HealthPolicy.sameEvent }
+      ?? (abs(record - other.record) <= HealthPolicy.minRepeats)
+  }
+
   /// The seconds from an earlier moment to this one; nil if either has no time.
   package func seconds(since earlier: Moment) -> Double? {
     guard let time, let before = earlier.time else { return nil }

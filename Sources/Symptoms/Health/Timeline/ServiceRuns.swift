@@ -49,7 +49,7 @@ package struct ServiceRuns: Sendable {
       return works && !haveCrashedRunsWorked
     }
     // A crash after a long run is no loop, so it is enough to start as well as before.
-    let owesReadyLine = log.ready != nil || !log.successes.isEmpty
+    let owesReadyLine = !log.signsOfLife.isEmpty
     return works || isProbed || age >= HealthPolicy.maxLoopRun
       || age >= HealthPolicy.startPeriod && !owesReadyLine && !hasErrorComeBack(after: nil)
   }
@@ -58,8 +58,7 @@ package struct ServiceRuns: Sendable {
 
   /// The last ready line or successful request, if it is of the present run.
   private var signOfWork: Moment? {
-    [log.ready, log.successes.last].compactMap { $0 }.filter(isInPresentRun)
-      .max { $0.record < $1.record }
+    log.signsOfLife.filter(isInPresentRun).max { $0.record < $1.record }
   }
 
   /// Whether the log has more ready lines than its other runs explain, or requests that succeeded
@@ -68,7 +67,7 @@ package struct ServiceRuns: Sendable {
     let stopped = service.container?.runs.count(where: \.isStopRequested) ?? 0
     let present = log.ready.map(isInPresentRun) == true ? 1 : 0
     return log.starts > stopped + present
-      || log.successes.contains { !isInPresentRun($0) && !isBeforeCrashedRun($0) }
+      || (log.successes + log.probes).contains { !isInPresentRun($0) && !isBeforeCrashedRun($0) }
   }
 
   /// Whether an error of an earlier run is in the present one too, later than a record.

@@ -10,9 +10,12 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var end: Moment
     /// The last ready line; `starts` counts them.
     package var ready: Moment?
+    package var firstReady: Moment?
     package var starts = 0
-    /// The last requests that succeeded, oldest first.
+    /// The last requests that succeeded, oldest first, without the probes.
     package var successes: [Moment] = []
+    /// The last health checks and scrapes that were answered, which show only that it runs.
+    package var probes: [Moment] = []
     /// The last record, if the log ends with ordinary lines that repeat.
     package var work: Moment?
     /// The last request that got a server error, even if others have succeeded since.
@@ -31,6 +34,9 @@ package struct ServiceTimeline: Equatable, Sendable {
     package var lastBanner: Int?
     /// The text of the last record.
     package var lastLine: String?
+
+    /// The last ready line, success and probe.
+    package var signsOfLife: [Moment] { [ready, successes.last, probes.last].compactMap { $0 } }
 
     package init(start: Timestamp? = nil, end: Moment = Moment(record: 0)) {
       self.start = start
@@ -115,14 +121,15 @@ package struct ServiceTimeline: Equatable, Sendable {
 
   /// Whether a ready line, a success, or work since a restart shows that the present run works.
   var hasServed: Bool {
-    [log.ready, log.successes.last].contains { $0?.record ?? 0 > log.earlierRunEnd ?? 0 }
+    log.signsOfLife.contains { $0.record > log.earlierRunEnd ?? 0 }
       || log.earlierRunEnd.map { log.work?.record ?? 0 > $0 } == true
   }
 
-  /// The number of non-error records after a record.
+  /// The number of records after a record that are neither errors nor probes.
   func ordinaryRecords(after record: Int) -> Int {
     let errors = symptoms.filter { $0.level >= .error && !$0.isSummary }
-    return max(0, errors.reduce(log.end.record - record) { $0 - $1.count(after: record) })
+    let others = log.end.record - record - log.probes.count { $0.record > record }
+    return max(0, errors.reduce(others) { $0 - $1.count(after: record) })
   }
 
   func successes(after record: Int) -> Int { log.successes.count { $0.record > record } }

@@ -79,6 +79,10 @@ package struct Symptom: Equatable, Sendable {
   package var endedWithOutage = false
   /// It began with the requests that fail now, and best explains them.
   package var beganWithOutage = false
+  /// Its requests got 502, 503 or 504, which say nothing about their routes.
+  package var isOfGateway = false
+  /// Its record names `localhost` or a loopback address with a port.
+  package var namesLoopback = false
   /// How one route fails, while the service answers on others.
   package var route: RouteFault?
 

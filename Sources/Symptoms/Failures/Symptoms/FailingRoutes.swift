@@ -1,11 +1,12 @@
 import Findings
 import Health
+import Interpretation
 
-/// The routes on which a real client keeps being turned away, although every service runs.
+/// The routes on which a real client fails or is turned away, whatever the others do.
 ///
-/// A scanner, a wrong password and a missing page are refused too. So only two things count: a
+/// A scanner, a wrong password and a missing page are refused too. So only two refusals count: a
 /// write to a path that the site serves, and a redirect that a client follows until it gives up.
-struct RefusedRoutes {
+struct FailingRoutes {
   let activity: Activity
 
   /// One refusal may be the user's own mistake.
@@ -17,12 +18,37 @@ struct RefusedRoutes {
   /// The most records of the log for each redirect of a loop; a popular short link has more between.
   private static let maxRecordsPerRedirect = 1.25
 
-  /// The symptom of the route that was refused last, with one of its lines.
+  /// The symptom of the route that failed last, with one of its lines.
   var latest: (symptom: Symptom, line: Evidence?)? {
     let all = activity.routes.filter { !$0.text.isEmpty }.compactMap {
-      refusal(of: $0) ?? loop(of: $0)
+      failure(of: $0) ?? refusal(of: $0) ?? loop(of: $0)
     }
     return all.max { $0.symptom.last.record < $1.symptom.last.record }
+  }
+
+  /// The server errors of a route since its last success, or all if they alternate with successes.
+  private func failure(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
+    guard var burst = route.failures.kept.last, !route.isProbe,
+      let responses = route.responses(ending: burst, among: 500..<600)
+    else { return nil }
+    let isOfGateway = RequestSymptoms.gatewayStatuses.contains(responses.status)
+    let noun = activity.unit == .job ? "run" : "request"
+    let share: String
+    if route.failsByTurns, !isOfGateway {
+      (burst.first, burst.count) = (route.failures.kept[0].first, route.failures.count)
+      share = "\(burst.count) of \(burst.count + route.successes + route.refusals.count) \(noun)s"
+    } else {
+      let isStray =
+        route.successes > burst.count * HealthPolicy.longSeries
+        || isOfGateway && activity.answered > activity.failures.kept.last?.last.successes ?? 0
+      guard route.openFailures != nil, burst.count >= HealthPolicy.minRepeats || !isStray
+      else { return nil }
+      share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
+    }
+    let phrase = "has failed \(share) \(activity.unit == .job ? "of" : "to") \(route.text)"
+    var found = Self.symptom(RouteFault(.serverError, phrase), burst, responses)
+    (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
+    return found
   }
 
   private func refusal(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
@@ -76,6 +102,17 @@ struct RefusedRoutes {
 }
 
 extension Activity.Route {
+  var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
+
+  /// Whether it has failed again after a few successes, and has not had more of them since.
+  fileprivate var failsByTurns: Bool {
+    let ends = failures.kept.suffix(HealthPolicy.minRepeats).map(\.last.successes)
+    guard let longest = zip(ends.dropFirst(), ends).map(-).max(), let last = ends.last
+    else { return false }
+    return longest < HealthPolicy.longSeries && successes - last <= longest
+      && successes <= failures.count * HealthPolicy.longSeries
+  }
+
   fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }
   fileprivate var path: Substring { text.drop { $0 != " " } }
 }
