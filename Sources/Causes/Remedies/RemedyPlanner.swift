@@ -65,7 +65,12 @@ package struct RemedyPlanner {
     } catch {
       notice = "no diff for \(remedy.cause): \(error)"
     }
-    if files.isEmpty {
+    if let file = EditReach(files, in: text).filesWithNewSecret.first {
+      remedy.replaceEdit(
+        copyingSecretInto: file,
+        isComposeFile: text.project.files.map(text.projectPath).contains(file))
+      (files, isCorrection) = ([:], false)
+    } else if files.isEmpty {
       remedy.replaceDiff()
       PlaceEditor.locate(&remedy, for: fault)
       LimitEditor.pointOutSufficient(&remedy, for: fault)
@@ -298,6 +303,23 @@ package struct RemedyPlanner {
     return before?.image?.value == after?.image?.value
       && before?.platform?.value == after?.platform?.value
       && (evidence.containers.isEmpty || !evidence.containers(of: name).isEmpty)
+  }
+}
+
+extension Remedy {
+  /// Leaves the edit to a person, with a way that keeps the secret in one place.
+  fileprivate mutating func replaceEdit(copyingSecretInto file: String, isComposeFile: Bool) {
+    let place = edits.first { $0.file.hasSuffix(file) }.map { "\(file):\($0.line)" } ?? file
+    let way =
+      isComposeFile
+      ? "write ${NAME} at \(place) and for the server"
+      : "pass ${NAME} to both services, in place of the value at \(place)"
+    let task = "\(title): move it to a variable NAME in .env, outside of git, and \(way)"
+    let why = "No secret is copied into \(file), which others may read or commit."
+    steps = steps.map { $0.kind == .edit ? Step(task, why: why) : $0 }
+    title = task
+    (changes, files, edits) = ([], [], [])
+    (patch, self.file) = (nil, nil)
   }
 }
 

@@ -50,7 +50,7 @@ struct ValueEdit {
     for files in edits {
       let excess = excess(of: files)
       if excess == 0 { return files }
-      if excess < best?.excess ?? .max { best = (files, excess) }
+      if best == nil || excess < best?.excess ?? .max { best = (files, excess) }
     }
     return best?.files
   }

@@ -29,9 +29,10 @@ struct EditReach {
     }.keys.map(text.projectPath).sorted()
   }
 
-  /// How much it reaches besides the services that it is for.
+  /// How much it reaches besides the services that it is for; a copied secret outweighs all else.
   func excess(over meant: Set<String>) -> Int {
-    changes.keys.count { !meant.contains($0) } + otherReaders.count + filesWithNewSecret.count
+    guard filesWithNewSecret.isEmpty else { return .max }
+    return changes.keys.count { !meant.contains($0) } + otherReaders.count
   }
 
   /// The compose files without their overrides, if the edit gives them a mismatch.
@@ -61,12 +62,15 @@ struct EditReach {
   /// The secrets of a stack in each of their spellings.
   private static func secrets(in stack: Stack) -> [[UInt8]] {
     var texts: [String] = []
+    // A password such as `postgres` is also the name of a host or a user, which an edit may write.
+    var names: [String] = [""]
     for service in stack.services {
+      names += [service.name] + (stack.accounts(of: service)?.users.map(\.name) ?? [])
       texts += stack.settings(of: service.name).filter { SecretName.isSecret($0.name) }.map(\.text)
       texts += stack.connections(of: service).compactMap(\.password?.text)
       texts += stack.accounts(of: service)?.users.compactMap(\.password?.text) ?? []
     }
     let spellings = texts.flatMap { [$0, $0.percentEncoded, $0.replacing("$", with: "$$")] }
-    return Set(spellings).subtracting([""]).map { Array($0.utf8) }
+    return Set(spellings).subtracting(names).map { Array($0.utf8) }
   }
 }

@@ -33,11 +33,7 @@ struct Reach {
 
   /// What differs beyond the fault, each as a question that names it.
   var concerns: [RemedyEffect.Concern] {
-    var sentences = edit.otherReaders + remedy.operations.compactMap(unloadedFiles) + cutOffProxies
-    // A revert gives a file the text that it has had.
-    for file in edit.filesWithNewSecret where remedy.takenBack.isEmpty {
-      sentences.append("This copies a secret into \(file), which others may read or commit.")
-    }
+    let sentences = edit.otherReaders + remedy.operations.compactMap(unloadedFiles) + cutOffProxies
     return services.sorted().compactMap(concern) + sentences.map { Concern($0) }
   }
 
