@@ -23,6 +23,8 @@ package final class ObservedStack {
   package let logs: [ServiceLog]
   /// The errors of each service that are not about a peer, each with the time of its last occurrence.
   package var errors: [String: [Evidence]] = [:]
+  /// The services that have crashed or whose work fails; the other roots only log errors.
+  package var failing: Set<String> = []
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]

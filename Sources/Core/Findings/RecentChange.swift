@@ -39,6 +39,8 @@ package struct RecentChange: Equatable, Sendable, Codable {
   package var commit: String?
   /// When the service was last seen well without the change; nil if no good state is known.
   package var workedUntil: Timestamp?
+  /// Whether the failing service showed no work without the change, or was seen to fail without it.
+  package var isFormerInDoubt: Bool?
   /// Whether the service has shown work with the change.
   package var hasWorkedSince: Bool = false
   /// Whether the work that fails now has succeeded with the change.
@@ -80,7 +82,7 @@ package struct RecentChange: Equatable, Sendable, Codable {
     let origin =
       isCleared == true
       ? "; what fails now has worked with it"
-      : workedUntil.map { "; worked until \(clock($0))" } ?? ofGit
+      : workedUntil.map { isFormerInDoubt == true ? "" : "; worked until \(clock($0))" } ?? ofGit
     return "\(what) \(Self.duration(secondsBefore)) before the failure\(origin)"
   }
 

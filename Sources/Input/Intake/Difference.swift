@@ -58,6 +58,8 @@ package struct Difference: Codable, Equatable, Sendable {
     package var isOwn: Bool?
     /// For each service whose log shows which work fails: whether that has succeeded with it.
     package var succeeded: [String: Bool]?
+    /// The services that an earlier analysis saw fail with the former text.
+    package var failedBefore: [String]?
 
     package init(_ shown: RecentChange, effective: Timestamp) {
       (self.shown, self.effective) = (shown, effective)
@@ -92,6 +94,10 @@ package struct Difference: Codable, Equatable, Sendable {
   package var departure: Deviation?
   /// By service, one of each kind of line that comes with the refusals that a change asks for.
   package var announced: [String: [String]]?
+  /// By service, one of each kind of complaint that it also logged in its good state.
+  package var usualComplaints: [String: [String]]?
+  /// The services that showed work in their good state; nil in a bundle of an earlier release.
+  package var provenServices: [String]?
   /// The services that ran to an end while they worked, or may have.
   package var jobs: [String]?
   /// The services of which a good state is known, and the files that git knows.
@@ -104,7 +110,12 @@ package struct Difference: Codable, Equatable, Sendable {
 
   /// Whether a service's message belongs to a refusal that a change asks for.
   package func announces(_ message: String, of service: String) -> Bool {
-    (announced?[service] ?? []).contains { line in
+    Self.isAmong(message, announced?[service] ?? [])
+  }
+
+  /// Whether one of some lines has all words of a message.
+  package static func isAmong(_ message: String, _ lines: [String]) -> Bool {
+    lines.contains { line in
       let words = Self.words(in: message).filter { $0.allSatisfy(\.isLetter) }
       return !words.isEmpty && words.isSubset(of: Self.words(in: line))
     }

@@ -47,6 +47,7 @@ package struct TriageConclusion {
       incidents: health.incidents, decisive: assessed.decisive, traces: assessed.traces,
       logs: pass.logs, clusterNodes: stack.clusterNodes)
     observed.errors = assessed.ownErrors
+    observed.failing = Set(health.statuses.filter { $0.state == .failing }.map(\.name))
     let causes = causes(of: stack, assessed, observed, base)
     // 4: What repairs it?
     var advice = remedies(for: causes, of: stack)

@@ -56,7 +56,8 @@ extension TriageKnowledge {
         [.healthy, .recovered, .completed].contains($0.state)
       }
       let isWell = [.healthy, .recovered].contains(assessment.verdict)
-      reading.outcome.notices += stack.remember(working.map(\.name), isWell)
+      let failing = assessment.services.filter { $0.state == .failing }.map(\.name)
+      reading.outcome.notices += stack.remember?(working.map(\.name), failing, isWell) ?? []
     }
     return reading
   }

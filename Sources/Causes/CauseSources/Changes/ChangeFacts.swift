@@ -80,6 +80,12 @@ struct ChangeFacts {
     return isNamed || mistake == .provenSpelling && !isAboutOther
   }
 
+  /// Whether the service rejects a typing error in the new text; one in the old text was corrected.
+  var isRejectedTypingError: Bool {
+    change.mistake != nil && distance == .own && shown.commit == nil && !isAfterLastError
+      && (namedLine != nil || change.mistake == .syntax) && isNamed
+  }
+
   /// Tables that are missing after a change of storage are in the former place.
   var hidesData: Bool {
     failure.decisive?.failureClass == .databaseNotPrepared
@@ -89,10 +95,14 @@ struct ChangeFacts {
   private var fileName: String { shown.name.lastPathPart ?? shown.name }
   private var isFileNamed: Bool { failure.error.contains(fileName) }
 
-  /// Beside work that has succeeded, a plain word that both have is a coincidence.
+  /// A plain word that both have is a coincidence beside work that has succeeded, and in a line
+  /// that the service does not read and that does not name it.
   private var namedWords: Set<String> {
     let common = change.changedWords.intersection(errorWords)
-    return hasSucceeded ? common.filter { $0.contains("_") } : common
+    let isElsewhere =
+      distance == .other && change.mistake == nil
+      && !change.words(isAdded: true).contains(failure.root)
+    return hasSucceeded || isElsewhere ? common.filter { $0.contains("_") } : common
   }
 
   /// The lines of the file that the error names, as `a.conf:9` or `line 9`, or that its words mark.
@@ -141,13 +151,29 @@ struct ChangeFacts {
     change.isProven || (shown.hasWorkedSince || hasSucceeded) && delay > ChangePolicy.maxHintDelay
   }
 
-  /// Whether it was saved when the failure, which began after the good state, was already there.
-  var isAfterOnset: Bool {
-    guard let onset = failure.onset, let worked = shown.workedUntil else { return false }
-    return onset > worked && shown.time.seconds(since: onset) > ChangePolicy.clockSlack
+  /// Whether the service did work with the former text, and was never seen to fail with it.
+  var wasFormerGood: Bool {
+    !isOfGit && failure.hasWorked && change.failedBefore?.contains(failure.root) != true
   }
 
-  var isAfterFirstRefusal: Bool { failure.refusedSince.map { $0 < shown.time } ?? false }
+  /// Whether the error was there before the change.
+  ///
+  /// A file has only the time of its last edit, so an error that names the change may be older than that.
+  var isErrorOlder: Bool {
+    guard let first = [failure.onset, failure.refusedSince].compactMap({ $0 }).min(),
+      let limit = isNamed ? shown.workedUntil : shown.time
+    else { return failure.isErrorUsual }
+    return failure.isErrorUsual || limit.seconds(since: first) > ChangePolicy.clockSlack
+  }
+
+  /// Whether the service has crashed, or its work or that of a client has failed, ever since.
+  var hasFailedSince: Bool {
+    let names = failure.clients.union([failure.root])
+    return !hasSucceeded && (failure.isFailing || names.contains { change.succeeded?[$0] == false })
+  }
+
+  /// Whether all conditions hold under which a change is more than a note.
+  var isCause: Bool { mayBeCause && wasFormerGood && !isErrorOlder && hasFailedSince }
 
   var isAfterLastError: Bool {
     [failure.onset, failure.lastError].compactMap { $0 }.max().map { shown.time > $0 } ?? false

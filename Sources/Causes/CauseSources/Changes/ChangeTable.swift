@@ -33,38 +33,32 @@ enum ChangeTable {
       // The application was edited, and its database crashes.
       Row("of-a-client", .unrelated) { !$0.isRelated && $0.isOfClient },
 
-      // MARK: Only git knows the former lines, and not that they worked
-
-      // A file of a service that the failing one does not need, or one saved after the failure.
+      // Git has a file of a service that the failing one does not need, or one saved after the failure.
       Row("git-elsewhere", .unrelated) {
         $0.isOfGit && ($0.distance == .other || $0.isAfterLastError)
       },
-      // The error names a word of a line that is not committed.
-      Row("git-named", .linked(.named)) {
-        $0.isOfGit && $0.isNamed && $0.distance == .own && $0.change.shown.commit == nil
+      // `unknown variable 'max_alowed_packet'`: the error is the proof, and the change has the spelling.
+      Row("rejected-typing-error", .linked(.named)) { facts in
+        facts.mayBeCause && facts.isRejectedTypingError
       },
+      // Git knows the former lines, and not that they worked.
       Row("git", .hint) { $0.isOfGit },
-
-      // MARK: The service has worked with the former lines
-
-      // `unknown variable 'max_alowed_packet'`.
-      Row("named", .linked(.named)) { $0.mayBeCause && $0.isNamed },
+      // A directive was added, and the program refuses its line.
+      Row("named", .linked(.named)) { $0.isCause && $0.isNamed },
       // The program crashed on a keyword, the user corrected it, and now a module is missing.
       Row("ended-an-error", .unrelated) { $0.hasEndedAnError },
-      // Uploads got 413, the user raised the limit, and they still get it.
-      Row("attempted-repair", .hint) { $0.isAfterFirstRefusal },
       // A mount was added, the image was upgraded, and now a module is missing.
       Row("beside-new-image", .hint) { $0.isBesideNewImage },
       // A volume was dropped, and tables are missing.
-      Row("hides-data", .linked(.sameClass)) { $0.mayBeCause && !$0.isAfterOnset && $0.hidesData },
+      Row("hides-data", .linked(.sameClass)) { $0.isCause && $0.hidesData },
       // A line of haproxy.cfg was deleted, and every request gets 503.
-      Row("precedes-failure", .linked(.followsChange)) { $0.mayBeCause && !$0.isAfterOnset },
+      Row("precedes-failure", .linked(.followsChange)) { $0.isCause },
       // A label was added yesterday, and the stack has served requests since.
       Row("has-worked", .unrelated) { $0.hasRetired },
     ]
   }
 
-  /// Any other change: one that was saved after the failure had begun.
+  /// Any other change: uploads got 413, the user raised the limit, and they still get it.
   static var otherwise: Row { Row("other", .hint) { _ in true } }
 
   static func row(for facts: ChangeFacts) -> Row { rows.first { $0.holds(facts) } ?? otherwise }
@@ -77,6 +71,7 @@ enum ChangeTable {
       change: facts.change, line: facts.namedLine, isMistake: facts.isTypingError)
     if case .linked(let link) = relation { suspect.link = link }
     if !facts.isOfGit {
+      suspect.change.shown.isFormerInDoubt = !facts.wasFormerGood
       suspect.change.shown.isCleared = facts.hasSucceeded && facts.change.succeeded != nil
     }
     // Text that has failed is never restored.

@@ -19,6 +19,12 @@ struct FailureContext {
   var isDeviation: Bool = false
   /// Whether it runs and has never crashed, so that its errors may be about its clients.
   var isServing: Bool = false
+  /// Whether it has crashed or its work fails, and it does not merely log errors.
+  var isFailing: Bool = true
+  /// Whether it has a good state in which it, or a service that needs it, showed work.
+  var hasWorked: Bool = true
+  /// Whether its good state has the same error.
+  var isErrorUsual: Bool = false
   /// Whether a change gave it another image, and its error is one that lies in a program's code.
   var mayLieInNewImage: Bool = false
   /// The services that it needs, those that fail with it, and those that need it directly or at all.
@@ -56,6 +62,15 @@ extension FailureContext {
     let names = Set(changes.flatMap { [$0.shown.service] + ($0.succeeded ?? [:]).keys })
     directClients = names.filter { stack.model.dependencies(of: $0).contains(root) }
     clients = names.filter { servers($0).contains(root) }
+    isFailing = stack.failing.contains(root) || !affected.isEmpty
+    let isAtWork = stack.difference.provenServices?.contains { name in
+      name == root || servers(name).contains(root)
+    }
+    hasWorked = stack.difference.comparedServices.contains(root) && isAtWork != false
+    // A client that waited for its server at a good start words a lasting refusal in the same way.
+    isErrorUsual =
+      isServing && !isDeviation && decisive?.failureClass?.isAboutPeer != true
+      && Difference.isAmong(error, stack.difference.usualComplaints?[root] ?? [])
     let isOfCode =
       decisive?.failureClass?.mayLieInSource ?? (decisive.flatMap(stack.trace) != nil)
     mayLieInNewImage =

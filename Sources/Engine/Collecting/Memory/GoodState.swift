@@ -20,6 +20,8 @@ struct GoodState: Codable, Equatable, Sendable {
   var isProven: Bool
   /// Whether it had run to its end, as a job does; nil in a state of an earlier release.
   var hasEnded: Bool?
+  /// For each service that was seen to fail since, the changes that the stack had at that time.
+  var failures: [String: Set<UInt64>]?
 }
 
 /// The good states of one project's services; one file of the store.
@@ -63,6 +65,18 @@ struct ProjectMemory: Codable, Equatable, Sendable {
       kept.remove(at: oldest)
     }
     services[service] = kept + [state]
+  }
+
+  /// Notes a failure in the states with which a later edit will be compared.
+  ///
+  /// An earlier note stays while its changes do, since the later ones then did not begin the failure.
+  mutating func addFailure(of failing: String, with changes: Set<UInt64>) {
+    for (name, states) in services {
+      for index in states.indices.dropFirst(states.lastIndex(where: \.isProven) ?? 0) {
+        services[name]?[index].failures = (states[index].failures ?? [:])
+          .merging([failing: changes]) { earlier, now in earlier.isSubset(of: now) ? earlier : now }
+      }
+    }
   }
 
   /// Keeps exactly the texts that a state needs.

@@ -17,6 +17,7 @@ struct StackMemory: Sendable {
   private var store: MemoryStore?
   private var memory: ProjectMemory
   private var notes: [String] = []
+  private var isWhole = false
   /// The states of the services that run with the present files, and the texts of those.
   private var present: [String: GoodState] = [:]
   private var texts: [String: String] = [:]
@@ -51,7 +52,8 @@ struct StackMemory: Sendable {
     }
     // A part of a stack does not show whether its clients work.
     let count = survey.ports.containers.count { $0.project == memory.project }
-    if count > survey.containers.count || workspace.isAccepted == false { present = [:] }
+    isWhole = count <= survey.containers.count && workspace.isAccepted != false
+    if !isWhole { present = [:] }
     let names = Set(survey.project.services.map(\.name))
     memory.services = memory.services.filter { names.contains($0.key) }
     difference.changes = Array(difference.changes.prefix(Self.maxChanges))
@@ -59,6 +61,7 @@ struct StackMemory: Sendable {
       markOwnEdits(OwnEdits(in: survey.folder.path, environment: survey.source.environment))
       for index in services.indices { removeAnnounced(from: &services[index]) }
       noteSuccesses(among: services)
+      for service in services { noteFormerState(of: service) }
       difference.jobs = services.filter { $0.mayBeJob(by: goodState(of: $0)) }.map(\.name)
     }
     difference.departure = departure(among: services, now: now)
@@ -125,6 +128,29 @@ struct StackMemory: Sendable {
   private func goodState(of service: PresentService) -> GoodState? {
     let (same, before) = memory.states(of: service.name, around: service.state.identity)
     return same ?? before
+  }
+
+  /// Notes how well a service did before the changes: its work, its complaints and its failures.
+  private mutating func noteFormerState(of service: PresentService) {
+    let (same, before) = memory.states(of: service.name, around: service.state.identity)
+    let own = difference.changes.indices.filter {
+      difference.changes[$0].shown.service == service.name
+    }
+    guard let good = own.isEmpty ? same ?? before : before else { return }
+    let hasWorked = good.isProven || good.hasEnded == true
+    difference.provenServices =
+      (difference.provenServices ?? []) + (hasWorked ? [service.name] : [])
+    let usual = service.log.distinct(by: \.kind).filter { line in
+      good.behaviour.hasLogged(line.kind) && line.isComplaint
+    }
+    difference.usualComplaints = (difference.usualComplaints ?? [:])
+      .merging([service.name: usual.prefix(16).map(\.text)], uniquingKeysWith: +)
+    let all = Set(difference.changes.map(\.identity))
+    for index in own {
+      let others = all.subtracting([difference.changes[index].identity])
+      let failures = good.failures?.filter { _, changes in changes.isSubset(of: others) }
+      difference.changes[index].failedBefore = failures?.keys.sorted()
+    }
   }
 
   private mutating func markOwnEdits(_ edits: OwnEdits) {
@@ -195,8 +221,8 @@ struct StackMemory: Sendable {
     return all.compactMap(\.first).first
   }
 
-  /// Stores the states of the services that work, and returns notes on the store.
-  func remember(_ working: [String], isWell: Bool) -> [String] {
+  /// Stores the states of the services that work and the names of those that fail; returns notes on the store.
+  func remember(_ working: [String], failing: [String], isWell: Bool) -> [String] {
     var new = memory
     for name in working {
       // Beside a fault, a changed service may be its cause.
@@ -205,9 +231,20 @@ struct StackMemory: Sendable {
       else { continue }
       new.add(state, of: name)
     }
+    let open = Set(difference.changes.filter { !$0.isProven }.map(\.identity))
+    for name in failing where isWhole { new.addFailure(of: name, with: open) }
     guard let store, new.services != memory.services else { return notes }
     new.keepTexts(adding: texts)
     return store.write(new)
       ? notes : ["\(store.folder) cannot be written, so this state is not remembered"]
+  }
+}
+
+extension Difference.Change {
+  /// The same for each edit of the same former lines, wherever they are in their file.
+  fileprivate var identity: UInt64 {
+    let removed = shown.lines.filter { !$0.isAdded }
+    return FNV.hash(
+      (shown.name + (removed.isEmpty ? shown.lines : removed).map(\.text).joined()).utf8)
   }
 }

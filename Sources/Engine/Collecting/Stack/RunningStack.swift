@@ -110,7 +110,7 @@ package struct RunningStack {
     }
     if let memory = collection.memory {
       stack.formerTexts = memory.formerTexts
-      stack.remember = { memory.remember($0, isWell: $1) }
+      stack.remember = { memory.remember($0, failing: $1, isWell: $2) }
     }
     return stack
   }

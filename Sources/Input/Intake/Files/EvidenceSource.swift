@@ -63,10 +63,11 @@ package struct CollectedStack: Sendable {
   package var mountedLogs: [(path: String, service: String)] = []
   /// The earlier texts of changed files; a log may still hold their secrets.
   package var formerTexts: [String] = []
-  /// Tells the collector which services work, so that it can keep their state; returns its notes.
-  package var remember: @Sendable (_ working: [String], _ isStackWell: Bool) -> [String] = { _, _ in
-    []
-  }
+  /// Tells the collector which services work and fail, so that it can keep that; returns its notes.
+  package var remember:
+    (@Sendable (_ working: [String], _ failing: [String], _ isWell: Bool) -> [String])?
+  /// For the project of saved logs: the service of each log whose lines name none, by its path.
+  package var logOwners: [String: String] = [:]
 
   package init(name: String, members: [Member], problems: [String]) {
     (self.name, self.members, self.problems) = (name, members, problems)
