@@ -11,6 +11,7 @@ extension ObservedStack {
     sources += [FailedJobs(stack: stack), TakenPort(stack: stack), SuspectedChanges(stack: stack)]
     sources += [UpgradedImages(stack: stack), StartupCauses(stack: stack)]
     sources += [OperatingCauses(stack: stack), ReplacedFiles(stack: stack)]
+    sources += [MissingDependencies(stack: stack), ImageVersions(stack: stack)]
     guard let project = stack.project else { return sources }
     sources.append(AbsentPeer(stack: stack, project: project))
     sources += project.services.prefix(256).compactMap { PendingEdits(of: $0, in: project, stack) }

@@ -66,8 +66,12 @@ package struct OwnCode: CauseSource {
       return code
     }
     code.file = source.file.path
-    let read = source.file.role == .built ? known?.imageTime : stack.lastError(of: service)
-    code.isEditedSince = read.map { source.file.saved > $0 } ?? false
+    let built = source.file.role == .built ? known?.imageTime : nil
+    let isNewer = (built ?? stack.lastError(of: service)).map { source.file.saved > $0 } ?? false
+    // Beside a saved log, a checkout may have given all files a new time.
+    let isSame =
+      stack.container(of: service) == nil && frame.text != nil && frame.text == source.text
+    code.isEditedSince = isNewer && !isSame
     if !code.isEditedSince { code.text = frame.text ?? source.text }
     return code
   }

@@ -49,7 +49,7 @@ struct StartupCauses: CauseSource {
       let peer = early.values["service"]?.first, let attempt = early.samples.last,
       let state = stack.container(of: name)?.state, state.isRunning, !state.isRestarting,
       let started = state.started, early.last ?? started > started,
-      attempt.location != line.evidence.location,
+      attempt.location != line.evidence.location, line.failureClass?.isAboutPeer != true,
       line.objects.contains(where: { attempt.text.lowercased().contains($0.lowercased()) })
     else { return nil }
     var candidate = Candidate(

@@ -110,6 +110,8 @@ package struct FoundCause: Equatable, Sendable {
   package var facts: [String] = []
   /// The position of the mismatch that it rests on, among those of the stack.
   package var mismatch: Int?
+  /// The note with which a report marks `image:` of its service, if that is what has to change.
+  package var imageNote: String?
   /// What is left to do after its repair, such as importing rejected objects again.
   package var afterwards: String = ""
   /// Whether it holds only where no other cause is accepted, since it says little.

@@ -62,6 +62,9 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a container in trouble: the past of its image, and the project files that its log names.
     package var imageHistory: ImageHistory?
     package var namedFiles: [String]?
+    /// For a log with a failed import: the manifests, and a file of each own module that it misses.
+    package var manifests: [Manifest]?
+    package var modules: [String]?
 
     package init() {}
   }

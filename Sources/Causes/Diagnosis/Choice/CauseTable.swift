@@ -29,8 +29,12 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case mismatch
   /// The failure began with another version of the image.
   case upgrade
+  /// The manifest, the build or a mount shows why an import fails.
+  case dependency
   /// A rule or a cause file has enough evidence.
   case causeFile = "cause-file"
+  /// An error states the version that it needs, or lies in the code of a published image.
+  case imageVersion = "image-version"
   /// An init script of a database failed.
   case initScript = "init-script"
   /// A job that others wait for failed.
@@ -139,6 +143,19 @@ enum CauseTable {
             !$0.contains("{")
           }
         })
+    // The cause file of an own module knows its path in the container.
+    case .dependency:
+      CauseRow(yields: { _, lower in
+        lower.cause.supporting.contains("container/module-in-project")
+          || lower.cause.failureClass?.mayLieInSource == false
+      })
+    // The rule of a product knows its way from one version to another.
+    case .imageVersion:
+      CauseRow(
+        yields: { _, lower in
+          lower.complaints.contains { $0.values["fix"] != nil && $0.values["usual-fix"] == nil }
+        },
+        inherit: { own, replaced in if own.cause.id == replaced.cause.id { own.finding = nil } })
     case .causeFile:
       CauseRow(
         yields: { $1.leads(to: $0) },

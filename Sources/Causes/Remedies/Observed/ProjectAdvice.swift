@@ -161,9 +161,31 @@ package struct ProjectAdvice {
       ?? "set image: to the tag or digest of \(former ?? "the version that wrote the data")"
     let task =
       "Adapt \(setting ?? "the settings") to the new version (see its release notes), or \(back)"
-    let danger =
-      "The new version may have migrated the data, and the former one may then damage it. "
-      + "Back up the data before you pin."
-    return Remedy([Remedy.Step(task)], danger: mayHaveData ? danger : nil)
+    return Remedy([Remedy.Step(task)], danger: mayHaveData ? Self.olderImageDanger : nil)
+  }
+
+  // MARK: Versions
+
+  private static let olderImageDanger: String =
+    "The new version may have migrated the data, and the former one may then damage it. "
+    + "Back up the data before you pin."
+
+  /// These steps have no command, so that no script runs another version on data.
+  package func change(_ what: String, to version: String, isNewer: Bool, isOfData: Bool) -> Remedy {
+    let later = isOfData ? ", then upgrade one release at a time" : ""
+    let task =
+      isNewer
+      ? "Raise \(what) to version \(version)" : "Set \(what) back to version \(version)\(later)"
+    let upgrade =
+      "A newer version may migrate the data for good. Back it up, and skip no release that its notes require."
+    return Remedy([Remedy.Step(task)], danger: isNewer ? upgrade : Self.olderImageDanger)
+  }
+
+  package func replaceFaultyImage(isPinned: Bool) -> Remedy {
+    let newer =
+      isPinned ? "Try the newest release of this series in image:" : "Pull the image again"
+    let task =
+      "\(newer), since it may be corrected. If the error came with an update, pin the release before it"
+    return Remedy([Remedy.Step(task)], danger: Self.olderImageDanger)
   }
 }

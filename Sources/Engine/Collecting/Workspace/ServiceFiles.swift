@@ -1,6 +1,8 @@
 import Analysis
 import Basics
+import CauseSources
 import ComposeFile
+import EvidenceFiles
 import Failures
 import Findings
 import Intake
@@ -18,6 +20,9 @@ struct ServiceFiles {
   private(set) var built: [String] = []
   /// The build's folder or Dockerfile, if it does not exist.
   private(set) var missingBuildFile: String?
+  /// The manifests in the build's folder, and the text of its Dockerfile.
+  private var buildManifests: [String] = []
+  private var instructions = ""
 
   private static let maxFrames = 32
   /// So many files of each role are remembered; a folder with more holds code or data.
@@ -128,6 +133,7 @@ struct ServiceFiles {
         && (Self.manifests.contains(file.lastPathPart ?? "")
           || !others.contains(file) && !sources.contains(where: file.isWithin))
     }
+    (buildManifests, instructions) = (folder.files(below: context).filter(Manifest.matches), text)
     built = ([dockerfile] + files).distinct()
     mounted.removeAll(where: Set(built).contains)
   }
@@ -157,12 +163,39 @@ struct ServiceFiles {
     }
   }
 
+  /// What the project has on the errors at the end of a log, in which a word precedes each message.
+  func examined(for log: ArraySlice<UInt8>) -> Workspace.Service {
+    var known = Workspace.Service()
+    known.sources = sourceLines(in: log)
+    let failed = mounted.isEmpty && built.isEmpty ? [] : FailedImport.all(in: log)
+    guard !failed.isEmpty else { return known }
+    known.modules = failed.compactMap { failure in
+      (mounted + built).first { failure.folder(holding: $0) != nil }
+    }
+    let copied = Self.copiedPaths(in: instructions)
+    let context = Self.path(service.build?.context ?? ".") ?? ""
+    let paths = (buildManifests + mounted.filter(Manifest.matches)).distinct().prefix(
+      Self.maxRemembered)
+    known.manifests = paths.compactMap { path in
+      guard let bytes = folder.bytes(of: path, limit: 128 << 10) else { return nil }
+      let text = String(decoding: PlainText.utf8(bytes).filter { $0 != 0x0D }, as: UTF8.self)
+      var manifest = Manifest(path: path, text: text)
+      manifest.isBuilt =
+        copied.contains { Self.matches(path.trimmingPrefix(context), $0) }
+        || instructions.contains("type=bind")
+      manifest.omitsDevelopment = ["--omit=dev", "--prod", "=production"].contains {
+        instructions.contains($0)
+      }
+      return manifest
+    }
+    return known
+  }
+
   /// The lines of project files that the last stack traces of a log name.
-  func sourceLines(in log: ArraySlice<UInt8>) -> [Workspace.SourceLine] {
+  private func sourceLines(in log: ArraySlice<UInt8>) -> [Workspace.SourceLine] {
     guard !mounted.isEmpty || !built.isEmpty else { return [] }
     var frames: [StackFrame] = []
     for line in log.split(separator: 0x0A).reversed() where frames.count < Self.maxFrames {
-      // Each line begins with the engine's time.
       let message = line.drop { $0 != 0x20 }.prefix(2000)
       guard Self.mayNameFile(message),
         let frame = StackFrame(String(decoding: message, as: UTF8.self)[...]),

@@ -57,10 +57,11 @@ struct WorkspaceSurvey {
 
   private func files(of service: ComposeService) -> Workspace.Service {
     let files = ServiceFiles(of: service, in: project, folder)
-    var known = Workspace.Service()
+    let container = container(of: service.name)
+    let log = (container.flatMap { logs[$0.id] } ?? []).suffix(Self.logTailBytes)
+    var known = files.examined(for: log)
     known.missingBuildFile = files.missingBuildFile
-    guard let container = container(of: service.name) else { return known }
-    let log = (logs[container.id] ?? []).suffix(Self.logTailBytes)
+    guard let container else { return known }
     let named = container.isInTrouble ? self.files(namedIn: log) : []
     for ofRole in files.byRole {
       let newestFirst = ofRole.sorted { $0.saved > $1.saved }
@@ -68,7 +69,6 @@ struct WorkspaceSurvey {
       known.files += newestFirst.dropFirst(Self.maxFiles).filter { named.contains($0.path) }
     }
     known.files.sort { $0.saved > $1.saved }
-    known.sources = files.sourceLines(in: log)
     if container.isInTrouble, service.build == nil {
       (known.imageHistory, known.namedFiles) = (imageHistory(of: container), named)
     }

@@ -1,11 +1,11 @@
 import Basics
-import ComposeFile
-import Docker
+package import ComposeFile
+package import Docker
 
 /// Finds the services of logs that a person has saved and named: `API log (1).txt` is that of api.
 ///
 /// Only services without a log are considered, and a sign counts only if it fits exactly one of them.
-struct LogOwners {
+package struct LogOwners {
   private struct Service {
     let name: String
     /// The words of its name and of its containers' names.
@@ -30,7 +30,7 @@ struct LogOwners {
   /// A program says who it is within its first lines.
   private static let maxLines = 60
 
-  init(_ project: ComposeProject?, _ containers: [ContainerInspection]) {
+  package init(_ project: ComposeProject?, _ containers: [ContainerInspection]) {
     var images = Dictionary(containers.map { ($0.service, $0.image) }) { first, _ in first }
     for service in project?.services ?? [] where images[service.name] == nil {
       images[service.name] = service.image?.value ?? ""
@@ -45,7 +45,7 @@ struct LogOwners {
   }
 
   /// The services of the files that have one, by path; `logged` have a log under their own name.
-  func owners(of files: [EvidenceFile], logged: Set<String>) -> [String: String] {
+  package func owners(of files: [EvidenceFile], logged: Set<String>) -> [String: String] {
     var owners: [String: String] = [:]
     for sign in Sign.allCases {
       let taken = logged.union(owners.values)

@@ -29,7 +29,7 @@ package struct EvidenceFile {
   }
 
   /// The last bytes of the file; nil if more than `limit` bytes have to be read to reach them.
-  func tail(_ count: Int, within limit: Int) throws(LogStreamError) -> [UInt8]? {
+  package func tail(_ count: Int, within limit: Int) throws(LogStreamError) -> [UInt8]? {
     if let bytes = entry.heldBytes { return bytes.count > count ? bytes.suffix(count) : bytes }
     if let path = entry.plainFile {
       let file = try DescriptorSource(path: path)

@@ -75,6 +75,11 @@ package struct EvidenceIntake {
     markProjectFiles()
     setLettersAside()
     findOwnersOfLogs()
+    for case .collected(let stack) in sources {
+      for (index, file) in files.enumerated() where file.kind == .log && file.container == nil {
+        files[index].container = stack.logOwners[file.path]
+      }
+    }
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, !empty.isEmpty {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")

@@ -39,7 +39,8 @@ struct AnalyzeCommand: Command {
       OptionSyntax.exec, OptionSyntax.noRemember,
       OptionSyntax(
         "--no-project",
-        summary: "analyse piped lines alone, even if they are those of this folder's project"),
+        summary:
+          "analyse piped or saved lines alone, even if they are those of this folder's project"),
       OptionSyntax(
         "--wait", .text("TIME"), impliedValue: "2m",
         summary: "wait until the running stack is healthy (status 0), keeps failing, or TIME is "
@@ -87,6 +88,7 @@ struct AnalyzeCommand: Command {
   let loading: Background<TriageKnowledge>
   var knowledge: TriageKnowledge { loading.value }
   private let input: AnalyzeInput
+  private let usesProject: Bool
   /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
 
@@ -94,6 +96,7 @@ struct AnalyzeCommand: Command {
     paths = words.operands
     options = ReportOptions(words)
     output = words["--output"]
+    usesProject = !words.has("--no-project") && !words.has("--baseline")
     analysis.explained = words["--explain"]
     analysis.threads = words["--threads"].flatMap(Int.init) ?? LogReading.processors
     analysis.selection = try LineSelection(words)
@@ -207,10 +210,15 @@ struct AnalyzeCommand: Command {
       CommandLineProgram.writeError("reading from standard input; press Ctrl-D to finish\n")
     }
     do {
-      let sources = paths.map(EvidenceSource.path)
+      let sources =
+        usesProject
+        ? SavedLogProject.sources(paths, terminal.environment) : paths.map(EvidenceSource.path)
       var analysis = analysis
       analysis.looksBesideBundle = true
-      let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
+      var reading = try knowledge.analyze(sources, analysis, terminal: terminal)
+      if sources.count > paths.count {
+        reading.outcome.report.notes.append("Used this project's files too (off: --no-project).")
+      }
       return deliver(reading, of: paths, terminal)
     } catch {
       return error.outcome

@@ -69,7 +69,7 @@ struct RecordSource {
     switch input {
     case .paths(let paths):
       intake = EvidenceIntake(
-        paths.map(EvidenceSource.path), input: piped?.tree,
+        SavedLogProject.sources(paths, context.environment), input: piped?.tree,
         temporaryFolder: context.environment["TMPDIR"])
     case .running(var stack, _):
       stack.isForViewing = true

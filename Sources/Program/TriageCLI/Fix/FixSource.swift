@@ -76,13 +76,15 @@ struct FixSource {
       terminal.environment, adding: words.all("--patterns"),
       inputs: input.ruleLocations(operands: words.operands))
     knowledge.ignored = words.all("--ignore")
+    knowledge.ownLogins = OwnLogins(terminal.environment).all
     self.knowledge = knowledge
   }
 
   /// Analyses the input; the review asks the engine what the remedies would change besides.
   func diagnose(isReviewed: Bool) throws(FixFailure) -> FixDiagnosis {
     switch input {
-    case .paths(let paths): return try diagnose(paths.map(EvidenceSource.path), isRunning: false)
+    case .paths(let paths):
+      return try diagnose(SavedLogProject.sources(paths, terminal.environment), isRunning: false)
     case .running(var stack, _):
       stack.allowsExec = allowsExec
       if isReviewed { stack.checkSeconds = Self.checkSeconds }
@@ -95,7 +97,7 @@ struct FixSource {
         return try diagnose(fallback.map(EvidenceSource.path), isRunning: false)
       }
       // A restart silences many faults, so what a repair sees while it waits is no good state.
-      if !isReviewed { collected.remember = { _, _ in [] } }
+      if !isReviewed { collected.remember = nil }
       let diagnosis = try diagnose([.collected(collected)], isRunning: true, isReviewed: isReviewed)
       // Without the engine's description of the containers, no repair can be planned.
       guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {

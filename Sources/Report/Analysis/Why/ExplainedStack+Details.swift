@@ -32,8 +32,9 @@ extension ExplainedStack {
         decisive[position].places.removeAll { !$0.isWrong }
       }
       let (line, name) = (decisive[position], cause.service ?? decisive[position].service)
-      if cause.id == ComposeState.upgraded.rawValue {
-        decisive[position].places += places.keys(of: name).image("this is now another version")
+      if let note = cause.imageNote {
+        decisive[position].places =
+          line.places.filter(\.isWrong) + places.keys(of: name).image(note)
       } else if cause.isComposeState {
         continue
       } else if let suspicion = UpgradedImages(stack: stack).suspicion(about: line) {

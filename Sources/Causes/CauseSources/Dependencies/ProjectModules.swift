@@ -31,7 +31,8 @@ package struct ProjectModules {
   private func file(of module: String, mountedBy service: String) -> (path: String, folder: String)?
   {
     let known = evidence.workspace?.services.values.flatMap { $0.files + $0.sources.map(\.file) }
-    let paths = Set((known ?? []).map(\.path) + evidence.paths)
+    let named = evidence.workspace?.services[service]?.modules ?? []
+    let paths = Set((known ?? []).map(\.path) + named + evidence.paths)
     for mount in evidence.project?[service: service]?.volumes ?? [] {
       guard let source = mount.projectSource else { continue }
       let stem = source.isEmpty ? module : "\(source)/\(module)"
