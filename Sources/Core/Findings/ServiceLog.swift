@@ -22,4 +22,19 @@ package struct ServiceLog: Equatable, Sendable, Codable {
     self.last = last
     self.levels = levels
   }
+
+  mutating func addRecord(source: String, time: Timestamp?) {
+    records += 1
+    if sources.last != source, !sources.contains(source) { sources.append(source) }
+    if let time { (first, last) = (min(first ?? time, time), max(last ?? time, time)) }
+  }
+
+  /// Adds a later part of the same log, or another log of the service.
+  package mutating func append(_ next: ServiceLog) {
+    for source in next.sources where !sources.contains(source) { sources.append(source) }
+    records += next.records
+    levels.merge(next.levels, uniquingKeysWith: +)
+    first = [first, next.first].compactMap { $0 }.min()
+    last = [last, next.last].compactMap { $0 }.max()
+  }
 }

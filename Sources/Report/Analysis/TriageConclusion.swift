@@ -99,9 +99,9 @@ package struct TriageConclusion {
     var report = TriageReport(
       toolVersion: Release.version, patternsDigest: library.digest,
       assessment: assessment, findings: explained.findings,
-      unexplained: stack.pass.unmatched.groups.prefix(20).map { group in
+      unexplained: stack.pass.unexplained.prefix(20).map { group in
         TriageReport.Unexplained(
-          template: group.template, count: group.count, severity: group.severity,
+          template: group.shape, count: group.count, severity: group.severity,
           sample: group.sample)
       }, topology: stack.facts.services, coverage: explained.diagnosis.base.coverage,
       inputs: stack.inputs)

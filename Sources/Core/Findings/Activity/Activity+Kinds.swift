@@ -10,6 +10,8 @@ extension Activity {
     case ordinary
 
     package var isTrouble: Bool { self <= .suspicious }
+    /// The sort of a line of which only the role is known.
+    package var sort: LineKinds.Sort { isTrouble ? .failure : self == .ready ? .start : .other }
 
     package static func < (left: LineRole, right: LineRole) -> Bool {
       left.rawValue < right.rawValue
@@ -18,24 +20,65 @@ extension Activity {
 
   /// The lines of a service that differ only in numbers and ids.
   package struct Kind: Equatable, Sendable, Codable {
-    package var role: LineRole
-    /// The message of its first record, bounded and not yet redacted.
-    package var text: String
-    /// The file of that record.
-    package var source: String
-    /// Whether a rule knows that record, and not as trouble.
-    package var isHarmless: Bool
+    package let sort: LineKinds.Sort
+    package let role: LineRole
+    let key: UInt64
+    package var first: LineSample = LineSample()
+    /// The last record of a failure that has repeated.
+    package var latest: LineSample?
     package internal(set) var bursts = Bursts()
+    /// The number of its last record, or of the details that followed that.
+    package internal(set) var end: Int = 0
+    /// The shortest and the longest time between two of its records, in nanoseconds.
+    package internal(set) var gaps: ClosedRange<Int64>?
+    var unexplained: UnexplainedLines?
+    /// Whether it is among the first of its sort, from which later ones mostly follow.
+    var isEarly = false
 
-    package init(_ role: LineRole, text: String, source: String, isHarmless: Bool = false) {
-      self.role = role
-      self.text = text
-      self.source = source
-      self.isHarmless = isHarmless
+    /// The message of its first record, bounded and not yet redacted.
+    package var text: String {
+      let message = first.excerpt.words.message
+      return role.isTrouble ? message : String(message.prefix { $0 != "\n" })
     }
+    package var source: String { first.source }
+    package var isHarmless: Bool { first.isHarmless }
 
     /// Only trouble and starts tell the story of an outage; of ordinary lines the ends are enough.
-    var maxBursts: Int { role == .ordinary ? 2 : 16 }
+    private var maxBursts: Int { role == .ordinary ? 2 : 16 }
+
+    mutating func add(_ place: Occurrence) {
+      addGap(until: place.time)
+      bursts.add(place, pause: .silence, limit: maxBursts)
+      end = place.record
+    }
+
+    mutating func append(_ later: Kind, after start: Occurrence) {
+      if bursts.count == 0 {
+        (first, latest) = (later.first.following(start), later.latest?.following(start))
+      } else if sort.isFailure {
+        latest = (later.latest ?? later.first).following(start)
+      }
+      addGap(until: later.bursts.kept.first?.first.time)
+      if let more = later.gaps { addGaps(more) }
+      bursts.append(later.bursts, after: start, pause: .silence, limit: maxBursts)
+      end = later.end + start.record
+    }
+
+    private mutating func addGap(until time: Timestamp?) {
+      guard let time, let before = bursts.kept.last?.last.time else { return }
+      let gap = max(0, time.nanoseconds &- before.nanoseconds)
+      addGaps(gap...gap)
+    }
+
+    private mutating func addGaps(_ more: ClosedRange<Int64>) {
+      let known = gaps ?? more
+      gaps = min(known.lowerBound, more.lowerBound)...max(known.upperBound, more.upperBound)
+    }
+
+    var isPlausible: Bool {
+      bursts.isPlausible && end.isPlausibleCount && first.place.isPlausible
+        && latest?.place.isPlausible != false
+    }
   }
 
   /// The requests of one method and path, whatever ids the path has.

@@ -16,9 +16,8 @@ package struct Activity: Equatable, Sendable, Codable {
   package var hasReplicas: Bool = false
   /// How many of the requests are jobs, which count with the status 200 or 500; nil for none.
   package var jobs: Int?
-  /// Apart, so that a flood of one sort does not push out the others.
-  private var troubleKinds = KindTable<Kind>()
-  private var otherKinds = KindTable<Kind>()
+  package var lines: LineKinds = LineKinds()
+  var extent = Extent()
   private var routeTable = KindTable<Route>()
   /// Nil without errors, and in what earlier releases stored.
   private var errorGroups: ErrorGroups?
@@ -28,19 +27,15 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The rank of requests for something that does not exist; scanners ask for thousands of those.
   private static let rankOfNotFound = 31
 
-  package init() {}
+  package init(isSmall: Bool = false) { lines.isSmall = isSmall }
 
-  package var kinds: [Kind] { troubleKinds.values + otherKinds.values }
+  /// The kinds of all lines but access lines.
+  package var kinds: [Kind] { lines.kinds(of: [.failure, .ready, .start, .other]) }
   package var routes: [Route] { routeTable.values }
   package var errors: ErrorGroups { errorGroups ?? ErrorGroups() }
   package var requests: Int { answered + failures.count }
   /// The word for its work.
   package var unit: WorkUnit { jobs == nil ? .request : jobs == requests ? .job : .operation }
-
-  /// The entries of one kind of line, which has one for each role in which it was added.
-  package func kinds(hash: UInt64) -> [Kind] {
-    troubleKinds.values(hash: hash) + otherKinds.values(hash: hash)
-  }
 
   /// The entries of one route, which has a second one for its responses of 404.
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
@@ -50,19 +45,6 @@ package struct Activity: Equatable, Sendable, Codable {
     at time: Timestamp, status: Int?, seconds: Double? = nil, trouble: Severity?
   ) {
     intervals.add(at: time, status: status, seconds: seconds, trouble: trouble)
-  }
-
-  /// Adds a line; `sample` is called only for a new kind.
-  package mutating func addLine(
-    _ role: LineRole, hash: UInt64, at place: Occurrence, sample: () -> Kind
-  ) {
-    let key = KindTable<Kind>.key(rank: role.rawValue, hash: hash)
-    func add(to kind: inout Kind) { kind.bursts.add(place, pause: .silence, limit: kind.maxBursts) }
-    if role.isTrouble {
-      troubleKinds.update(key, new: sample, add)
-    } else {
-      otherKinds.update(key, new: sample, add)
-    }
   }
 
   /// Adds an error or a warning; `new` is called only for the first of its group.
@@ -95,8 +77,8 @@ package struct Activity: Equatable, Sendable, Codable {
     }
   }
 
-  /// Appends a later part of the log, which begins after so many records and lines.
-  package mutating func append(_ later: Activity, records: Int, lines: Int) {
+  /// Appends a later part of the log, which begins after so many lines, or another log.
+  package mutating func append(_ later: Activity, lines: Int = 0) {
     let start = Occurrence(record: records, line: lines, time: nil)
     let afterRequests = Occurrence(record: records, line: lines, time: nil, successes: answered)
     intervals.merge(later.intervals)
@@ -111,22 +93,10 @@ package struct Activity: Equatable, Sendable, Codable {
       errorGroups = errors
       errorGroups?.append(more, after: start)
     }
-    Self.append(later.troubleKinds, to: &troubleKinds, after: start)
-    Self.append(later.otherKinds, to: &otherKinds, after: start)
+    self.lines.append(later.lines, after: start)
+    append(later.extent, lines: lines)
     for (key, route) in zip(later.routeTable.keys, later.routeTable.values) {
       routeTable.update(key, new: { Route(route.text) }) { $0.append(route, after: start) }
-    }
-  }
-
-  private static func append(
-    _ later: KindTable<Kind>, to table: inout KindTable<Kind>, after start: Occurrence
-  ) {
-    for (key, kind) in zip(later.keys, later.values) {
-      var empty = kind
-      empty.bursts = Bursts()
-      table.update(key, new: { empty }) {
-        $0.bursts.append(kind.bursts, after: start, pause: .silence, limit: kind.maxBursts)
-      }
     }
   }
 
@@ -134,8 +104,8 @@ package struct Activity: Equatable, Sendable, Codable {
   package var isPlausible: Bool {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
       && gaps?.isPlausible != false && lastRequests.isPlausible && errors.isPlausible
-      && troubleKinds.isPlausible && otherKinds.isPlausible && routeTable.isPlausible
-      && kinds.allSatisfy(\.bursts.isPlausible) && routes.allSatisfy(\.isPlausible)
+      && lines.isPlausible && extent.isPlausible && routeTable.isPlausible
+      && routes.allSatisfy(\.isPlausible)
   }
 }
 

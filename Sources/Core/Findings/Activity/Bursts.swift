@@ -117,6 +117,8 @@ package struct Bursts: Equatable, Sendable, Codable {
 
   package init() {}
 
+  init(_ only: Burst) { (kept, count) = ([only], only.count) }
+
   /// The last burst, if it came after all of so many successes.
   func last(after successes: Int) -> Burst? {
     kept.last.flatMap { $0.last.successes == successes ? $0 : nil }

@@ -1,4 +1,4 @@
-/// A bounded table of kinds of lines, or of routes.
+/// A bounded table of kinds, such as routes.
 ///
 /// A full table keeps the lowest keys, and a key begins with the rank of its kind. Whether a kind
 /// is kept therefore depends neither on when it came nor on how the log was split, and the count of

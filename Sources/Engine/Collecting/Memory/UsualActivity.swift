@@ -40,9 +40,8 @@ struct UsualActivity: Equatable, Sendable {
   }
 
   private mutating func addLine(_ kind: UInt64, _ role: Activity.LineRole, at time: Timestamp) {
-    activity.addLine(role, hash: kind, at: Occurrence(record: 0, line: 0, time: time)) {
-      Activity.Kind(role, text: "", source: "")
-    }
+    let place = Occurrence(record: 0, line: 0, time: time)
+    activity.lines.add(role.sort, role, hash: kind, at: place) { _, _ in }
   }
 
   private mutating func addRequest(_ kind: UInt64, status: Int) {
@@ -65,7 +64,7 @@ struct UsualActivity: Equatable, Sendable {
   /// Adds what an earlier look at the same state has seen.
   mutating func add(_ earlier: UsualActivity) {
     var joined = earlier.activity
-    joined.append(activity, records: 0, lines: 0)
+    joined.append(activity)
     activity = joined
     servedPaths = Array((servedPaths + earlier.servedPaths).distinct().prefix(Self.maxPaths))
   }
@@ -82,11 +81,11 @@ struct UsualActivity: Equatable, Sendable {
     activity.routes(hash: kind).contains { $0.refusals.count + $0.failures.count > 0 }
   }
 
-  func hasLogged(_ kind: UInt64) -> Bool { !activity.kinds(hash: kind).isEmpty }
+  func hasLogged(_ kind: UInt64) -> Bool { !activity.lines.kinds(hash: kind).isEmpty }
 
   /// Whether a kind of line is ordinary and has come at two times; two looks may count one line twice.
   func isWork(_ kind: UInt64) -> Bool {
-    activity.kinds(hash: kind).contains { kind in
+    activity.lines.kinds(hash: kind).contains { kind in
       kind.role == .ordinary
         && kind.bursts.kept.first?.first.time != kind.bursts.kept.last?.last.time
     }
@@ -119,7 +118,8 @@ extension UsualActivity: Codable {
     }
     servedPaths = try hashes(.servedPaths)
     period = try values.decodeIfPresent(Double.self, forKey: .period)
-    activity = try values.decodeIfPresent(Activity.self, forKey: .activity) ?? Activity()
+    activity =
+      try values.decodeIfPresent(Activity.Stored.self, forKey: .activity)?.activity ?? Activity()
     guard activity.isPlausible else {
       throw DecodingError.dataCorruptedError(
         forKey: .activity, in: values, debugDescription: "counts that no log has")

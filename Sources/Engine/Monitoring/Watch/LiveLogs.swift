@@ -77,8 +77,8 @@ struct LiveLogs {
 
   /// The errors of the last ten minutes by service; an interval above a minute gives its average.
   func errorsPerMinute(until now: Timestamp) -> [String: [Int]] {
-    part.failures.mapValues { tally in
-      let counts = tally.activity.intervals.widened(to: 60)
+    part.activities.mapValues { activity in
+      let counts = activity.intervals.widened(to: 60)
       return (Int64(-9)...0).map { minute in
         let index = now.adding(seconds: 60 * minute).index(ofLength: counts.length)
         let errors = counts.all.last { $0.index == index }?.counts.errors ?? 0
@@ -117,7 +117,7 @@ struct LiveLogs {
   ///
   /// Findings stay, with their times.
   mutating func forgetSymptoms(of service: String, before container: String) {
-    if readers[container] == nil { part.failures[service] = nil }
+    if readers[container] == nil { part.activities[service]?.forgetSymptoms() }
   }
 
   // MARK: Reading
@@ -201,10 +201,10 @@ struct LiveLogs {
   }
 
   private mutating func acceptCombined(_ record: Record) {
-    if let (name, end) = LogPart.end(in: record, path: "-") {
-      let service = ContainerName.service(from: name)
-      part.failures[service, default: FailureTally()].end(end)
-      ends.append((service, end.status))
+    if record.container == nil, let exit = ComposeExit(record.text) {
+      let service = ContainerName.service(from: exit.name)
+      part.take(exit, in: record, path: "-", container: service)
+      ends.append((service, exit.status))
       return
     }
     guard record.container != nil || !namesContainers else {

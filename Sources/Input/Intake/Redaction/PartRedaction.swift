@@ -20,9 +20,7 @@ package struct PartRedaction {
       ranges: texts.compactMap { text in
         let shown = redactor.redact(text.value, named: text.name)
         guard shown != text.value else { return nil }
-        let value: JSONValue =
-          text.isBytes ? .array(shown.utf8.map { .number(Double($0)) }) : .string(shown)
-        return (text.range, value.line)
+        return (text.range, JSONValue.string(shown).line)
       })
   }
 
@@ -33,9 +31,6 @@ package struct PartRedaction {
     "versions",
   ]
 
-  /// Keys of texts that are stored as bytes (`[99,97,110]`), because a cut may split a character.
-  private static let keysOfBytes: Set<String> = ["text", "sample"]
-
   /// A stored text.
   private struct Text {
     let range: Range<Int>
@@ -44,7 +39,6 @@ package struct PartRedaction {
     let key: String
     /// What may mark it as a secret: the key, or the `name` before a `value`.
     let name: String
-    var isBytes = false
   }
 
   /// The texts of a compact document, in order.
@@ -58,12 +52,6 @@ package struct PartRedaction {
         continue
       }
       key = string
-      guard keysOfBytes.contains(key), json.has(":[", at: range.upperBound) else { continue }
-      let end = json.run(from: range.upperBound + 2) { $0.isDigit || $0 == UInt8(ascii: ",") }
-      let list = (range.upperBound + 1)..<min(end + 1, json.count)
-      guard let numbers = JSONValue(json[list])?.elements.compactMap(\.integer) else { continue }
-      let value = String(decoding: numbers.map { UInt8(clamping: $0) }, as: UTF8.self)
-      texts.append(Text(range: list, value: value, key: key, name: key, isBytes: true))
     }
     return texts
   }

@@ -2,7 +2,7 @@
 ///
 /// Unlike a dictionary it hashes no name while the records are of the same container.
 struct ByContainer<Value> {
-  private var names: [String] = []
+  private(set) var names: [String] = []
   private(set) var values: [Value] = []
   private var indices: [String: Int] = [:]
   private var current = 0
@@ -14,7 +14,9 @@ struct ByContainer<Value> {
     get { Dictionary(zip(names, values)) { first, _ in first } }
     set {
       self = ByContainer()
-      for (name, value) in newValue { update(name, default: value) { _ in } }
+      for (name, value) in newValue.sorted(by: { $0.key < $1.key }) {
+        update(name, default: value) { _ in }
+      }
     }
   }
 

@@ -128,7 +128,13 @@ extension LogPart {
     let paths = files.map(\.path)
     func receive(_ record: Record) {
       let path = paths[min(record.file, paths.count - 1)]
-      if takeEnd(record, path: path) { return }
+      // Below lines that were copied without their prefixes, only compose's form of a name counts.
+      if isCombined ? record.container == nil : record.time == nil,
+        let exit = ComposeExit(record.text),
+        isCombined || exit.name.withByteText(ComposePrefix.isReplica)
+      {
+        return take(exit, in: record, path: path, container: isCombined ? exit.name : Self.unnamed)
+      }
       let container = isCombined ? record.container ?? LineSource.compose.rawValue : Self.unnamed
       if let decision = choice?.decision(record, container: container) {
         guard decision == .isAnalysed else {

@@ -1,5 +1,5 @@
 import EvidenceFiles
-package import Failures
+import Failures
 package import Findings
 import LogStream
 package import Rules
@@ -10,12 +10,9 @@ package struct LogPass {
   package private(set) var matcher: SignatureMatcher
   package private(set) var inputs: [InputSummary] = []
   package private(set) var problems: [String] = []
-  package private(set) var unmatched = UnmatchedLines()
   /// The templates of all records by service; empty unless the logs were mined.
   package private(set) var mined: [String: MinedLines] = [:]
-  private var spans: [String: ServiceLog] = [:]
-  /// The candidate failure lines, by service.
-  package private(set) var failures: [String: FailureTally] = [:]
+  private var byService: [String: Activity] = [:]
   /// The activity of each log of a container, by service.
   package private(set) var containers: [String: [(name: String, activity: Activity)]] = [:]
   /// The last record of the earlier run of each service that has a log of one.
@@ -57,7 +54,6 @@ package struct LogPass {
     let whole = Self.joined(parts)
     let choice = LogChoice(whole.map(\.name), projects: names.projects) { names.services[$0] }
     let byName = Dictionary(whole.map { ($0.name, $0) }) { first, _ in first }
-    var restricted: [(service: String, LogPart.Restricted)] = []
     for (log, service) in choice.singles {
       services.insert(service)
       guard let part = byName[log] else { continue }
@@ -69,10 +65,10 @@ package struct LogPass {
       } else {
         let earlier = part.files.prefix(RotatedSet.earlierRuns(in: log.paths))
         if !earlier.isEmpty {
-          let before = failures[service]?.records ?? 0
+          let before = byService[service]?.records ?? 0
           earlierRunEnds[service] = earlier.reduce(before) { $0 + $1.statistics.records }
         }
-        add(part, &restricted) { _ in service }
+        add(part) { _ in service }
       }
     }
     let covered = choice.covered
@@ -85,18 +81,13 @@ package struct LogPass {
       }
       services.formUnion(part.spans.map { service($0.service) })
       services.formUnion(part.leftOut.keys.map(service))
-      add(part, covered: covered, &restricted) { container in
+      add(part, covered: covered) { container in
         let name = service(container)
         return covered.contains(name) || selection?.isWanted(name) == false ? nil : name
       }
     }
     // With a word filter, an expected line may be missing only because it was filtered out.
     if selection?.selection.words.isEmpty ?? true { matcher.finish() }
-    // An error is unexplained if its only signatures do not apply to the service.
-    for (service, errors) in restricted
-    where !matcher.isExplained(by: errors.signatures, in: service) {
-      unmatched.merge(errors.lines)
-    }
     let sizes = Dictionary(
       whole.flatMap(\.files).map { ($0.path, $0.statistics.bytes) }
     ) { first, _ in first }
@@ -119,49 +110,53 @@ package struct LogPass {
 
   /// The time span of each service's logs, sorted by service.
   package var logs: [ServiceLog] {
-    spans.values.map { span in
-      var span = span
-      span.versions = matcher.statedVersions(of: span.service)
-      return span
-    }.sorted { $0.service < $1.service }
+    byService.keys.sorted().compactMap { service in
+      var log = byService[service]?.log(of: service)
+      log?.versions = matcher.statedVersions(of: service)
+      return log
+    }
+  }
+
+  /// The activity of each service of which a line or an exit is known.
+  package var activities: [String: Activity] {
+    byService.filter { _, activity in activity.records > 0 || !activity.ends.isEmpty }
+  }
+
+  /// The templates of the warnings and errors that no signature of their service explains.
+  package var unexplained: [UnexplainedLines] {
+    let all = byService.flatMap { service, activity in
+      activity.lines.unexplained.filter { !matcher.isExplained(byIDs: $0.signatures, in: service) }
+    }
+    return UnexplainedLines.templates(of: all)
   }
 
   /// The mined records of all services together.
   package var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }
 
   private mutating func add(
-    _ part: LogPart, covered: Set<String> = [],
-    _ restricted: inout [(service: String, LogPart.Restricted)], service: (String) -> String?
+    _ part: LogPart, covered: Set<String> = [], service: (String) -> String?
   ) {
     matcher.merge(part.matcher.renamed(service))
-    for errors in part.restricted {
-      if let name = service(errors.container) { restricted.append((name, errors)) }
-    }
     // A crashed replica goes last, or the lines of the others would look like its next run.
-    let tallies = FailureTally.markingStops(in: part.failures).sorted { $0.key < $1.key }
-    for (container, tally) in tallies.filter({ !$1.endsWithCrash })
-      + tallies.filter(\.value.endsWithCrash)
+    let replicas = Activity.markingStops(in: part.activities).sorted { $0.key < $1.key }
+    for (container, activity) in replicas.filter({ !$1.endsWithCrash })
+      + replicas.filter(\.value.endsWithCrash)
     {
       guard let name = service(container) else { continue }
-      if tally.records > 0 { containers[name, default: []].append((container, tally.activity)) }
-      let hasOtherRequests = failures[name]?.activity.requests ?? 0 > 0
-      failures[name, default: FailureTally()].append(tally)
-      if hasOtherRequests { failures[name]?.activity.hasReplicas = true }
+      if activity.records > 0 { containers[name, default: []].append((container, activity)) }
+      let hasOtherRequests = byService[name]?.requests ?? 0 > 0
+      byService[name, default: Activity()].append(activity)
+      if hasOtherRequests { byService[name]?.hasReplicas = true }
     }
     for (container, records) in part.leftOut where service(container) != nil { leftOut += records }
     var used = 0
-    for span in part.spans {
-      guard let name = service(span.service) else { continue }
+    for span in part.spans where service(span.service) != nil {
       used += span.records
       chosen +=
         part.leftOut[span.service] == nil ? span.records : part.chosen[span.service] ?? 0
-      spans[name, default: ServiceLog(service: name)].append(span)
     }
     for (container, lines) in part.mined ?? [:] {
       if let name = service(container) { mined[name, default: MinedLines()].merge(lines) }
-    }
-    for (container, lines) in part.unmatched where service(container) != nil {
-      unmatched.merge(lines)
     }
     for file in part.files { addInput(file, isUsed: used > 0, covered: covered) }
   }

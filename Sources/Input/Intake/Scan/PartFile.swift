@@ -1,54 +1,19 @@
 import Essentials
-import Failures
 import Findings
 package import Rules
-import Templates
 
 /// The file that `scan` writes and `merge` reads: log parts and input errors.
 package struct PartFile: Codable {
-  /// The format version.
-  ///
-  /// Only optional fields are added, so that stored files open in later releases. A new version
-  /// would need a migration.
-  package static let version = 2
+  /// The format version; `EarlierPart` reads version 2.
+  package static let version = 3
 
   private struct Part: Codable {
     var name: LogName
     var offset: Int
     var files: [LogPart.File]
-    var spans: [Span]
     var matcher: MatcherPart
-    /// The unmatched lines; the key's name is kept for compatibility.
-    var loose: [String: UnmatchedLines]
-    var restricted: [Restricted]
-    /// Nil in files of earlier releases.
-    var failures: [String: FailureTally]?
-  }
-
-  /// Earlier releases stored the counts by interval here, and not with the failures.
-  private struct Span: Codable {
-    var log: ServiceLog
-    var troubles: IntervalCounts?
-
-    private enum CodingKeys: CodingKey {
-      case troubles
-    }
-
-    init(log: ServiceLog) { self.log = log }
-
-    init(from decoder: any Decoder) throws {
-      log = try ServiceLog(from: decoder)
-      troubles = try decoder.container(keyedBy: CodingKeys.self)
-        .decodeIfPresent(IntervalCounts.self, forKey: .troubles)
-    }
-
-    func encode(to encoder: any Encoder) throws { try log.encode(to: encoder) }
-  }
-
-  private struct Restricted: Codable {
-    var container: String
-    var signatures: [String]
-    var lines: UnmatchedLines
+    /// By container; nil in version 2.
+    var activities: [String: Activity]?
   }
 
   /// An input that was not used.
@@ -74,45 +39,26 @@ package struct PartFile: Codable {
   private var parts: [Part]
 
   package init(
-    _ parts: [LogPart], _ index: RuleIndex, patterns: String, refused: [UnusedInput] = [],
+    _ parts: [LogPart], patterns: String, refused: [UnusedInput] = [],
     problems: [String] = []
   ) {
     self.patterns = patterns
     self.refused = refused
     self.problems = problems
-    let ids = index.ids
     self.parts = parts.map { part in
       Part(
         name: part.name, offset: part.offset, files: part.files,
-        spans: part.spans.map { Span(log: $0) },
-        matcher: MatcherPart(part.matcher), loose: part.unmatched,
-        restricted: part.restricted.map { errors in
-          Restricted(
-            container: errors.container, signatures: errors.signatures.map { ids[$0] },
-            lines: errors.lines)
-        }, failures: part.failures)
+        matcher: MatcherPart(part.matcher), activities: part.activities)
     }
   }
 
   /// The parts as values that merge.
   package func logs(_ index: RuleIndex) -> [LogPart] {
-    let numbers = Dictionary(uniqueKeysWithValues: index.ids.enumerated().map { ($1, $0) })
-    return parts.map { coded in
+    parts.map { coded in
       var part = LogPart(coded.name, offset: coded.offset, index)
       part.files = coded.files
       part.matcher = coded.matcher.matcher(index)
-      part.unmatched = coded.loose
-      part.failures = coded.failures ?? [:]
-      part.add(coded.spans.map(\.log))
-      for span in coded.spans {
-        guard let troubles = span.troubles else { continue }
-        part.failures[span.log.service]?.activity.intervals = troubles
-      }
-      part.restricted = coded.restricted.map { errors in
-        LogPart.Restricted(
-          container: errors.container, signatures: errors.signatures.compactMap { numbers[$0] },
-          lines: errors.lines)
-      }
+      part.activities = coded.activities ?? [:]
       return part
     }
   }
@@ -156,18 +102,27 @@ package struct PartFile: Codable {
     struct Head: Decodable {
       var version: Int
     }
+    struct Earlier: Decodable {
+      var parts: [EarlierPart]
+    }
     let data = Data(bytes)
     guard let head = try? JSONDecoder().decode(Head.self, from: data) else {
       throw Unreadable(reason: "not a part that logtriage scan wrote")
     }
-    guard head.version == Self.version else {
+    guard (2...Self.version).contains(head.version) else {
       throw Unreadable(
         reason: "of form \(head.version), this program reads \(Self.version); scan the logs again")
     }
+    let damaged = Unreadable(reason: "damaged: scan the logs again")
     do {
       self = try JSONDecoder().decode(PartFile.self, from: data)
+      let earlier = version == 2 ? try JSONDecoder().decode(Earlier.self, from: data).parts : []
+      for (index, part) in zip(parts.indices, earlier) { parts[index].activities = part.activities }
     } catch {
-      throw Unreadable(reason: "damaged: scan the logs again")
+      throw damaged
+    }
+    for part in parts where part.activities?.values.allSatisfy(\.isPlausible) != true {
+      throw damaged
     }
   }
 }

@@ -191,6 +191,17 @@ package struct SignatureMatcher: Sendable {
     }
   }
 
+  package func isExplained(byIDs ids: [String], in service: String) -> Bool {
+    let seen = indexOfService[service].map { services[$0].signatures } ?? []
+    return isExplained(by: seen.filter { ids.contains(index[$0].signature.id) }, in: service)
+  }
+
+  /// The ids of the signatures on whose admission an explanation depends.
+  package func conditions(of explanation: RecordExplanation) -> [String] {
+    guard case .ifAdmitted(let numbers) = explanation else { return [] }
+    return numbers.count == 1 ? index[numbers[0]].ids : numbers.map { index[$0].signature.id }
+  }
+
   /// How severe a line of a service is, by the worst of some signatures that may speak of it; nil
   /// without one.
   package func severity(by numbers: [Int], in service: String) -> Severity? {

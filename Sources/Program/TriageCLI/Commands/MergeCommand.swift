@@ -67,7 +67,7 @@ struct MergeCommand: Command {
       let here = knowledge.library.digest
       let patterns = read.map(\.patterns).first { $0 != here } ?? here
       let file = PartFile(
-        cover.parts, index, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
+        cover.parts, patterns: patterns, refused: refused.sorted { $0.path < $1.path },
         problems: scanProblems)
       let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction())
       return OutputFile.deliver(

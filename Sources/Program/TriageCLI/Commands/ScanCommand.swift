@@ -56,7 +56,7 @@ enum ScanCommand: Command {
         path: input.path, format: input.format, note: input.note ?? "", bytes: input.bytes)
     }
     let file = PartFile(
-      parts, index, patterns: knowledge.library.digest, refused: refused,
+      parts, patterns: knowledge.library.digest, refused: refused,
       problems: intake.problems)
     problems += parts.flatMap(\.files).compactMap { file in
       file.failure.map { "\(file.path): \($0)" }

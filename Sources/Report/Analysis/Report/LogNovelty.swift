@@ -69,6 +69,15 @@ package struct LogNovelty {
 
   private typealias Ranked = (rank: Rank, line: NovelLine)
 
+  /// Whether some shapes have a warning or an error that no signature of its service explains.
+  private static func isUnexplained(_ shapes: [ShapeID], _ pass: LogPass) -> Bool {
+    pass.mined.contains { service, lines in
+      lines.hasUnmatchedError(of: shapes)
+        || lines.messages.summary(of: shapes)?.severity ?? .info >= .warning
+          && !pass.matcher.isExplained(by: lines.signatures(of: shapes), in: service)
+    }
+  }
+
   /// Ranks a new template.
   ///
   /// Its severity is that of its matching signatures, else the highest of its records.
@@ -77,7 +86,7 @@ package struct LogNovelty {
   ) -> Ranked? {
     guard let (own, sample) = all.messages.summary(of: change.shapes) else { return nil }
     let services = pass.mined.filter { $0.value.messages.contains(anyOf: change.shapes) }
-    let isUnexplained = pass.unmatched.contains(anyOf: change.shapes)
+    let isUnexplained = isUnexplained(change.shapes, pass)
     let known = services.compactMap { service, lines in
       pass.matcher.severity(by: lines.signatures(of: change.shapes), in: service)
     }
@@ -99,7 +108,7 @@ package struct LogNovelty {
     let line = NovelLine(
       template: change.template, count: change.count, severity: severity,
       services: services.sorted(), sample: sample,
-      isUnexplained: change.hasNewError && pass.unmatched.contains(anyOf: [change.shape]),
+      isUnexplained: change.hasNewError && isUnexplained([change.shape], pass),
       contents: change.fields.map {
         NovelLine.Content(field: $0.name, now: $0.now, before: $0.before)
       })

@@ -50,18 +50,18 @@ final class StackTimelines {
     let containers = engine.timelines.merging(removedContainers) { present, _ in present }
     let byService = Dictionary(grouping: findings.all) { $0.service ?? "" }
     let spans = Dictionary(pass.logs.map { ($0.service, $0) }) { first, _ in first }
-    var tallies = Self.withExits(pass.failures)
+    var activities = Self.withExits(pass.activities)
     // The lines of a combined log that name no container are compose's own.
     let compose = LineSource.compose.rawValue
-    if !own.isEmpty, containers[compose] == nil { tallies[compose] = nil }
+    if !own.isEmpty, containers[compose] == nil { activities[compose] = nil }
     let ready = Set(stack.product.readyServices)
     let reported = findings.all.filter { Self.isFault($0, containers) }.compactMap(\.service)
     // Compose's output is resolved once the containers exist, and belongs to the service it names.
     let started = reported.min() ?? ServiceTimeline.composeName
-    if own.isEmpty, tallies[started] == nil {
-      tallies[started] = Self.tally(of: evidence.composeOutput)
+    if own.isEmpty, activities[started] == nil {
+      activities[started] = Self.activity(of: evidence.composeOutput)
     }
-    let names = Set(containers.keys).union(tallies.keys).union(ready).union(reported)
+    let names = Set(containers.keys).union(activities.keys).union(ready).union(reported)
     let addresses = stack.model.directory.including(names)
     let running = own.filter(\.state.isRunning)
     let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
@@ -84,19 +84,19 @@ final class StackTimelines {
         || own.contains { $0.values["listening"] != nil }
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = stack.model.dependencies(of: name)
-      if let tally = tallies[name] {
+      if let activity = activities[name] {
         let byEngine = service(timeline)
-        addLog(analyzer.analysis(of: byEngine, tally), spans[name], to: &timeline)
+        addLog(analyzer.analysis(of: byEngine, activity), spans[name], to: &timeline)
         // Only the log shows whether a restarted program has got further than the run that died.
         if timeline.log.loopStarts == nil, service(timeline) != byEngine {
-          addLog(analyzer.analysis(of: service(timeline), tally), spans[name], to: &timeline)
+          addLog(analyzer.analysis(of: service(timeline), activity), spans[name], to: &timeline)
         }
-        timeline.activity = tally.activity
+        timeline.activity = activity
         let replicas = Dictionary(pass.containers[name] ?? []) { _, later in later }
         if replicas.count > 1 { timeline.replicas = replicas }
         timeline.isProxy = logs[name]?.isProxy ?? false
         // If the current run has no output, use the earlier run.
-        if let end = pass.earlierRunEnds[name], end < tally.records {
+        if let end = pass.earlierRunEnds[name], end < activity.records {
           timeline.log.earlierRunEnd = end
         }
       }
@@ -292,23 +292,25 @@ final class StackTimelines {
     }
   }
 
-  /// Moves each exit to the tally of its service.
+  /// Moves each exit to the activity of its service.
   ///
   /// Compose v1 writes `db_1 | …` before a line and `shop_db_1 exited with code 1` after the last.
-  private static func withExits(_ tallies: [String: FailureTally]) -> [String: FailureTally] {
-    var result = tallies
-    for (name, tally) in tallies where tally.records == 0 {
+  private static func withExits(_ activities: [String: Activity]) -> [String: Activity] {
+    var result = activities
+    for (name, activity) in activities where activity.records == 0 {
       let suffixes = name.indices.filter { name[$0] == "_" }.map { String(name[$0...].dropFirst()) }
-      guard let service = suffixes.first(where: { tallies[$0]?.records ?? 0 > 0 }) else { continue }
-      result[service]?.append(tally)
+      guard let service = suffixes.first(where: { activities[$0]?.records ?? 0 > 0 }) else {
+        continue
+      }
+      result[service]?.append(activity)
       result[name] = nil
     }
     return result
   }
 
-  /// The failure tally of compose's own output, with every line as a candidate; nil without output.
-  private static func tally(of outputs: [(path: String, bytes: [UInt8])]) -> FailureTally? {
-    var tally = FailureTally()
+  /// The activity of compose's own output, with every line as a candidate; nil without output.
+  private static func activity(of outputs: [(path: String, bytes: [UInt8])]) -> Activity? {
+    var activity = Activity()
     let interpreter = TextInterpreter()
     for output in outputs {
       let lines = output.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -322,10 +324,10 @@ final class StackTimelines {
           let event = interpreter.event(of: ByteText(text), source: output.path) { record in
             (record.line, record.level, record.message) = (number + 1, nil, record.text)
           }
-          tally.take(event)
+          activity.take(event)
         }
       }
     }
-    return outputs.isEmpty ? nil : tally
+    return outputs.isEmpty ? nil : activity
   }
 }

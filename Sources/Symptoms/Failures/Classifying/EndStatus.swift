@@ -26,14 +26,14 @@ enum EndStatus {
 
   /// The line that reported the last exit, such as `web-1 exited with code 1`; nil if there is
   /// none.
-  static func line(of tally: FailureTally) -> ClassifiedLine? {
-    guard let end = tally.ends.last(where: { $0.status != 0 }) ?? tally.ends.last,
+  static func line(of activity: Activity) -> ClassifiedLine? {
+    guard let end = activity.ends.last(where: { $0.status != 0 }) ?? activity.ends.last,
       !end.text.isEmpty, end.isStopTimeout != true
     else { return nil }
     let meaning = meaning(of: end.status)
     let candidate = CandidateLine(
-      source: end.source, line: end.line, lastLine: end.line, time: end.time, recordLevel: .unknown,
-      written: end.text, messageText: end.text, count: tally.ends.count, first: end.record,
+      source: end.source, line: end.line, time: end.time, recordLevel: .unknown,
+      written: end.text, messageText: end.text, count: activity.ends.count, first: end.record,
       last: end.record, lastTime: end.time)
     return ClassifiedLine(
       evidence: Evidence(source: end.source, line: end.line, time: end.time, text: end.text),

@@ -5,12 +5,13 @@ extension LineClassifier {
   /// The ready lines of a program that listens only on loopback.
   ///
   /// There are none if any ready line has a wildcard: `Uvicorn running on http://0.0.0.0:8000`.
-  func loopbackListeners(_ tally: FailureTally) -> [ClassifiedLine] {
+  func loopbackListeners(_ activity: Activity) -> [ClassifiedLine] {
     let open = ["0.0.0.0", "[::]", "*:", ":::"]
-    guard
-      !tally.readyLines.contains(where: { line in open.contains(where: line.messageText.contains) })
-    else { return [] }
-    return tally.readyLines.flatMap(lines).filter {
+    let ready = activity.readyLines
+    if ready.contains(where: { line in open.contains(where: line.messageText.contains) }) {
+      return []
+    }
+    return ready.flatMap(lines).filter {
       $0.failureClass == .listensElsewhere && $0.quality >= .knownMessage
     }.map { line in
       var line = line
@@ -22,8 +23,8 @@ extension LineClassifier {
   }
 
   /// The last line that shows the program to be ready.
-  func lastReady(of tally: FailureTally) -> CandidateLine? {
-    tally.readyLines.filter { isReady($0.messageText) }.max { $0.last < $1.last }
+  func lastReady(of activity: Activity) -> CandidateLine? {
+    activity.readyLines.filter { isReady($0.messageText) }.max { $0.last < $1.last }
   }
 
   func isReady(_ message: String) -> Bool {

@@ -1,10 +1,11 @@
+package import Findings
 import Health
 import Interpretation
 
 /// What compose's `exited with code` lines say about the runs of one service.
 struct LoggedExits {
   /// The last crash, unless a later run has got further.
-  private(set) var crash: FailureTally.End?
+  private(set) var crash: Activity.Exit?
   /// The last record before the crashed run.
   private(set) var endBeforeCrashedRun: Int?
   /// The last record before the present run, if that run works or has errors of its own.
@@ -12,14 +13,14 @@ struct LoggedExits {
   private(set) var hasRecovered = false
   private(set) var endsWithStop = false
 
-  init(_ tally: FailureTally, _ log: ServiceTimeline.Log, lastError: Int) {
-    guard let last = tally.ends.last else { return }
+  init(_ activity: Activity, _ log: ServiceTimeline.Log, lastError: Int) {
+    guard let last = activity.ends.last else { return }
     let sign = (log.signsOfLife + [log.work]).compactMap { $0?.record }.max() ?? 0
-    let crashes = tally.ends.filter(\.isCrash)
+    let crashes = activity.ends.filter(\.isCrash)
     if let end = crashes.last {
       // Compose may print the last lines of a run after its exit, so a run without lines is skipped.
-      let before = tally.ends.last { $0.record < end.record }
-      let since = tally.records - end.record
+      let before = activity.ends.last { $0.record < end.record }
+      let since = activity.records - end.record
       // `compose restart` and a restart policy may print the same line, so only a series is a loop.
       let kills: Int = crashes.count { $0.status == 137 }
       let mayBeByHand: Bool = end.status == 137 && kills < HealthPolicy.minRepeats
@@ -27,7 +28,7 @@ struct LoggedExits {
       let isLoop = before?.status == end.status && (end.isRestarting || !mayBeByHand)
       let isFurther =
         Double(since) > Double(end.record - (before?.record ?? 0)) * HealthPolicy.margin
-        || log.ready?.record ?? 0 > end.record && log.starts < tally.ends.count
+        || log.ready?.record ?? 0 > end.record && log.starts < activity.ends.count
       let works = sign > max(end.record, lastError) || sign - end.record >= HealthPolicy.longSeries
       hasRecovered =
         since >= HealthPolicy.manyRecords || works && (!isLoop || isFurther)
@@ -36,11 +37,11 @@ struct LoggedExits {
     }
     guard crash == nil else { return }
     if sign > last.record || hasRecovered && lastError > last.record { earlierRunEnd = last.record }
-    endsWithStop = last.record == tally.records && !last.isRestarting
+    endsWithStop = last.record == activity.records && !last.isRestarting
   }
 }
 
-extension FailureTally.End {
+extension Activity.Exit {
   var isCrash: Bool {
     status != 0 && !ContainerTimeline.signalStatuses.contains(status) && isStopTimeout != true
   }
@@ -51,27 +52,27 @@ extension FailureTally.End {
   var mayBeStopTimeout: Bool { status == 137 && !isRestarting }
 }
 
-extension FailureTally {
+extension Activity {
   /// Whether the container has written nothing since it crashed.
   package var endsWithCrash: Bool { finalEnd?.isCrash == true }
 
-  private var finalEnd: End? { ends.last.flatMap { $0.record == records ? $0 : nil } }
+  private var finalEnd: Exit? { ends.last.flatMap { $0.record == records ? $0 : nil } }
 
   /// Marks each exit with 137 that came while a server of the same stack was stopped.
-  package static func markingStops(in tallies: [String: FailureTally]) -> [String: FailureTally] {
-    let stops = tallies.values.compactMap { tally in
+  package static func markingStops(in activities: [String: Activity]) -> [String: Activity] {
+    let stops = activities.values.compactMap { activity in
       // A job exits with 0 at any time.
-      tally.finalEnd.flatMap {
-        $0.isCrash || $0.isRestarting || $0.status == 0 && tally.readyLines.isEmpty ? nil : $0
+      activity.finalEnd.flatMap {
+        $0.isCrash || $0.isRestarting || $0.status == 0 && activity.readyLines.isEmpty ? nil : $0
       }
     }
-    return tallies.mapValues { tally in
-      guard let end = tally.finalEnd, end.mayBeStopTimeout,
+    return activities.mapValues { activity in
+      guard let end = activity.finalEnd, end.mayBeStopTimeout,
         stops.contains(where: {
           $0.source == end.source && abs($0.line - end.line) <= HealthPolicy.shutdownLines
         })
-      else { return tally }
-      var stopped = tally
+      else { return activity }
+      var stopped = activity
       stopped.ends[stopped.ends.count - 1].isStopTimeout = true
       return stopped
     }

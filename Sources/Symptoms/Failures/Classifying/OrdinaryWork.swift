@@ -30,7 +30,7 @@ enum OrdinaryWork {
     guard line.recordLevel == .quiet || line.recordLevel == .unknown && line.recent.isEmpty,
       line.messageText.first?.isWhitespace == false
     else { return false }
-    let text = line.messageText.prefix(LastLines.maxLength).lowercased()
+    let text = line.messageText.prefix(Excerpt.maxOrdinaryLength).lowercased()
     let work = TextInterpreter().summary(of: line.written).work
     return work?.outcome ?? .done == .done && work?.isProbe != true && !text.hasPrefix("at ")
       && !idleWords.contains { text.contains($0) }
@@ -38,7 +38,7 @@ enum OrdinaryWork {
 
   /// The kind of a line; its later words and those with a digit vary.
   private static func firstWords(of line: CandidateLine) -> [Substring] {
-    let words = line.messageText.prefix(LastLines.maxLength).split(separator: " ")
+    let words = line.messageText.prefix(Excerpt.maxOrdinaryLength).split(separator: " ")
     return Array(
       words.filter { $0.contains(where: \.isLetter) && !$0.contains(where: \.isNumber) }.prefix(2))
   }

@@ -9,18 +9,18 @@ enum RestartLoop {
   /// The line with which each start begins; nil where the log shows no loop that still goes on.
   ///
   /// The engine knows better whether a container restarts, but not what a supervisor in it does.
-  static func line(of tally: FailureTally, isEngineKnown: Bool) -> CandidateLine? {
-    (tally.readyLines + tally.suspects).first { line in
-      if isSupervisorRestart(line), tally.records - line.last <= HealthPolicy.recordsAfterExit {
+  static func line(of activity: Activity, isEngineKnown: Bool) -> CandidateLine? {
+    (activity.readyLines + activity.suspects).first { line in
+      if isSupervisorRestart(line), activity.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
       }
-      if !isEngineKnown, isRefusalOfEachStart(line, records: tally.records) { return true }
+      if !isEngineKnown, isRefusalOfEachStart(line, records: activity.records) { return true }
       guard !isEngineKnown, isBanner(line), line.count >= HealthPolicy.minLoopStarts,
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
       // The loop goes on if the present run is not much longer than the others.
       let run = (line.last - line.first) / (line.count - 1)
-      return run > 1 && tally.records - line.last <= 2 * run
+      return run > 1 && activity.records - line.last <= 2 * run
     }
   }
 
@@ -38,8 +38,9 @@ enum RestartLoop {
   }
 
   /// The record with which the last of several runs begins, however few they are.
-  static func lastStart(of tally: FailureTally) -> Int? {
-    (tally.readyLines + tally.suspects).filter { $0.count > 1 && isBanner($0) }.map(\.last).min()
+  static func lastStart(of activity: Activity) -> Int? {
+    (activity.readyLines + activity.suspects).filter { $0.count > 1 && isBanner($0) }.map(\.last)
+      .min()
   }
 
   private static func isBanner(_ line: CandidateLine) -> Bool {

@@ -32,33 +32,3 @@ extension StackTrace {
     return (lines.filter { $0.number < number }.map(\.text), below.map(\.text))
   }
 }
-
-extension StackFrame {
-  /// The innermost own frame of a Python traceback that is too long to be kept whole.
-  ///
-  /// The frames of a framework stand before it and those of a driver after it, so it is in the part
-  /// that is cut out.
-  static func innermost(ofLong message: UnsafeRawBufferPointer) -> StackFrame? {
-    guard message.count > CandidateLine.maxMessageLength else { return nil }
-    let (start, library) = (Array("  File \"".utf8), Array("/lib/python".utf8))
-    var (end, next) = (message.count, message.count..<message.count)
-    var hasFrames = false
-    while let lineEnd = message[..<end].lastIndex(of: 0x0A) {
-      let line = message[(lineEnd + 1)..<end]
-      defer { (end, next) = (lineEnd, line.indices) }
-      guard line.starts(with: start) else {
-        if !hasFrames, message.count - lineEnd > CandidateLine.maxMessageLength { return nil }
-        continue
-      }
-      hasFrames = true
-      guard !line.indices.contains(where: { line[$0...].starts(with: library) }),
-        var frame = StackFrame(String(decoding: line, as: UTF8.self)[...]), !frame.isOfLibrary
-      else { continue }
-      if message[next].starts(with: "    ".utf8), next.count <= Evidence.maxTextLength {
-        frame.text = String(decoding: message[next], as: UTF8.self).trimmingBlanks
-      }
-      return frame
-    }
-    return nil
-  }
-}

@@ -1,17 +1,30 @@
 import Basics
-import Findings
-import Interpretation
+package import Findings
+package import Interpretation
 import LogStream
-import Redaction
 import Rules
 
-/// Counts the records of a log as `FailureTally` takes them.
+/// Counts the events of a log.
 extension Activity {
-  /// The bytes of an ordinary line's sample; a report has one row for it.
-  private static let maxOrdinaryLength = 240
+  /// Takes the next event, and the ids of the signatures that match it.
+  package mutating func take(_ event: LogEvent, signatures: @autoclosure () -> [String] = []) {
+    addRecord(
+      source: event.source, line: event.line, time: event.time, level: event.record.level?.rank)
+    take(event, work: lines.isSmall ? nil : event.work, number: records)
+    let place = event.place(records)
+    if let key = event.errorKey, !lines.isSmall {
+      addError(key, at: place) { event.errorGroup(key) }
+    }
+    if event.isDetail, lines.addDetails(record: records, text: { event.message.bounded(500) }) {
+      return
+    }
+    if event.mark == .failure || !event.isAccessLine { addLine(event, at: place, signatures) }
+    guard event.mark != .failure, !event.message.isEmpty else { return }
+    lines.addToTail { sample in sample.overwrite(with: event, at: place) }
+  }
 
   /// Counts an event in its interval, and its work under its route or job.
-  mutating func take(_ event: LogEvent, work: Work?, number: Int) {
+  private mutating func take(_ event: LogEvent, work: Work?, number: Int) {
     let (status, seconds) = (work?.countedStatus, work?.countedSeconds)
     if let time = event.time {
       count(at: time, status: status, seconds: seconds, trouble: event.severity)
@@ -24,8 +37,17 @@ extension Activity {
       at: event.place(number), route: { work.map(\.string).name }, sample: { event.evidence })
   }
 
-  /// Counts an event that is no access line under its kind.
-  mutating func addLine(_ event: LogEvent, kind: UInt64, number: Int) {
+  /// Counts an event under its kind.
+  private mutating func addLine(
+    _ event: LogEvent, at place: Occurrence, _ signatures: () -> [String]
+  ) {
+    let sort: LineKinds.Sort =
+      switch event.mark {
+      case .failure: event.isAccessLine ? .request : .failure
+      case .ready: .ready
+      case .activity: .start
+      case nil: .other
+      }
     let role: LineRole =
       switch event.role {
       case .error: .error
@@ -34,28 +56,56 @@ extension Activity {
       case .ready, .start: .ready
       case .ordinary: .ordinary
       }
-    addLine(role, hash: kind, at: event.place(number)) {
-      let text =
-        role.isTrouble
-        ? CandidateLine(event, number: number).worded(
-          event.text, message: event.message, reasons: event.reasons,
-          lineOffsets: event.lineOffsets
-        ).messageText
-        : SecretCut.text(
-          event.message, keeping: 0..<min(event.message.firstLine.count, Self.maxOrdinaryLength))
-      return Kind(role, text: text, source: event.source, isHarmless: event.isHarmless)
+    let isCut = event.message.count > Excerpt.maxMessageLength
+    let frame = isCut ? errors.all.last { $0.key == event.errorKey }?.error.frame : nil
+    lines.add(sort, role, hash: event.kind, at: place) { sample, isFirst in
+      guard sort.isFailure || role.isTrouble else {
+        return sample.overwrite(with: event, at: place)
+      }
+      sample.overwrite(withFailure: event, at: place, keepsCauses: isFirst)
+      (sample.signatures, sample.frame) = (signatures(), frame)
     }
   }
 }
 
-/// The parts of an event in the types that a tally keeps.
+extension LineSample {
+  fileprivate mutating func overwrite(with event: LogEvent, at place: Occurrence) {
+    describe(event, at: place)
+    excerpt.overwrite(line: event.firstLine, message: event.message)
+  }
+
+  fileprivate mutating func overwrite(
+    withFailure event: LogEvent, at place: Occurrence, keepsCauses: Bool
+  ) {
+    describe(event, at: place)
+    // Some write the reason into a field of its own.
+    let hasReason =
+      !event.reasons.isEmpty || level == .quiet && !event.message.isEmpty
+      || Keywords.mark(in: event.message) == .failure
+    excerpt.overwrite(
+      line: event.firstLine, message: hasReason ? event.message : event.text,
+      reasons: event.reasons, lineOffsets: event.record.lineOffsets, keepsCauses: keepsCauses)
+  }
+
+  private mutating func describe(_ event: LogEvent, at place: Occurrence) {
+    if source != event.source { source = event.source }
+    (self.place, level, isHarmless) = (place, event.level, event.isHarmless)
+  }
+}
+
+/// The parts of an event in the types that an activity keeps.
 extension LogEvent {
   var text: UnsafeRawBufferPointer { record.text.withBytes { $0 } }
-  var firstLine: UnsafeRawBufferPointer { text.firstLine }
+  var firstLine: UnsafeRawBufferPointer { record.text.firstLine.withBytes { $0 } }
   var message: UnsafeRawBufferPointer { record.message.withBytes { $0 } }
   var line: Int { record.line }
-  var lineOffsets: [Int] { record.lineOffsets }
   var time: Timestamp? { record.time.map(Timestamp.init(nanoseconds:)) }
+
+  /// PostgreSQL and others write the details of an error as records of their own.
+  var isDetail: Bool {
+    record.message.hasPrefix("DETAIL:") && message.count > 7
+      || record.message.hasPrefix("HINT:") && message.count > 5
+  }
 
   var level: LineLevel {
     switch record.level {
@@ -73,7 +123,7 @@ extension LogEvent {
 
   /// The first line of the record, as a report quotes it.
   var evidence: Evidence {
-    let text = firstLine.bounded(CandidateLine.maxWrittenLength, joint: " … ")
+    let text = firstLine.bounded(Excerpt.maxWrittenLength, joint: " … ")
     return Evidence(source: source, line: line, time: time, text: text)
   }
 }

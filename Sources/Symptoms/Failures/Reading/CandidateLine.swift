@@ -1,24 +1,12 @@
 import Basics
 package import Findings
 import Health
-import Interpretation
 
-/// The level of a record; `quiet` is `info` and below.
-package enum LineLevel: Int, Codable, Comparable, Sendable {
-  case quiet, unknown, warning, error, fatal
-
-  package static func < (left: LineLevel, right: LineLevel) -> Bool {
-    left.rawValue < right.rawValue
-  }
-}
-
-/// One kind of line that a container wrote, kept until it is known what its log is about.
-package struct CandidateLine: Codable, Equatable, Sendable {
+/// One kind of line of an activity, or one of its last records, as the classifier reads it.
+package struct CandidateLine: Equatable, Sendable {
   package var source: String
   /// 1-based.
   package var line: Int
-  /// Where it stands for the last time.
-  package var lastLine: Int
   package var time: Timestamp?
   package var recordLevel: LineLevel
   /// Whether a signature knows it, and not as trouble.
@@ -41,20 +29,9 @@ package struct CandidateLine: Codable, Equatable, Sendable {
   /// The innermost frame of the program's own code, where `messageText` may have lost it.
   var innermostFrame: StackFrame?
   /// Its last occurrences, and the time of the first where `time` is that of a later one.
-  ///
-  /// `FailureTally.suspects` fills both; they are not stored.
   var recent: [Moment] = []
   var firstTime: Timestamp?
-
-  private enum CodingKeys: String, CodingKey {
-    case source, line, lastLine, time, isHarmless, written, count, first, last
-    case recordLevel = "loudness"
-    case messageText = "said"
-    case lastTime, gaps, signatures, lineOffsets, innermostFrame
-  }
-
-  static let maxWrittenLength = 600
-  static let maxMessageLength = 1600
+  var isCountPartial = false
 
   /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
@@ -77,14 +54,6 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     let keys = ["\"error\":", "\"err\":", "\"msg\":", "\"message\":"]
     let starts = keys.compactMap { line.firstRange(of: $0)?.lowerBound }
     return starts.min().map { "…" + line[$0...] } ?? line
-  }
-
-  /// Stands for one record from now on; its words stay as they are.
-  mutating func reset(to event: LogEvent, number: Int) {
-    if source != event.source { source = event.source }
-    (line, lastLine, time, lastTime) = (event.line, event.line, event.time, event.time)
-    (recordLevel, isHarmless) = (event.level, event.isHarmless)
-    (count, first, last, gaps) = (1, number, number, nil)
   }
 
   /// The line in the words of its last record, if that one names another server port or line of a file.
@@ -118,7 +87,7 @@ package struct CandidateLine: Codable, Equatable, Sendable {
 
   /// The ports in words such as `db:5432`, without those that the kernel gives to clients.
   private var serverPorts: [Int] {
-    let bytes = Array(messageText.utf8.prefix(Self.maxWrittenLength))
+    let bytes = Array(messageText.utf8.prefix(Excerpt.maxWrittenLength))
     return bytes.split { !$0.isAlphanumeric && " \"'/,()[]".utf8.contains($0) }.compactMap { word in
       let parts = word.split(separator: UInt8(ascii: ":"))
       guard parts.count == 2, !parts[0].allSatisfy(\.isDigit) else { return nil }
@@ -126,53 +95,64 @@ package struct CandidateLine: Codable, Equatable, Sendable {
     }
   }
 
-  /// Counts it again.
-  mutating func repeats(at time: Timestamp?, record: Int, line: Int) {
-    count += 1
-    last = record
-    lastLine = line
-    guard let time else { return }
-    if let lastTime {
-      let gap = max(0, time.nanoseconds &- lastTime.nanoseconds)
-      gaps = min(gaps?.lowerBound ?? gap, gap)...max(gaps?.upperBound ?? gap, gap)
-    }
-    lastTime = time
-  }
-
-  /// Adds the same kind of line from a later part of the log.
-  mutating func merge(_ later: CandidateLine) {
-    if let before = lastTime, let after = later.time {
-      let gap = max(0, after.nanoseconds &- before.nanoseconds)
-      gaps = min(gaps?.lowerBound ?? gap, gap)...max(gaps?.upperBound ?? gap, gap)
-    }
-    if let more = later.gaps {
-      gaps =
-        min(
-          gaps?.lowerBound ?? more.lowerBound, more.lowerBound)...max(
-          gaps?.upperBound ?? more.upperBound, more.upperBound)
-    }
-    count += later.count
-    last = max(last, later.last)
-    lastLine = later.lastLine
-    lastTime = later.lastTime ?? lastTime
-  }
-
-  /// Moves it behind what came before in the same source and container.
-  mutating func shift(lines: Int, records: Int) {
-    line += lines
-    lastLine += lines
-    first += records
-    last += records
+  /// The line with the next record, if it ends in a colon and that record is no failure of its own.
+  ///
+  /// `These settings are unsupported:` says nothing without the list below it.
+  func continued(in activity: Activity) -> CandidateLine {
+    guard messageText.hasSuffix(":"), !messageText.contains("\n"), recordLevel >= .unknown,
+      let next = activity.kinds.first(where: { $0.bursts.kept.first?.first.record == first + 1 }),
+      next.role == .ordinary, next.bursts.kept.first?.first.line == line + 1
+    else { return self }
+    var joined = self
+    joined.messageText += " " + next.text.trimmingBlanks
+    joined.written += " " + next.text.trimmingBlanks
+    return joined
   }
 }
 
 extension CandidateLine {
-  /// One record without its words.
-  init(_ event: LogEvent, number: Int) {
+  init(_ sample: LineSample) {
+    let (words, place) = (sample.excerpt.words, sample.place)
     self.init(
-      source: event.source, line: event.line, lastLine: event.line, time: event.time,
-      recordLevel: event.level, isHarmless: event.isHarmless, written: "", messageText: "",
-      first: number,
-      last: number, lastTime: event.time)
+      source: sample.source, line: place.line, time: place.time, recordLevel: sample.level,
+      isHarmless: sample.isHarmless, written: Self.fromMessage(words.written),
+      messageText: words.message, lineOffsets: words.lineOffsets, first: place.record,
+      last: place.record, lastTime: place.time, signatures: sample.signatures,
+      innermostFrame: sample.frame)
+  }
+
+  init(_ kind: Activity.Kind, of lines: LineKinds) {
+    self.init(kind.first)
+    (count, last, gaps) = (kind.bursts.count, kind.end, kind.gaps)
+    lastTime = kind.bursts.kept.last?.last.time
+    if let latest = kind.latest { self = updated(by: CandidateLine(latest)) }
+    recent = lines.recentPlaces(of: kind).map(Moment.init)
+    isCountPartial = lines.isCountPartial(kind)
+  }
+}
+
+/// The lines that are worth classifying, in the order of the log.
+extension Activity {
+  private static let maxSuspects = 32
+  private static let maxReady = 16
+
+  /// The first failures of the highest levels, the newest failures, and the last other records.
+  package var suspects: [CandidateLine] {
+    let failures = lines.kinds(of: [.failure, .request]).sorted { $0.end > $1.end }
+    let gravest = failures.indices.sorted { left, right in
+      let (one, other) = (failures[left].first, failures[right].first)
+      return (other.level, one.place.record) < (one.level, other.place.record)
+    }
+    let chosen = (gravest.prefix(Self.maxSuspects) + failures.indices.prefix(Self.maxSuspects))
+    let kinds = chosen.distinct().map { CandidateLine(failures[$0], of: lines) }
+    return (kinds + lines.tail.map(CandidateLine.init)).sorted { $0.first < $1.first }
+  }
+
+  /// The newest kinds that may say that the program starts or serves.
+  package var readyLines: [CandidateLine] {
+    let newest = [LineKinds.Sort.ready, .start].flatMap { sort in
+      lines.kinds(of: [sort]).sorted { $0.end > $1.end }.prefix(Self.maxReady)
+    }
+    return newest.map { CandidateLine($0, of: lines) }.sorted { $0.first < $1.first }
   }
 }

@@ -53,12 +53,12 @@ package struct LogAnalysis: Sendable {
 
   private static let maxTraces = 24
 
-  init(_ service: Service, _ tally: FailureTally, _ classifier: LineClassifier) {
+  init(_ service: Service, _ activity: Activity, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
-    let suspects = tally.suspects.map { $0.continued(in: tally.activity) }
-    let ready = classifier.lastReady(of: tally)
-    let requests = RequestSymptoms(tally.activity)
-    log = ServiceTimeline.Log(end: Moment(record: tally.records))
+    let suspects = activity.suspects.map { $0.continued(in: activity) }
+    let ready = classifier.lastReady(of: activity)
+    let requests = RequestSymptoms(activity)
+    log = ServiceTimeline.Log(end: Moment(record: activity.records))
     log.ready = ready.map { Moment(record: $0.last, time: $0.lastTime) }
     log.starts = ready?.count ?? 0
     log.firstReady = ready.map { Moment(record: $0.first, time: $0.firstTime ?? $0.time) }
@@ -67,32 +67,32 @@ package struct LogAnalysis: Sendable {
     let lines = suspects.flatMap(classifier.lines)
     let known = Set(lines.filter { $0.quality >= .knownMessage }.map(\.last))
     // A line that each run writes once repeats too, but is no work.
-    let lastExit = tally.ends.last { $0.record < tally.records }?.record ?? 0
+    let lastExit = activity.ends.last { $0.record < activity.records }?.record ?? 0
     log.work = OrdinaryWork.last(
       among: suspects.filter { $0.last > lastExit && !known.contains($0.last) },
-      records: tally.records)
+      records: activity.records)
     let errors = lines.filter { !$0.isHarmless && ($0.isError || $0.quality >= .knownMessage) }
-    let exits = LoggedExits(tally, log, lastError: errors.map(\.last).max() ?? 0)
+    let exits = LoggedExits(activity, log, lastError: errors.map(\.last).max() ?? 0)
     let areRunsKnown = service.isRunning != nil || exits.hasRecovered
-    loop = service.hasFailed ? nil : RestartLoop.line(of: tally, isEngineKnown: areRunsKnown)
+    loop = service.hasFailed ? nil : RestartLoop.line(of: activity, isEngineKnown: areRunsKnown)
     (log.exitCode, log.endsWithStop) = (exits.crash?.status, exits.endsWithStop)
     log.earlierRunEnd = service.isRunning == nil ? exits.earlierRunEnd : nil
     log.loopStarts = loop?.count
-    log.lastBanner = service.isRunning == nil ? RestartLoop.lastStart(of: tally) : nil
+    log.lastBanner = service.isRunning == nil ? RestartLoop.lastStart(of: activity) : nil
     log.endBeforeCrashedRun =
       exits.endBeforeCrashedRun ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
-    log.lastLine = (suspects + tally.readyLines).first { $0.last == tally.records }
+    log.lastLine = (suspects + activity.readyLines).first { $0.last == activity.records }
       .map { SecretCut.text($0.written.prefix(Evidence.maxTextLength)) }
-    end = RunEnd(records: tally.records, suspects: suspects, crash: service.crash)
+    end = RunEnd(records: activity.records, suspects: suspects, crash: service.crash)
     hasMoreThanNoise =
-      !tally.readyLines.isEmpty
+      !activity.readyLines.isEmpty
       || suspects.contains { !classifier.isNoise($0.messageText) }
 
     let choice = LineRanking(
-      records: tally.records, ready: ready?.last ?? 0, hasEnded: hasEnded, end: end)
+      records: activity.records, ready: ready?.last ?? 0, hasEnded: hasEnded, end: end)
     let ranked = choice.ranked(
-      lines + classifier.loopbackListeners(tally)
-        + [exits.hasRecovered ? nil : EndStatus.line(of: tally)].compactMap { $0 })
+      lines + classifier.loopbackListeners(activity)
+        + [exits.hasRecovered ? nil : EndStatus.line(of: activity)].compactMap { $0 })
     var indexOfRecord: [String: Int] = [:]
     for line in ranked {
       let record = "\(line.candidate.source):\(line.candidate.line)"
@@ -110,14 +110,14 @@ package struct LogAnalysis: Sendable {
       }
     }
     // A line such as `"GET /failed-jobs HTTP/1.1" 200` is a request, whatever words its path has.
-    let accessLines = Set(tally.activity.lastRequests.all.map(\.record))
+    let accessLines = Set(activity.lastRequests.all.map(\.record))
     entries.removeAll { entry in
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
-        && entry.lines.first?.recordLevel ?? .error < .error && tally.activity.unit != .job
+        && entry.lines.first?.recordLevel ?? .error < .error && activity.unit != .job
     }
     // Some servers log each 4xx as an error; the symptoms of the requests judge those.
     let refusals = Set(
-      tally.activity.lastRequests.all.filter { $0.status / 100 == 4 }.map(\.record))
+      activity.lastRequests.all.filter { $0.status / 100 == 4 }.map(\.record))
     for (index, entry) in entries.enumerated() where refusals.contains(entry.symptom.last.record) {
       if entry.symptom.failureClass == nil { entries[index].symptom.level = .warning }
     }
@@ -163,6 +163,7 @@ package struct LogAnalysis: Sendable {
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)
     }
+    symptom.isCountPartial = line.candidate.isCountPartial && line.count > 1
     symptom.isPeriodic = line.candidate.isSteady
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom

@@ -1,4 +1,4 @@
-import Findings
+package import Findings
 import Matching
 package import Rules
 import YAML
@@ -23,10 +23,10 @@ package struct LogAnalyzer: Sendable {
   /// Builds the classifier now, instead of at the first unknown error.
   package func prepare() { _ = similarity.value }
 
-  package func analysis(of service: LogAnalysis.Service, _ tally: FailureTally) -> LogAnalysis {
+  package func analysis(of service: LogAnalysis.Service, _ activity: Activity) -> LogAnalysis {
     let products = library.productNames(ofService: service.name, images: service.images)
     let classifier = LineClassifier(
       library: library, similarity: similarity, products: products, images: service.images)
-    return LogAnalysis(service, tally, classifier)
+    return LogAnalysis(service, activity, classifier)
   }
 }

@@ -15,13 +15,14 @@ import Testing
     var activity = Activity()
     for (index, entry) in entries.enumerated() {
       let time = entry.second.map { Timestamp(nanoseconds: Int64($0) * 1_000_000_000) }
+      activity.addRecord(source: "a.log", line: index + 1, time: time, level: nil)
       let place = Occurrence(record: index + 1, line: index + 1, time: time)
       if let time {
         activity.count(at: time, status: entry.status, seconds: entry.seconds, trouble: nil)
       }
       guard let status = entry.status else {
-        activity.addLine(.error, hash: entry.kind, at: place) {
-          Activity.Kind(.error, text: "kind \(entry.kind)", source: "a.log")
+        activity.lines.add(.failure, .error, hash: entry.kind, at: place) { sample, _ in
+          (sample.place, sample.excerpt) = (place, Excerpt(message: "kind \(entry.kind)"))
         }
         continue
       }
@@ -33,13 +34,15 @@ import Testing
     return activity
   }
 
-  /// More kinds, statuses and bursts than an activity keeps.
-  private static func overflowing(_ random: inout SeededGenerator, hasTimes: Bool) -> [Entry] {
+  /// More routes, statuses and bursts than an activity keeps.
+  private static func overflowing(_ random: inout SeededGenerator, hasTimes: Bool, kinds: Int = 300)
+    -> [Entry]
+  {
     var second = 0
     return (0..<4000).map { _ in
       second += random.below(8) == 0 ? random.below(200) : 1
       let statuses = [200, 200, 200, 302, 404, 500, 400 + random.below(30)]
-      let kind = random.below(3) == 0 ? random.below(400) : random.below(3)
+      let kind = random.below(3) == 0 ? random.below(kinds) : random.below(3)
       return Entry(
         second: hasTimes ? second : nil, kind: UInt64(kind),
         status: random.below(3) == 0 ? nil : statuses[random.below(statuses.count)],
@@ -53,20 +56,24 @@ import Testing
     let cuts = [0] + (0..<3).map { _ in random.below(entries.count) }.sorted() + [entries.count]
     var merged = Activity()
     for (start, end) in zip(cuts, cuts.dropFirst()) {
-      merged.append(Self.activity(entries[start..<end]), records: start, lines: start)
+      merged.append(Self.activity(entries[start..<end]), lines: start)
     }
     let isSame = merged == Self.activity(entries)
     #expect(isSame)
   }
 
-  @Test func theCountOfEachKeptKindIsExact() {
+  @Test(arguments: [0, 1500]) func aCountIsExactOrCalledPartial(cut: Int) {
     var random = SeededGenerator(seed: 7)
-    let entries = Self.overflowing(&random, hasTimes: true)
-    let kinds = Self.activity(entries).kinds
-    #expect(kinds.count == 160)
-    for kind in kinds {
-      let naive = entries.count { $0.status == nil && "kind \($0.kind)" == kind.text }
-      #expect(kind.bursts.count == naive)
+    let entries = Self.overflowing(&random, hasTimes: true, kinds: 2000)
+    var activity = Self.activity(entries[..<cut])
+    activity.append(Self.activity(entries[cut...]), lines: cut)
+    #expect(activity.kinds.count(where: activity.lines.isCountPartial) == 64)
+    for kind in activity.kinds {
+      let number = UInt64(kind.text.dropFirst(5))
+      let naive = entries.count { $0.status == nil && $0.kind == number }
+      #expect(
+        activity.lines.isCountPartial(kind)
+          ? kind.bursts.count <= naive : kind.bursts.count == naive)
     }
   }
 
@@ -95,6 +102,12 @@ import Testing
     #expect(timing.longWork.map(\.limit) == [1, 2, 4])
     let largest = try #require(timing.longWork[2].bursts.kept.max { $0.count < $1.count })
     #expect(largest.count == 60 && largest.seconds == 64 && largest.spent?.mean == 5)
+  }
+
+  @Test func theFirstAndTheNewestKindsOutlastAFlood() {
+    let kinds = Self.activity((0..<3000).map { Entry(kind: $0) }).kinds
+    let wanted = (Array(0..<32) + (2968..<3000)).map { "kind \($0)" }
+    #expect(kinds.count == 320 && Set(kinds.map(\.text)).isSuperset(of: wanted))
   }
 
   @Test func anOutageOutlastsAnyNumberOfStrayFailures() {

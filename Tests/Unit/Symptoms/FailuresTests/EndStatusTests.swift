@@ -6,11 +6,11 @@ import Testing
 /// The meaning of an exit status if the program logged no reason.
 @Suite struct EndStatusTests {
   private static func log(_ lines: [String], status: Int) -> AnalysedLog {
-    var tally = SampleLog.tally(lines)
-    var end = FailureTally.End(status: status)
+    var activity = SampleLog.activity(lines)
+    var end = Activity.Exit(status: status)
     (end.text, end.source, end.line) = ("web-1 exited with code \(status)", "a.log", 9)
-    tally.end(end)
-    return AnalysedLog(tally)
+    activity.end(end)
+    return AnalysedLog(activity)
   }
 
   @Test(arguments: [

@@ -30,10 +30,10 @@ import Testing
 
   @Test(arguments: [(true, "ERROR the lid is off"), (false, "ERROR open /till: permission denied")])
   func anExitLineDividesRuns(hasExited: Bool, shown: String) {
-    var tally = SampleLog.tally(["ERROR open /till: permission denied"])
-    if hasExited { tally.end(FailureTally.End(status: 1)) }
-    SampleLog.add("ERROR the lid is off", 2, to: &tally)
-    tally.end(FailureTally.End(status: 1))
-    #expect(AnalysedLog(tally).decisive?.evidence.text == shown)
+    var activity = SampleLog.activity(["ERROR open /till: permission denied"])
+    if hasExited { activity.end(Activity.Exit(status: 1)) }
+    SampleLog.add("ERROR the lid is off", 2, to: &activity)
+    activity.end(Activity.Exit(status: 1))
+    #expect(AnalysedLog(activity).decisive?.evidence.text == shown)
   }
 }

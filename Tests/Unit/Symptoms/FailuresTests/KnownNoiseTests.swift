@@ -12,7 +12,7 @@ import Testing
     let finding = Finding(
       id: "app/broom", kind: .log, severity: .error, title: "", proves: "",
       subject: .service(service), count: 1, samples: [sample], values: [:])
-    let log = AnalysedLog(SampleLog.tally([line] + others), service: service)
+    let log = AnalysedLog(SampleLog.activity([line] + others), service: service)
     return log.analysis.isNoise(finding) ? 0 : 1
   }
 

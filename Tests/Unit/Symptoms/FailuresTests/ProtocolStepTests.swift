@@ -1,3 +1,4 @@
+import Findings
 import Health
 import Testing
 
@@ -10,12 +11,12 @@ import Testing
     (500, "PUT /blobs/uploads 201", true),
   ])
   func anAnswerIsNoSymptomIfItsSuccessFollows(status: Int, next: String, isSymptom: Bool) {
-    var tally = FailureTally()
+    var activity = Activity()
     let answer = "request failed req.method=HEAD req.uri=/blobs/a1 res.status=\(status)"
     for round in 0..<6 {
-      SampleLog.add(answer, 2 * round + 1, .error, to: &tally)
-      SampleLog.add(next, 2 * round + 2, .quiet, to: &tally)
+      SampleLog.add(answer, 2 * round + 1, .error, to: &activity)
+      SampleLog.add(next, 2 * round + 2, .quiet, to: &activity)
     }
-    #expect(AnalysedLog(tally).analysis.symptoms.contains { $0.level >= .error } == isSymptom)
+    #expect(AnalysedLog(activity).analysis.symptoms.contains { $0.level >= .error } == isSymptom)
   }
 }

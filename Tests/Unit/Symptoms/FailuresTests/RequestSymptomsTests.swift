@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct RequestSymptomsTests {
   private static func kinds(_ lines: [String]) -> [Symptom.Kind] {
-    RequestSymptoms(SampleLog.tally(lines).activity).symptoms.map(\.symptom.kind)
+    RequestSymptoms(SampleLog.activity(lines)).symptoms.map(\.symptom.kind)
   }
 
   @Test(arguments: [("GET /a 200", true), ("GET /health 200", false)])
@@ -24,7 +24,7 @@ import Testing
 
   private static func symptom(_ runs: (line: String, count: Int)...) -> Symptom? {
     let lines = runs.flatMap { Array(repeating: $0.line, count: $0.count) }
-    return RequestSymptoms(SampleLog.tally(lines).activity).symptoms.first?.symptom
+    return RequestSymptoms(SampleLog.activity(lines)).symptoms.first?.symptom
   }
 
   @Test(arguments: [401, 413, 429, 500])
@@ -49,9 +49,9 @@ import Testing
   }
 
   @Test func failuresBeforeFilteredRecordsAreForgotten() {
-    var tally = SampleLog.tally(["GET /a 500", "GET /a 500"])
-    tally.skipRecord()
-    #expect(RequestSymptoms(tally.activity).symptoms.isEmpty)
+    var activity = SampleLog.activity(["GET /a 500", "GET /a 500"])
+    activity.skipRecord(source: "a.log")
+    #expect(RequestSymptoms(activity).symptoms.isEmpty)
   }
 
   @Test func theRequestsOfAnEarlierReleaseAreRead() throws {
@@ -73,8 +73,8 @@ import Testing
     }
     let cut = random.below(lines.count)
     var merged = try JSONDecoder().decode(
-      FailureTally.self, from: JSONEncoder().encode(SampleLog.tally(Array(lines[..<cut]))))
-    merged.append(SampleLog.tally(Array(lines[cut...])), lines: cut)
-    #expect(merged.activity.lastRequests == SampleLog.tally(lines).activity.lastRequests)
+      Activity.self, from: JSONEncoder().encode(SampleLog.activity(Array(lines[..<cut]))))
+    merged.append(SampleLog.activity(Array(lines[cut...])), lines: cut)
+    #expect(merged.lastRequests == SampleLog.activity(lines).lastRequests)
   }
 }

@@ -35,14 +35,14 @@ enum SampleLog {
   }
 
   /// What a container kept of these lines.
-  static func tally(_ lines: [String], _ recordLevel: LineLevel = .unknown) -> FailureTally {
-    var tally = FailureTally()
-    for (number, line) in lines.enumerated() { add(line, number + 1, recordLevel, to: &tally) }
-    return tally
+  static func activity(_ lines: [String], _ recordLevel: LineLevel = .unknown) -> Activity {
+    var activity = Activity()
+    for (number, line) in lines.enumerated() { add(line, number + 1, recordLevel, to: &activity) }
+    return activity
   }
 
   static func add(
-    _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to tally: inout FailureTally
+    _ line: String, _ number: Int, _ recordLevel: LineLevel = .unknown, to activity: inout Activity
   ) {
     let levels: [LineLevel: Level] = [
       .quiet: .info, .warning: .warning, .error: .error, .fatal: .fatal,
@@ -54,7 +54,7 @@ enum SampleLog {
           (record.line, record.level, record.message) = (number, levels[recordLevel], text)
           (record.lentLineOffsets, record.time) = (offsets, nil)
         }
-        withExtendedLifetime(interpreter) { tally.take(event) }
+        withExtendedLifetime(interpreter) { activity.take(event) }
       }
     }
   }
@@ -65,9 +65,9 @@ struct AnalysedLog {
   let analysis: LogAnalysis
   private let statuses: [SymptomStatus]
 
-  init(_ tally: FailureTally, service: String = "web", images: [String] = []) {
+  init(_ activity: Activity, service: String = "web", images: [String] = []) {
     analysis = LogAnalyzer(SampleLog.knowledge)
-      .analysis(of: LogAnalysis.Service(service, images: images), tally)
+      .analysis(of: LogAnalysis.Service(service, images: images), activity)
     var timeline = ServiceTimeline(service)
     (timeline.log, timeline.symptoms) = (analysis.log, analysis.symptoms)
     statuses =
@@ -75,7 +75,7 @@ struct AnalysedLog {
       ?? []
   }
 
-  init(_ lines: [String]) { self.init(SampleLog.tally(lines)) }
+  init(_ lines: [String]) { self.init(SampleLog.activity(lines)) }
 
   private var failure: ServiceFailure? { ServiceFailure(analysis, statuses: statuses) }
 

@@ -26,7 +26,8 @@ import Testing
 
   @Test(arguments: [("registry.test/acme/shop:3", true), ("acme/other:3", false)])
   func aKnownErrorCountsOnlyInItsProductsContainer(image: String, counts: Bool) {
-    let log = AnalysedLog(SampleLog.tally(["error: no till in /x"]), service: "a", images: [image])
+    let log = AnalysedLog(
+      SampleLog.activity(["error: no till in /x"]), service: "a", images: [image])
     #expect(log.findings.contains("failure/file-missing") == counts)
   }
 

@@ -1,5 +1,9 @@
 @testable import TriageCLI
+import Failures
+import Findings
 import Foundation
+import Intake
+import Rules
 import TestSupport
 import Testing
 
@@ -18,6 +22,17 @@ import Testing
     #expect(outcome.status == 1)
     #expect(outcome.output.contains("\"weaviate/raft/"))
     #expect(outcome.errors.contains("scanned with other patterns"))
+  }
+
+  @Test func aPartOfVersionTwoHasTheLinesOfItsLog() throws {
+    let bytes = try Data(contentsOf: URL(filePath: Self.path("till.part")))
+    let parts = try PartFile(bytes: Array(bytes)).logs(RuleLibrary.empty.index)
+    let api = try #require(parts.first?.activities["api-1"])
+    let refusal = api.suspects.first { $0.messageText.contains("db:5433") }
+    #expect(refusal?.count == 6 && api.failures.count == 6 && api.readyLines.count == 1)
+    #expect(api.log(of: "api")?.levels == ["info": 1, "warning": 6, "error": 6])
+    #expect(api.lines.unexplained.contains { $0.shape == "drawer <*> is ajar" && $0.count == 6 })
+    #expect(parts.first?.activities["db-1"]?.endsWithCrash == true)
   }
 
   @Test func aSignatureThatIsGoneIsNamed() throws {

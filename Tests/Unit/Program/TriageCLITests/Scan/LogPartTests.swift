@@ -4,7 +4,7 @@ import EvidenceFiles
 import Findings
 import LogStream
 import Rules
-import Templates
+@testable import Templates
 import Foundation
 import TestSupport
 import Testing
@@ -44,9 +44,9 @@ import Testing
   }
 
   private static func written(_ parts: [LogPart]) throws -> [LogPart] {
-    let file = PartFile(parts, index, patterns: "x")
+    let file = PartFile(parts, patterns: "x")
     let again = try PartFile(bytes: try file.bytes(nil))
-    let bytes = try PartFile(again.logs(index), index, patterns: "x").bytes(nil)
+    let bytes = try PartFile(again.logs(index), patterns: "x").bytes(nil)
     #expect(try file.bytes(nil) == bytes)
     return again.logs(index)
   }
@@ -66,7 +66,7 @@ import Testing
     #expect(
       merged.logs == whole.logs)
     #expect(merged.inputs == whole.inputs)
-    #expect(merged.unmatched.groups == whole.unmatched.groups)
+    #expect(merged.unexplained == whole.unexplained)
     #expect(merged.problems == whole.problems)
   }
 
@@ -93,8 +93,11 @@ import Testing
     let parts = try Self.cut(folder, &random, isMining: true)
     let merged = LogPass(parts.reversed(), Self.index)
     #expect(!whole.mined.isEmpty)
-    #expect(merged.mined.mapValues(\.messages.groups) == whole.mined.mapValues(\.messages.groups))
-    #expect(merged.mined.mapValues(\.contents.groups) == whole.mined.mapValues(\.contents.groups))
+    for rows in [\MinedLines.messages, \.contents] {
+      let (ours, theirs) = (merged.allMined[keyPath: rows], whole.allMined[keyPath: rows])
+      #expect(ours.miner.templates().all == theirs.miner.templates().all)
+      #expect(ours.notes.mapValues(\.sample) == theirs.notes.mapValues(\.sample))
+    }
   }
 
   @Test(arguments: [1, 7, 4096, 1 << 18])

@@ -1,3 +1,4 @@
+import Findings
 import Foundation
 import Rules
 import Testing
@@ -5,33 +6,35 @@ import Testing
 @testable import Failures
 
 /// What is kept of a container's log while it is read.
-@Suite struct FailureTallyTests {
+@Suite struct ActivityLinesTests {
   @Test func linesThatDifferInNumbersAreOneKind() {
-    let tally = SampleLog.tally((1...50).map { "error 17\($0): no route" })
-    #expect(tally.suspects.map(\.count) == [50])
+    let activity = SampleLog.activity((1...50).map { "error 17\($0): no route" })
+    #expect(activity.suspects.map(\.count) == [50])
   }
 
   @Test func theKindsAreBounded() {
     let words = (0..<500).map { number in
       String(String(number).map { Character(UnicodeScalar($0.asciiValue.map { $0 + 49 } ?? 97)) })
     }
-    #expect(SampleLog.tally(words.map { "error of \($0)" }).suspects.count == 64)
+    #expect(SampleLog.activity(words.map { "error of \($0)" }).suspects.count == 64)
   }
 
   @Test(arguments: 1...5)
   func twoPartsAreTheWhole(cut: Int) throws {
     let lines = ["start", "error one", "listening on 1", "error two", "error one", "end"]
-    var parts = SampleLog.tally(Array(lines[..<cut]))
-    parts.append(SampleLog.tally(Array(lines[cut...])), lines: cut)
+    var parts = SampleLog.activity(Array(lines[..<cut]))
+    parts.append(SampleLog.activity(Array(lines[cut...])), lines: cut)
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
-    #expect(try encoder.encode(parts) == encoder.encode(SampleLog.tally(lines)))
+    #expect(try encoder.encode(parts) == encoder.encode(SampleLog.activity(lines)))
   }
 
   @Test func detailsBelongToTheLineBefore() {
-    let tally = SampleLog.tally(["FATAL: files are incompatible", "DETAIL: made by version 3"])
+    let activity = SampleLog.activity([
+      "FATAL: files are incompatible", "DETAIL: made by version 3",
+    ])
     #expect(
-      tally.suspects.map(\.messageText) == [
+      activity.suspects.map(\.messageText) == [
         "FATAL: files are incompatible\nDETAIL: made by version 3"
       ])
   }
@@ -51,6 +54,6 @@ import Testing
   @Test(arguments: [("KeyError: till", 2), ("OSError: no route 7", 1)])
   func tracesAreToldApartByTheirExceptions(second: String, kinds: Int) {
     let traces = ["OSError: no route 1", second].map { "Traceback:\n  File a\n\($0)\n\tmore\n" }
-    #expect(SampleLog.tally(traces).suspects.count == kinds)
+    #expect(SampleLog.activity(traces).suspects.count == kinds)
   }
 }

@@ -18,6 +18,4 @@ struct ByteCopy: Sendable {
   func withBytes<Result>(_ body: (UnsafeRawBufferPointer) -> Result) -> Result {
     storage.withUnsafeBytes { body(UnsafeRawBufferPointer(rebasing: $0[..<count])) }
   }
-
-  var string: String { withBytes { String(decoding: $0, as: UTF8.self) } }
 }

@@ -1,24 +1,10 @@
 package import Findings
 package import LogStream
-import Redaction
 
-/// Records mined into templates, each with its highest severity and earliest record.
-///
-/// Memory is bounded. The result of merging does not depend on the order of the records or on how
-/// they were split.
-package struct UnmatchedLines: Sendable {
-  /// One template of such records.
-  package struct Group: Equatable, Sendable {
-    package var template: String
-    package var count: Int
-    /// The highest severity of its records.
-    package var severity: Severity
-    /// The earliest of them.
-    package var sample: Evidence
-  }
-
+/// The shapes of a run that is compared with a baseline, each with its earliest record.
+package struct SampledShapes: Sendable {
   /// The highest severity and the earliest record of one shape.
-  struct Note: Codable, Sendable {
+  struct Note: Sendable {
     var severity: Severity
     var sample: Evidence
 
@@ -33,11 +19,6 @@ package struct UnmatchedLines: Sendable {
   /// The number of notes above which those of dropped shapes are pruned.
   private static let maxNotes = 2 * ShapeSketch.maxSlots
 
-  package init() {}
-
-  /// Whether nothing was counted.
-  package var isEmpty: Bool { miner.messages == 0 }
-
   /// Counts a record under the shape of its message, or under a given shape; returns the shape's id.
   @discardableResult
   package mutating func add(_ record: Record, source: String, shape: [UInt8]? = nil) -> ShapeID {
@@ -49,8 +30,7 @@ package struct UnmatchedLines: Sendable {
       if known.severity < severity { notes[id]?.severity = severity }
       guard Self.isEarlier(time, source, record.line, than: known.sample) else { return id }
     }
-    let text = record.text.withBytes { SecretCut.text($0, keeping: 0..<Evidence.maxTextLength) }
-    let sample = Evidence(source: source, line: record.line, time: time, text: text)
+    let sample = Evidence(record, source: source)
     notes[id] = Note(severity: notes[id]?.severity ?? severity, sample: sample)
     prune()
     return id
@@ -72,7 +52,7 @@ package struct UnmatchedLines: Sendable {
     notes = notes.filter { kept.contains($0.key) }
   }
 
-  package mutating func merge(_ other: UnmatchedLines) {
+  package mutating func merge(_ other: SampledShapes) {
     miner.merge(other.miner)
     notes.merge(other.notes) { $0.merged(with: $1) }
     prune()
@@ -95,37 +75,5 @@ package struct UnmatchedLines: Sendable {
       return nil
     }
     return (severity, sample)
-  }
-
-  /// The templates, sorted by severity and then frequency, highest first.
-  package var groups: [Group] {
-    guard !isEmpty else { return [] }
-    let mined = miner.templates()
-    var groups: [String: Group] = [:]
-    for (id, note) in notes {
-      guard let template = mined.template(of: id) else { continue }
-      let one = Group(
-        template: template.text, count: template.count, severity: note.severity,
-        sample: note.sample)
-      groups[template.text] = groups[template.text].map { Self.joined($0, one) } ?? one
-    }
-    return groups.values.sorted { left, right in
-      if left.severity != right.severity { return left.severity > right.severity }
-      if left.count != right.count { return left.count > right.count }
-      return left.template < right.template
-    }
-  }
-
-  private static func joined(_ left: Group, _ right: Group) -> Group {
-    Group(
-      template: left.template, count: left.count, severity: max(left.severity, right.severity),
-      sample: min(left.sample, right.sample))
-  }
-}
-
-extension UnmatchedLines {
-  init(miner: TemplateMiner, notes: [ShapeID: Note]) {
-    self.miner = miner
-    self.notes = notes
   }
 }

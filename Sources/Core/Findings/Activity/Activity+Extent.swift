@@ -1,0 +1,98 @@
+extension Activity {
+  /// How a container ended, as compose told it between the lines.
+  package struct Exit: Codable, Equatable, Sendable {
+    package var status: Int
+    package var time: Timestamp?
+    /// The number of the container's last record before it.
+    package var record: Int = 0
+    /// The line that tells it, and where it stands.
+    package var text: String = ""
+    package var source: String = ""
+    package var line: Int = 0
+    /// Whether the other logs show that a stop killed it; nil until they are compared.
+    package var isStopTimeout: Bool?
+
+    package init(status: Int, time: Timestamp? = nil) { (self.status, self.time) = (status, time) }
+  }
+
+  /// How much of a log was read, and where its runs ended.
+  struct Extent: Codable, Equatable, Sendable {
+    /// It also counts records whose lines are forgotten, and lacks the counts of `levels`.
+    var log = ServiceLog(service: "")
+    /// The records by the index of their level in `levelNames`.
+    var levels = SIMD8<Int>()
+    var records = 0
+    var exits: [Exit] = []
+
+    var isPlausible: Bool {
+      let counts = [records, log.records] + levels.indices.map { levels[$0] } + log.levels.values
+      return (counts + exits.flatMap { [$0.record, $0.line] }).allSatisfy(\.isPlausibleCount)
+    }
+  }
+
+  private static let levelNames = ["trace", "debug", "info", "warning", "error", "fatal"]
+  private static let maxExits = 32
+
+  /// The number of its last record.
+  package var records: Int { extent.records }
+
+  package var ends: [Exit] {
+    get { extent.exits }
+    set { extent.exits = newValue.suffix(Self.maxExits) }
+  }
+
+  /// Its files, time span and counts by level; nil if it has no record.
+  package func log(of service: String) -> ServiceLog? {
+    var log = extent.log
+    log.service = service
+    for (rank, name) in Self.levelNames.enumerated() where extent.levels[rank] > 0 {
+      log.levels[name, default: 0] += extent.levels[rank]
+    }
+    return log.sources.isEmpty ? nil : log
+  }
+
+  /// Counts the next record, whose level has a rank from 0 for `trace` to 5 for `fatal`.
+  package mutating func addRecord(source: String, line: Int, time: Timestamp?, level: Int?) {
+    extent.records += 1
+    extent.log.addRecord(source: source, time: time)
+    if let level { extent.levels[level] += 1 }
+    // A record waits for further lines, so the last one of a run arrives after the exit.
+    if let last = ends.indices.last, line < ends[last].line,
+      [source, "-"].contains(ends[last].source)
+    {
+      extent.exits[last].record = records
+    }
+  }
+
+  /// Counts a record that a filter left out, so that distances between records stay right.
+  package mutating func skipRecord(source: String) {
+    addRecord(source: source, line: .max, time: nil, level: nil)
+    lastRequests.skipLines()
+  }
+
+  /// Notes how the container ended.
+  package mutating func end(_ exit: Exit) {
+    var exit = exit
+    exit.record = records
+    ends.append(exit)
+  }
+
+  /// Forgets all but how much was read, and which lines no signature explained.
+  package mutating func forgetSymptoms() {
+    var rest = Activity()
+    rest.extent = Extent(log: extent.log, levels: extent.levels)
+    for unexplained in lines.unexplained { rest.lines.sumUp(unexplained) }
+    self = rest
+  }
+
+  mutating func append(_ later: Extent, lines: Int) {
+    for var exit in later.exits {
+      exit.record += records
+      exit.line += lines
+      ends.append(exit)
+    }
+    extent.records += later.records
+    extent.levels &+= later.levels
+    extent.log.append(later.log)
+  }
+}
