@@ -188,7 +188,7 @@ let package = Package(
         "ReportModel", "Rules", "StackModel", "Templates", "Viewing", "YAML",
       ]),
 
-    module("Weaviate/Weaviate", ["Basics", "Findings", "JSON", "Platform"]),
+    module("Weaviate/Weaviate", ["Basics", "Essentials", "Findings", "JSON", "Platform"]),
     module("Weaviate/WeaviateCopy", ["Basics", "JSON", "Weaviate"]),
     module(
       "Weaviate/WeaviateAdmin",
@@ -211,6 +211,7 @@ let package = Package(
         "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "Essentials",
         "EvidenceFiles", "Failures", "Findings", "Intake", "Interpretation", "Live", "LogStream",
         "Platform", "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate",
+        "WeaviateAdmin",
         "WeaviateTriage",
       ]),
     module(

@@ -7,7 +7,10 @@ applies-to: weaviate
 evidence:
   - {finding: weaviate/request/no-vectorizer, decisive: true}
   - {finding: weaviate/module/vectorizer-not-configured, decisive: true}
+  - {finding: weaviate/api/no-vectorizer, decisive: true}
+  - {finding: weaviate/request/module-not-enabled, counts: 0}
 requires:
+  - weaviate/api/no-vectorizer
   - weaviate/request/no-vectorizer
   - weaviate/module/vectorizer-not-configured
 explains:

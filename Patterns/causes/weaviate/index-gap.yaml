@@ -1,7 +1,7 @@
 title: Vector search misses stored objects
 explanation: >-
-  The node ended without a shutdown after an import, so the last vectors are not in its index. No
-  object is lost. Neither a restart nor writing the same objects again adds them.
+  A kill after an import, or the slow fill of a replica, leaves vectors out of the index. No object is
+  lost. Neither a restart nor writing the same objects again adds them.
 class: data-damaged
 applies-to: weaviate
 evidence:

@@ -10,6 +10,9 @@ evidence:
   - {finding: weaviate/api/module-not-loaded, counts: 0}
 requires:
   - weaviate/request/module-not-enabled
+refuted-by:
+  - finding: weaviate/api/no-vectorizer
+    because: the collection has no vectorizer, which no module changes
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*
@@ -24,7 +27,8 @@ remedy:
       otherwise:
         - do: >-
             Add the module to ENABLE_MODULES of Weaviate. A module with its own inference service
-            also needs that service's address
+            also needs that service's address. A collection that was created without a vectorizer
+            has no nearText with any module
     - do: Recreate {service}; a restart would keep the old settings
       for-each: compose/weaviate/for-error/module-off
       operation: recreate

@@ -1,9 +1,9 @@
 title: Some objects are lost
 explanation:
-  - when: [weaviate/repair-with-loss]
-    text: The journal of a repair names data that did not reach the cluster.
   - when: [weaviate/shards-emptied]
     text: A node started with an empty volume, and some of its shards had no replica.
+  - when: [weaviate/repair-with-loss]
+    text: The check at the end of a repair found data missing, which may have been lost before it.
   - when: [weaviate/api/objects-lost]
     text: >-
       Every node lists ids for {weaviate/api/objects-lost:collection}, but none returns an object.

@@ -47,7 +47,8 @@ remedy:
       when: [weaviate/api/one-leader]
       why: >-
         before 1.38, a replica does not get the objects that it missed by itself. This switches
-        async replication on permanently in each collection whose replicas differ
+        async replication on permanently in each collection whose replicas differ. A vector index that
+        is short afterwards is rebuilt, which stops the clients and restarts its node
       command: '{cluster:fill} --yes'
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read

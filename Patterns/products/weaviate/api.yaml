@@ -71,6 +71,25 @@ rules:
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/api/batch-abandoned
+    title: A client disconnected before its batch was answered
+    severity: warning
+    match: 'broken pipe'
+    in: message
+    where:
+      hint: '{hint:rest}'
+      path: '/v1/batch/'
+    proves: The client or a proxy closed the connection while the node worked on a batch.
+    proves-not: That the objects were not stored.
+    also:
+      - weaviate/api/client-gone
+    source: weaviate/weaviate adapters/handlers/rest/panics_middleware.go
+    examples:
+      match:
+        - '{"hint":"Increase the timeout","level":"error","method":"POST","msg":"broken pipe","path":{"Host":"","Path":"/v1/batch/objects"},"time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"hint":"Increase the timeout","level":"error","method":"POST","msg":"broken pipe","path":{"Host":"","Path":"/v1/graphql"},"time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/api/client-gone
     title: A client disconnected before it got the response
     severity: info

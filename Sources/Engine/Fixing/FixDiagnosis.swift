@@ -7,7 +7,7 @@ package import Findings
 import Intake
 package import Redaction
 import ReportModel
-import StackModel
+package import StackModel
 
 /// One analysis, as `fix` needs it.
 package struct FixDiagnosis {
@@ -18,6 +18,8 @@ package struct FixDiagnosis {
   package var redactor: Redactor
   /// The containers of a running stack; none for saved input.
   package var containers: [ContainerInspection] = []
+  /// How compose would start the project, which counts where it has no container.
+  package var planned: ComposeInvocation?
   package var problems: [String] = []
   /// The changes that the report shows.
   package var changes: [RecentChange] = []
@@ -149,6 +151,7 @@ extension FixDiagnosis {
   package init(_ reading: BundleReading, isRunning: Bool, redacts: Bool) {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
+    planned = isRunning ? reading.outcome.planned : nil
     logs = reading.outcome.logs
     checks = reading.outcome.checks
     errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }

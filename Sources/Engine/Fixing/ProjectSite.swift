@@ -1,4 +1,4 @@
-import StackModel
+package import StackModel
 import Collecting
 import Analysis
 package import Diagnosis
@@ -19,10 +19,14 @@ package struct ProjectSite {
   /// Long enough for a build, or for a dependency to become healthy.
   private static let commandSeconds = 600.0
 
-  package init(_ containers: [ContainerInspection], _ environment: [String: String])
+  /// `planned` stands in where `docker compose down` has removed the containers.
+  package init(
+    _ containers: [ContainerInspection], planned: ComposeInvocation? = nil,
+    _ environment: [String: String]
+  )
     throws(FixFailure)
   {
-    let labels = ProjectLabels(containers)
+    let labels = ProjectLabels(containers, planned: planned)
     if !containers.isEmpty, Set(containers.map(\.project)).count == 1,
       LocalProjectFiles(labels) == nil
     {

@@ -11,6 +11,7 @@ package import ReportModel
 import Rules
 import Templates
 import YAML
+package import StackModel
 
 /// One analysis from inputs to report: the whole data flow in one place.
 package struct TriageRun {
@@ -55,6 +56,7 @@ package struct TriageRun {
     package var runningSettings: [ComparedRun.Setting]?
     /// The containers that `docker inspect` describes.
     package var containers: [ContainerInspection] = []
+    package var planned: ComposeInvocation?
     /// The results of their checks.
     package var checks: [ContainerCheck] = []
   }
@@ -84,6 +86,7 @@ package struct TriageRun {
     var outcome = TriageConclusion(knowledge, explained: options.explained)
       .outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
+    outcome.planned = evidence.workspace?.planned
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
     outcome.report.notes += missing.notes.prefix(4)

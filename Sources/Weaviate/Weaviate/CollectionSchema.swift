@@ -14,7 +14,8 @@ package struct CollectionSchema: Equatable, Sendable {
   /// Its properties of type `text`, in the order of the schema.
   package var textProperties: [String]
   /// The names of its vectors, sorted; empty if it has one vector without a name.
-  var vectorNames: [String]
+  package var vectorNames: [String]
+  var compressedVectors: Int
   /// The modules that it is configured to call, sorted by name.
   var modules: [Module]
 
@@ -54,6 +55,9 @@ package struct CollectionSchema: Equatable, Sendable {
     vectorizers = Set(named + [value["vectorizer"]?.string ?? "none"])
       .filter { $0 != "none" && !$0.isEmpty }.sorted()
     vectorNames = vectors.keys.sorted()
+    compressedVectors = IndexSettings.all(in: value).count { index in
+      ["pq", "sq", "bq", "rq"].contains(where: index.has)
+    }
     let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
     modules = configured.flatMap { ($0?.members ?? [:]).map { Module($0.key, $0.value) } }
       .filter { $0.name != "none" }.sorted { $0.name < $1.name }

@@ -11,7 +11,7 @@ package struct NodeStatus: Equatable, Sendable {
     package var collection: String
     package var indexingStatus: String
     /// The objects that wait to be indexed, as with ASYNC_INDEXING.
-    var queueLength: Int
+    package var queueLength: Int
     package var isCompressed: Bool
     /// nil before 1.24.2; false means that counts are meaningless zeros.
     var isLoaded: Bool?
@@ -31,6 +31,11 @@ package struct NodeStatus: Equatable, Sendable {
   package var version: String?
   /// nil when the node could not be queried, or the response was the minimal one.
   package var shards: [Shard]?
+
+  /// The nodes in a response of `/v1/nodes`.
+  package static func all(in response: JSONValue?) -> [NodeStatus] {
+    (response?["nodes"]?.elements ?? []).compactMap(NodeStatus.init)
+  }
 
   /// Reads one element of `nodes[]`; nil without a name.
   package init?(_ value: JSONValue) {

@@ -95,7 +95,7 @@ package struct NodeView: Sendable {
 }
 
 extension NodeView {
-  /// The largest parts of a schema; no check uses them, so they are not parsed.
+  /// The largest parts of a schema, which only the check of several named vectors needs.
   private static let unread: Set<String> = ["invertedIndexConfig", "vectorIndexConfig"]
 
   /// Adds one response.
@@ -125,7 +125,10 @@ extension NodeView {
         source: response.source, status: response.status, message: String(reason.prefix(300)))
       return
     }
-    add(value, for: response)
+    let needsAll: Bool =
+      response.request == .schema
+      && (value["classes"]?.elements ?? []).contains { $0["vectorConfig"]?.members.count ?? 0 > 1 }
+    add(needsAll ? JSONValue(response.body) ?? value : value, for: response)
   }
 
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {

@@ -1,7 +1,7 @@
 package import JSON
 
 /// One object that the nodes do not hold alike.
-package struct ReplicaDifference: Hashable, Sendable {
+package struct ReplicaDifference: Hashable, Error {
   package var id: String
   /// For each node the time of its version; nil where it lacks the object.
   package var versions: [Int?]
@@ -16,6 +16,24 @@ package struct ReplicaDifference: Hashable, Sendable {
     let ids: [String] = Set(pages.flatMap(\.keys)).filter { $0 <= end }.sorted()
     let all = ids.map { id in ReplicaDifference(id: id, versions: pages.map { $0[id] }) }
     return (all.filter { Set($0.versions).count > 1 }, end)
+  }
+
+  /// Visits the objects that differ, and returns how many the first node lists.
+  ///
+  /// `pages` gives the page of each node that follows an id.
+  @discardableResult
+  package static func compare(
+    pages: (String) throws -> [[String: Int]], visit: (ReplicaDifference) throws -> Void
+  ) rethrows -> Int {
+    var (after, count) = ("", 0)
+    while case let first = try pages(after), case (let differences, let end?) = all(in: first) {
+      // An object that a client is writing differs only for a moment.
+      let lasting = Set(differences.isEmpty ? [] : all(in: try pages(after)).differences)
+      try differences.filter(lasting.contains).forEach(visit)
+      count += first[0].keys.count { $0 <= end }
+      after = end
+    }
+    return count
   }
 
   /// A page of a listing as update times by id; nil if it does not follow the given id.

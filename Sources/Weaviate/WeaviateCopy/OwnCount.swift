@@ -27,6 +27,6 @@ package enum OwnCount {
 
   package static func read(_ response: HTTPResponse, _ partition: CopyPartition) -> Int? {
     let rows = JSONValue(response.body)?["data"]?["Aggregate"]?[partition.collection]
-    return rows?.elements.first?["meta"]?["count"]?.integer
+    return rows?.elements.first?["meta"]?["count"]?.integer.map { min(max(0, $0), 1 << 40) }
   }
 }

@@ -228,6 +228,15 @@ def no_room() -> None:
 
 
 @case
+def no_room_below_the_read_only_threshold() -> None:
+    cluster = Cluster(**SPLIT)
+    cluster.set_variables("node3", DISK_USE_READONLY_PERCENTAGE="10")
+    cluster.refuses("no-room", SET_ASIDE)
+    cluster.set_variables("node3", DISK_USE_READONLY_PERCENTAGE="50")
+    cluster.joins()
+
+
+@case
 def no_port_for_temporary_nodes() -> None:
     cluster = Cluster(**SPLIT)
     cluster.run(SET_ASIDE)
@@ -262,7 +271,7 @@ def damaged_journal() -> None:
     cluster.run(SET_ASIDE)
     cluster.run(START)
     cluster.shell("truncate -s 20 *-repair.json")
-    rename, recover = cluster.refuses("journal-unreadable", "verify")
+    _, rename, recover = cluster.refuses("journal-unreadable", "verify")
     cluster.shell(rename)
     early = cluster.again()
     assert "rm -r" not in early and "verified" not in early and "before-repair of node2" in early, early

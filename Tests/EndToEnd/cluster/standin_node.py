@@ -5,6 +5,8 @@ leads a cluster of its own but spreads shards over all nodes; a node stores a fo
 knows a collection of that name; a shard's folder appears at the first read; a listing shows the asked
 node's own replicas; a write to an unknown collection makes it with guessed settings.
 With ASYNC_INDEXING every write waits in a queue, which a node without that setting never works off.
+With LAB_SLOW and the default propagation timeout, a fill stores all objects and leaves a quarter unindexed.
+With LAB_VOTERS, a node is ready only while a majority of these runs.
 A node lists the users and roles of its leader, and checks keys against its own.
 The answers for a gap after a kill, for queues, for RBAC and for a conflict with a delete are those of 1.32.5.
 """
@@ -19,6 +21,8 @@ RAFT, LOCK = DATA / "raft/raft.db", threading.Lock()
 state = json.loads(RAFT.read_text()) if RAFT.exists() else None
 HAS_RBAC = ENV.get("AUTHORIZATION_RBAC_ENABLED") == "true"
 IS_ASYNC = ENV.get("ASYNC_INDEXING") == "true"
+IS_FILL_CANCELLED = "LAB_SLOW" in ENV and "ASYNC_REPLICATION_PROPAGATION_TIMEOUT" not in ENV
+VOTERS = ENV.get("LAB_VOTERS", "").split()
 STATIC_USERS = dict(zip(ENV.get("AUTHENTICATION_APIKEY_ALLOWED_KEYS", "").split(","), ENV.get("AUTHENTICATION_APIKEY_USERS", "").split(",")))
 BUILT_IN = {"admin": ["read_data", "delete_data"], "viewer": ["read_data"]}
 CONFLICT = 'cannot achieve consistency level "{}": read repair error: conflict: object has been deleted on another replica'
@@ -66,6 +70,12 @@ def store(name, shard, one, is_batch=False):
     # A batch flushes the log of the index too early; only an orderly stop writes the rest.
     if IS_ASYNC or is_batch and one["id"][0] in "0123":
         with LOCK, (DATA / name.lower() / shard / ("queue" if IS_ASYNC else "unflushed")).open("a") as file: file.write(one["id"] + "\n")
+
+
+def propagate(name, shard, one):
+    store(name, shard, one)
+    if IS_FILL_CANCELLED and name in state["classes"] and one["id"][0] in "0123":
+        with LOCK, (DATA / name.lower() / shard / "unindexed").open("a") as file: file.write(one["id"] + "\n")
 
 
 def ids_in(name, shard, kind):
@@ -122,7 +132,7 @@ def define(leader, name, collection):
     save()
 
 
-INTERNAL = {"state": lambda: state, "read": read, "store": store, "define": define, "unindexed": unindexed, "register": register, "status": status, "compress": compress}
+INTERNAL = {"state": lambda: state, "read": read, "store": store, "propagate": propagate, "define": define, "unindexed": unindexed, "register": register, "status": status, "compress": compress}
 
 
 def join():
@@ -209,18 +219,20 @@ def fill(name):
         best = {one["id"]: one for one in sorted((one for own in held.values() for one in own.values()), key=lambda one: one["lastUpdateTimeUnix"])}
         for node, own in held.items():
             for id in best:
-                if own.get(id) != best[id]: ask(node, "store", name, shard, best[id])
+                if own.get(id) != best[id]: ask(node, "propagate", name, shard, best[id])
 
 
 def graphql(query):
     verb, name = re.search(r"(Aggregate|Get) *\{ *(\w+)", query).groups()
     if "consistencyLevel:ALL" in query: fill(name)
+    prefix, after = ("".join(re.findall(pattern, query)) for pattern in (r'valueText:"([^"*]*)\*"', r'after:"([^"]*)"'))
+    found, surplus = [one for one in listing(name) if one["id"].startswith(prefix) and one["id"] > after], 0
     if "nearObject" in query:
         missing = {id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "unindexed", name, shard)}
-        found = [{"_additional": {"id": one["id"]}} for one in listing(name) if "vector" in one and one["id"] not in missing]
-        return {"data": {verb: {name: [{"meta": {"count": len(found)}}] if verb == "Aggregate" else found[:1]}}}
-    after = "".join(re.findall(r'after:"([^"]*)"', query))
-    rows = [{"meta": {"count": len(listing(name)) + len(list((DATA / name.lower()).glob("miscounted*")))}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in listing(name) if one["id"] > after]
+        found = [one for one in found if "vector" in one and one["id"] not in missing]
+    elif not prefix: surplus = len(list((DATA / name.lower()).glob("miscounted*")))
+    for limit in re.findall(r"(?:objectLimit|limit):(\d+)", query): found = found[:int(limit)]
+    rows = [{"meta": {"count": len(found) + surplus}}] if verb == "Aggregate" else [{"_additional": {"id": one["id"]}} for one in found]
     return {"data": {verb: {name: rows}}}
 
 
@@ -268,11 +280,12 @@ def respond(method, path, query, body, authorization):
     if path[0] in ("authz", "users", "aliases"): return access(method, path, body)
     match method, path:
         case "GET", ["replication", "sharding-state"] if HAS_RBAC: raise Refusal(403, f"rbac: invalid domain: {query['collection']}")
+        case "GET", [".well-known", "ready"] if VOTERS and len(set(VOTERS) & set(states())) * 2 <= len(VOTERS): raise Refusal(503, "no leader")
         case "GET", [".well-known", "ready"]: return {}
         case "GET", ["meta"]: return {"version": "1.32.5", "modules": {}}
         case "GET", ["cluster", "statistics"]:
             found = states()
-            def voters(leader): return [{"id": node, "address": own.get("addresses", {}).get(node, ""), "suffrage": 0} for node, own in found.items() if own["leader"] == leader]
+            def voters(leader): return [{"id": node, "address": own.get("addresses", {}).get(node, ""), "suffrage": 0} for node, own in found.items() if own["leader"] == leader] + [{"id": node, "address": "", "suffrage": 0} for node in VOTERS if node not in found]
             return {"statistics": [{"name": node, "status": "HEALTHY", "ready": True, "isVoter": True, "leaderId": own["leader"], "leaderAddress": f"{'alone' if IS_ALONE else own['leader']}:8300", "raft": {"state": "Leader" if own["leader"] == node else "Follower", "latestConfiguration": voters(own["leader"])}} for node, own in found.items()]}
         case "GET", ["nodes", *names]:
             def held(node, own): return [ask(node, "status", name, shard) for name, one in own["classes"].items() for shard, holders in one["shards"].items() if node in holders and name in (names or [name])]

@@ -368,7 +368,7 @@ class Stack:
         if "Aggregate" in body:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
-        first = "nearObject" in body and service not in self.unindexed or 'after:\\"\\"' in body
+        first = "valueText" in body and not ("nearObject" in body and service in self.unindexed) or 'after:\\"\\"' in body
         if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, self.stale if self.has_missed_deletes(name) else ()
         return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
 

@@ -98,7 +98,8 @@ package struct SupportBundle {
     if let project, let all {
       (workspace.profiles, workspace.namedService) = (project.options.profiles, project.service)
       choice.project = project.name(among: all, source.environment)
-      guard choice.project != nil || acceptsUnstarted else {
+      guard choice.project != nil || acceptsUnstarted || RepairJournals.isOpen(in: project.folder)
+      else {
         let compose: String = source.plansPodmanCompose ? "podman-compose" : "docker compose"
         throw DockerProgram.Failure(
           reason: "the project in this folder has no container; \(compose) up -d starts it")
@@ -199,7 +200,7 @@ package struct SupportBundle {
     let responses =
       readResponses(progress) {
         UncleanEnds(
-          events: ContainerEvent.list(lines: events).events, logs: texts, now: .systemTime)
+          events: ContainerEvent.list(lines: events).events, logs: texts)
       } + unreachedNodes()
     let stackReader = StackReader(
       source.program, inspections, allowsExec: allowsExec, checkSeconds: checkSeconds)

@@ -2,25 +2,13 @@ import Basics
 import Docker
 import Findings
 import Weaviate
+import WeaviateTriage
 
 /// Reads from events and logs what may have damaged a Weaviate node: a kill, or an older image.
 struct UncleanEnds {
   let events: [ContainerEvent]
   /// The log of each container, by its id.
   let logs: [String: [UInt8]]
-  let now: Timestamp
-
-  /// The seconds for which a container counts as new.
-  private static let newContainerAge: Double = 600
-
-  /// Whether its vector indexes are worth a test.
-  func concern(_ node: ContainerInspection) -> Bool {
-    // A raised limit replaces the container that was killed, maybe before any report saw that.
-    let mayReplaceKilled =
-      node.limits.memory != nil
-      && node.created.map { now.seconds(since: $0) < Self.newContainerAge } == true
-    return mayReplaceKilled || wasKilled(node)
-  }
 
   private func wasKilled(_ node: ContainerInspection) -> Bool {
     let hasDied = events.contains {
@@ -30,12 +18,9 @@ struct UncleanEnds {
       || StartLog(logs[node.id] ?? []).showsUncleanEnd
   }
 
-  /// Adds what is seen now to what is known of a node, with the test of its indexes if there is one.
-  func update(_ damage: inout KnownDamage, of node: ContainerInspection, _ tested: [IndexReading]?)
-  {
-    let run = Int((node.state.started?.nanoseconds ?? 0) / 1_000_000_000)
-    if wasKilled(node) { damage.noteKill(before: run) }
-    if let tested { damage.note(tested, in: run) }
+  /// Adds what is seen now to what is known of a node.
+  func update(_ damage: inout KnownDamage, of node: ContainerInspection) {
+    if wasKilled(node) { damage.noteKill(before: node.runStart) }
     let earlier: [String] = events.filter {
       $0.project == node.project && $0.service == node.service
         && ["start", "die"].contains($0.action)

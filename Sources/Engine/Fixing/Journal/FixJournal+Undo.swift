@@ -33,6 +33,10 @@ extension FixJournal {
       var reason = "the last repair, \(last.name), "
       reason += isFinal ? "changed a cluster and cannot be undone" : "has left no edit to undo"
       reason += try savedTexts(of: edits)
+      if isFinal {
+        reason +=
+          "\nKeep its edits. If it has not finished, `logtriage fix --apply` goes on with it."
+      }
       forget()
       if let earlier = records(of: target).first {
         reason += "\nThe same command now takes the repair before it, \(earlier.name)."

@@ -54,6 +54,10 @@ enum ClusterCommand: Command {
     guard var source = ClusterSource(live: arguments, commandContext) else {
       return usageError("no nodes to query; use --node, --compose or --saved DIR")
     }
+    if arguments.endpoints.isEmpty, RepairJournals.isOpen(in: arguments.project?.folder ?? ".") {
+      source.problems.append(
+        "a repair is open, so data may be set aside; `logtriage` says how to go on")
+    }
     let key: String?
     do {
       key = try commandContext.apiKey(file: arguments.keyFile)

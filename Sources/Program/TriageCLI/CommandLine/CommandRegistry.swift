@@ -22,7 +22,7 @@ enum CommandRegistry {
     [ClusterCommand.self, ProbeCommand.self, ClusterCopyCommand.self] + repairs
 
   /// The steps of repairs for Weaviate.
-  static let repairs: [any Command.Type] = [
+  static let repairs: [any RepairCommand.Type] = [
     ClusterWaitCommand.self, ClusterVerifyCommand.self, ClusterUpCommand.self,
     ClusterStartCommand.self,
     ClusterRestartCommand.self, ClusterRejoinCommand.self, ClusterReaddressCommand.self,

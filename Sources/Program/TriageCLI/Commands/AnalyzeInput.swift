@@ -39,7 +39,7 @@ enum AnalyzeInput {
       if hasContainers(folder, terminal) {
         return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
       }
-      if hasOpenRepair(folder) { return try selected(project, options, terminal) }
+      if RepairJournals.isOpen(in: folder) { return try selected(project, options, terminal) }
     }
     if operands.isEmpty {
       // CI runners and cron give every command a pipe that nothing is written to.
@@ -107,14 +107,6 @@ enum AnalyzeInput {
     guard let listing = try? program.query(.list(ContainerChoice())) else { return false }
     return ProjectChoice(folder: folder).name(
       among: ListedContainer.list(listing), terminal.environment) != nil
-  }
-
-  /// Whether a cluster's repair was begun in a folder; its containers may have been removed since.
-  private static func hasOpenRepair(_ folder: String) -> Bool {
-    let names = (try? FileSystem.names(in: folder)) ?? []
-    return names.contains { name in
-      RepairEvidence.isOpenJournal(name) { try? CommandLineProgram.readFile(folder + "/" + name) }
-    }
   }
 
   /// Whether a word may be the name of a container: it is no file, and no path.

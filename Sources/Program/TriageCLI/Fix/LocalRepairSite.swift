@@ -24,7 +24,8 @@ struct LocalRepairSite: RepairSite {
     _ diagnosis: FixDiagnosis, _ source: FixSource, _ commandContext: CommandContext,
     user: any RepairUser, timeout: Double?
   ) throws(FixFailure) {
-    project = try ProjectSite(diagnosis.containers, commandContext.environment)
+    project = try ProjectSite(
+      diagnosis.containers, planned: diagnosis.planned, commandContext.environment)
     (self.source, self.commandContext) = (source, commandContext)
     (self.user, self.timeout, redactor) = (user, timeout, diagnosis.redactor)
     again =
@@ -45,7 +46,8 @@ struct LocalRepairSite: RepairSite {
   func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
     let renews = remedy.operations.contains { $0.recreates || $0.action == .update }
     guard renews || remedy.isApplicable else { return remedy }
-    let present = try ProjectSite(diagnose(isTrial: true).containers, commandContext.environment)
+    let now: FixDiagnosis = try diagnose(isTrial: true)
+    let present = try ProjectSite(now.containers, planned: now.planned, commandContext.environment)
     return RepairReview(present, isStrict: true).reviewed([remedy])[0]
   }
 
@@ -69,12 +71,12 @@ struct LocalRepairSite: RepairSite {
       return .failed("\(folder) cannot be entered.", hasAdvice: false)
     }
     var redactor = redactor
-    if !result.output.isEmpty { user.show(redactor.redact(result.output)) }
+    if !result.output.text.isEmpty { user.show(redactor.redact(result.output.text)) }
     if let failure = result.failure {
       return .failed(
         "error: \(failure.reason)\nnext: \(failure.nextStep(again: again))", hasAdvice: true)
     }
-    return result.verdict.map {
+    return result.output.verdict.map {
       $0.isWhole ? .verified($0.line) : .verifiedWithLoss($0.closingWords)
     }
       ?? .done

@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Live
 import Platform
@@ -6,14 +7,6 @@ import WeaviateAdmin
 
 /// Runs a `logtriage cluster` command of a repair, and gives its result as a value.
 enum ClusterStep {
-  struct Result {
-    /// What to print, without the verdict.
-    var output: String = ""
-    /// Only a full `verify` has one.
-    var verdict: ClusterVerdict?
-    var failure: Failure?
-  }
-
   struct Failure {
     var reason: String
     /// With the names of `RepairError.advice`.
@@ -40,30 +33,24 @@ enum ClusterStep {
     }
   }
 
-  static func run(_ call: ClusterCall, timeout: Double?, _ context: CommandContext) -> Result {
-    var result = Result()
+  static func run(_ call: ClusterCall, timeout: Double?, _ context: CommandContext) -> (
+    output: StepOutput, failure: Failure?
+  ) {
+    var output = StepOutput()
     do {
       let (command, words) = try parse(call, timeout: timeout)
-      try perform(command, words, context) { repair in
-        if command == ClusterVerifyCommand.self {
-          result.verdict = try ClusterVerifyCommand.verdict(repair, words)
-        } else {
-          try command.run(repair, words, output: &result.output)
-        }
-      }
+      try perform(command, words, context) { try command.run($0, words, output: &output) }
+      return (output, nil)
     } catch {
-      result.failure = Failure(error, isInterrupted: context.isInterrupted())
+      return (output, Failure(error, isInterrupted: context.isInterrupted()))
     }
-    return result
   }
 
   /// What the user has to know before agreeing to these steps; it changes nothing.
   static func warnings(_ calls: [ClusterCall], _ context: CommandContext) -> [String] {
-    calls.compactMap { call in
-      guard let (command, words) = try? parse(call, timeout: nil),
-        command == ClusterSetAsideCommand.self, let repair = try? repair(words, context)
-      else { return nil }
-      return try? repair.keyWarning(settingAside: repair.nodes(words.operands))
+    calls.distinct(by: \.verb).flatMap { call -> [String] in
+      guard let (command, words) = try? parse(call, timeout: nil) else { return [] }
+      return (try? command.forecast(repair(words, context), words)) ?? []
     }
   }
 
@@ -85,11 +72,10 @@ enum ClusterStep {
   private static func parse(_ call: ClusterCall, timeout: Double?) throws
     -> (any RepairCommand.Type, CommandWords)
   {
-    guard let (found, rest) = CommandRegistry.find(call.words),
-      let command = found as? any RepairCommand.Type
+    guard let command = CommandRegistry.repairs.first(where: { $0.syntax.name.last == call.verb })
     else { throw UsageError("the step is no command of a repair") }
     let limit: [String] = timeout.map { ["--timeout", "\(Int($0))"] } ?? []
-    return (command, try CommandWords(limit + rest, of: command.syntax))
+    return (command, try CommandWords(limit + call.arguments, of: command.syntax))
   }
 
   private static func repair(_ words: CommandWords, _ context: CommandContext) throws

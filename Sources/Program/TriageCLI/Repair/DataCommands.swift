@@ -17,7 +17,7 @@ enum ClusterSaveCommand: RepairCommand {
       + "must hold each shard of the node. An older archive is renamed.",
     example: "--yes node1")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.save(repair.nodes(words.operands), fromContainer: words.has("--from-container"))
   }
 }
@@ -35,7 +35,7 @@ enum ClusterLoadCommand: RepairCommand {
       + "folder holds a node's data.",
     example: "--into /var/lib/weaviate --yes node1")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.load(repair.node(words.operands[0]), into: words.required("--into"))
   }
 }
@@ -58,8 +58,12 @@ enum ClusterSetAsideCommand: RepairCommand {
       + "clients again.",
     example: "--yes node2 node3")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.setAside(repair.nodes(words.operands), leaving: words.all("--leave"))
+  }
+
+  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
+    try repair.forecast(settingAside: repair.nodes(words.operands))
   }
 }
 
@@ -86,7 +90,7 @@ enum ClusterRecoverCommand: RepairCommand {
       + "compared. What clients wrote meanwhile stays.",
     example: "--to node1 --yes node2 node3")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     var recovery = ClusterRepair.Recovery()
     recovery.isShared = words.has("--shared")
     recovery.hasOrphans = words.has("--orphans")
@@ -96,7 +100,7 @@ enum ClusterRecoverCommand: RepairCommand {
     try repair.recover(repair.nodes(words.operands), into: target, recovery) { copy in
       let progress = CopyProgress(columns: nil)
       let report = copy.run(progress.update)
-      output += CopyPage(report, copy, width: 80, isRecovery: true).text
+      output.text += CopyPage(report, copy, width: 80, isRecovery: true).text
       return report
     }
   }
@@ -112,8 +116,8 @@ enum ClusterServeOldCommand: RepairCommand {
       + "address and the command that removes it.",
     example: "--yes node2")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    for node in try repair.nodes(words.operands) { output += try repair.serveOldData(of: node) }
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
+    try repair.serveOldData(of: repair.nodes(words.operands)) { output.text += $0 }
   }
 }
 
@@ -125,7 +129,7 @@ enum ClusterRebuildIndexCommand: RepairCommand {
     options: [
       OptionSyntax(
         "--collection", .text("NAME"), isRepeatable: true,
-        summary: "only this collection, even if its test gave only a note")
+        summary: "only this collection, even if no test can decide on it")
     ],
     discussion:
       "Tests the indexes, stops the project's clients, recreates the nodes that hold a gap "
@@ -134,8 +138,13 @@ enum ClusterRebuildIndexCommand: RepairCommand {
       + "moved aside and filled again. No object and none of your files is changed.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rebuildIndexes(
+      through: repair.nodes(words.operands), named: words.all("--collection"))
+  }
+
+  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
+    try repair.forecastOfRebuild(
       through: repair.nodes(words.operands), named: words.all("--collection"))
   }
 }
@@ -152,7 +161,7 @@ enum ClusterCopyRaftCommand: RepairCommand {
       "The damaged state is kept as raft.broken. Do not change the schema while this runs.",
     example: "--from node1 --yes node2")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.copyRaft(
       to: repair.node(words.operands[0]), from: repair.node(words.required("--from")))
   }
@@ -177,7 +186,7 @@ enum ClusterRepairShardsCommand: RepairCommand {
       + "rebuilt. Without an option, the logs say which vector indexes are damaged.",
     example: "--lengths --yes node2")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     let (nodes, files) = (try repair.nodes(words.operands), words.all("--segment"))
     if words.has("--lengths") { return try repair.repairLengths(on: nodes) }
     if let name = words["--collection"] {
@@ -199,7 +208,7 @@ enum ClusterRepairDiskCommand: RepairCommand {
       + "vector indexes that were half written. If space is already free, name the nodes.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.repairFullDisk(words.operands.map(repair.node))
   }
 }

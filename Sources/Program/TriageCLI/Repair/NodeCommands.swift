@@ -14,10 +14,10 @@ enum ClusterWaitCommand: RepairCommand {
       + "last log lines.",
     example: "node2")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.wait(for: repair.nodes(words.operands))
     if words.has("--writable") { try repair.waitUntilWritable() }
-    output = "ready\n"
+    output.text = "ready\n"
   }
 }
 
@@ -36,27 +36,19 @@ enum ClusterVerifyCommand: RepairCommand {
     changes: false,
     discussion: "Waits until all nodes are ready, follow one leader, see each other, have the same "
       + "collections, hold the same ids and versions, and find every object by its vector. "
-      + "It gives up when nothing has changed for two minutes, or a node crashes. Then it ends an "
+      + "It waits while replicas fill, and two minutes for anything else. Then it ends an "
       + "open repair: it settles the inventory, starts the clients again, and lists what is "
       + "lost, left behind or not looked at.",
     example: "--timeout 60")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
-    guard let verdict = try verdict(repair, words) else { return }
-    output = verdict.line + "\n"
-    if let next = verdict.next { throw RepairError.failed("the cluster is not whole", next: next) }
-  }
-
-  /// Nil where the options ask for a single check.
-  static func verdict(_ repair: ClusterRepair, _ words: CommandWords) throws -> ClusterVerdict? {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     if words.has("--no-split") {
       try repair.requireNoSplit()
     } else if words.has("--names") {
       try repair.requireFittingNames()
     } else {
-      return try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"))
+      output.verdict = try repair.verify(orphans: words.has("--orphans"), lost: words.all("--lost"))
     }
-    return nil
   }
 }
 
@@ -76,11 +68,11 @@ enum ClusterUpCommand: RepairCommand {
     discussion:
       "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
       + "their old addresses. It refuses an image that is older than a node's container. "
-      + "A service that somebody stopped stays stopped. "
+      + "Any other service that is down stays so, unless a node needs it. "
       + "If nodes are named, only these get new containers, and no client is started.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     var start = ClusterRepair.PartialStart()
     start.restarted = try words.list("--restart").map(repair.node)
     start.renewed = words.has("--no-recreate") ? [] : try words.operands.map(repair.node)
@@ -108,7 +100,7 @@ enum ClusterStartCommand: RepairCommand {
       + "waits after each.",
     example: "--first node1 --kept node2 --yes node1 node2")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.start(
       first: repair.node(words.required("--first")), majority: repair.nodes(words.operands),
       kept: repair.node(words.required("--kept")))
@@ -123,7 +115,7 @@ enum ClusterRestartCommand: RepairCommand {
       + "tmpfs.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rollingRestart()
   }
 }
@@ -138,7 +130,7 @@ enum ClusterRejoinCommand: RepairCommand {
       + "after 40 seconds, this restarts another node, but none whose data is on a tmpfs.",
     example: "--yes node1")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rejoin(repair.nodes(words.operands))
   }
 }
@@ -156,7 +148,7 @@ enum ClusterReaddressCommand: RepairCommand {
       + "outside, it restarts the leader.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.readdress(isCertain: words.has("--now"))
   }
 }
@@ -170,11 +162,17 @@ enum ClusterFillCommand: RepairCommand {
     ],
     discussion:
       "Enables async replication permanently for collections whose replicas differ. Where "
-      + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead.",
+      + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. "
+      + "Then it waits for the replicas, and does what `cluster rebuild-index` does.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try words.has("--read") ? repair.readRepair() : repair.fill()
+    try repair.finishFill()
+  }
+
+  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] {
+    repair.forecastOfFill()
   }
 }
 
@@ -187,7 +185,7 @@ enum ClusterWritableCommand: RepairCommand {
       + "recreated instead, unless their data is on a tmpfs.",
     example: "--yes")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     guard !words.operands.isEmpty else { return try repair.makeWritable() }
     try repair.recreateWritable(repair.nodes(words.operands))
   }

@@ -7,11 +7,27 @@ protocol RepairCommand: Command {
   static var needsOneCluster: Bool { get }
 
   /// Runs the step; `output` goes to standard output, also after a failure.
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout StepOutput) throws
+
+  /// What the user has to know before agreeing to the step; it changes nothing.
+  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String]
+}
+
+/// What a step has to say.
+struct StepOutput {
+  var text: String = ""
+  /// Only a full `verify` has one.
+  var verdict: ClusterVerdict?
+
+  var printed: String { text + (verdict.map { $0.line + "\n" } ?? "") }
 }
 
 extension RepairCommand {
+  typealias Output = StepOutput
+
   static var needsOneCluster: Bool { true }
+
+  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] { [] }
 
   /// The syntax of a step, with the options and exit statuses that all steps have.
   static func step(
@@ -36,10 +52,15 @@ extension RepairCommand {
   }
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    var output = ""
+    var output = StepOutput()
     do {
-      try ClusterStep.perform(self, words, commandContext) { try run($0, words, output: &output) }
-      return (output, "", ExitStatus.nothingFound.rawValue)
+      try ClusterStep.perform(self, words, commandContext) { repair in
+        try run(repair, words, output: &output)
+        if let next = output.verdict?.next {
+          throw RepairError.failed("the cluster is not whole", next: next)
+        }
+      }
+      return (output.printed, "", ExitStatus.nothingFound.rawValue)
     } catch let error as UsageError {
       return usageError("\(error)")
     } catch RepairError.notConfirmed(let plan) {
@@ -47,7 +68,7 @@ extension RepairCommand {
     } catch {
       let failure = ClusterStep.Failure(error, isInterrupted: commandContext.isInterrupted())
       let next = RepairError.advice(failure.next)
-      return (output, "error: \(failure.reason)\nnext: \(next).\n", failure.status.rawValue)
+      return (output.printed, "error: \(failure.reason)\nnext: \(next).\n", failure.status.rawValue)
     }
   }
 }
@@ -69,7 +90,9 @@ enum RepairOptions {
       ),
       OptionSyntax(
         "--containers", .text("A,B"), summary: "the containers of a cluster without compose"),
-      OptionSyntax("--timeout", .seconds(1...86_400), summary: "the longest wait (default: 600)"),
+      OptionSyntax(
+        "--timeout", .seconds(1...86_400),
+        summary: "the longest wait (default: 600 s without progress)"),
     ] + ClusterKeyOptions.syntax
 
   static func read(_ words: CommandWords, _ commandContext: CommandContext) throws
@@ -88,7 +111,7 @@ enum RepairOptions {
     options.services = words.list("--services")
     options.containers = words.list("--containers")
     options.isConfirmed = words.has("--yes")
-    options.timeout = words["--timeout"].flatMap(Double.init) ?? options.timeout
+    options.timeout = words["--timeout"].flatMap(Double.init)
     let keys = try ClusterKeyOptions(words, commandContext)
     options.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in
       [given, usesOwn ? ClusterKey.value { node.environment[$0] } : nil].compactMap { $0 }

@@ -11,7 +11,7 @@ enum ClusterRestoreNamesCommand: RepairCommand {
       + "and RAFT_JOIN in the compose file. FILE.before undoes only this edit.",
     example: "--yes node1 node2 node3")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.restoreNames(words.operands)
   }
 }
@@ -32,7 +32,7 @@ enum ClusterRestoreVotersCommand: RepairCommand {
       + "that volume and name. FILE.before undoes only this edit.",
     example: "--into compose.yaml --yes node2 node3")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     let port = words["--port"].flatMap { Int($0) } ?? 18_080
     try repair.restoreVoters(words.operands, in: words.required("--into"), port: port)
   }
@@ -47,7 +47,7 @@ enum ClusterCopyCredentialsCommand: RepairCommand {
       + "file, without printing them. FILE.before undoes only this edit.",
     example: "--yes node1")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.copyCredentials(from: repair.node(words.operands[0]))
   }
 }
@@ -62,7 +62,7 @@ enum ClusterShrinkCommand: RepairCommand {
       + "the node has every shard, it prints how to remove the others.",
     example: "--yes node1")
 
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout String) throws {
+  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.shrink(to: repair.node(words.operands[0]))
   }
 }

@@ -22,7 +22,9 @@ enum ClusterIntactCheck: Equatable {
     let wereAllAsked: Bool =
       lists.count == cluster.nodeCount && views.allSatisfy { $0.ready != nil }
       && cluster.expected.allSatisfy { cluster.view(ofService: $0.service) != nil }
-    if views.isEmpty || !hasNoRaft && cluster.groups.count != 1 {
+    if cluster.members.isEmpty, views.contains(where: { $0.failures[.statistics]?.status == 403 }) {
+      self = .refuted("this key may not ask the nodes for their leader")
+    } else if views.isEmpty || !hasNoRaft && cluster.groups.count != 1 {
       self = .refuted("the nodes do not name one leader")
     } else if Set(lists).count > 1 || cluster.expected.contains(where: { $0.isRunning == false }) {
       self = .refuted("the nodes do not all see each other")
@@ -44,7 +46,8 @@ enum ClusterIntactCheck: Equatable {
       return "\(view.service) sees \(healthy) of \(wanted) nodes as healthy"
     }
     if view.failures[.schemaLocal] != nil { return "\(view.service) does not send its schema" }
-    let lacksLeader: Bool = view.failures[.statistics].map { $0.status != 404 } ?? false
+    let lacksLeader: Bool =
+      view.failures[.statistics].map { ![403, 404].contains($0.status) } ?? false
     return lacksLeader ? "\(view.service) does not name its leader" : nil
   }
 

@@ -24,7 +24,8 @@ package struct CollectionNeeds {
       "provider-path-unknown", "provider-refuses", "provider-not-resolved", "provider-timeout",
       "ollama-model-missing",
     ]
-    return (has(providerErrors) ? endpoints : []) + (has(["module-not-enabled"]) ? unloaded : [])
+    return (has(providerErrors) ? endpoints : [])
+      + (has(["module-not-enabled"]) ? unloaded + unvectorized : [])
       + (has(["vector-unknown", "target-vector-required"]) ? vectors : [])
       + (has(["collection-unknown", "no-schema"]) ? [names] : [])
   }
@@ -74,13 +75,25 @@ package struct CollectionNeeds {
     }
   }
 
-  /// The vectors of the collections that the errors mention.
-  private var vectors: [Finding] {
-    let lines = ["vector-unknown", "target-vector-required"]
-      .flatMap { logged.all("weaviate/request/\($0)") }.flatMap(\.samples)
+  /// The collections that the lines of some errors mention.
+  private func mentioned(by errors: String...) -> [CollectionSchema] {
+    let lines = errors.flatMap { logged.all("weaviate/request/\($0)") }.flatMap(\.samples)
     let text = lines.map(\.text).joined(separator: " ").lowercased()
     let words: [Substring] = text.split { !($0.isLetter || $0.isNumber || $0 == "_") }
-    return collections.filter { words.contains($0.name.lowercased()[...]) }.map { collection in
+    return collections.filter { words.contains($0.name.lowercased()[...]) }
+  }
+
+  /// A collection without a vectorizer has no `nearText`, whichever modules are loaded.
+  private var unvectorized: [Finding] {
+    let lines: [Evidence] = logged.all("weaviate/request/module-not-enabled").flatMap(\.samples)
+    guard unloaded.isEmpty, lines.allSatisfy({ $0.text.contains("nearText") }) else { return [] }
+    return mentioned(by: "module-not-enabled").filter(\.vectorizers.isEmpty).map { collection in
+      finding("no-vectorizer", "\(collection.name) has no vectorizer", [:])
+    }
+  }
+
+  private var vectors: [Finding] {
+    mentioned(by: "vector-unknown", "target-vector-required").map { collection in
       finding(
         "collection-vectors",
         collection.vectorNames.isEmpty

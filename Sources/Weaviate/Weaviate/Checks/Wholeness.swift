@@ -10,14 +10,11 @@ package struct Wholeness: Sendable {
   package let faults: [Finding]
   /// What the responses leave open.
   package let notes: [String]
-  /// By service, the readings of its vector indexes, where they were tested.
-  package private(set) var indexes: [String: [IndexReading]] = [:]
 
   /// The errors that put no data at risk if the repair ends and its clients start again.
   private static let separateFaults: Set<String> = Set(
-    [
-      "index-gap", "count-wrong", "shards-read-only", "module-failed", "fewer-replicas-than-factor",
-    ].map { "weaviate/api/\($0)" })
+    ["count-wrong", "shards-read-only", "module-failed", "fewer-replicas-than-factor"]
+      .map { "weaviate/api/\($0)" })
 
   package init(_ cluster: ClusterView) {
     let findings: [Finding] = ClusterSurvey(cluster).findings
@@ -27,7 +24,6 @@ package struct Wholeness: Sendable {
       errors.first { !Self.separateFaults.contains($0.id) }.map(Self.phrase)
       ?? ClusterIntactCheck(cluster).objection
     notes = Set(findings.flatMap { $0.values["note"] ?? [] }).sorted()
-    for view in cluster.views { indexes[view.service] = view.indexes }
   }
 
   /// A finding as a part of a sentence.

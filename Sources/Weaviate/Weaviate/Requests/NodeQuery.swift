@@ -86,41 +86,59 @@ package struct NodeQuery: Sendable {
     let tested = ready.filter { $0.saved.status == 200 }.map(\.endpoint).filter {
       indexTestServices.contains($0.service) && !silent.contains($0)
     }
-    let testSeconds: Double = indexTestSeconds ?? timeout
-    outcome.responses += tested.compactMap {
-      indexTest(of: $0, bearer: keys[$0] ?? nil, seconds: testSeconds / Double(tested.count))
+    let deadline: ContinuousClock.Instant = .now + .seconds(indexTestSeconds ?? timeout)
+    for (number, node) in tested.enumerated() {
+      progress("testing the vector indexes of \(node.service)")
+      let share: Double = (deadline - .now) / .seconds(tested.count - number)
+      var readings: [IndexReading] = IndexTest(reader(of: node, keys, seconds: share)).run()
+      // A key without any role gets an empty schema.
+      if readings.isEmpty, completed.contains(where: \.response.isDenied) {
+        readings = [IndexReading(collection: "", result: .unknown(.hidden))]
+      }
+      outcome.responses.append(result(.indexTest, ["indexes": .array(readings.map(\.json))], node))
     }
     return outcome
   }
 
-  private func indexTest(of node: NodeEndpoint, bearer: String?, seconds: Double) -> SavedResponse?
+  private func reader(of node: NodeEndpoint, _ keys: [NodeEndpoint: String?], seconds: Double)
+    -> NodeReader
   {
-    progress("testing the vector indexes of \(node.service)")
-    let test = IndexTest(base: node.base, bearer: bearer, transport: transport, seconds: seconds)
-    guard let readings = test.run() else { return nil }
-    var result = Exchange(node, .indexTest, bearer: nil)
-    let body: JSONValue = .object(["indexes": .array(readings.map(\.json))])
-    result.response = HTTPResponse(status: 200, body: body.bytes)
-    return result.saved
+    NodeReader(base: node.base, bearer: keys[node] ?? nil, transport: transport, seconds: seconds)
+  }
+
+  /// The result of a test, in the form in which responses are saved.
+  private func result(
+    _ request: SavedResponse.APIRequest, _ members: [String: JSONValue], _ node: NodeEndpoint
+  ) -> SavedResponse {
+    SavedResponse(
+      request, text: JSONValue.object(members).line, service: node.service,
+      source: node.base + request.path)
   }
 
   /// Compares the objects of the replicas whose counts still differ, for some seconds in all.
   private func comparisons(_ responses: [SavedResponse], _ keys: [NodeEndpoint: String?])
     -> [SavedResponse]
   {
-    let deadline = ContinuousClock.now + .seconds(comparisonSeconds ?? remainingSeconds / 3)
+    let seconds: Double = comparisonSeconds ?? remainingSeconds / 3
+    let readers: [NodeReader] = endpoints.map { reader(of: $0, keys, seconds: seconds) }
     let differing = Placement(ClusterView(expected: [], responses: responses)).collections.filter {
       $0.countsDiffer && CountChecks.areReplicas($0, nodes: endpoints.count)
     }
     return differing.map(\.name).compactMap { name in
       progress("comparing the replicas of \(name)")
-      let comparison = ListingComparison(
-        collection: name, nodes: endpoints.map { ($0.base, keys[$0] ?? nil) }, transport: transport,
-        deadline: deadline)
-      guard let count = comparison.equalObjects else { return nil }
-      var result = Exchange(endpoints[0], .equalObjects(name), bearer: nil)
-      result.response = HTTPResponse(status: 200, body: Array(#"{"count":\#(count)}"#.utf8))
-      return result.saved
+      let count: Int? = try? ReplicaDifference.compare { after in
+        try readers.map { node in
+          let page: JSONValue = try node.get("/v1/objects?class=\(name)&limit=200&after=\(after)")
+          guard let versions = ReplicaDifference.versions(in: page, after: after) else {
+            throw TestResult.Reason.noAnswer
+          }
+          return versions
+        }
+      } visit: { difference in
+        throw difference
+      }
+      guard let count, count > 0 else { return nil }
+      return result(.equalObjects(name), ["count": .number(Double(count))], endpoints[0])
     }
   }
 

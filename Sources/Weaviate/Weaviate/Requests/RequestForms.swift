@@ -2,7 +2,11 @@ import JSON
 
 extension HTTPRequest {
   /// A GraphQL filter that every object passes; with it a node counts only its own replicas.
-  package static let matchAllFilter: String = #"where:{path:["id"],operator:Like,valueText:"*"}"#
+  package static let matchAllFilter: String = filter(idPrefix: "")
+
+  static func filter(idPrefix: String) -> String {
+    #"where:{path:["id"],operator:Like,valueText:"\#(idPrefix)*"}"#
+  }
 
   /// The body of a request to `/v1/graphql`.
   package static func graphQLBody(_ query: String) -> String {

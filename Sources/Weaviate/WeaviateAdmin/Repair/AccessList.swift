@@ -69,6 +69,11 @@ struct AccessList: Equatable, Sendable {
 
   var aliases: [JSONValue] { json["aliases"]?["aliases"]?.elements ?? [] }
 
+  /// The collection of each alias.
+  var aliasTargets: [String: String] {
+    Dictionary(aliases.map { ($0["alias"]?.string ?? "", $0["class"]?.string ?? "") }) { $1 }
+  }
+
   /// The permissions of a role that a user made, in any order; nil for any other role.
   func permissions(of role: String) -> Set<String>? {
     roles.first { $0["name"]?.string == role }.map {
@@ -102,8 +107,8 @@ extension AccessList.User {
 }
 
 extension Inventory {
-  /// Says who loses access if these nodes are set aside, and for which that is unknown; nil if nobody.
-  func keyWarning(aside: [RepairNode]) -> String? {
+  /// Says who loses access if these nodes are set aside, for which that is unknown, and which aliases clash.
+  func accessWarnings(aside: [RepairNode]) -> [String] {
     let kept: [AccessList] = access.filter { !aside.services.contains($0.key) }.map(\.value)
     let users: [AccessList.User] = aside.flatMap { access[$0.service]?.users ?? [] }
     let keyless = users.filter { user in
@@ -122,9 +127,15 @@ extension Inventory {
     let sentences: [String] = groups.filter { !$0.names.isEmpty }.map {
       "\($0.sentence): \(Set($0.names).sorted().joined(separator: ", "))."
     }
-    guard !sentences.isEmpty else { return nil }
-    return (sentences + ["The repair ends with the requests that restore them."])
-      .joined(separator: " ")
+    let ending: [String] =
+      sentences.isEmpty ? [] : ["The repair ends with the requests that restore them."]
+    let targets = Dictionary(grouping: access.values.flatMap(\.aliasTargets), by: \.key)
+      .mapValues { Set($0.map(\.value)).sorted() }
+    let clashes: [String] = targets.filter { $0.value.count > 1 }.map { alias, collections in
+      "The alias \(alias) leads to \(collections.joined(separator: " or ")), depending on the node. "
+        + "Only one can stay, so the clients stay stopped until you have chosen."
+    }
+    return sentences + ending + clashes.sorted()
   }
 }
 

@@ -18,6 +18,8 @@ struct AccessRestoration {
   private(set) var phrases: [String] = []
   /// The requests for each user; one may follow only if the one before has succeeded.
   private(set) var requests: [[Request]] = []
+  /// The aliases that lead to another collection than they did.
+  private(set) var redirections: [String] = []
 
   private let present: AccessList
   private let presentUsers: [AccessList.User]
@@ -33,21 +35,34 @@ struct AccessRestoration {
     taken = Set(kept.filter { $0.kind != .oidc }.map(\.name))
   }
 
-  mutating func add(_ old: AccessList, of service: String) {
+  mutating func add(_ old: AccessList, of service: String, mayBeMerged: Bool = false) {
     for role in old.roleNames where present.equivalent(of: role, in: old) == nil {
       phrases.append("the role \(role) of \(service) was not copied")
     }
-    for alias in old.aliases where !present.aliases.contains(alias) {
-      phrases.append(
-        "the alias \(alias["alias"]?.string ?? "") of \(alias["class"]?.string ?? "") was not copied"
-      )
+    for (alias, collection) in old.aliasTargets.sorted(by: <) {
+      switch present.aliasTargets[alias] {
+      case collection: break
+      case nil: phrases.append("the alias \(alias) of \(collection) was not copied")
+      case let other?:
+        redirections.append(
+          "the alias \(alias) now leads to \(other), and led to \(collection) on \(service)")
+      }
     }
     for user in old.users {
       let roles: [String] = user.assignedRoles.compactMap { present.equivalent(of: $0, in: old) }
       if roles.count < user.assignedRoles.count { phrases.append(Self.lack(of: user.name)) }
       let current: AccessList.User? = presentUsers.first(where: user.sharesName)
       if isSame(user, of: service, as: current) {
-        let lacking: [String] = roles.filter { current?.roles.contains($0) != true }
+        var lacking: [String] = roles.filter { current?.roles.contains($0) != true }
+        // In a merge, a node applies its leader's assignment to its own role of the same name.
+        for role in current?.roles ?? [] where mayBeMerged {
+          guard let copy = present.equivalent(of: role, in: old), lacking.contains(copy) else {
+            continue
+          }
+          lacking.removeAll { $0 == copy }
+          phrases.append(
+            "the user \(user.name) does not get \(copy), which only a merge may have given")
+        }
         guard !lacking.isEmpty else { continue }
         phrases.append(Self.lack(of: user.name))
         requests.append([Self.assignment(of: lacking, to: user.name, user.kind)])

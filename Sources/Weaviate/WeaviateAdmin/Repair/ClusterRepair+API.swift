@@ -1,3 +1,4 @@
+import Basics
 import WeaviateCopy
 import JSON
 import Weaviate
@@ -15,7 +16,7 @@ extension ClusterRepair {
     var request = HTTPRequest(
       method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
     var denial: HTTPResponse?
-    for key in options.keys(node).map(Optional.some) + [nil] {
+    for key in keys(of: node).map(Optional.some) + [nil] {
       request.bearer = key
       let response = transport.response(to: request)
       guard response.isDenied, !response.isUnavailable else { return response }
@@ -27,10 +28,18 @@ extension ClusterRepair {
       next: "Put an administrator's key into WEAVIATE_API_KEY, or name its file with --key-file")
   }
 
-  /// The first key that a node accepts; nil if it accepts none.
+  /// The keys to try, that of a root user first: any other gets lists that silently omit things.
+  private func keys(of node: RepairNode) -> [String] {
+    let (all, roots) = (options.keys(node), node.rootUsers.flatMap(node.staticKeys))
+    return (all.filter { roots.contains($0[...]) } + all).distinct()
+  }
+
+  /// The first key that may see the cluster; nil for a node that needs none, or else a refusal.
   func acceptedKey(of node: RepairNode) throws -> String? {
-    let url = try base(of: node) + "/v1/schema"
-    return options.keys(node).first { key in
+    let path: String = node.hasRBAC ? "/v1/cluster/statistics" : "/v1/schema"
+    _ = try send(node, path)
+    let url: String = try base(of: node) + path
+    return keys(of: node).first { key in
       let response = transport.response(to: HTTPRequest(.get, url, bearer: key, timeout: 60))
       return !response.isDenied || response.isUnavailable
     }
@@ -60,6 +69,16 @@ extension ClusterRepair {
   func statistics(of node: RepairNode) throws -> [RaftStatistics] {
     let list = JSONValue(try send(node, "/v1/cluster/statistics").body)?["statistics"]
     return (list?.elements ?? []).compactMap(RaftStatistics.init)
+  }
+
+  /// What a node says of itself in RAFT.
+  func ownStatistics(of node: RepairNode) throws -> RaftStatistics? {
+    try statistics(of: node).first { $0.name == node.name }
+  }
+
+  /// The members with their shards.
+  func members(asking node: RepairNode) throws -> [NodeStatus] {
+    NodeStatus.all(in: try require(node, "/v1/nodes?output=verbose"))
   }
 
   /// The leaders that these nodes name, sorted.
@@ -104,12 +123,9 @@ extension ClusterRepair {
     of collection: CollectionSchema, on node: RepairNode
   ) throws -> (active: [CopyPartition], inactive: Int) {
     guard collection.hasTenants else { return ([CopyPartition(collection: collection.name)], 0) }
-    let all = try require(node, "/v1/schema/\(collection.name)/tenants").elements
-    let active: [CopyPartition] = all.filter {
-      ["HOT", "ACTIVE"].contains($0["activityStatus"]?.string ?? "HOT")
-    }.compactMap { $0["name"]?.string }.filter(TenantStates.isPlain).sorted()
-      .map { CopyPartition(collection: collection.name, tenant: $0) }
-    return (active, all.count - active.count)
+    let all = TenantList(try require(node, "/v1/schema/\(collection.name)/tenants"))
+    let active = all.active.map { CopyPartition(collection: collection.name, tenant: $0) }
+    return (active, all.inactive.count)
   }
 
   /// The objects that a node holds itself; nil if it cannot count them.

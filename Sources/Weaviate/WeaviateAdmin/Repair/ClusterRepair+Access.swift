@@ -34,18 +34,10 @@ extension ClusterRepair {
   /// By service, the lists that are a node's own: every node answers with those of its leader.
   func listedAccess() throws -> [String: AccessList] {
     var found: [String: AccessList] = [:]
-    for node in nodes {
-      let leader: String? = try statistics(of: node).first { $0.name == node.name }?.leader
-      if leader == node.name { found[node.service] = try access(of: node) }
+    for node in nodes where try ownStatistics(of: node)?.leader == node.name {
+      found[node.service] = try access(of: node)
     }
     return found
-  }
-
-  /// What the user has to know before these nodes are set aside; it changes nothing.
-  package func keyWarning(settingAside wanted: [RepairNode]) throws -> String? {
-    let journal = try journal()
-    let known = journal.isOpen ? journal.inventory : Inventory(access: try listedAccess())
-    return known.keyWarning(aside: wanted)
   }
 
   /// The lists of the nodes that did not keep their data.
@@ -87,27 +79,31 @@ extension ClusterRepair {
   }
 
   /// Prints the requests that restore users, and returns a phrase for all that the cluster lacks.
-  func missingAccess(_ journal: RepairJournal) throws -> [String] {
+  func missingAccess(_ journal: RepairJournal) throws -> (lacking: [String], redirected: [String]) {
     let unread: [String] = nodes.filter {
       $0.storesAccess && journal.aside.contains($0.service)
         && journal.inventory.access[$0.service] == nil
     }.map { "the users of \($0.service) could not be listed, and may have lost access" }
     let lists = oldAccess(journal)
-    guard !lists.isEmpty else { return unread }
+    guard !lists.isEmpty else { return (unread, []) }
     let present = try access(of: nodes[0]) ?? AccessList(.null)
     let kept: [AccessList] = nodes.services.filter { !journal.aside.contains($0) }
       .compactMap { journal.inventory.access[$0] }
     var restoration = AccessRestoration(
       present: present, kept: (journal.isOpen ? kept + [present] : kept).flatMap(\.users),
       nodes: nodes)
-    for (service, old) in lists { restoration.add(old, of: service) }
+    for (service, old) in lists {
+      restoration.add(old, of: service, mayBeMerged: !journal.wereAllApart)
+    }
     if !restoration.requests.isEmpty {
-      host.log("to restore the users; each new one is answered with its key:")
+      let owner: String = nodes[0].rootUsers.first ?? "an administrator"
+      host.log("to restore the users, first set WEAVIATE_API_KEY to the key of \(owner).")
+      host.log("each new user is answered with its key:")
     }
     for chain in restoration.requests.distinct() {
       host.log("  " + chain.map(shellLine).joined(separator: " && "))
     }
-    return (unread + restoration.phrases).distinct()
+    return ((unread + restoration.phrases).distinct(), restoration.redirections)
   }
 
   private func shellLine(_ request: AccessRestoration.Request) -> String {

@@ -12,6 +12,7 @@ extension ClusterRepair {
     var octets: [Int]
     /// The network that assigns it; nil if it is fixed, or the node has several.
     var network: String?
+    var isFixed: Bool
   }
 
   /// Starts stopped containers, also after a signal.
@@ -40,7 +41,7 @@ extension ClusterRepair {
     }
     let needed: Set<String> = alone ? Set(wanted.services) : withDependencies(wanted.services)
     let stopped: [String] =
-      wholeProject ? try stoppedOnPurpose().filter { !needed.contains($0) } : []
+      wholeProject ? try servicesLeftDown().filter { !needed.contains($0) } : []
     let old = addresses(of: nodes.filter { needed.contains($0.service) })
     if !old.isEmpty {
       let others: [String] = needed.subtracting(nodes.services).sorted()
@@ -56,8 +57,8 @@ extension ClusterRepair {
     // The end of a repair starts the clients that it has stopped itself.
     let left: [String] = Set(stopped).subtracting(try journal().clients.values).sorted()
     guard !left.isEmpty else { return }
-    let start: String = Self.shellLine(["docker"] + prefix + ["start"] + left)
-    host.log("left stopped: \(left.joined(separator: ", ")); to start that, run `\(start)`")
+    host.log(
+      "left stopped: \(left.joined(separator: ", ")); to start that, run `\(startCommand(left))`")
   }
 
   /// Renews or restarts some nodes, and starts the other stopped ones as they are.
@@ -92,7 +93,8 @@ extension ClusterRepair {
         $0.key != "host" && $0.value["IPAMConfig"]?["IPv4Address"] == nil
       }
       return NodeAddress(
-        node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil)
+        node: node, octets: octets, network: networks.count == 1 ? assigning?.key : nil,
+        isFixed: assigning == nil)
     }.sorted { $0.octets.lexicographicallyPrecedes($1.octets) }
   }
 
@@ -112,11 +114,19 @@ extension ClusterRepair {
   }
 
   /// Starts containers one after the other, without waiting for any.
+  ///
+  /// A node that cannot look up the one that it joins stays alone. So that one goes first, while
+  /// idle containers hold the lower addresses.
   private func startInOrder(_ old: [NodeAddress]) throws {
     let stopped = old.filter { (try? isRunning($0.node)) == false }
-    let ids: [String] = stopped.compactMap { (try? inspection(of: $0.node))?["Id"]?.string }
-    try blockingAddresses(through: stopped.last, except: stopped) {
-      for id in ids { try docker(["start", id], isCleanup: true) }
+    let joined = stopped.filter { !$0.node.hasJoin && ($0.network != nil || $0.isFixed) }
+    let isLate: Bool = stopped.first?.node.hasJoin == true && !host.isInterrupted
+    let rest = stopped.filter { !joined.map(\.node).contains($0.node) }
+    for group in isLate ? [joined, rest] : [stopped] {
+      let ids: [String] = group.compactMap { (try? inspection(of: $0.node))?["Id"]?.string }
+      try blockingAddresses(through: group.last, except: group) {
+        for id in ids { try docker(["start", id], isCleanup: true) }
+      }
     }
   }
 

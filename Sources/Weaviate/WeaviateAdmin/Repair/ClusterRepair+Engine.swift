@@ -3,19 +3,21 @@ import Weaviate
 
 /// The file system below a node's data path, in kilobytes.
 struct DiskUse {
-  var isInMemory: Bool
+  var device: String
   var isFull: Bool
   var total: Int
   var used: Int
   var available: Int
   var mountPoint: String
 
+  var isInMemory: Bool { device == "tmpfs" }
+
   /// Reads the output of `df -Pk`.
   init?(_ output: String) {
     let fields = output.lines.last?.split(separator: " ", maxSplits: 5) ?? []
     let numbers = fields.dropFirst().prefix(3).compactMap { Int($0) }.filter { $0 < 1 << 50 }
     guard fields.count == 6, numbers.count == 3 else { return nil }
-    (isInMemory, isFull) = (fields[0] == "tmpfs", fields[4] == "100%")
+    (device, isFull) = (String(fields[0]), fields[4] == "100%")
     (total, used, available) = (numbers[0], numbers[1], numbers[2])
     mountPoint = String(fields[5].drop { $0 == " " })
   }

@@ -64,7 +64,7 @@ extension ClusterRepair {
       holders[shard["shard"]?.string ?? "", default: []].formUnion(names)
     }
     let list = JSONValue(try send(node, "/v1/nodes/\(collection.name)?output=verbose").body)
-    for status in (list?["nodes"]?.elements ?? []).compactMap(NodeStatus.init) {
+    for status in NodeStatus.all(in: list) {
       for shard in status.shards ?? [] where shard.collection == collection.name {
         holders[shard.name, default: []].insert(status.name)
       }
@@ -74,7 +74,7 @@ extension ClusterRepair {
         holders[tenant["name"]?.string ?? "", default: []].formUnion([])
       }
     }
-    return ShardPlacement(holders: holders.filter { TenantStates.isPlain($0.key) })
+    return ShardPlacement(holders: holders.filter { TenantList.isPlain($0.key) })
   }
 
   /// The placement of each collection by its folder, after one read that makes missing shards.

@@ -26,11 +26,7 @@ extension ClusterRepair {
 
   private func writtenLinks(of node: RepairNode) -> NodeLinks {
     let service: JSONValue? = config["services"]?[node.service]
-    let networks: [JSONValue] = Array((service?["networks"]?.members ?? [:]).values)
-    var hosts: [JSONValue?] = [service?["container_name"], service?["hostname"]]
-    hosts += networks.map { $0["ipv4_address"] }
-    hosts += networks.flatMap { $0["aliases"]?.elements ?? [] }
-    var links = NodeLinks(hosts: [node.service] + hosts.compactMap { $0?.string })
+    var links = NodeLinks(hosts: ProjectClients.names(of: node.service, service))
     links.add { node.environment[$0] }
     return links
   }

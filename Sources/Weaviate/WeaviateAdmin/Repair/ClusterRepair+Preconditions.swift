@@ -116,7 +116,11 @@ extension ClusterRepair {
     let leaders = try survey(into: &journal)
     journal.inventory.shards = journal.inventory.withoutDamaged(shards)
     try requireUnion(journal, leaders: leaders)
-    try requireSpace(settingAside: wanted)
+    let schema = journal.inventory.schemas.values.joined().compactMap(CollectionSchema.init)
+    for room in try rooms(for: schema, settingAside: wanted) where room.needed > room.usable {
+      throw refusal(
+        .noRoom, "the repair needs \(room.phrase)", next: "Make room, and run {command} again")
+    }
     return journal
   }
 
@@ -147,16 +151,15 @@ extension ClusterRepair {
     journal.inventory.access.merge(try listedAccess()) { $1 }
     for node in nodes {
       if let own = try ownSchema(of: node) { journal.inventory.schemas[node.service] = own.classes }
-      guard let own = try statistics(of: node).first(where: { $0.name == node.name }),
-        !own.leader.isEmpty
-      else { continue }
+      guard let own = try ownStatistics(of: node), !own.leader.isEmpty else { continue }
       leaders[node.service] = own.leader
-      if !journal.aside.contains(node.service) { journal.voters = own.voters.count }
+      if !journal.aside.contains(node.service) { journal.voters = own.voters }
       for name in journal.inventory.names(on: node.service) {
         clusters[name, default: []].insert(own.leader)
       }
     }
     if clusters.values.contains(where: { $0.count > 1 }) { journal.isShared = true }
+    journal.wereAllApart = Set(leaders.values).count == nodes.count
     return leaders
   }
 
@@ -210,26 +213,5 @@ extension ClusterRepair {
             + "with \(way(nodes.services))")
       }
     }
-  }
-
-  /// Fails without room for the archives of kept nodes, and for a second copy of the other data.
-  private func requireSpace(settingAside wanted: [RepairNode]) throws {
-    func require(_ needed: Int, of free: Int?, _ place: String) throws {
-      guard let free, free < needed else { return }
-      throw refusal(
-        .noRoom,
-        "the repair needs \(needed >> 10 + 1) MB \(place), where \(free >> 10) MB are free",
-        next: "Make room, and run {command} again")
-    }
-    var archives = 0
-    for node in nodes {
-      let size = Int(try script("du -sk . | cut -f 1", on: node).first?.prefix(15) ?? "") ?? 0
-      if wanted.contains(node) {
-        try require(size, of: disk(of: node).available, "on the volume of \(node.service)")
-      } else {
-        archives += size
-      }
-    }
-    try require(archives, of: host.freeKilobytes, "in this folder")
   }
 }

@@ -1,3 +1,4 @@
+import Findings
 import Basics
 import JSON
 import Weaviate
@@ -17,10 +18,9 @@ extension ClusterRepair {
 
   /// Ends the gaps that these nodes show; in the `named` collections also where a gap is not proven.
   package func rebuildIndexes(through wanted: [RepairNode], named: [String]) throws {
-    try wait(for: nodes)
+    let found: [OpenIndex] = try testBeforeRebuild()
     let isResumed: Bool = try !journal().rebuilding.isEmpty
-    let found: [OpenIndex] = try openIndexes(through: nodes)
-    for index in found { host.log(index.sentence) }
+    for phrase in found.phrases { host.log(phrase) }
     let plan = try rebuildPlan(for: found, through: wanted, named: named)
     if !isResumed, !plan.beyondRepair.isEmpty, plan.targets.isEmpty || !named.isEmpty {
       throw refusal(ofGaps: plan.beyondRepair)
@@ -43,22 +43,57 @@ extension ClusterRepair {
     }
     try pause(clients)
 
-    var refused: [OpenIndex] = []
-    var open: [OpenIndex] = try rebuild(plan.likely, alsoOn: queued, refused: &refused)
+    var attempts = Attempts(named: named, planned: plan.targets)
+    var open: [OpenIndex] = try rebuild(plan.likely, alsoOn: queued, &attempts)
     let reserve = plan.reserve.filter { open.hasDifference(in: $0.index) }
-    if !reserve.isEmpty { open = try rebuild(reserve, alsoOn: [], refused: &refused) }
+    if !reserve.isEmpty { open = try rebuild(reserve, &attempts) }
     try restoreCompression()
-    let tried: [OpenIndex] = plan.targets.filter { !refused.contains($0) }
+    let tried: [OpenIndex] = attempts.planned.filter { !attempts.refused.contains($0) }
     let replicated = try collections(on: nodes[0]).filter(\.canBeRefilled).map(\.name)
     for gap in tried where replicated.contains(gap.reading.collection) {
       guard open.contains(where: { $0.isSame(as: gap) && $0.reading.isGap }) else { continue }
       try repairCollection(gap.reading.collection, on: gap.node)
       open = try openIndexes(through: nodes)
+      // The fill can leave a gap of its own.
+      let short = plan.likely.filter { $0.index == gap && open.hasDifference(in: gap) }
+      guard !short.isEmpty else { continue }
+      open = try rebuild(short, &attempts)
+      try restoreCompression()
     }
     let unmended: [OpenIndex] = open.filter { index in
       index.reading.isGap && (tried + plan.beyondRepair).contains(where: index.isSame)
     }
-    try finishRebuild(open: open, unmended: unmended, refused: refused)
+    try finishRebuild(open: open, unmended: unmended, refused: attempts.refused)
+  }
+
+  /// The indexes that one command works on.
+  private struct Attempts {
+    /// The collections to which the user has limited it.
+    var named: [String]
+    var planned: [OpenIndex]
+    var refused: [OpenIndex] = []
+  }
+
+  /// Tests all indexes; it starts the nodes of an open rebuild, and stops clients that hide a gap.
+  private func testBeforeRebuild() throws -> [OpenIndex] {
+    if try !nodes.allSatisfy({ try isReady($0, "live") || isRunning($0) }) {
+      guard try !journal().rebuilding.isEmpty else {
+        throw try refusal(needing: nodes, "not all nodes run")
+      }
+      try requireStartable(nodes)
+      try confirm("start all nodes, and go on with the rebuild")
+      try startAll()
+    }
+    try wait(for: nodes)
+    let found: [OpenIndex] = try openIndexes(through: nodes)
+    let busy = suspects(among: found).map(\.reading).filter { $0.result == .unknown(.queued) }
+    guard !busy.isEmpty else { return found }
+    let clients = try runningClients()
+    try confirm(Self.pausePlan(clients) + "test the indexes again, and rebuild those with a gap")
+    try record { $0.rebuilding = ($0.rebuilding + busy.map(\.collection)).distinct() }
+    try pause(clients)
+    _ = try follow(queueBacklog)
+    return try openIndexes(through: nodes)
   }
 
   private func finishRebuild(open: [OpenIndex], unmended: [OpenIndex], refused: [OpenIndex]) throws
@@ -70,7 +105,7 @@ extension ClusterRepair {
       }
     }
     if try !journal().isOpen { try resumeClients() }
-    for index in open { host.log("note: \(index.sentence)") }
+    for phrase in open.phrases { host.log("note: \(phrase)") }
     if let index = refused.first(where: open.hasDifference) {
       let logs: String = Self.shellLine(["docker"] + prefix + ["logs", index.node.service])
       throw RepairError.failed(
@@ -79,28 +114,31 @@ extension ClusterRepair {
     }
     guard unmended.isEmpty else { throw refusal(ofGaps: unmended) }
     host.log("the rebuild has ended, and the nodes have their own settings")
+    host.log("`\(command("verify"))` checks the cluster, and lists what was moved aside")
   }
 
   /// One round with the temporary settings; returns what a test of all collections leaves open.
   private func rebuild(
-    _ round: [RebuildPlan.Rebuild], alsoOn others: [RepairNode], refused: inout [OpenIndex]
+    _ round: [RebuildPlan.Rebuild], alsoOn others: [RepairNode] = [], _ attempts: inout Attempts
   ) throws -> [OpenIndex] {
     try addRebuildSettings(to: round.map(\.index.node) + others)
-    for one in round {
-      let reading: IndexReading = one.index.reading
-      do {
-        for shard in one.shards {
-          try requestRebuild(
-            of: reading.collection, shard: shard, vector: reading.vector, on: one.index.node)
-        }
-      } catch RepairError.failed(let reason, _) {
-        host.log(reason)
-        refused.append(one.index)
+    var (next, lasting) = (round, [OpenIndex]())
+    repeat {
+      attempts.refused += try next.filter { try !request($0) }.map(\.index)
+      try waitForIndexes(next.map(\.index).filter { !attempts.refused.contains($0) })
+      lasting = try openIndexes(through: nodes)
+      // An object that was half indexed shows as missing only after a restart.
+      let new = try lasting.filter {
+        try !attempts.planned.contains(where: $0.isSame) && $0.reading.isGap
+          && runsRebuilds($0.node)
       }
-    }
-    try waitForIndexes(round.map(\.index).filter { !refused.contains($0) })
+      next = try rebuildPlan(for: new, through: nodes, named: attempts.named).likely
+      attempts.planned += next.map(\.index)
+      try record {
+        $0.rebuilding = ($0.rebuilding + next.map(\.index.reading.collection)).distinct()
+      }
+    } while !next.isEmpty
     let recreated: [RepairNode] = try nodes.filter(hasTemporarySettings)
-    let lasting: [OpenIndex] = try openIndexes(through: nodes).filter { !$0.reading.isChanging }
     try removeRebuildSettings()
     var open: [OpenIndex] = try openIndexes(through: nodes)
     guard let first = open.first(where: lasting.isExceeded) else { return open }
@@ -113,6 +151,20 @@ extension ClusterRepair {
     open = try openIndexes(through: nodes)
     guard let stranded = open.first(where: lasting.isExceeded) else { return open }
     throw writerFailure("a new gap has appeared during the rebuild (\(stranded.sentence))")
+  }
+
+  /// Requests the rebuild of each shard; false if the node refuses one.
+  private func request(_ rebuild: RebuildPlan.Rebuild) throws -> Bool {
+    let (reading, node) = (rebuild.index.reading, rebuild.index.node)
+    do {
+      for shard in rebuild.shards {
+        try requestRebuild(of: reading.collection, shard: shard, vector: reading.vector, on: node)
+      }
+    } catch RepairError.failed(let reason, _) {
+      host.log(reason)
+      return false
+    }
+    return true
   }
 
   func requestRebuild(of collection: String, shard: String, vector: String?, on node: RepairNode)
@@ -133,15 +185,21 @@ extension ClusterRepair {
     let names: [String] = rebuilt.map(\.reading.collection).distinct()
     let holders: [RepairNode] = nodes.filter(rebuilt.map(\.node).contains)
     var (last, since) = ([OpenIndex](), host.now)
-    let problem = try poll {
+    let problem = try follow {
+      if !rebuilt.isEmpty, let backlog = try queueBacklog() {
+        since = host.now
+        return backlog
+      }
       let open = try openIndexes(of: names, through: holders).filter {
         rebuilt.contains(where: $0.isSame)
       }
-      if open != last || open.contains(where: \.reading.isChanging) {
-        (last, since) = (open, host.now)
+      if open != last { (last, since) = (open, host.now) }
+      guard host.now - since < min(Self.quietSeconds, (options.timeout ?? .infinity) / 2) else {
+        return nil
       }
-      return host.now - since < min(Self.quietSeconds, options.timeout / 2)
-        ? open.first?.sentence : nil
+      return open.first.map {
+        Pending($0.sentence, count: open.map(\.reading.missing).reduce(0, +))
+      }
     }
     if let problem {
       throw writerFailure("the rebuild goes on with temporary settings: \(problem)")
@@ -152,24 +210,21 @@ extension ClusterRepair {
     .failed(reason, next: "Stop every program that writes to Weaviate, and run {command} again")
   }
 
-  /// Why a queue may still hold objects; a node that is not listed shows no queue either.
-  private func queueProblem() throws -> String? {
-    let list = JSONValue(try send(nodes[0], "/v1/nodes?output=verbose").body)?["nodes"]
-    let healthy = (list?.elements ?? []).compactMap(NodeStatus.init).filter {
-      $0.status == "HEALTHY"
-    }
-    guard healthy.count >= nodes.count else { return "not all nodes list their queues" }
-    let busy: NodeStatus.Shard? = healthy.flatMap { $0.shards ?? [] }.first(where: \.isIndexing)
-    return busy.map { "objects of \($0.collection) still wait to be indexed" }
+  /// What the queues may still hold; a node that is not listed shows no queue either.
+  func queueBacklog() throws -> Pending? {
+    let healthy = ((try? members(asking: nodes[0])) ?? []).filter { $0.status == "HEALTHY" }
+    guard healthy.count >= nodes.count else { return Pending("not all nodes list their queues") }
+    let busy: [NodeStatus.Shard] = healthy.flatMap { $0.shards ?? [] }.filter(\.isIndexing)
+    let count: Int = busy.map { Int(UInt32(clamping: $0.queueLength)) }.reduce(0, +)
+    return busy.isEmpty
+      ? nil : Pending("the queues hold \(Phrase.count(count, "object"))", count: count)
   }
 
   // MARK: Compression
 
   /// The compressed shards, each as `COLLECTION/SHARD/NODE`.
   private func compressedShards() throws -> [String] {
-    let list: [JSONValue] =
-      try require(nodes[0], "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
-    return list.compactMap(NodeStatus.init).flatMap { node in
+    try members(asking: nodes[0]).flatMap { node in
       (node.shards ?? []).filter(\.isCompressed).map { "\($0.collection)/\($0.name)/\(node.name)" }
     }
   }
@@ -181,7 +236,13 @@ extension ClusterRepair {
       let lost = Set(journal.compressed).subtracting(try compressedShards())
       return journal.rebuilding.filter { name in lost.contains { $0.hasPrefix("\(name)/") } }
     }
-    for name in try uncompressed() where NodeQuery.isPlain(name) {
+    // A shard counts as compressed while any of its vectors is, which hides the loss of another.
+    let hidden: [String] = try collections(on: nodes[0]).filter { !$0.vectorNames.isEmpty }.map(
+      \.name
+    ).filter { name in
+      journal.rebuilding.contains(name) && journal.compressed.contains { $0.hasPrefix("\(name)/") }
+    }
+    for name in try (uncompressed() + hidden).distinct() where NodeQuery.isPlain(name) {
       host.log("sending the unchanged settings of \(name), which compresses its index again")
       // The text is sent back as it came, since a parser would round large numbers.
       let settings = try send(nodes[0], "/v1/schema/\(name)")
@@ -232,7 +293,7 @@ extension ClusterRepair {
 
   /// Gives the nodes their own settings, but only when the queues of all collections are empty.
   private func removeRebuildSettings() throws {
-    if let problem = try poll(queueProblem) {
+    if let problem = try follow(queueBacklog) {
       throw writerFailure("the rebuild goes on with temporary settings: \(problem)")
     }
     try recreate(nodes.filter(hasTemporarySettings))
@@ -258,6 +319,15 @@ extension RepairNode {
 }
 
 extension [OpenIndex] {
+  /// The first sentences, each with its nodes: with factor 1, every node shows the gap of any.
+  var phrases: [String] {
+    let sentences: [String] = map(\.reading.sentence).distinct()
+    let shown: [String] = sentences.prefix(10).map { sentence in
+      "\(sentence) (\(filter { $0.reading.sentence == sentence }.map(\.node).list))"
+    }
+    return shown + (sentences.count > shown.count ? ["\(sentences.count - shown.count) more"] : [])
+  }
+
   fileprivate func hasDifference(in index: OpenIndex) -> Bool {
     contains { $0.isSame(as: index) && $0.reading.missing > 0 }
   }

@@ -51,6 +51,7 @@ extension ClusterRepair {
     if !clients.isEmpty || !begun.isOpen { try pause(clients) }
     if begun.stage == .started, try !nodes.allSatisfy(isRunning) { try startAll() }
     try wait(for: nodes)
+    try requireNoSplit(leaders(of: nodes))
     if !begun.isOpen || Set(begun.aside) != Set(emptied.services) {
       try takeLateInventory(of: emptied, asking: target)
     }
@@ -72,32 +73,50 @@ extension ClusterRepair {
     host.log("each collection and each shard of the inventory is accounted for")
   }
 
-  /// Opens the old data of a node and leaves it open; returns where it is, and how to close it.
-  package func serveOldData(of node: RepairNode) throws -> String {
+  /// Opens the old data of nodes and leaves it open; `show` gets where it is, and how to close it.
+  package func serveOldData(of wanted: [RepairNode], show: (String) -> Void) throws {
     try requireProject()
-    guard try !journal().isOpen else { throw refusal(ofOpenRepair: "a repair is open") }
-    guard try hasOldData(node) else {
+    let journal = try journal()
+    guard !journal.isOpen else { throw refusal(ofOpenRepair: "a repair is open") }
+    for node in wanted where try !hasOldData(node) {
       throw refusal(
         .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
         next: "Name only nodes that were set aside")
     }
-    try confirm("start a temporary node on the old data of \(node.service)")
-    let old = OldData(repair: self, owner: node)
-    do { try old.open() } catch {
-      old.close()
-      throw error
+    try confirm("start temporary nodes on the old data of \(wanted.list)")
+    let placed: [String: ShardPlacement] = (try? placements(on: readyNode())) ?? [:]
+    let left: [ShardCopy] = journal.inventory.shards.filter { copy in
+      journal.isLeft(copy.folder)
+        && (journal.aside.contains(copy.service) || placed[copy.folder]?.holders[copy.shard] == nil)
     }
-    var served = old.node
-    served.service = old.container
-    return "\(old.node.service) is at \(printedBase(of: served)); to close it:\n  "
-      + Self.shellLine(["docker", "rm", "-f", old.container]) + "\n"
+    var servedPaths: Set<String> = []
+    for node in wanted {
+      let old = OldData(repair: self, owner: node)
+      do { servedPaths.formUnion(try old.open(with: left).map(\.path)) } catch {
+        old.close()
+        throw error
+      }
+      var served = old.node
+      served.service = old.container
+      show(
+        "\(old.node.service) is at \(printedBase(of: served)); to close it:\n  "
+          + Self.shellLine(["docker", "rm", "-f", old.container]) + "\n")
+    }
+    let unserved: [ShardCopy] = left.filter { !servedPaths.contains($0.path) }
+    if !unserved.isEmpty {
+      show("warning: none of them serves \(unserved.summary); keep these files\n")
+    }
   }
 
   /// Fails if `set-aside` has begun and not ended: nodes with their old data would merge.
   func requireMoved(_ journal: RepairJournal) throws {
     guard journal.isOpen, journal.stage < .moved else { return }
-    throw refusal(
-      .notSetAside, "the data is not set aside yet",
+    throw refusal(toSetAside: journal, "the data is not set aside yet")
+  }
+
+  func refusal(toSetAside journal: RepairJournal, _ reason: String) -> RepairError {
+    refusal(
+      .notSetAside, reason,
       next: "Run `\(command("set-aside --yes", journal.aside))`, and go on with {repair}")
   }
 

@@ -66,10 +66,12 @@ extension ClusterRepair {
     refusal(.repairOpen, reason, next: "Continue with {fix}")
   }
 
-  func refusalOfUnreadableJournal() -> RepairError {
-    let rename: String = Self.shellLine(["mv", journalPath, "\(journalPath).damaged"])
+  func refusal(ofUnreadable path: String) -> RepairError {
+    let files: String = Self.shellLine(
+      [journalPath, ledgerPath].filter { host.size(of: $0) != nil })
     var next: String =
-      "Run this command as the user who began the repair. If the file is damaged, run `\(rename)`"
+      "If another user began the repair, run `sudo chown -R \"$(id -u)\" \(files)`. "
+      + "If the file is damaged, run `\(Self.shellLine(["mv", path, "\(path).damaged"]))`"
     let aside: [String] = nodes.filter { (try? hasOldData($0)) == true }.services
     if let first = aside.first {
       next +=
@@ -77,7 +79,7 @@ extension ClusterRepair {
         + "copy them with `\(command("recover --yes", ["--to", first] + aside))`"
     }
     return refusal(
-      .journalUnreadable, "\(journalPath), the record of a repair, cannot be read", next: next)
+      .journalUnreadable, "\(path), the record of a repair, cannot be read", next: next)
   }
 
   func refusal(ofUnknown collection: String, in schema: [CollectionSchema]) -> RepairError {

@@ -1,3 +1,4 @@
+import Findings
 import WeaviateCopy
 import JSON
 import Weaviate
@@ -37,6 +38,35 @@ extension ClusterRepair {
     }
   }
 
+  /// How far the replicas are behind the fullest of each, by their counts; nil if none is.
+  func fillBacklog() throws -> Pending? {
+    var lacking = 0
+    for collection in try collections(on: nodes[0]) where collection.factor > 1 {
+      for partition in try partitions(of: collection, on: nodes[0]) {
+        let counts: [Int] = try nodes.compactMap { try count(partition, on: $0) }
+        lacking += (counts.max() ?? 0) * counts.count - counts.reduce(0, +)
+      }
+    }
+    return lacking == 0
+      ? nil : Pending("replicas lack \(Phrase.count(lacking, "object"))", count: lacking)
+  }
+
+  /// Waits for the replicas, and rebuilds the indexes that a cancelled round of the fill left short.
+  ///
+  /// What stands in the way is left to the next steps of the repair; `verify` names what remains.
+  package func finishFill() throws {
+    guard options.isConfirmed, try nodes.allSatisfy({ try isReady($0) }),
+      try leaders(of: nodes).count < 2
+    else { return }
+    if let problem = try follow(idleFor: 120, { try? fillBacklog() }) {
+      host.log("note: \(problem)")
+    }
+    do { try rebuildIndexes(through: nodes, named: []) } catch RepairError.refused(_, let reason, _)
+    {
+      host.log("note: \(reason)")
+    }
+  }
+
   /// Whether all replicas of a collection are known to hold the same objects.
   private func areAlike(_ collection: CollectionSchema) throws -> Bool {
     let (active, inactive) = try tenants(of: collection, on: nodes[0])
@@ -70,7 +100,9 @@ extension ClusterRepair {
       "some replicas of \(undecided.joined(separator: ", ")) have missed deletes, which "
         + "reading does not repair",
       next: "To let the latest change win, set the deletionStrategy with "
-        + "`\(changes.joined(separator: " && "))`, and run {command} again")
+        + "`\(changes.joined(separator: " && "))`, and run {command} again"
+        + (options.keys(nodes[0]).isEmpty
+          ? "" : ". WEAVIATE_API_KEY has to hold an administrator's key"))
   }
 
   /// Reads each object that still differs at ALL; a missed delete needs the user's decision.
@@ -110,9 +142,15 @@ extension ClusterRepair {
   {
     let page = #"\#(partition.tenantArgument)consistencyLevel:ALL,limit:1000,after:"\#(after)""#
     let body = HTTPRequest.graphQLBody("{Get{\(partition.collection)(\(page)){_additional{id}}}}")
-    let response = try require(node, "/v1/graphql", .post, body: body)
+    // A slow replica delays the answer, and keeps what it has got meanwhile.
+    var answer = HTTPResponse(status: 0)
+    _ = try poll {
+      answer = try send(node, "/v1/graphql", .post, body: body)
+      return answer.failure == .timedOut ? "\(node.service) answers late" : nil
+    }
+    let response: JSONValue = JSONValue(answer.body) ?? .null
     guard let rows = response["data"]?["Get"]?[partition.collection], rows.isArray else {
-      let reason = response["errors"]?.elements.first?["message"]?.string ?? "no list returned"
+      let reason = response["errors"]?.elements.first?["message"]?.string ?? answer.message
       throw RepairError.unexpected(
         "\(node.service) cannot read \(partition.displayName): \(reason)")
     }
@@ -123,9 +161,8 @@ extension ClusterRepair {
 
   /// The read-only shards of all nodes, each as `COLLECTION/shards/SHARD`.
   private func readOnlyShards() throws -> [String] {
-    let list = try require(readyNode(), "/v1/nodes?output=verbose")["nodes"]?.elements ?? []
-    let shards = list.compactMap(NodeStatus.init).flatMap { $0.shards ?? [] }.filter {
-      $0.indexingStatus == "READONLY" && TenantStates.isPlain($0.collection + $0.name)
+    let shards = try members(asking: readyNode()).flatMap { $0.shards ?? [] }.filter {
+      $0.indexingStatus == "READONLY" && TenantList.isPlain($0.collection + $0.name)
     }
     return Set(shards.map { "\($0.collection)/shards/\($0.name)" }).sorted()
   }
@@ -145,9 +182,8 @@ extension ClusterRepair {
   /// Sets read-only shards to READY, but only if every disk is below its limit.
   package func makeWritable() throws {
     let full = try nodes.filter { node in
-      let limit = node.environment["DISK_USE_READONLY_PERCENTAGE"].flatMap { Int($0) } ?? 90
       let use = try disk(of: node)
-      return limit != 0 && use.used * 100 / max(1, use.total) >= limit
+      return use.used * 100 / max(1, use.total) >= node.readOnlyPercentage ?? .max
     }
     guard full.isEmpty else {
       throw refusal(

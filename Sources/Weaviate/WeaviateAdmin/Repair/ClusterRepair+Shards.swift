@@ -88,7 +88,7 @@ extension ClusterRepair {
     try requireCopy(of: collection, on: nodes.filter { $0 != node })
     if let problem = try replicaProblem(of: CopyPartition(collection: name)) {
       throw refusal(
-        .replicasDiffer, problem,
+        .replicasDiffer, problem.phrase,
         next: "Run `\(command("fill --read --yes"))`, and then {command} again")
     }
     let folder = name.lowercased()

@@ -50,10 +50,10 @@ extension ClusterRepair {
   }
 
   private func waitForCopies(on node: RepairNode) throws {
-    let problem = try poll {
+    let problem = try follow {
       let list = try require(node, "/v1/replication/replicate/list").elements
       let open = list.compactMap(ReplicaOperation.init).count { !$0.hasEnded }
-      return open == 0 ? nil : "\(open) copies of shards are not finished"
+      return open == 0 ? nil : Pending("\(open) copies of shards are not finished", count: open)
     }
     if let problem { throw RepairError.failed(problem, next: "Run {command} again") }
   }

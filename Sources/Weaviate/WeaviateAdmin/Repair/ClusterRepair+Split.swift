@@ -19,9 +19,12 @@ extension ClusterRepair {
     /// The nodes whose folder `before-repair` is settled, and has to make room for a new one.
     var settled: [RepairNode] = []
     let goesOn: Bool = try earlier.isOpen && hasBegun(earlier)
-    if goesOn, wanted.services.allSatisfy(earlier.aside.contains) {
+    let isApart: Bool = try goesOn && mayHaveOwnHistory(earlier)
+    // Once the old data is copied, nodes that are apart need a new inventory.
+    let isNewRound: Bool = isApart && earlier.stage == .recovered
+    if goesOn, !isNewRound, wanted.services.allSatisfy(earlier.aside.contains) {
       journal.leave(leaving)
-      if try wereStartedApart(journal) { journal.stage = .stopped }
+      if isApart { (journal.stage, journal.restored) = (.stopped, []) }
       guard journal.stage < .moved else {
         if options.isConfirmed { try record { $0 = journal } }
         return host.log("the data of \(wanted.list) is set aside")
@@ -36,7 +39,10 @@ extension ClusterRepair {
       journal = planned
     }
     let (moved, clients) = (try nodes(journal.aside), try runningClients())
-    if let warning = journal.inventory.keyWarning(aside: moved) { host.log(warning) }
+    let warnings: [String] =
+      try options.isConfirmed
+      ? journal.inventory.accessWarnings(aside: moved) : forecast(settingAside: moved)
+    for warning in warnings { host.log(warning) }
     try confirm(
       Self.pausePlan(clients) + "save the schemas, stop \(nodes.list), and move the data of "
         + "\(moved.list) into \(Self.asideFolder)")
@@ -76,15 +82,29 @@ extension ClusterRepair {
     try journal.stage == .stopped || nodes(journal.aside).contains(where: hasOldData)
   }
 
-  /// Whether somebody has started emptied nodes before their turn, and they have not joined the rest.
+  /// Whether a start could merge the RAFT history of an emptied node with the kept one.
   ///
-  /// They have a RAFT history of their own again, which a start would merge with the kept one.
-  private func wereStartedApart(_ journal: RepairJournal) throws -> Bool {
-    guard journal.stage == .moved, !journal.isStarting,
-      try nodes(journal.aside).contains(where: { try script("ls", on: $0).contains("raft") })
-    else { return false }
-    for node in nodes where try isRunning(node) { _ = try waitUntil("ready", node, within: 60) }
-    return try isWhole(settingAside: []) != true
+  /// Until all nodes were seen as one cluster, any history counts unless they show that now. After
+  /// that, it takes nodes that name several leaders or hold different collections.
+  func mayHaveOwnHistory(_ journal: RepairJournal) throws -> Bool {
+    guard journal.isOpen, journal.stage >= .moved, !journal.aside.isEmpty else { return false }
+    if journal.stage == .moved {
+      let emptied: [RepairNode] = try nodes(journal.aside)
+      guard try emptied.contains(where: { try script("ls", on: $0).contains("raft") }) else {
+        return false
+      }
+      for node in nodes where try isRunning(node) { _ = try waitUntil("ready", node, within: 60) }
+      return try !nodes.allSatisfy { try isReady($0) } || isWhole(settingAside: []) != true
+    }
+    // A node that has just started lacks collections for some seconds.
+    let problem: String? = try poll(for: 30) {
+      let ready: [RepairNode] = try nodes.filter { try isReady($0) }
+      let schemas: [[JSONValue]] = try ready.compactMap { try ownSchema(of: $0)?.classes }
+      let names = Set(schemas.map { classes in Set(classes.map { $0["class"]?.string }) })
+      return try names.count > 1 || leaders(of: ready).count > 1
+        ? "the nodes are not one cluster" : nil
+    }
+    return problem != nil
   }
 
   /// Adds the collections that clients made while somebody had started the nodes.

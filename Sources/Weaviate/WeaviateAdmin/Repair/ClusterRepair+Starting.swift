@@ -16,7 +16,7 @@ extension ClusterRepair {
       guard problem != nil || crash != nil else { continue }
       for line in (try? logs(of: [node], "--tail", "10")) ?? [] { host.log("  \(line)") }
       throw RepairError.failed(
-        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout)) s"); "
+        "\(node.service) \(crash ?? "is not \(state) after \(Int(options.timeout ?? Self.patience)) s"); "
           + "its last lines are above",
         next: "If they repeat \"\(Self.joinAttempt)\", run `\(command("readdress --yes"))`; "
           + "otherwise run `logtriage` to see why")
@@ -24,7 +24,7 @@ extension ClusterRepair {
   }
 
   /// Waits until a node is `ready` or `live`; false after the timeout.
-  func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double = .infinity) throws
+  func waitUntil(_ state: String, _ node: RepairNode, within seconds: Double) throws
     -> Bool
   {
     try poll(for: seconds) { try isReady(node, state) ? nil : "\(node.service) is not \(state)" }
@@ -88,6 +88,10 @@ extension ClusterRepair {
   package func start(first: RepairNode, majority: [RepairNode], kept: RepairNode) throws {
     let journal = try journal()
     try requireMoved(journal)
+    guard try !mayHaveOwnHistory(journal) else {
+      throw refusal(toSetAside: journal, "an emptied node may have a RAFT history of its own again")
+    }
+    try requireNoSplit(leaders(of: nodes))
     let hasStarted: Bool = journal.stage >= .started
     if hasStarted, try nodes.allSatisfy(isRunning) {
       // Somebody may have recreated them since, in any order.
@@ -98,7 +102,6 @@ extension ClusterRepair {
     // No order is needed once the nodes are one cluster, or if none has kept its data.
     if hasStarted || journal.isOpen && nodes.services.allSatisfy(journal.aside.contains) {
       try confirm("start all nodes")
-      try record { $0.isStarting = $0.isOpen }
     } else {
       guard !journal.isOpen || !journal.aside.contains(kept.service) else {
         throw refusal(ofOpenRepair: "the data of \(kept.service) is set aside")
@@ -106,14 +109,32 @@ extension ClusterRepair {
       let next: [RepairNode] = majority.filter { $0 != first }
       let then: String = next.isEmpty ? "" : ", then \(next.list)"
       try confirm("start \(first.service)\(then), then all nodes")
-      try record { $0.isStarting = $0.isOpen }
       try up([first])
       try wait(for: [first], state: "live")
       try up(majority)
+      try completeMajority(of: kept)
       try wait(for: [kept])
     }
     try startAll()
     if journal.stage == .moved { try record { $0.stage = .started } }
+  }
+
+  /// Starts further voters of a node until they are a majority; no other node helps it to lead.
+  private func completeMajority(of kept: RepairNode) throws {
+    try wait(for: [kept], state: "live")
+    var names: [String] = []
+    _ = try poll(for: 60) {
+      names = try ownStatistics(of: kept)?.voters ?? []
+      return try names.isEmpty && !isReady(kept) ? "\(kept.service) does not name its voters" : nil
+    }
+    guard try !isReady(kept) else { return }
+    let voters: [RepairNode] = nodes.filter { names.isEmpty || names.contains($0.name ?? "") }
+    let stopped: [RepairNode] = try voters.filter { try !isRunning($0) }
+    let lacking: Int = max(names.count, voters.count) / 2 + 1 - (voters.count - stopped.count)
+    let added: [RepairNode] = Array(stopped.prefix(max(0, lacking)))
+    guard !added.isEmpty else { return }
+    host.log("starting \(added.list) too, for a majority of the voters of \(kept.service)")
+    try up(added)
   }
 
   /// Waits for nodes; if one without CLUSTER_JOIN stays alone, restarts a peer to contact it.

@@ -27,16 +27,16 @@ extension ClusterRepair {
     if journal.isOpen { try requireSettled(asking: nodes[0]) }
     let stored: [ShardCopy]? =
       try orphans ? nodes.flatMap(liveShards) : try? nodes.flatMap(liveShards)
-    if stored == nil { check.unseen.insert("the files of the shards, which cannot be listed") }
+    if stored == nil { check.results["the folder of the shards"] = .unknown(.unreadable) }
     let strays = try shardsInNoSchema(stored ?? [], journal)
     let recovery: String =
       "To get it back, run `\(command("set-aside --yes", nodes.services))`, and continue with "
       + "{fix}"
     if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
     let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
-    var verdict = ClusterVerdict(nodeCount: nodes.count, remarks: try missingAccess(journal))
-    // A writer would fill queues that the end of the rebuild has to wait for.
-    if journal.rebuilding.isEmpty { try resumeClients() }
+    var verdict = ClusterVerdict(nodeCount: nodes.count)
+    try addShortfalls(wholeness, check, journal, to: &verdict)
+    try releaseClients(journal, &verdict)
     try record {
       $0.verifiedLosses = emptied + (strays.map { ["\($0), whose files remain"] } ?? [])
       if $0.isOpen { ($0.stage, $0.ended) = (.finished, Int(host.now)) }
@@ -44,7 +44,6 @@ extension ClusterRepair {
     try recordLostParts(named: lost)
     let ended: RepairJournal = try self.journal()
     verdict.losses = ended.losses + ended.doubtfulLosses + unaccountedOldData(journal)
-    try addShortfalls(wholeness, journal, to: &verdict)
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
     if strays != nil { verdict.next = RepairError.advice(recovery) }
     verdict.hasOldFiles = try listLeftovers(
@@ -62,70 +61,97 @@ extension ClusterRepair {
     try record { $0.doubtfulLosses = ($0.doubtfulLosses + doubtful).distinct() }
   }
 
+  /// Starts the clients that the repair stopped, if their users, roles and aliases are as before.
+  private func releaseClients(_ journal: RepairJournal, _ verdict: inout ClusterVerdict) throws {
+    let (lacking, redirected) = try missingAccess(journal)
+    let stopped = try Set(journal.clients.values).subtracting(runningClients().values).sorted()
+    let waits: Bool =
+      (journal.isOpen || journal.awaitsAccess) && !stopped.isEmpty
+      && !(lacking + redirected).isEmpty
+    try record { $0.awaitsAccess = waits }
+    verdict.remarks = lacking
+    if journal.isOpen { verdict.shortfalls += redirected } else { verdict.remarks += redirected }
+    // A writer would fill queues that the end of the rebuild has to wait for.
+    if journal.rebuilding.isEmpty { try resumeClients() }
+    guard waits else { return }
+    verdict.shortfalls.append("the clients (\(stopped.listed(max: 10))) stay stopped")
+    verdict.next =
+      "Restore these users, roles and aliases, and run `\(command("verify"))`, which then starts the "
+      + "clients. If they need none of them, run `\(startCommand(stopped))`"
+  }
+
   private func addShortfalls(
-    _ wholeness: Wholeness, _ journal: RepairJournal, to verdict: inout ClusterVerdict
+    _ wholeness: Wholeness, _ check: DataCheck, _ journal: RepairJournal,
+    to verdict: inout ClusterVerdict
   ) throws {
-    let otherFaults: [Finding] = wholeness.faults.filter { $0.id != "weaviate/api/index-gap" }
-    let (gaps, unproven) = try indexesAtFault(wholeness)
-    // With factor 1, every node shows the gap of any node.
-    let phrases: [String] = (gaps + unproven).map(\.reading.sentence).distinct().map { sentence in
-      let seeing = (gaps + unproven).filter { $0.reading.sentence == sentence }.map(\.node)
-      return "\(sentence) (\(seeing.list))"
+    let isRepair: Bool = journal.isOpen
+    // The doubt about what was filled and cannot be tested has to outlast the journal.
+    for node in nodes where isRepair && journal.aside.contains(node.service) {
+      damage(of: node) { $0.suspectAll() }
     }
-    verdict.shortfalls = otherFaults.map(Wholeness.phrase) + phrases.prefix(10)
+    let open: [OpenIndex] = try testOfIndexes()
+    let gaps = open.filter(\.reading.isGap).sorted { $0.reading.missing > $1.reading.missing }
+    let undecided: [OpenIndex] =
+      isRepair ? open.filter { !$0.reading.isGap } : suspects(among: open)
+    let untested: [String] = check.results.compactMap { subject, result in
+      result.reason.map { "\(subject) was not tested: \($0.rawValue)" }
+    }.sorted()
+    verdict.shortfalls =
+      wholeness.faults.map(Wholeness.phrase) + (gaps + undecided).phrases
+      + (isRepair ? untested : [])
+    for note in isRepair
+      ? [] : untested + open.filter({ !$0.reading.isGap && !undecided.contains($0) }).phrases
+    {
+      host.log("note: \(note)")
+    }
+    let reasons = (undecided.map(\.reading.result) + (isRepair ? Array(check.results.values) : []))
+      .compactMap(\.reason)
     let schema: [CollectionSchema] = try collections(on: nodes[0])
     if !journal.rebuilding.isEmpty {
       verdict.shortfalls.append("a rebuild of vector indexes is not finished")
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
-    } else if !otherFaults.isEmpty {
+    } else if !wholeness.faults.isEmpty {
       verdict.next = "Run `logtriage`, which shows the repair"
     } else if gaps.contains(where: { !journal.isBeyondRepair($0.reading, in: schema) }) {
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
     } else if !gaps.isEmpty {
       verdict.next = "No rebuild helps; run `logtriage`, which shows what is left to do"
-    } else if !unproven.isEmpty {
-      let longer: String = command(
-        "verify", ["--timeout", "\(min(86_400, Int(options.timeout) * 4))"])
-      verdict.next = "A gap or a kill was seen earlier. Stop the clients, and run `\(longer)`"
+    } else if let reason = reasons.first {
+      verdict.next = "\(reason.advice) `\(command("verify"))`"
     }
     if let note = journal.leftNote(command: command("serve-old --yes", journal.aside)) {
       verdict.shortfalls.append(note)
     }
   }
 
-  /// The gaps, and the indexes whose test has not ruled out a gap or a kill that was seen earlier.
-  private func indexesAtFault(_ wholeness: Wholeness) throws -> (
-    gaps: [OpenIndex], unproven: [OpenIndex]
-  ) {
-    var (gaps, unproven) = ([OpenIndex](), [OpenIndex]())
-    for node in nodes {
-      let readings: [IndexReading]? = wholeness.indexes[node.service]
-      let known: KnownDamage = try damage(of: node, after: readings)
-      for reading in readings ?? [] where !reading.isComplete {
-        let hadGap: Bool = known.gaps.contains { [$0.name, $0.collection].contains(reading.name) }
-        if reading.isGap {
-          gaps.append(OpenIndex(node: node, reading: reading))
-        } else if hadGap || known.wasKilled && reading.isUndecided {
-          unproven.append(OpenIndex(node: node, reading: reading))
-        }
-      }
-    }
-    return (gaps, unproven)
+  /// Tests all indexes; where a queue or a late answer leaves damage open, once more after a wait.
+  private func testOfIndexes() throws -> [OpenIndex] {
+    let open: [OpenIndex] = try openIndexes(through: nodes)
+    guard
+      suspects(among: open).contains(where: {
+        [.queued, .noAnswer].contains($0.reading.result.reason)
+      })
+    else { return open }
+    _ = try follow(idleFor: 120, queueBacklog)
+    return try openIndexes(through: nodes)
   }
 
-  /// Replicas fill in bursts, so this waits as long as the problem changes within two minutes.
+  /// Waits while replicas fill, and two minutes for anything else.
   private func waitUntilWhole(_ check: inout DataCheck) throws -> Wholeness {
-    var (last, since) = (String?.none, host.now)
-    _ = try poll {
-      let found = try wholeness(testsIndexes: false).obstacle ?? dataProblem(&check)
-      if found != last { (last, since) = (found, host.now) }
-      return host.now - since < 120 ? found : nil
+    var earlier = 0
+    let problem: String? = try follow(idleFor: 120) {
+      let backlog: Pending? = try? fillBacklog()
+      defer { earlier = backlog?.count ?? 0 }
+      // A comparison of all objects would only slow the fill down.
+      if let backlog, backlog.count < earlier { return backlog }
+      let found: Pending? = try wholeness().obstacle.map { Pending($0) } ?? dataProblem(&check)
+      return found.map { Pending($0.phrase, count: backlog?.count ?? $0.count) }
     }
-    if let last { throw try unverified(last, next: check.next[last]) }
+    if let problem { throw try unverified(problem, next: check.next[problem]) }
     // A node that has just started can lack a shard or a module for some seconds.
     var result: Wholeness?
     _ = try poll(for: 10) {
-      result = try wholeness(testsIndexes: true)
+      result = try wholeness()
       return result?.obstacle ?? result?.faults.first.map(Wholeness.phrase)
     }
     guard let result, result.obstacle == nil else { throw try unverified(result?.obstacle ?? "") }
@@ -133,17 +159,13 @@ extension ClusterRepair {
   }
 
   /// Asks the nodes what a report asks them, with more time.
-  private func wholeness(testsIndexes: Bool) throws -> Wholeness {
+  private func wholeness() throws -> Wholeness {
     let endpoints = try nodes.map {
       NodeEndpoint(service: $0.service, node: $0.name, base: try base(of: $0))
     }
     var query = NodeQuery(endpoints, transport: transport)
-    (query.timeout, query.comparisonSeconds) = (60, options.timeout)
-    query.indexTestSeconds = max(query.timeout, options.timeout)
-    query.indexTestServices = testsIndexes ? Set(nodes.services) : []
+    (query.timeout, query.comparisonSeconds) = (60, options.timeout ?? Self.patience)
     for (node, endpoint) in zip(nodes, endpoints) {
-      // This request fails with the way on if no key may see the cluster.
-      _ = try statistics(of: node)
       query.acceptedKeys[endpoint] = try acceptedKey(of: node)
     }
     let expected = nodes.map { ExpectedNode(service: $0.service, node: $0.name) }

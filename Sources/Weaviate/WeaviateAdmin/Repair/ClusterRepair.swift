@@ -17,8 +17,8 @@ package struct ClusterRepair: Sendable {
     /// The containers that are nodes, where there is no compose project.
     package var containers: [String] = []
     package var isConfirmed = false
-    /// The timeout of each wait, in seconds.
-    package var timeout = 600.0
+    /// The timeout of each wait, in seconds; without one, a wait lasts while its work advances.
+    package var timeout: Double?
     /// The API keys to try for a node, in order.
     package var keys: @Sendable (RepairNode) -> [String] = { _ in [] }
 
@@ -102,24 +102,6 @@ package struct ClusterRepair: Sendable {
 
   /// Whether the command may have changed something.
   var hasConfirmedPlan: Bool { memory.isConfirmed.load(ordering: .relaxed) }
-
-  /// Repeats a test until it finds no problem; returns the last problem when the time is up.
-  func poll(for seconds: Double = .infinity, _ problem: () throws -> String?) throws -> String? {
-    let end = host.now + min(seconds, options.timeout)
-    var nextMessage = host.now + 10
-    while let found = try problem() {
-      guard !host.isInterrupted else { throw RepairError.interrupted }
-      guard host.now < end else { return found }
-      if host.now >= nextMessage {
-        // The advice behind a semicolon is for a problem that stays.
-        host.log("waiting: \(found.prefix { $0 != ";" })")
-        nextMessage = host.now + 20
-      }
-      host.pause(min(2, options.timeout / 4))
-      forgetRoutes()
-    }
-    return nil
-  }
 
   /// Runs some work and then a cleanup, also after a failure or a signal.
   func run(_ work: () throws -> Void, finally cleanup: () throws -> Void) throws {

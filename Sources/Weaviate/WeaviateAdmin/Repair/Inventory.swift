@@ -33,7 +33,7 @@ struct ShardCopy: Hashable, Sendable {
     for line in lines {
       let parts: [String] = line.split(separator: "/").map(String.init)
       guard parts.count > 5, parts[3] == "lsm", parts[4] == "objects",
-        NodeQuery.isPlain(parts[1]), TenantStates.isPlain(parts[2]),
+        NodeQuery.isPlain(parts[1]), TenantList.isPlain(parts[2]),
         let size = Int(parts[0].prefix { $0 != " " }), (1..<maxBytes).contains(size)
       else { continue }
       let name = [parts[1], parts[2]]
@@ -49,7 +49,7 @@ struct ShardCopy: Hashable, Sendable {
 extension ShardCopy {
   init?(_ value: JSONValue) {
     let names: [String] = value.elements.compactMap(\.string)
-    guard names.count == 3, NodeQuery.isPlain(names[1]), TenantStates.isPlain(names[2]),
+    guard names.count == 3, NodeQuery.isPlain(names[1]), TenantList.isPlain(names[2]),
       let size = value.elements.last?.integer, (0...Self.maxBytes).contains(size)
     else { return nil }
     self.init(service: names[0], folder: names[1], shard: names[2], bytes: size)
@@ -57,16 +57,17 @@ extension ShardCopy {
 }
 
 extension [ShardCopy] {
+  var bytes: Int { reduce(0) { Swift.min(1 << 60, $0 + $1.bytes) } }
+
   /// For a message: by collection and node, how many shards and bytes.
   var summary: String {
     let groups: [String: [ShardCopy]] = Dictionary(grouping: self) {
       "\($0.folder) on \($0.service)"
     }
     return groups.sorted { $0.key < $1.key }.map { name, copies -> String in
-      let bytes: Int = copies.reduce(0) { Swift.min(1 << 60, $0 + $1.bytes) }
       let names: String = copies.prefix(3).map(\.shard).joined(separator: ", ")
       let more: String = copies.count > 3 ? " and \(copies.count - 3) more" : ""
-      return "\(name) (\(bytes) bytes of objects in \(names)\(more))"
+      return "\(name) (\(copies.bytes) bytes of objects in \(names)\(more))"
     }.joined(separator: "; ")
   }
 }

@@ -49,6 +49,19 @@ final class OldData {
     }
   }
 
+  /// Opens it with those of some shards that other nodes stored for it, and returns all that it serves.
+  func open(with shards: [ShardCopy]) throws -> [ShardCopy] {
+    try open()
+    let slots: [String: ShardGathering.Slots] = shards.isEmpty ? [:] : try slots()
+    let own = shards.filter { ShardGathering.isServed($0, by: owner.service, slots: slots) }
+    let gathering = ShardGathering(slots: slots, held: own, candidates: shards, usesAnySlot: false)
+    guard !gathering.moves.isEmpty else { return own }
+    close()
+    try repair.gather(gathering, into: owner, aside: repair.journal().aside)
+    try open()
+    return own + gathering.moves.map(\.copy)
+  }
+
   private func waitUntilOpen() throws {
     var isReady = false
     _ = try repair.poll {
@@ -223,7 +236,7 @@ final class OldData {
 
   /// Folders are in lower case, so the spelling of a name comes from the RAFT log.
   private static let findName = #"""
-    grep -aoi "\"class\":\"$1\"" raft/raft.db | head -n 1 | cut -d '"' -f 4
+    grep -ahois "\"class\":\"$1\"" raft/raft.db .since/*/raft/raft.db | head -n 1 | cut -d '"' -f 4
     """#
 
   private static let fillShards = #"""

@@ -20,7 +20,7 @@ enum ProjectClients {
   }
 
   /// The host names under which other containers reach a service.
-  private static func names(of name: String, _ service: JSONValue?) -> [String] {
+  static func names(of name: String, _ service: JSONValue?) -> [String] {
     let networks: [JSONValue] = Array((service?["networks"]?.members ?? [:]).values)
     let aliases: [JSONValue] = networks.flatMap { $0["aliases"]?.elements ?? [] }
     let others: [JSONValue?] =
@@ -31,7 +31,7 @@ enum ProjectClients {
   /// The services that one depends on, and the words of its settings that may be host names.
   ///
   /// With `inAddresses` only values with a scheme or a port count: a node's user may be called `app`.
-  private static func mentions(_ service: JSONValue?, inAddresses: Bool = false) -> [String] {
+  static func mentions(_ service: JSONValue?, inAddresses: Bool = false) -> [String] {
     var values: [JSONValue] = Array((service?["environment"]?.members ?? [:]).values)
     for name in ["command", "entrypoint", "links"] { values += service?[name]?.elements ?? [] }
     let texts: [String] = values.compactMap(\.string).filter { !inAddresses || $0.contains(":") }
@@ -55,15 +55,19 @@ extension ClusterRepair {
     return running
   }
 
-  /// The other services whose container has ended as it does after a stop, or as a finished job.
-  func stoppedOnPurpose() throws -> [String] {
-    // Without a handler, SIGTERM gives 143, and the kill at the end of a stop 137.
-    let statuses: [Int?] = [0, 137, 143]
-    let others = Set((config["services"]?.members ?? [:]).keys).subtracting(nodes.services)
-    return try others.sorted().filter { service in
-      let state: JSONValue? = try inspection(ofService: service)?["State"]
-      return state?["Status"]?.string == "exited" && state?["OOMKilled"]?.bool != true
-        && statuses.contains(state?["ExitCode"]?.integer)
+  /// The other services that are down, and that a start of the nodes leaves so.
+  ///
+  /// A stop can give any exit status, so only what a node names in an address is started.
+  func servicesLeftDown() throws -> [String] {
+    let all: [String: JSONValue] = config["services"]?.members ?? [:]
+    let named = Set(nodes.flatMap { ProjectClients.mentions(all[$0.service], inAddresses: true) })
+    let isProjectDown: Bool = try nodes.allSatisfy { try inspection(of: $0) == nil }
+    return try Set(all.keys).subtracting(nodes.services).sorted().filter { service in
+      guard named.isDisjoint(with: ProjectClients.names(of: service, all[service])) else {
+        return false
+      }
+      guard let container = try inspection(ofService: service) else { return !isProjectDown }
+      return container["State"]?["Status"]?.string == "exited"
     }
   }
 
@@ -80,14 +84,18 @@ extension ClusterRepair {
   func pause(_ clients: [String: String]) throws {
     host.log("any other program that writes to Weaviate must pause until the repair is verified")
     guard !clients.isEmpty else { return }
-    try record { $0.clients.merge(clients) { $1 } }
+    try record { journal in
+      // Whoever has started a waiting client has accepted its access.
+      if journal.clients.values.allSatisfy(clients.values.contains) { journal.awaitsAccess = false }
+      journal.clients.merge(clients) { $1 }
+    }
     try docker(["stop"] + clients.keys.sorted())
   }
 
   /// Starts the clients that the repair stopped.
   func resumeClients() throws {
     let clients = try journal().clients
-    guard !clients.isEmpty else { return }
+    guard !clients.isEmpty, try !journal().awaitsAccess else { return }
     for (id, service) in clients.sorted(by: { $0.key < $1.key })
     where (try? docker(["start", id])) == nil {
       // `docker compose down` has removed that container.
@@ -99,8 +107,15 @@ extension ClusterRepair {
 
   /// The shell command that starts the stopped clients; nil without any.
   func clientStart() throws -> String? {
-    let ids: [String] = try journal().clients.keys.sorted()
-    return ids.isEmpty ? nil : Self.shellLine(["docker", "start"] + ids)
+    let services: [String] = Set(try journal().clients.values).sorted()
+    return services.isEmpty ? nil : startCommand(services)
+  }
+
+  /// The shell command that starts services as they are, also where `down` has removed them.
+  func startCommand(_ services: [String]) -> String {
+    let exist: Bool = services.allSatisfy { (try? inspection(ofService: $0)) != nil }
+    let verb: [String] = exist ? ["start"] : ["up", "-d", "--no-deps", "--no-recreate"]
+    return Self.shellLine(["docker"] + prefix + verb + services)
   }
 
   /// Says after a failure that clients are stopped.

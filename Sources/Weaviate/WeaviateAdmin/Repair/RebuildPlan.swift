@@ -68,7 +68,14 @@ struct RebuildPlan {
       "\($0.action) \(place($0.indexes))"
     }
     guard !phrases.isEmpty else { return "finish the rebuild of vector indexes" }
-    return phrases.joined(separator: "; ") + "; search there finds nothing meanwhile"
+    let readings: [IndexReading] = (likely.map(\.index) + refills).map(\.reading)
+    let objects: Int = readings.map(\.expected).reduce(0, +)
+    let bytes: Int = readings.map { $0.expected * $0.dimensions * MemoryLayout<Float>.size }.reduce(
+      0, +)
+    return phrases.joined(separator: "; ")
+      + ". That indexes up to \(Phrase.count(objects, "object")), whose queue needs about "
+      + "\(Phrase.number(bytes >> 20 + 1)) MB; search there finds nothing meanwhile. Gaps that show only then are rebuilt too. "
+      + "A replica that stays short is moved aside and filled again, which needs its size once more"
   }
 }
 
@@ -87,8 +94,8 @@ extension ClusterRepair {
     }
     let gaps: [OpenIndex] = open.filter { index in
       guard !named.isEmpty else { return index.reading.isGap }
-      return named.contains(index.reading.collection) && index.reading.missing > 0
-        && !index.reading.isChanging
+      return named.contains(index.reading.collection)
+        && [.failed, .unknown(.unsupported)].contains(index.reading.result)
     }
     // Whoever names a collection wants another try.
     let earlier: RepairJournal = named.isEmpty ? try journal() : RepairJournal()
@@ -117,31 +124,46 @@ extension ClusterRepair {
     let lines: [String] = try logs(of: [node], "--tail", "20000")
     return try StartLog(Array(lines.joined(separator: "\n").utf8)).showsUncleanEnd
       || inspection(of: node)?["RestartCount"]?.integer ?? 0 > 0
-      || damage(of: node, after: nil).wasKilled
+      || damage(of: node).isSuspected
   }
 
   /// Tests the indexes of some collections through these nodes; all of them for no names.
   func openIndexes(of names: [String] = [], through wanted: [RepairNode]) throws -> [OpenIndex] {
     try wanted.flatMap { node -> [OpenIndex] in
-      let test = try IndexTest(
+      var reader = try NodeReader(
         base: base(of: node), bearer: acceptedKey(of: node), transport: transport,
-        seconds: options.timeout)
-      guard let readings = test.run(collections: names) else {
-        throw RepairError.unexpected("\(node.service) does not send its schema")
+        seconds: options.timeout ?? .infinity)
+      reader.isInterrupted = { [host] in host.isInterrupted }
+      let readings: [IndexReading] = IndexTest(reader).run(collections: names)
+      guard !host.isInterrupted else { throw RepairError.interrupted }
+      if names.isEmpty {
+        let started: String = try inspection(of: node)?["State"]?["StartedAt"]?.string ?? ""
+        let run = Int((Timestamp(rfc3339: started)?.nanoseconds ?? 0) / 1_000_000_000)
+        damage(of: node) { $0.note(readings, in: run) }
       }
-      if names.isEmpty { try damage(of: node, after: readings) }
-      return readings.filter { !$0.isComplete }.map { OpenIndex(node: node, reading: $0) }
+      return readings.filter { $0.result != .passed }.map { OpenIndex(node: node, reading: $0) }
     }
   }
 
-  /// The damage that is known of a node, once a test of all its indexes is taken in.
+  /// The damage that is known of a node, after a change.
   @discardableResult
-  func damage(of node: RepairNode, after readings: [IndexReading]?) throws -> KnownDamage {
-    let started: String = try inspection(of: node)?["State"]?["StartedAt"]?.string ?? ""
-    let run = Int((Timestamp(rfc3339: started)?.nanoseconds ?? 0) / 1_000_000_000)
-    return host.damage(of: node.service, in: isComposed ? project : nil) { damage in
-      if let readings { damage.note(readings, in: run) }
+  func damage(of node: RepairNode, _ change: (inout KnownDamage) -> Void = { _ in }) -> KnownDamage
+  {
+    host.damage(of: node.service, in: isComposed ? project : nil, change)
+  }
+
+  /// The indexes whose unknown result leaves a kill or a gap open.
+  func suspects(among open: [OpenIndex]) -> [OpenIndex] {
+    nodes.flatMap { node -> [OpenIndex] in
+      let known: KnownDamage = damage(of: node)
+      return open.filter { $0.node == node && known.isLeftOpen(by: $0.reading) }
     }
+  }
+
+  /// What the user has to know before indexes are rebuilt; it changes nothing.
+  package func forecastOfRebuild(through wanted: [RepairNode], named: [String]) throws -> [String] {
+    let plan = try rebuildPlan(for: openIndexes(through: nodes), through: wanted, named: named)
+    return plan.targets.isEmpty ? [] : ["The repair will \(plan.phrase)."]
   }
 
   /// The refusal for gaps that no step can end.

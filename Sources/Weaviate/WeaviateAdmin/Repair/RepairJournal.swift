@@ -1,6 +1,5 @@
 import WeaviateCopy
 import JSON
-import Synchronization
 package import Weaviate
 
 /// What the commands of one repair tell each other, through a file in the current folder.
@@ -40,12 +39,14 @@ package struct RepairJournal: Equatable, Sendable {
   var compressed: [String] = []
   /// By index, how many objects search still missed after all that could be tried.
   var unmended: [String: Int] = [:]
-  /// Whether `cluster start` has begun; before that, only somebody else can have started a node.
-  var isStarting = false
+  /// Whether the clients stay stopped until their users, roles and aliases are as before.
+  var awaitsAccess: Bool = false
+  /// Whether each node led a cluster of its own, so that no merge has mixed their roles.
+  var wereAllApart: Bool = false
   /// The collections that the user leaves in the old data.
   var left: [String] = []
-  /// The number of voters in the cluster that is kept; nil if unknown.
-  package var voters: Int?
+  /// The voters of the cluster that is kept, as they were last seen; `start` asks again.
+  package var voters: [String] = []
   /// Whether separate clusters had a collection of the same name.
   package var isShared = false
   /// When the repair was finished, in seconds since 1970; nil in journals of older releases.
@@ -89,8 +90,8 @@ package struct RepairJournal: Equatable, Sendable {
   /// The same with a command that has the options of the stack.
   package func leftNote(command: String) -> String? {
     guard !left.isEmpty else { return nil }
-    return "old objects of \(left.joined(separator: ", ")) were left in "
-      + "\(ClusterRepair.asideFolder); `\(command)` serves them"
+    return "old objects of \(left.joined(separator: ", ")) were left in the volumes; "
+      + "`\(command)` serves them"
   }
 
   /// Whether a collection, given by its name or its folder, is left in the old data.
@@ -129,8 +130,9 @@ package struct RepairJournal: Equatable, Sendable {
       "restored": list(restored.sorted()), "accepted": list(accepted),
       "clients": .object(clients.mapValues(JSONValue.string)), "switchedOn": list(switchedOn),
       "losses": list(notedLosses), "left": list(left), "shared": .bool(isShared),
-      "voters": number(voters), "ended": number(ended), "verifiedLosses": list(verifiedLosses),
-      "rebuilding": list(rebuilding), "compressed": list(compressed), "starting": .bool(isStarting),
+      "voters": list(voters), "ended": number(ended), "verifiedLosses": list(verifiedLosses),
+      "rebuilding": list(rebuilding), "compressed": list(compressed),
+      "awaitsAccess": .bool(awaitsAccess), "apart": .bool(wereAllApart),
       "unmended": .object(unmended.mapValues(number)), "doubtfulLosses": list(doubtfulLosses),
       "access": .object(inventory.access.mapValues(\.json)),
     ]
@@ -158,10 +160,11 @@ extension RepairJournal {
       list("left").isEmpty || !$0.contains(" were left in the volumes")
     }
     (verifiedLosses, doubtfulLosses) = (list("verifiedLosses"), list("doubtfulLosses"))
-    (compressed, isStarting) = (list("compressed"), value["starting"]?.bool ?? false)
+    (compressed, awaitsAccess) = (list("compressed"), value["awaitsAccess"]?.bool ?? false)
+    wereAllApart = value["apart"]?.bool ?? false
     unmended = (value["unmended"]?.members ?? [:]).compactMapValues(\.integer)
     inventory.access = (value["access"]?.members ?? [:]).mapValues(AccessList.init)
-    (left, voters, ended) = (list("left"), value["voters"]?.integer, value["ended"]?.integer)
+    (left, voters, ended) = (list("left"), list("voters"), value["ended"]?.integer)
     isShared = value["shared"]?.bool ?? inventory.settings().values.contains { $0.count > 1 }
     clients = (value["clients"]?.members ?? [:]).compactMapValues(\.string)
   }
@@ -182,17 +185,18 @@ extension ClusterRepair {
     if host.size(of: "\(folder)/state") == nil {
       try host.write(journal().read.isEmpty ? "whole" : "partial", to: "\(folder)/state")
     }
-    let last = Atomic<Int>(count)
-    return VersionLedger(
-      parts: (0..<count).lazy.compactMap { host.read("\(folder)/\($0 + 1)") },
-      isPartial: host.read("\(folder)/state") != "whole"
-    ) { try host.write($0, to: "\(folder)/\(last.add(1, ordering: .relaxed).newValue)") }
+    guard let state = host.read("\(folder)/state") else { throw refusal(ofUnreadable: folder) }
+    return VersionLedger(parts: count, isPartial: state != "whole") { number in
+      host.read("\(folder)/\(number)")
+    } store: { number, text in
+      try host.write(text, to: "\(folder)/\(number)")
+    }
   }
 
   func journal() throws -> RepairJournal {
     guard host.size(of: journalPath) != nil else { return RepairJournal() }
     guard let journal = host.read(journalPath).flatMap(RepairJournal.init) else {
-      throw refusalOfUnreadableJournal()
+      throw refusal(ofUnreadable: journalPath)
     }
     return journal
   }

@@ -38,6 +38,18 @@ package struct RepairNode: Equatable, Sendable {
     return Set(zip(users, keys).filter { $0.0 == user }.map(\.1))
   }
 
+  /// The users who may do everything under RBAC.
+  var rootUsers: [String] {
+    ["AUTHORIZATION_RBAC_ROOT_USERS", "AUTHORIZATION_ADMIN_USERS"]
+      .flatMap { environment[$0]?.split(separator: ",") ?? [] }.map(String.init)
+  }
+
+  /// The use of its disk, in percent, from which it refuses writes; nil if that guard is off.
+  var readOnlyPercentage: Int? {
+    let limit: Int = environment["DISK_USE_READONLY_PERCENTAGE"].flatMap { Int($0) } ?? 90
+    return (1...100).contains(limit) ? limit : nil
+  }
+
   /// Whether a service of `docker compose config` runs Weaviate, and not a client in its image.
   static func isServer(_ service: JSONValue) -> Bool {
     func words(_ name: String) -> [String] { (service[name]?.elements ?? []).compactMap(\.string) }

@@ -10,26 +10,15 @@ extension ClusterRepair {
   func forEachDifference(
     in partition: CopyPartition, _ visit: (ReplicaDifference) throws -> Void
   ) throws {
-    var (after, limit) = ("", 500)
-    while true {
-      func compare() throws -> (differences: [ReplicaDifference], end: String?) {
-        ReplicaDifference.all(
-          in: try nodes.map { try versions(of: partition, after: after, limit: &limit, on: $0) })
-      }
-      let first = try compare()
-      guard let end = first.end else { return }
-      if !first.differences.isEmpty {
-        let lasting = Set(try compare().differences)
-        for difference in first.differences where lasting.contains(difference) {
-          try visit(difference)
-        }
-      }
-      after = end
-    }
+    var limit = 500
+    try ReplicaDifference.compare(
+      pages: { after in
+        try nodes.map { try versions(of: partition, after: after, limit: &limit, on: $0) }
+      }, visit: visit)
   }
 
   /// What each node lacks or holds in an older version; nil if the replicas agree.
-  func replicaProblem(of partition: CopyPartition) throws -> String? {
+  func replicaProblem(of partition: CopyPartition) throws -> Pending? {
     var lacking = [Int](repeating: 0, count: nodes.count)
     var (older, surplus) = (lacking, lacking)
     try forEachDifference(in: partition) { difference in
@@ -51,7 +40,9 @@ extension ClusterRepair {
       return phrases.filter { $0.count > 0 }.map { "\(service) \($0.text)" }
     }
     guard !parts.isEmpty else { return nil }
-    return "the replicas of \(partition.displayName) differ (\(parts.joined(separator: ", ")))"
+    return Pending(
+      "the replicas of \(partition.displayName) differ (\(parts.joined(separator: ", ")))",
+      count: (lacking + older + surplus).reduce(0, +))
   }
 
   /// One page as update times by id; `limit` shrinks if the node refuses a page of that size.

@@ -77,17 +77,34 @@ extension ClusterRepair {
     }
   }
 
-  /// What a slot held first is kept in `.replaced`; all later contents are copies.
-  private static let clearSlots = #"""
-    while read -r x; do
-      [ -d "$x/lsm/objects" ] && [ -n "$(find "./$x/lsm/objects" -type f -size +0)" ] || continue
-      mkdir -p ".replaced/${x%/*}"
-      if [ -e ".replaced/$x" ]; then rm -r "./$x"; else mv "./$x" ".replaced/$x"; fi; done
+  private static let hasObjects = #"""
+    has_objects() { [ -d "$1/lsm/objects" ] && [ -n "$(find "$1/lsm/objects" -type f -size +0)" ]; }
     """#
 
+  /// What a slot held first is kept in `.replaced`; all later contents are copies, and are removed.
+  private static let clearSlots = #"""
+    \#(hasObjects)
+    while read -r slot; do
+      has_objects "./$slot" || continue
+      mkdir -p ".replaced/${slot%/*}"
+      if [ -e ".replaced/$slot" ]; then rm -r "./${slot:?}"; else mv "./$slot" ".replaced/$slot"; fi
+    done
+    """#
+
+  /// Takes pairs of a shard in the archive and its slot; it fails rather than replace any object.
   private static let fillSlots = #"""
-    rm -rf .gathered; mkdir .gathered; tar -C .gathered -xf -
-    while [ $# -gt 0 ]; do [ -n "$(find ".gathered/$1/lsm/objects" -type f -size +0)" ]
-      rm -rf "./$2"; mkdir -p "./${2%/*}"; mv ".gathered/$1" "./$2"; shift 2; done; rm -r .gathered
+    \#(hasObjects)
+    [ ! -e .gathered ] || rm -r .gathered
+    mkdir .gathered
+    tar -C .gathered -xf -
+    while [ $# -gt 0 ]; do
+      shard=.gathered/${1:?} slot=./${2:?}
+      if has_objects "$slot" || ! has_objects "$shard"; then exit 1; fi
+      [ ! -e "$slot" ] || rm -r "$slot"
+      mkdir -p "${slot%/*}"
+      mv "$shard" "$slot"
+      shift 2
+    done
+    rm -r .gathered
     """#
 }

@@ -2,7 +2,7 @@ import JSON
 import Weaviate
 
 /// The tenants of a collection on one server, and their states.
-package struct TenantStates {
+struct TenantStates {
   enum State: String {
     case active = "HOT"
     case inactive = "COLD"
@@ -27,7 +27,7 @@ package struct TenantStates {
       let shards = try ClusterMembers.shards(of: collection, on: server)
     {
       isComplete = false
-      for name in shards where Self.isPlain(name) { states[name] = .active }
+      for name in shards where TenantList.isPlain(name) { states[name] = .active }
       return
     }
     guard response.status == 200, let list = JSONValue(response.body) else {
@@ -36,7 +36,7 @@ package struct TenantStates {
         isPartial: !response.isUnavailable)
     }
     for tenant in list.elements {
-      guard let name = tenant["name"]?.string, Self.isPlain(name) else { continue }
+      guard let name = tenant["name"]?.string, TenantList.isPlain(name) else { continue }
       states[name] =
         switch tenant["activityStatus"]?.string {
         case nil, "HOT", "ACTIVE": .active
@@ -44,11 +44,6 @@ package struct TenantStates {
         default: .offloaded
         }
     }
-  }
-
-  /// Whether a name is valid for a tenant or a shard, and so needs no escaping.
-  package static func isPlain(_ name: String) -> Bool {
-    NodeQuery.isPlain(name.replacing("-", with: "_"))
   }
 
   /// Creates the tenants that are not there, in the state that is given for each.

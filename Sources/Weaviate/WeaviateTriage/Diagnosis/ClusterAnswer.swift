@@ -22,7 +22,7 @@ struct ClusterAnswer {
 
   init() {}
 
-  init(_ found: FindingSet, _ cluster: ClusterView) {
+  init(_ found: FindingSet, _ cluster: ClusterView, gaps: [String]) {
     let aboutLosses: [Finding] = [
       "weaviate/api/shards-never-stored", "weaviate/shards-emptied", "weaviate/repair-with-loss",
     ].flatMap { found.all($0) }
@@ -32,9 +32,9 @@ struct ClusterAnswer {
     let isEmpty = !found.all("weaviate/api/holds-nothing").isEmpty
     hints["weaviate/node-down"] = hint("weaviate/silent-with-memory-limit")
     hints["weaviate/data-not-persistent"] =
-      hint(NodeDataPath.notOnVolume.id) + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
-    let gaps: [String] = found.all("weaviate/api/index-gap").flatMap { $0.values["gap"] ?? [] }
-    hints["weaviate/index-gap"] = gaps.map { "Vector \($0)." }
+      hint("compose/weaviate/data-path-not-on-volume")
+      + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
+    hints["weaviate/index-gap"] = gaps
     hints["weaviate/rebuild-unfinished"] = hints["weaviate/index-gap"]
     let differing = found.all("weaviate/api/counts-differ").first
     let odd = differing?.values["odd"]?.first.flatMap { cluster.service(of: $0) }
@@ -62,6 +62,9 @@ struct ClusterAnswer {
     if cause.id == "weaviate/objects-lost" {
       let isProven: Bool = isLost || cause.supporting.contains("weaviate/api/objects-lost")
       if !isProven { cause.title = "Some objects may be lost" }
+    } else if cause.id == "weaviate/index-gap", !cause.supporting.contains("weaviate/api/index-gap")
+    {
+      cause.title = "Vector search may miss stored objects"
     } else if cause.group == .weaviate, isLost || !possibleLosses.isEmpty {
       cause.title += isLost ? ", and data is lost" : ", and data may be lost"
     }
@@ -77,6 +80,8 @@ struct ClusterAnswer {
     let accepted = causes.filter { $0.confidence > .possible }.map(\.id)
     // A node that stalls may still answer gossip, and then no cause is proven.
     let own = (accepted.isEmpty ? ["weaviate/node-down"] : accepted).flatMap { hints[$0] ?? [] }
-    return (losses + possibleLosses + own).distinct().prefix(5).map { Effect(text: $0) }
+    let all: [String] = (losses + possibleLosses + own).distinct()
+    let rest: [String] = all.count > 5 ? ["And \(all.count - 5) more."] : []
+    return (all.prefix(5) + rest).map { Effect(text: $0) }
   }
 }

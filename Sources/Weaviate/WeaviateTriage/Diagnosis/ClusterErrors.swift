@@ -35,7 +35,8 @@ enum ClusterErrors {
       .filter { findings.finding("weaviate/startup/serving", about: $0) == nil }
     return FindingSet(
       findings.all.filter {
-        $0.id != NodeDataPath.notOnVolume.id || $0.subject.map(refused.contains) != true
+        $0.id != "compose/weaviate/data-path-not-on-volume"
+          || $0.subject.map(refused.contains) != true
       })
   }
 

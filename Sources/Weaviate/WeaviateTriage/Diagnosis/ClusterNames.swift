@@ -155,19 +155,16 @@ struct ClusterNames {
   /// Without schemas the founder is kept: the others' data is copied back anyway.
   private func kept(_ steps: inout StepValues) -> [String: [String]?] {
     let open = repair?.kept(of: nodes.map(\.service), reading.cluster, findings)
-    let (services, majority) = open ?? (reading.keptServices, reading.keptMajority)
+    let (services, voters) = open ?? (reading.keptServices, reading.keptVoters)
     let kept = nodes.filter {
       services.isEmpty && open == nil ? $0.isFounder : services.contains($0.service)
     }
     let aside = nodes.filter { node in !kept.contains { $0.service == node.service } }
     steps.lists["weaviate.aside"] = aside.map(\.row)
-    var early = kept
-    for node in nodes.filter(\.isFounder) + aside
-    where !early.contains(where: { $0.service == node.service })
-      && (node.isFounder || early.count < majority)
-    {
-      early.append(node)
-    }
+    func votes(_ node: ClusterNode) -> Bool { voters.contains(node.name ?? "") }
+    var early: [ClusterNode] = kept + aside.filter(\.isFounder)
+    let lacking: Int = max(0, voters.count / 2 + 1 - early.count(where: votes))
+    early += aside.filter { !$0.isFounder && votes($0) }.prefix(lacking)
     // If a merge left no node a schema, the objects of each can only be read from a folder aside.
     let keepsNone = !findings.all("weaviate/api/schema-empty-while-led").isEmpty
     return [

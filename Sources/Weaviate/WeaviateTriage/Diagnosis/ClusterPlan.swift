@@ -45,7 +45,9 @@ struct ClusterPlan {
       return remedy
     }
     var remedy = remedy
-    remedy.changes = (remedy.changes + fixes).distinct { [$0.service, $0.path] }
+    remedy.changes = (remedy.changes + fixes + fillSettings(remedy)).distinct {
+      [$0.service, $0.path]
+    }
     guard !remedy.steps.contains(where: \.appliesEdits) else { return remedy }
     var writer = StepWriter(
       StepScope(stack: base.stack, services: [fixes[0].service]), changes: fixes)
@@ -53,6 +55,18 @@ struct ClusterPlan {
     edit.settings = []
     remedy.steps.insert(contentsOf: writer.steps([edit]), at: start)
     return remedy
+  }
+
+  /// A round of async replication that times out leaves objects unindexed, so new containers get longer.
+  private func fillSettings(_ remedy: Remedy) -> [SettingChange] {
+    let variable = "ASYNC_REPLICATION_PROPAGATION_TIMEOUT"
+    let versions: [SoftwareVersion] = base.products["weaviate"] ?? []
+    guard remedy.steps.contains(where: { $0.runs("fill") }),
+      versions.allSatisfy({ VersionRange(">=1.29")?.contains($0) == true })
+    else { return [] }
+    return nodes.filter { $0.environment?[variable] == nil }.map {
+      .environment($0.service, variable, "1h")
+    }
   }
 
   /// A single node has no peers, so an edit needs only its recreation, and the usual proof.

@@ -54,9 +54,6 @@ extension ClusterReading {
     }
   }
 
-  /// How many voters of the kept cluster must run before one of them can lead.
-  var keptMajority: Int {
-    let voters = nodeToKeep?.node.flatMap { cluster.members[$0]?.voters.count } ?? 1
-    return voters / 2 + 1
-  }
+  /// The voters of the kept cluster, of which a majority must run before one of them can lead.
+  var keptVoters: [String] { nodeToKeep?.node.flatMap { cluster.members[$0]?.voters } ?? [] }
 }

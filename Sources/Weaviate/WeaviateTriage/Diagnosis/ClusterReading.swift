@@ -42,21 +42,14 @@ struct ClusterReading {
       $0.localSchema != nil && !outsiders.contains($0.service)
     }
     guard candidates.count + outsiders.count > 1 else { return nil }
-    return candidates.max { left, right in weight(left) < weight(right) }
+    // Of equal nodes, `max` takes the first.
+    return candidates.sorted { $0.displayName < $1.displayName }.max { weight($0) < weight($1) }
   }
 
-  private func weight(_ view: NodeView) -> (Int, Int, Int, String) {
-    let name = view.displayName
-    let group = cluster.groups.first { $0.contains(name) }?.count ?? 0
+  private func weight(_ view: NodeView) -> (collections: Int, objects: Int, group: Int) {
+    let group = cluster.groups.first { $0.contains(view.displayName) }?.count ?? 0
     let objects = (view.ownCounts.isEmpty ? view.counts : view.ownCounts).values.reduce(0, +)
-    // The name breaks ties; it is inverted so that the first one wins.
-    return (
-      view.localSchema?.count ?? 0, objects, group,
-      String(
-        name.unicodeScalars.map {
-          Character(UnicodeScalar(UInt8(truncatingIfNeeded: 255 - min($0.value, 255))))
-        })
-    )
+    return (view.localSchema?.count ?? 0, objects, group)
   }
 
   // MARK: Effects

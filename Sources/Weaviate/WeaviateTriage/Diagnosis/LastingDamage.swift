@@ -1,4 +1,5 @@
-import Docker
+import Basics
+package import Docker
 import Findings
 import Weaviate
 import WeaviateAdmin
@@ -40,12 +41,27 @@ struct LastingDamage {
       samples: [Evidence(source: record(of: service)?.source ?? "api/\(service)", text: title)])
   }
 
+  /// A sentence for each gap of any node, the largest first.
+  var gapSentences: [String] {
+    (cluster.views.map(\.service) + cluster.expected.map(\.service)).distinct().flatMap(gaps).sorted
+    { $0.missing > $1.missing }.map { "Vector \($0.sentence)." }
+  }
+
+  /// The gaps of this test, and those of earlier ones on which it could not decide.
+  private func gaps(of service: String) -> [(missing: Int, sentence: String)] {
+    let current: [IndexReading] = cluster.view(ofService: service)?.indexes?.filter(\.isGap) ?? []
+    return (current + (damage(of: service)?.gaps ?? [])).distinct(by: \.name).map { gap in
+      let age: String = current.contains(gap) ? "" : " (by an earlier test; none has passed since)"
+      return (gap.missing, gap.sentence + age)
+    }
+  }
+
   private func earlierGap(of service: String) -> Finding? {
     let id = "weaviate/api/index-gap"
-    let gaps: [String] = (damage(of: service)?.gaps ?? []).prefix(20).map {
-      "\($0.sentence) (by an earlier test; none has passed since)"
-    }
-    guard let first = gaps.first, seen(id, service) == nil else { return nil }
+    let gaps: [String] = self.gaps(of: service).prefix(20).map(\.sentence)
+    guard let first = gaps.first, seen(id, service) == nil,
+      damage(of: service)?.gaps.isEmpty == false
+    else { return nil }
     var result = finding(id, .error, "Vector \(first)", service)
     result.values = ["gap": gaps]
     return result
@@ -56,18 +72,22 @@ struct LastingDamage {
     let view: NodeView? = cluster.view(ofService: service)
     let cut: Finding? = seen("weaviate/storage/vector-log-cut", service)
     let known: KnownDamage? = damage(of: service)
-    let isOpen: Bool
-    if let readings = view?.indexes {
-      // Without a record, only a sign of a kill has brought the test about.
-      isOpen = readings.contains(where: \.isUndecided) && known?.wasKilled != false
-    } else {
-      isOpen = cut != nil || known?.wasKilled == true && view?.ready == 200
+    // Without a record, only a sign of a kill has brought the test about.
+    let open: IndexReading? = view?.indexes?.first { reading in
+      known?.isLeftOpen(by: reading) ?? (reading.result.reason != nil)
+        || cut != nil && reading.result == .unknown(.olderRelease)
     }
-    guard isOpen else { return nil }
+    let run: Int = inspections.first { $0.service == service }?.runStart ?? 0
+    let isSuspected: Bool =
+      cut != nil && known?.needsTest(in: run) != false
+      || known?.isSuspected == true && view?.ready == 200
+    guard open != nil || view?.indexes == nil && isSuspected else { return nil }
     var result = finding(
-      "weaviate/index-untested", .warning, "Its vector indexes were not tested after a kill",
+      "weaviate/index-untested", .warning,
+      "Its vector indexes have passed no test since a kill or a repair",
       service)
     result.samples = cut?.samples ?? result.samples
+    result.values = ["advice": [(open?.result.reason ?? .noAnswer).advice]]
     return result
   }
 
@@ -114,4 +134,9 @@ struct LastingDamage {
       "weaviate/index-beyond-repair", .neutral, "No rebuild and no replica can end the gap",
       cluster.views[0].service)
   }
+}
+
+extension ContainerInspection {
+  /// The start of its latest run, in seconds since 1970.
+  package var runStart: Int { Int((state.started?.nanoseconds ?? 0) / 1_000_000_000) }
 }

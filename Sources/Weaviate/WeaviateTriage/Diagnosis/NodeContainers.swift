@@ -134,7 +134,7 @@ struct NodeContainers {
 
   /// The compose file has the data on a volume, and the container that was made earlier has not.
   private func dataInContainer(_ container: ContainerInspection) -> Finding? {
-    let id = NodeDataPath.notOnVolume.id
+    let id = "compose/weaviate/data-path-not-on-volume"
     guard let member = layout.members.first(where: { $0.service == container.service }),
       found.finding(id, about: .service(container.service)) == nil,
       let path = dataPath(container), path != member.dataPath,

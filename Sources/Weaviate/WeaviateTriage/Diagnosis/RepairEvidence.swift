@@ -1,3 +1,4 @@
+import JSON
 import Diagnosis
 import Findings
 package import Weaviate
@@ -7,34 +8,31 @@ import WeaviateAdmin
 package struct RepairEvidence: Sendable {
   let journal: RepairJournal
   private let saved: SavedResponse
+  /// The name of a journal that exists and cannot be read; a repair may be open then.
+  private let unreadable: String?
 
-  var causeID: String? { journal.causeID }
+  var causeID: String? { unreadable == nil ? journal.causeID : "weaviate/journal-unreadable" }
   /// The clients that wait for the end of a rebuild.
   var pausedClients: Set<String> { journal.rebuilding.isEmpty ? [] : Set(journal.clients.values) }
   /// The sentence on data that was left on purpose, with the command that serves it.
   var leftNote: String? { journal.leftNote }
 
-  /// The progress of the repair that a project's folder has for a service, as a response.
-  package static func response(project: String, service: String, read: (String) -> [UInt8]?)
-    -> SavedResponse?
+  /// The progress in a journal, or the fact that it cannot be read, as a response.
+  package static func response(of bytes: [UInt8], named name: String, service: String)
+    -> SavedResponse
   {
-    let path = RepairJournal.path(project: project, firstService: service)
-    return read(path).flatMap { RepairJournal(String(decoding: $0, as: UTF8.self)) }
-      .map { SavedResponse(.repair, text: $0.progress, service: service, source: path) }
-  }
-
-  /// Whether a file of a project's folder is the journal of a repair that has not ended.
-  package static func isOpenJournal(_ name: String, read: () -> [UInt8]?) -> Bool {
-    guard name.hasSuffix(RepairJournal.fileSuffix), let bytes = read() else { return false }
-    return RepairJournal(String(decoding: bytes, as: UTF8.self))?.isOpen == true
+    let text: String =
+      RepairJournal(String(decoding: bytes, as: UTF8.self))?.progress
+      ?? JSONValue.object(["unreadable": .string(name)]).line
+    return SavedResponse(.repair, text: text, service: service, source: name)
   }
 
   /// Nil unless the responses have a journal.
   init?(_ responses: [SavedResponse]) {
-    guard let saved = responses.first(where: { $0.request == .repair }),
-      let journal = RepairJournal(String(decoding: saved.body, as: UTF8.self))
-    else { return nil }
-    (self.journal, self.saved) = (journal, saved)
+    guard let saved = responses.first(where: { $0.request == .repair }) else { return nil }
+    self.saved = saved
+    journal = RepairJournal(String(decoding: saved.body, as: UTF8.self)) ?? RepairJournal()
+    unreadable = JSONValue(saved.body)?["unreadable"]?.string
   }
 
   /// How far the open repair has come, as a sentence; nil without one.
@@ -62,11 +60,19 @@ package struct RepairEvidence: Sendable {
       let start = found.finding("weaviate/raft/no-state-on-disk", about: finding.subject)?.last
       return (start?.nanoseconds ?? 0) / 1_000_000_000 > Int64(journal.ended ?? .max)
     }
+    // A journal is named after the first node, whichever has lost data.
+    let emptied: Subject? =
+      journal.isOpen ? nil : all.first { $0.id == "weaviate/shards-emptied" }?.subject
     func add(_ id: String, _ severity: Severity, _ title: String, _ values: [String: [String]]) {
       all.append(
         Finding(
-          id: id, kind: .api, severity: severity, title: title, subject: .service(saved.service),
+          id: id, kind: .api, severity: severity, title: title,
+          subject: emptied ?? .service(saved.service),
           samples: [Evidence(source: saved.source, text: title)], values: values))
+    }
+    if let unreadable {
+      let stem: String = unreadable.replacing(RepairJournal.fileSuffix, with: "")
+      add("weaviate/repair-unknown", .error, "\(unreadable) cannot be read", ["repair": [stem]])
     }
     if !journal.rebuilding.isEmpty {
       add("weaviate/rebuild-open", .error, "A rebuild is open", [:])
@@ -81,17 +87,19 @@ package struct RepairEvidence: Sendable {
     } else if !(journal.losses + journal.doubtfulLosses).isEmpty {
       let values = ["loss": journal.losses, "possible-loss": journal.doubtfulLosses]
         .filter { !$0.value.isEmpty }
-        .mapValues { losses in losses.prefix(5).map { "The repair noted: \($0.prefix(300))." } }
-      add("weaviate/repair-with-loss", .warning, "A repair could not keep all data", values)
+        .mapValues { losses in losses.prefix(5).map { "The journal notes: \($0.prefix(300))." } }
+      add(
+        "weaviate/repair-with-loss", .warning, "The last check of the cluster found data missing",
+        values)
     }
     return FindingSet(all)
   }
 
-  /// The services that keep their data in an open repair, and how many must run to elect one.
+  /// The services that keep their data in an open repair, and the names of their voters.
   ///
   /// If those that were kept turn out to differ, only the one with most collections stays.
   func kept(of services: [String], _ cluster: ClusterView, _ found: FindingSet) -> (
-    services: [String], majority: Int
+    services: [String], voters: [String]
   )? {
     guard progress != nil, !journal.aside.isEmpty else { return nil }
     let kept = services.filter { !journal.aside.contains($0) }
@@ -101,8 +109,8 @@ package struct RepairEvidence: Sendable {
     guard journal.stage >= .started, Set(kept.compactMap(names)).count > 1,
       found.contains("weaviate/api/schema-differs-under-one-leader"),
       let best = kept.max(by: { names($0)?.count ?? 0 < names($1)?.count ?? 0 })
-    else { return (kept, (journal.voters ?? services.count) / 2 + 1) }
-    return ([best], services.count / 2 + 1)
+    else { return (kept, journal.voters) }
+    return ([best], cluster.expectedNames)
   }
 
   /// A remedy that goes on with a repair, to which that repair's own edits are no obstacle.

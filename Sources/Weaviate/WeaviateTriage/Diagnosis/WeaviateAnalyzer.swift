@@ -115,7 +115,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       found: findings, cluster: reading.cluster, records: records, inspections: inspections,
       journal: repair?.journal ?? RepairJournal())
     findings.merge(FindingSet(lasting.findings))
-    caveats = findings.all("weaviate/api/index-unproven").prefix(2).map { $0.title + "." }
+    caveats = ["index-unproven", "compression-shared"].compactMap { name in
+      findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
+    }
     if let left = repair?.leftNote { caveats.append("The \(left).") }
     if !secure.allSatisfy(respondingServices.contains) {
       caveats.append(
@@ -128,7 +130,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
           + "compose folder.")
     }
     starts = NodeStarts(findings)
-    answer = ClusterAnswer(findings, reading.cluster)
+    answer = ClusterAnswer(findings, reading.cluster, gaps: lasting.gapSentences)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
   }
 
@@ -195,16 +197,23 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     var remarks = ProductRemarks()
     if let progress = repair?.progress, diagnosis.causes.first?.id == repair?.causeID {
       remarks.effects = [Effect(text: progress)]
+      if diagnosis.base.findings.contains("weaviate/api/schema-differs-under-one-leader") {
+        remarks.caveats = [
+          "The nodes hold different collections, as after a merge of RAFT histories; the repair sets them aside again."
+        ]
+      }
       return remarks
     }
     if [.faulty, .unknown].contains(diagnosis.verdict) {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
     remarks.caveats = caveats
-    if diagnosis.base.findings.contains("weaviate/index-untested"),
+    if let advice = diagnosis.base.findings.all("weaviate/index-untested").first?.values["advice"]?
+      .first,
       let verify = diagnosis.base.facts["weaviate.verify"]
     {
-      remarks.caveats.append("A node was killed, so search may miss objects; run `\(verify)`.")
+      remarks.caveats.append(
+        "Search may miss objects since a kill or a repair. \(advice) `\(verify)`.")
     }
     let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
     if diagnosis.verdict != .faulty, !silent.isEmpty {

@@ -19,7 +19,10 @@ struct NodeAccess: WeaviateCheck {
       return CheckRule("compose/weaviate/command-without-host").finding(
         .error, node.service, "The command does not say --host 0.0.0.0", at: at)
     }
-    guard node.service.option("--scheme") == nil, node.setting("SCHEME") == nil else { return nil }
+    let scheme: String? = node.service.option("--scheme") ?? node.setting("SCHEME")?.text
+    let certificate: String? =
+      node.service.option("--tls-certificate") ?? node.setting("TLS_CERTIFICATE")?.text
+    guard scheme == nil || scheme == "https" && certificate == nil else { return nil }
     return CheckRule("compose/weaviate/command-without-scheme").finding(
       .error, node.service, "The command does not say --scheme http", at: at)
   }

@@ -90,9 +90,12 @@ extension WeaviateErrorSettings {
 
   /// The user and the permission that no role of it has.
   private var roles: [Finding] {
-    let errors = errors("auth/forbidden", "auth/denied")
-    let users = Set(errors.flatMap { $0.values["user"] ?? [] }).sorted()
-    guard let user = users.first,
+    let all: [Finding] = errors("auth/forbidden", "auth/denied").filter { $0.values["user"] != nil }
+    // A node also logs the users that it refuses rightly; a client logs only its own.
+    let ofClients = all.filter { error in clients(all).contains { $0.name == error.subject?.name } }
+    let errors: [Finding] = ofClients.isEmpty ? all : ofClients
+    let users = Set(errors.flatMap { $0.values["user"] ?? [] })
+    guard users.count == 1, let user = users.first,
       let node = nodes(errors).first(where: \.hasRoles), permissions(node) == nil
     else { return [] }
     // `create_data [[Domain: data, Collection: Policy, Tenant: *]]`
@@ -103,7 +106,7 @@ extension WeaviateErrorSettings {
       }
       return collection.flatMap { $0.isEmpty ? nil : "\(action) on \($0)" } ?? String(action)
     }
-    let permission = users.count == 1 ? lacking.first : nil
+    let permission = lacking.first
     var found = finding(
       "role", node.service, "No role of \(user) allows \(permission ?? "its request")",
       objects: ["AUTHORIZATION_RBAC_ENABLED"])

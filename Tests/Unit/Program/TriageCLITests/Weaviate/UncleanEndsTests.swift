@@ -5,12 +5,12 @@ import Testing
 import Weaviate
 
 @Suite struct UncleanEndsTests {
-  private static let now = Timestamp(nanoseconds: 9_000_000_000_000)
-
-  private static func isTested(
+  private static func isSuspected(
     log: String = "", events: [ContainerEvent] = [], _ node: ContainerInspection = .init()
   ) -> Bool {
-    UncleanEnds(events: events, logs: ["": Array(log.utf8)], now: now).concern(node)
+    var damage = KnownDamage()
+    UncleanEnds(events: events, logs: ["": Array(log.utf8)]).update(&damage, of: node)
+    return damage.isSuspected
   }
 
   @Test(arguments: [
@@ -18,19 +18,19 @@ import Weaviate
   ])
   func aSecondStartCountsWithoutACleanEnd(between: String, expected: Bool) {
     let start = "Serving weaviate at http://[::]:8080\n"
-    #expect(Self.isTested(log: start + between + start) == expected)
+    #expect(Self.isSuspected(log: start + between + start) == expected)
   }
 
   @Test(arguments: [("WAL file truncated", true), ("W", false)])
   func aRecoveryLineCounts(log: String, expected: Bool) {
-    #expect(Self.isTested(log: log) == expected)
+    #expect(Self.isSuspected(log: log) == expected)
   }
 
   @Test(arguments: [("", 137, true), ("", 0, false), ("app", 137, false)])
   func onlyItsOwnFailedExitCounts(service: String, status: Int, expected: Bool) {
     var event = ContainerEvent()
     (event.action, event.service, event.exitCode) = ("die", service, status)
-    #expect(Self.isTested(events: [event]) == expected)
+    #expect(Self.isSuspected(events: [event]) == expected)
   }
 
   @Test(arguments: [
@@ -41,15 +41,9 @@ import Weaviate
     var (event, node, damage) = (ContainerEvent(), ContainerInspection(), KnownDamage())
     (event.action, event.image, node.image) = ("die", "weaviate:1.39.1", "weaviate:\(version)")
     for events in [[event], []] {
-      UncleanEnds(events: events, logs: ["": Array(log.utf8)], now: Self.now)
-        .update(&damage, of: node, nil)
+      UncleanEnds(events: events, logs: ["": Array(log.utf8)])
+        .update(&damage, of: node)
     }
     #expect((damage.newerImage != nil) == isKept)
-  }
-
-  @Test(arguments: [true, false]) func aMemoryLimitCountsWhileTheContainerIsNew(isNew: Bool) {
-    var node = ContainerInspection()
-    (node.limits.memory, node.created) = (1 << 30, isNew ? Self.now : Timestamp(nanoseconds: 0))
-    #expect(Self.isTested(node) == isNew)
   }
 }

@@ -84,12 +84,33 @@ import Testing
     let lists = [
       "a": Self.list(Self.bob(created: "1")), "b": Self.list(Self.bob(created: created)),
     ]
-    #expect((Inventory(access: lists).keyWarning(aside: [Self.node("b")]) != nil) == isNamed)
+    #expect(Inventory(access: lists).accessWarnings(aside: [Self.node("b")]).isEmpty != isNamed)
+  }
+
+  @Test(arguments: [("Main", false), ("Orders", true)])
+  func anAliasWithTwoTargetsIsNamedBeforeAndAfter(target: String, isClash: Bool) {
+    let texts = ["Main", target].map {
+      #""aliases":{"aliases":[{"alias":"Now","class":"\#($0)"}]}"#
+    }
+    let inventory = Inventory(access: ["a": Self.list(texts[0]), "b": Self.list(texts[1])])
+    #expect(inventory.accessWarnings(aside: [Self.node("b")]).isEmpty != isClash)
+    #expect(restoration(texts[1], present: texts[0]).redirections.isEmpty != isClash)
+  }
+
+  @Test(arguments: [true, false]) func aRightThatAMergeMayHaveGivenIsNotSpread(isMerged: Bool) {
+    let bob: String = Self.bob(created: "1", role: "r")
+    let roles = "\(Self.role("r", "read_data")),\(Self.role("r-of-b", "delete_data"))"
+    var result = AccessRestoration(
+      present: Self.list(bob + #","roles":[\#(roles)]"#), kept: [], nodes: [])
+    result.add(
+      Self.list(bob + #","roles":[\#(Self.role("r", "delete_data"))]"#), of: "b",
+      mayBeMerged: isMerged)
+    #expect(result.requests.isEmpty == isMerged && result.phrases.count == 1)
   }
 
   @Test(arguments: [true, false]) func aListThatIsUnknownIsSaidToBe(isListed: Bool) {
     let inventory = Inventory(access: isListed ? ["b": Self.list(Self.staticViewer)] : [:])
-    let warning: String = inventory.keyWarning(aside: [Self.node("b")]) ?? ""
+    let warning: String = inventory.accessWarnings(aside: [Self.node("b")]).joined()
     #expect(warning.contains("dave") == isListed && warning.contains("listed yet") == !isListed)
   }
 }

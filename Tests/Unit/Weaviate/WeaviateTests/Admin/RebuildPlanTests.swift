@@ -3,7 +3,7 @@
 import JSON
 import Testing
 
-private let gap = IndexReading(collection: "A", expected: 9, found: 7)
+private let gap = IndexReading(collection: "A", result: .failed, expected: 9, missing: 2)
 
 @Suite struct RebuildPlanTests {
   private func plan(seenBy: [String], holders: [String: Set<String>], killed: Set<String>)
@@ -58,18 +58,48 @@ private let gap = IndexReading(collection: "A", expected: 9, found: 7)
 }
 
 @Suite struct KnownDamageTests {
-  private static let timedOut = IndexReading(collection: "A", caveat: "the test timed out")
-  private static let complete = IndexReading(collection: "A", expected: 9, found: 9)
+  private static let timedOut = IndexReading(collection: "A", result: .unknown(.tooSlow))
+  private static let hidden = IndexReading(collection: "", result: .unknown(.hidden))
+  private static let complete = IndexReading(collection: "A", result: .passed, expected: 9)
 
   @Test(
-    arguments: [([timedOut], true), ([complete], false), ([], false)] as [([IndexReading], Bool)])
+    arguments: [([timedOut], true), ([hidden], true), ([complete], false), ([], false)]
+      as [([IndexReading], Bool)])
   func damageEndsOnlyByATestOrWithItsCollection(later: [IndexReading], stays: Bool) {
     var damage = KnownDamage()
     damage.noteKill(before: 1)
     damage.note([gap], in: 1)
     damage = KnownDamage(Array(damage.text.utf8))
     damage.note(later, in: 2)
-    #expect(damage.gaps == (stays ? [gap] : []) && damage.wasKilled == stays)
+    #expect(damage.gaps == (stays ? [gap] : []) && damage.isSuspected == stays)
+  }
+
+  @Test func eachTenantEndsItsOwnDoubt() {
+    func tenants(_ a: TestResult, _ b: TestResult) -> [IndexReading] {
+      [("a", a), ("b", b)].map { IndexReading(collection: "A", tenant: $0, result: $1) }
+    }
+    var damage = KnownDamage()
+    damage.noteKill(before: 1)
+    damage.note(tenants(.passed, .failed), in: 1)
+    damage.note(tenants(.passed, .unknown(.inactive)), in: 1)
+    #expect(damage.gaps.map(\.tenant) == ["b"])
+    damage.noteKill(before: 1)
+    damage.note(tenants(.unknown(.inactive), .passed), in: 1)
+    #expect(!damage.isOpen)
+  }
+
+  @Test func eachRunIsTestedUntilItPasses() {
+    var damage = KnownDamage()
+    damage.note([Self.timedOut], in: 1)
+    #expect(damage.needsTest(in: 1) && !damage.isLeftOpen(by: Self.timedOut))
+    damage.note([Self.complete], in: 1)
+    #expect(!damage.needsTest(in: 1) && damage.needsTest(in: 2))
+  }
+
+  @Test func theRecordOfAnOlderReleaseKeepsItsDamage() {
+    let text = #"{"killed":true,"gaps":[{"collection":"A","expected":9,"found":7}]}"#
+    let damage = KnownDamage(Array(text.utf8))
+    #expect(damage.gaps == [gap] && damage.isSuspected)
   }
 
   @Test(arguments: [(1, false), (2, true)])
@@ -78,6 +108,6 @@ private let gap = IndexReading(collection: "A", expected: 9, found: 7)
     damage.noteKill(before: 1)
     damage.note([Self.complete], in: 1)
     damage.noteKill(before: run)
-    #expect(damage.wasKilled == isOpen)
+    #expect(damage.isSuspected == isOpen)
   }
 }

@@ -83,20 +83,30 @@ final class SimulatedCluster: RepairHost, NodeTransport {
         "shardingConfig":{"desiredCount":3},\(settings)}]}
         """
     }
+    func id(_ number: Int) -> String { "\(10_000 + number)" }
+    func object(_ number: Int) -> String {
+      let vector: String =
+        number < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1]}"#
+      return #"{"id":"\#(id(number))","lastUpdateTimeUnix":\#(own.version)\#(vector)}"#
+    }
+    if path.hasPrefix("/v1/objects/") {
+      return (0..<own.objects).first { path.contains(id($0)) }.map(object)
+    }
     if path.hasPrefix("/v1/objects") {
-      let objects: [String] = (0..<(path.contains("after=1") ? 0 : own.objects)).map {
-        let vector: String = $0 < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1]}"#
-        return #"{"id":"\#(10_000 + $0)","lastUpdateTimeUnix":\#(own.version)\#(vector)}"#
-      }
+      let objects: [String] = (0..<(path.contains("after=1") ? 0 : own.objects)).map(object)
       return #"{"objects":[\#(objects.joined(separator: ","))]}"#
     }
     guard let query = request.body else { return nil }
-    let indexed: Int = own.objects - own.withoutVector - own.unindexed
+    let isSearch: Bool = query.contains("nearObject")
+    let slice: String = query.idPrefix
+    let ids: [String] = ((isSearch ? own.withoutVector + own.unindexed : 0)..<own.objects).map(id)
+      .filter { $0.hasPrefix(slice) }
     if query.contains("Get") {
-      return #"{"data":{"Get":{"Article":[\#(indexed > 0 ? "{}" : "")]}}}"#
+      let rows: [String] = ids.map { #"{"_additional":{"id":"\#($0)"}}"# }
+      return #"{"data":{"Get":{"Article":[\#(rows.joined(separator: ","))]}}}"#
     }
-    let stored: Int = own.objects + (query.contains("where") ? own.filteredSurplus : own.surplus)
-    let count: Int = query.contains("nearObject") ? indexed : stored
+    let surplus: Int = query.contains("where") ? own.filteredSurplus : own.surplus
+    let count: Int = ids.count + (isSearch || !slice.isEmpty ? 0 : surplus)
     return #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#
   }
 
@@ -146,4 +156,14 @@ final class SimulatedCluster: RepairHost, NodeTransport {
   var isInterrupted: Bool { false }
   func log(_ line: String) { lines.withLock { $0.append(line) } }
   var printed: String { lines.withLock { $0.joined(separator: "\n") } }
+}
+
+extension String {
+  /// What stands before the star in the filter of a GraphQL request.
+  var idPrefix: String {
+    guard let star = firstIndex(of: "*"), let quote = self[..<star].lastIndex(of: "\"") else {
+      return ""
+    }
+    return String(self[quote..<star].dropFirst())
+  }
 }

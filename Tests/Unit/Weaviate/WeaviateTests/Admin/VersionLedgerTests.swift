@@ -19,7 +19,9 @@ private final class Rounds: Sendable {
     let property: ObjectNode.Fields = ["name": "title", "dataType": ["text"]]
     source.add("Notes", ["properties": [property]])
     source.put(id, in: "Notes", ["properties": ["title": title ?? "v\(version)"]])
-    let ledger = VersionLedger(parts: parts.withLock { $0 }, isPartial: isPartial) { part in
+    let ledger = VersionLedger(parts: parts.withLock { $0.count }, isPartial: isPartial) { number in
+      self.parts.withLock { $0[number - 1] }
+    } store: { _, part in
       self.parts.withLock { $0.append(part) }
     }
     defer { withExtendedLifetime(source) {} }
@@ -65,6 +67,16 @@ private final class Rounds: Sendable {
     if isRepeated { try rounds.copy(version: 1) }
     #expect(try rounds.copy(version: 2).undecided == count)
     #expect(rounds.title == title)
+  }
+
+  @Test func theLedgerOfAnOlderReleaseStillDecides() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1)
+    rounds.parts.withLock { parts in
+      parts = parts.map { $0.split(separator: " ").prefix(4).joined(separator: " ") + "\n" }
+    }
+    try rounds.copy(version: 3)
+    #expect(try rounds.copy(version: 2).undecided == 0 && rounds.title == "v3")
   }
 
   @Test func aCopyWithoutALedgerIsUndecided() throws {

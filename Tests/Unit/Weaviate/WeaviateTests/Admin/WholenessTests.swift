@@ -81,8 +81,18 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(try nodes.verify().isWhole == !wasKilled)
   }
 
+  @Test(arguments: [true, false]) func anInactiveTenantCountsOnlyAfterARepair(isOpen: Bool) throws {
+    let nodes = SimulatedCluster(
+      [Replica()], settings: #""multiTenancyConfig":{"enabled":true}"#,
+      bodies: ["/v1/schema/Article/tenants": #"[{"name":"u","activityStatus":"COLD"}]"#])
+    var journal = RepairJournal()
+    if isOpen { (journal.stage, journal.aside) = (.recovered, ["weaviate-1"]) }
+    #expect(try nodes.verify(journal).isWhole != isOpen)
+    #expect(try nodes.verify().closingWords.contains("Activate the tenant") == isOpen)
+  }
+
   private static let listingWithVectors =
-    "/v1/objects?class=Article&limit=100&after=&include=vector"
+    "/v1/objects?class=Article&limit=1&after=&include=vector"
 
   @Test(arguments: [(["a"], true), (["a", "b"], false)])
   func onlyAShardThatHadObjectsIsLost(listed: [String], isWhole: Bool) throws {
@@ -124,7 +134,8 @@ private typealias Replica = SimulatedCluster.Replica
 
 @Suite struct IndexTestTests {
   private func readings(_ nodes: SimulatedCluster) -> [IndexReading] {
-    IndexTest(base: "http://localhost:1", bearer: nil, transport: nodes, seconds: 600).run() ?? []
+    IndexTest(NodeReader(base: "http://localhost:1", bearer: "k", transport: nodes, seconds: 600))
+      .run()
   }
 
   @Test func aGapIsCountedAmongTheObjectsWithAVector() {
@@ -136,12 +147,13 @@ private typealias Replica = SimulatedCluster.Replica
   }
 
   @Test(arguments: [3, 8]) func objectsWithoutAVectorAreNoGap(count: Int) {
-    #expect(readings(SimulatedCluster([Replica(withoutVector: count)])).map(\.isComplete) == [true])
+    #expect(readings(SimulatedCluster([Replica(withoutVector: count)])).map(\.result) == [.passed])
   }
 
   @Test(arguments: [
     (#""vectorIndexType":"flat""#, false), (#""vectorIndexType":"dynamic""#, false),
     (#""vectorIndexConfig":{"pq":{"enabled":true}}"#, true),
+    (#""vectorIndexConfig":{"flatSearchCutoff":5}"#, true),
   ])
   func aGapCountsInEachTriedKind(settings: String, hasRebuild: Bool) {
     let nodes = SimulatedCluster([Replica(unindexed: 2)], settings: settings)
@@ -156,12 +168,26 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(IndexReading(try #require(JSONValue(text.utf8)))?.isGap == isGap)
   }
 
-  @Test(
-    arguments: [
-      #""vectorIndexConfig":{"multivector":{"enabled":true}}"#,
-      #""vectorIndexConfig":{"flatSearchCutoff":5}"#,
-    ], [2, 8])
-  func anUntriedKindHasAGapOnlyIfItFindsNothing(settings: String, missing: Int) {
+  @Test(arguments: [("Faq", true), ("*", false)])
+  func aKeyForSomeCollectionsLeavesTheOthersUnknown(pattern: String, isHidden: Bool) {
+    let info =
+      #"{"roles":[{"name":"r","permissions":[{"collections":{"collection":"\#(pattern)"}}]}]}"#
+    let nodes = SimulatedCluster([Replica()], bodies: ["/v1/users/own-info": info])
+    #expect(readings(nodes).contains { $0.result == .unknown(.hidden) } == isHidden)
+  }
+
+  @Test(arguments: [("1.32.5", true, true), ("1.32.5", false, false), ("1.39.0", true, false)])
+  func twoCompressedVectorsAreNamedOnReleasesThatMixThem(version: String, both: Bool, isNamed: Bool)
+  {
+    let vectors = [true, both].map { #"{"vectorIndexConfig":{"sq":{"enabled":\#($0)}}}"# }
+    let nodes = SimulatedCluster(
+      [Replica()], settings: #""vectorConfig":{"a":\#(vectors[0]),"b":\#(vectors[1])}"#,
+      bodies: ["/v1/meta": #"{"version":"\#(version)"}"#])
+    #expect(nodes.report.contains { $0.id == "weaviate/api/compression-shared" } == isNamed)
+  }
+
+  @Test(arguments: [2, 8]) func anUntriedKindHasAGapOnlyIfItFindsNothing(missing: Int) {
+    let settings = #""vectorIndexConfig":{"multivector":{"enabled":true}}"#
     let nodes = SimulatedCluster([Replica(unindexed: missing)], settings: settings)
     let ids: [String] = nodes.report.map(\.id).filter { $0.contains("index") }
     #expect(ids == [missing == 8 ? "weaviate/api/index-gap" : "weaviate/api/index-unproven"])
@@ -197,6 +223,6 @@ private typealias Replica = SimulatedCluster.Replica
 
   @Test func aSearchThatFailsProvesNothing() {
     let nodes = SimulatedCluster([Replica()], bodies: ["/v1/graphql": #"{"errors":[]}"#])
-    #expect(readings(nodes).map { $0.isGap || $0.isComplete } == [false])
+    #expect(readings(nodes).map(\.result) == [.unknown(.noAnswer)])
   }
 }

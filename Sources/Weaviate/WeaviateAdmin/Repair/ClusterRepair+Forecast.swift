@@ -1,0 +1,119 @@
+import Basics
+import Findings
+import Weaviate
+import WeaviateCopy
+
+/// What a repair will copy, and the room that it needs; none of this changes anything.
+extension ClusterRepair {
+  /// The kilobytes that a repair needs on one file system, and those that it may use there.
+  struct Room {
+    var place: String
+    var needed: Int
+    var usable: Int
+
+    var phrase: String {
+      "about \(Phrase.number(needed >> 10 + 1)) MB \(place) "
+        + "(\(Phrase.number(max(0, usable) >> 10)) MB can be used)"
+    }
+  }
+
+  /// What the user has to know before these nodes are set aside.
+  package func forecast(settingAside wanted: [RepairNode]) throws -> [String] {
+    let journal = try journal()
+    guard !journal.isOpen else { return journal.inventory.accessWarnings(aside: wanted) }
+    var (copied, replicated) = (0, [String: Int]())
+    var (schema, uncounted) = ([CollectionSchema](), [String]())
+    for node in nodes {
+      let own: [CollectionSchema]? = try ownSchema(of: node)?.classes.compactMap(
+        CollectionSchema.init)
+      if own == nil { uncounted.append(node.service) }
+      for collection in own ?? [] where NodeQuery.isPlain(collection.name) {
+        schema.append(collection)
+        guard wanted.contains(node) || collection.factor > 1 else { continue }
+        let parts = try? tenants(of: collection, on: node)
+        let counts: [Int] = try (parts?.active ?? []).compactMap { try count($0, on: node) }
+        if parts?.inactive != 0 || counts.count != parts?.active.count {
+          uncounted.append(collection.name)
+        }
+        let sum: Int = counts.reduce(0, +)
+        if wanted.contains(node) { copied += sum } else { replicated[collection.name] = sum }
+      }
+    }
+    let more: String =
+      uncounted.isEmpty ? "" : ", and those of \(uncounted.distinct().listed(max: 3)) (not counted)"
+    let room: [String] = try rooms(for: schema, settingAside: wanted).map(\.phrase)
+    let work: String =
+      "The repair copies up to \(Phrase.count(copied, "object")), and fills new replicas with "
+      + "\(Phrase.number(replicated.values.reduce(0, +)))\(more). All nodes stop for its first steps, "
+      + "and the clients until its end, which takes hours for a million objects. It needs "
+      + "\(room.joined(separator: ", and "))."
+    return [work] + Inventory(access: try listedAccess()).accessWarnings(aside: wanted)
+  }
+
+  /// What the user has to know before replicas are filled.
+  package func forecastOfFill() -> [String] {
+    let rebuild: String =
+      "Where search misses objects after the fill, the vector index is rebuilt: the clients stop, "
+      + "that node restarts twice, and its search finds nothing meanwhile."
+    guard (try? leaders(of: nodes).count) == 1, let backlog = try? fillBacklog(),
+      let rooms = try? rooms(for: collections(on: nodes[0]), settingAside: [])
+    else { return [rebuild] }
+    let room: String = rooms.map(\.phrase).joined(separator: ", and ")
+    return ["The \(backlog.phrase), which need \(room).", rebuild]
+  }
+
+  /// The room for copies, new replicas and archives; volumes on one file system add up.
+  func rooms(for schema: [CollectionSchema], settingAside aside: [RepairNode]) throws -> [Room] {
+    let sizes: [[ShardCopy]] = try nodes.map(shardSizes)
+    let all: [ShardCopy] = Array(sizes.joined())
+    let archives: Int =
+      aside.isEmpty ? 0 : all.filter { !aside.services.contains($0.service) }.bytes
+    let disks: [(node: RepairNode, use: DiskUse)] = try nodes.map { ($0, try disk(of: $0)) }
+    var rooms: [Room] = disks.map(\.use).distinct(by: \.device).map { use in
+      let sharing: [RepairNode] = disks.filter { $0.use.device == use.device }.map(\.node)
+      let growth: [Int] = sharing.map { node in
+        all.growth(on: node.service, of: nodes.count, schema, aside: aside.services)
+      }
+      let limit: Int = sharing.compactMap(\.readOnlyPercentage).min() ?? 100
+      // The engine does not say where this folder lies; the same free space is taken as the sign.
+      let holdsFolder: Bool = abs(use.available - (host.freeKilobytes ?? 0)) < use.available / 100
+      return Room(
+        place: "on the disk of \(sharing.list), which turns read-only at \(limit)%",
+        needed: (growth.reduce(0, +) + (holdsFolder ? archives : 0)) >> 10,
+        usable: min(use.available, use.total * limit / 100 - use.used))
+    }
+    if archives > 0, let free = host.freeKilobytes {
+      rooms.append(Room(place: "in this folder", needed: archives >> 10, usable: free))
+    }
+    return rooms
+  }
+
+  /// The shards of a node with the size of all their files, indexes included.
+  private func shardSizes(on node: RepairNode) throws -> [ShardCopy] {
+    // `du` fails when a running node removes a file, and prints the sum all the same.
+    let listing = #"for s in */*; do [ ! -d "$s/lsm" ] || du -sk "$s" || true; done"#
+    return try script(listing, on: node).compactMap { line in
+      let fields: [String] = line.split { $0 == "\t" || $0 == "/" }.map(String.init)
+      guard fields.count == 3, let size = UInt32(fields[0]) else { return nil }
+      return ShardCopy(
+        service: node.service, folder: fields[1], shard: fields[2], bytes: Int(size) << 10)
+    }
+  }
+}
+
+extension [ShardCopy] {
+  /// The bytes that one node gets until it holds its share of each collection among these shards.
+  func growth(on service: String, of nodes: Int, _ schema: [CollectionSchema], aside: [String])
+    -> Int
+  {
+    let byFolder = Dictionary(grouping: schema) { $0.name.lowercased() }
+    return Dictionary(grouping: self, by: \.folder).map { folder, copies -> Int in
+      let factor: Int = Swift.min(nodes, byFolder[folder]?.map(\.factor).max() ?? 1)
+      guard factor > 1 || copies.contains(where: { aside.contains($0.service) }) else { return 0 }
+      let shards: [ShardCopy] = copies.sorted { $0.bytes > $1.bytes }.distinct(by: \.shard)
+      let held: Int = (shards.count * Swift.max(1, factor) + nodes - 1) / nodes
+      let kept: Int = aside.contains(service) ? 0 : copies.filter { $0.service == service }.bytes
+      return Swift.max(0, Array(shards.prefix(held)).bytes - kept)
+    }.reduce(0, +)
+  }
+}
