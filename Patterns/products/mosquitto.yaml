@@ -19,6 +19,12 @@ rules:
     meaning: The client gave no or a wrong login; with a configured listener anonymous clients are refused by default.
     fix: Give the client a user and password that password_file has.
     source: eclipse-mosquitto/mosquitto src/loop.c @7b8aba10
+  - match: 'Client {client} already connected, closing old connection.'
+    class: setting-invalid
+    object: '{client}'
+    meaning: Two clients with one id keep pushing each other off the broker; a single line is a client that reconnects.
+    fix: Give each client, and each replica of a service, a client id of its own.
+    source: eclipse-mosquitto/mosquitto src/handle_connect.c
   - match: 'Unable to open config file {file}'
     class: file-missing
     object: '{file}'

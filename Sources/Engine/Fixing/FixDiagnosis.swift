@@ -156,13 +156,11 @@ extension FixDiagnosis {
     checks = reading.outcome.checks
     errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
-    for log in isRunning ? reading.intake.files(.log) : [] {
-      let bytes = (try? log.contents(limit: 64 << 20).bytes) ?? []
-      guard let work = RecentWork(in: bytes, at: log.path, of: containers, reading) else {
-        continue
+    for (service, activity) in reading.outcome.activities where isRunning {
+      requests += RecentRequest.all(of: service, in: activity)
+      if activity.errors.all.contains(where: { $0.last.record == activity.records }) {
+        lastRecords[service] = nil
       }
-      requests += work.requests
-      if work.endsWithComplaint { lastRecords[work.service] = nil }
     }
     redactor = Redactor()
     redactor.keep(report.meaningfulNames)

@@ -132,7 +132,7 @@ package struct TriageConclusion {
         assessed.explanation(of: name, among: diagnosis.services)
           ?? Diagnostician(stack.causes).explanation(of: name, in: diagnosis)
       } ?? [],
-      logs: pass.logs, kinds: diagnosis.base.inputs,
+      logs: pass.logs, activities: pass.activities, kinds: diagnosis.base.inputs,
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))

@@ -44,6 +44,7 @@ package struct TriageRun {
     /// The error for an invalid or empty line selection.
     var error: AnalysisError?
     package var logs: [ServiceLog] = []
+    package var activities: [String: Activity] = [:]
     /// The resolved findings.
     package var ended = FindingSet()
     /// The `.logtriage` folders whose rules were used.

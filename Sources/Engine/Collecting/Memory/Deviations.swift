@@ -15,8 +15,6 @@ struct Deviations {
   let changed: Timestamp
   let settled: Timestamp
   let now: Timestamp
-  /// Since when the stack has served all requests that failed after the change.
-  var recovered: Timestamp?
 
   private static let minRepeats = 3
   /// A proxy answers so while its server starts; the health table judges these by their runs.
@@ -80,28 +78,9 @@ struct Deviations {
       let later = log.filter { $0.time.seconds(since: last) > UsualActivity.startSeconds }
       return same.count >= Self.minRepeats && last.seconds(since: same[0].time) >= 5
         && last.seconds(since: settled) > UsualActivity.startSeconds
-        && !good.behaviour.isShown(by: later, since: last) && !hasEndedWithRequests(last)
+        && !good.behaviour.isShown(by: later, since: last)
     }
     return departure("keeps logging a warning that it did not log before", lines)
-  }
-
-  /// A server that logs no work of its own shows its recovery only in the responses of its clients.
-  private func hasEndedWithRequests(_ last: Timestamp) -> Bool {
-    recovered.map { $0 > last } == true && now.seconds(since: last) > UsualActivity.startSeconds
-  }
-
-  /// The first success after the last server error; nil without one, or while a request still fails.
-  static func recovery(in logs: [[TailLine]], since start: Timestamp) -> Timestamp? {
-    let kinds = logs.flatMap {
-      Dictionary(grouping: $0.filter { $0.time >= start }, by: \.kind).values
-    }
-    var latest: Timestamp?
-    for lines in kinds {
-      guard let failure = lines.lastIndex(where: { $0.status ?? 0 >= 500 }) else { continue }
-      guard let success = lines[failure...].first(where: \.isSuccess) else { return nil }
-      latest = max(latest ?? success.time, success.time)
-    }
-    return latest
   }
 
   private var silence: Difference.Deviation? {

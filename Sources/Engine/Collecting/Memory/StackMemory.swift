@@ -205,7 +205,6 @@ struct StackMemory: Sendable {
     guard let changed = recent.map(\.shown.time).min() else { return nil }
     let running = services.filter(\.container.state.isRunning)
     let settled = (recent.map(\.effective) + running.map(\.started)).reduce(changed, max)
-    let recovered = Deviations.recovery(in: running.map(\.log), since: settled)
     var all: [Deviations] = []
     for service in running {
       let own = recent.filter { $0.shown.service == service.name }
@@ -215,7 +214,7 @@ struct StackMemory: Sendable {
       if own.isEmpty { present[service.name]?.behaviour = good.behaviour }
       let departures = Deviations(
         service: service.name, good: good, log: service.log, changes: own, changed: changed,
-        settled: settled, now: now, recovered: recovered)
+        settled: settled, now: now)
       all.insert(departures, at: own.isEmpty ? all.count : 0)
     }
     return all.compactMap(\.first).first

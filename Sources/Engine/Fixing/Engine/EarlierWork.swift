@@ -1,4 +1,3 @@
-import Collecting
 import Diagnosis
 import Findings
 
@@ -24,7 +23,9 @@ struct EarlierWork {
   /// Takes the answers of an analysis; those up to `settled` may stem from the restart itself.
   mutating func observe(_ now: FixDiagnosis, settled: Timestamp) {
     for (index, earlier) in requests.enumerated() {
-      let answers = now.requests.filter { $0.service == earlier.service && $0.kind == earlier.kind }
+      let answers = now.requests.filter {
+        $0.service == earlier.service && $0.route == earlier.route
+      }
       guard let last = answers.max(by: { $0.time < $1.time }) else { continue }
       let hasFailed = last.status >= 400 && last.time > settled
       failures[index] = hasFailed ? (failures[index]?.first ?? last.time, last) : nil

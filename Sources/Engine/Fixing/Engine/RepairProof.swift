@@ -1,4 +1,3 @@
-import Collecting
 import Diagnosis
 import Docker
 import Findings
@@ -89,7 +88,7 @@ struct RepairProof {
     now.requests.first { new in
       new.status < 400
         && requests.contains {
-          $0.service == new.service && $0.kind == new.kind && $0.time < new.time
+          $0.service == new.service && $0.route == new.route && $0.time < new.time
         }
     }
   }

@@ -1,6 +1,8 @@
 import Basics
 
 /// Compose's line about the end of a container: `api-1 exited with code 3`.
+///
+/// `api-1 has been recreated` is an end with status 0.
 package struct ComposeExit {
   package let name: String
   package let status: Int
@@ -8,14 +10,17 @@ package struct ComposeExit {
   /// Nil for any other line.
   package init?(_ line: ByteText) {
     let words: StaticString = " exited with code "
-    guard let end = line[0..<400].firstIndex(of: words) else { return nil }
+    let isRecreated = line.hasSuffix(" has been recreated")
+    guard let end = line[0..<400].firstIndex(of: isRecreated ? " has been " : words) else {
+      return nil
+    }
     // Compose first goes back to the start of the line, to erase its menu.
     let plain = ByteStore(capacity: 400)
     TerminalCodes.append(line[0..<end], to: plain)
     let front = plain.text.string.split(whereSeparator: \.isWhitespace)
     let rest = line.dropping(end + words.utf8CodeUnitCount)
     guard front.count == 1,
-      let status = Int(rest.string(limit: rest.end(from: 0, while: \.isDigit)))
+      let status = isRecreated ? 0 : Int(rest.string(limit: rest.end(from: 0, while: \.isDigit)))
     else { return nil }
     (name, self.status) = (String(front[0]), status)
   }

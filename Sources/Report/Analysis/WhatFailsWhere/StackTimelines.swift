@@ -169,18 +169,12 @@ final class StackTimelines {
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })
     else { return }
-    // A new warning is no fault of a service that goes on serving.
-    let isRequest = TextInterpreter().summary(of: departure.line.text).work != nil
-    if !isRequest, let time = departure.line.time,
-      timelines[index].log.successes.last?.time ?? time > time
-    {
-      return
-    }
     let end = timelines[index].log.end.record
     var symptom = Symptom(
       .error, departure.phrase, first: Moment(record: end, time: departure.first),
       last: Moment(record: end, time: departure.line.time))
     symptom.kind = .departure
+    symptom.isNewComplaint = TextInterpreter().summary(of: departure.line.text).work == nil
     symptom.isIgnored = signatures.ignored.covers(symptom, of: departure.service)
     symptom.isSummary = true
     timelines[index].symptoms.append(symptom)

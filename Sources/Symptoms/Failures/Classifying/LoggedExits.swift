@@ -58,7 +58,7 @@ extension Activity {
 
   private var finalEnd: Exit? { ends.last.flatMap { $0.record == records ? $0 : nil } }
 
-  /// Marks each exit with 137 that came while a server of the same stack was stopped.
+  /// Marks each exit with 137 that came while compose recreated it, or stopped a server beside it.
   package static func markingStops(in activities: [String: Activity]) -> [String: Activity] {
     let stops = activities.values.compactMap { activity in
       // A job exits with 0 at any time.
@@ -67,13 +67,14 @@ extension Activity {
       }
     }
     return activities.mapValues { activity in
-      guard let end = activity.finalEnd, end.mayBeStopTimeout,
-        stops.contains(where: {
-          $0.source == end.source && abs($0.line - end.line) <= HealthPolicy.shutdownLines
-        })
-      else { return activity }
       var stopped = activity
-      stopped.ends[stopped.ends.count - 1].isStopTimeout = true
+      for (index, end) in activity.ends.enumerated() where end.mayBeStopTimeout {
+        let recreation = activity.ends[..<index].suffix(1).filter { $0.text.holds("recreated") }
+        let isRequested = (recreation + (end == activity.finalEnd ? stops : [])).contains {
+          $0.source == end.source && abs($0.line - end.line) <= HealthPolicy.shutdownLines
+        }
+        if isRequested { stopped.ends[index].isStopTimeout = true }
+      }
       return stopped
     }
   }

@@ -39,13 +39,22 @@ extension SymptomFacts {
       silence >= HealthPolicy.minQuiet,
       isNear(stack.starts, -HealthPolicy.startPeriod...HealthPolicy.repairDelay)
     else { return false }
-    if isNear(stack.endsOfFailures, -HealthPolicy.sameEvent...HealthPolicy.sameEvent) {
+    if endedWithFailures {
       return isError && served.count >= HealthPolicy.longSeries
     }
     // Without failed requests of its own, the successes may be those of other work.
     let isOncePerRun = symptom.recent.count(where: runs.isInPresentRun) == 1
     return !isStored && !symptom.isKnownFault && !symptom.isException
       && (isOncePerRun || silence >= (cadence?.maxGap ?? 0) * HealthPolicy.quietGaps)
+  }
+
+  /// Whether the service has served since, or the requests that failed with it succeed again.
+  var isServedAgain: Bool {
+    endedWithFailures || seconds(from: symptom.last.time, to: log.successes.last?.time) ?? 0 > 0
+  }
+
+  private var endedWithFailures: Bool {
+    isNear(stack.endsOfFailures, -HealthPolicy.sameEvent...HealthPolicy.sameEvent)
   }
 
   private func isNear(_ times: [Timestamp], _ distances: ClosedRange<Double>) -> Bool {

@@ -38,6 +38,8 @@ enum SymptomTable {
   static let rows: [SymptomRow] = [
     // `--ignore postgres/auth-failed` names it.
     Row("ignored", .ignored) { $0.symptom.isIgnored },
+    // Since an edit, nginx warns that it buffers a body, and serves the request.
+    Row("served-despite-change", .background) { $0.symptom.isNewComplaint && $0.isServedAgain },
     // Since an edit, a request that got 200 gets only 404.
     Row("unlike-good-state", .current) { $0.symptom.kind == .departure },
     // `server process (PID 51) was terminated by signal 9`, then PostgreSQL's ready line.

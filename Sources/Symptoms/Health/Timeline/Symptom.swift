@@ -79,6 +79,8 @@ package struct Symptom: Equatable, Sendable {
   package var endedWithOutage = false
   /// It began with the requests that fail now, and best explains them.
   package var beganWithOutage = false
+  /// It is a departure that no refused request shows.
+  package var isNewComplaint = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
   package var isOfGateway = false
   /// Its record names `localhost` or a loopback address with a port.

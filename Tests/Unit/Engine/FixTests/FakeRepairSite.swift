@@ -145,7 +145,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
       diagnosis.lastRecords["app"] = Timestamp(nanoseconds: lastLine * 1_000_000_000)
     }
     diagnosis.requests = (works ? answers.after : answers.before).map {
-      RecentRequest(service: "app", kind: $0.key, status: $0.value, time: engineTime)
+      RecentRequest(service: "app", route: "GET /\($0.key)", status: $0.value, time: engineTime)
     }
     return diagnosis
   }

@@ -7,7 +7,7 @@ import Findings
 /// Times are seconds after the container's start.
 struct MadeTimeline: Sendable {
   enum Entry: Sendable {
-    case work, ready, success
+    case work, ready, success, probe
     case bad(Symptom)
   }
 
@@ -70,7 +70,10 @@ struct MadeTimeline: Sendable {
       result.log.end = moment
       switch entry {
       case .work: break
-      case .ready: (result.log.ready, result.log.starts) = (moment, result.log.starts + 1)
+      case .probe: result.log.probes.append(moment)
+      case .ready:
+        result.log.firstReady = result.log.firstReady ?? moment
+        (result.log.ready, result.log.starts) = (moment, result.log.starts + 1)
       case .success: result.log.successes.append(moment)
       case .bad(var symptom):
         if let known = result.symptoms.firstIndex(where: { $0.text == symptom.text }) {

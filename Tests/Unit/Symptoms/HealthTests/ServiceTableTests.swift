@@ -83,7 +83,7 @@ import Testing
     Case(
       afterEarlierRun.logs(.work, every: 1, 60...90), .recovering,
       "has logged no error since a restart, and no success either"),
-    Case(afterEarlierRun.logs(.fatal, at: [60]), .suspect, "ends its log with an error"),
+    Case(afterEarlierRun.logs(.fatal, at: [60]), .failing, "ends its log with an error"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 0.1, 50...51).logs(
         .work, every: 1, 61...100), .healthy, "runs"),

@@ -48,6 +48,48 @@ extension SymptomTableTests {
       web(readyAt: 0), at: 200, .minor, "single"),
   ]
 
+  private static let exception = MadeTimeline.Entry.bad("KeyError: 'x'") { $0.isException = true }
+  private static let failedBoot = MadeTimeline.Entry.bad("failed to boot") { $0.kind = .gaveUp }
+  private static let busy = piped.logs(.work, every: 600, 1...100_000)
+  private static let node = piped.logs(.error, at: [9]).with { $0.cluster = "raft" }
+
+  private static func startedAfterRefusal(onLoopback: Bool) -> MadeTimeline {
+    let refusal = MadeTimeline.Entry.bad("refused", .error, .connectionRefused) {
+      ($0.isException, $0.namesLoopback) = (true, onLoopback)
+    }
+    return .logAlone().logs(refusal, at: [1]).logs(.ready, at: [2])
+  }
+
+  static let workSince: [Case] = [
+    Case(
+      "an exception, then probes", piped.logs(exception, at: [30]).logs(.probe, every: 1, 31...50),
+      at: 50, .current, "no-work-since"),
+    Case("an exception, then work", thenWork(exception), at: 50, .background, "once-then-work"),
+    Case(
+      "a banner that the failed boot had too",
+      piped.logs(failedBoot, at: [1]).logs(.ready, at: [5]), at: 5, .awaitingRetry,
+      "only-banner-since"),
+    Case(
+      "a banner that it never got to", .logAlone().logs(failedBoot, at: [1]).logs(.ready, at: [5]),
+      at: 5, .startup, "before-ready"),
+    Case(
+      "a peer on loopback", startedAfterRefusal(onLoopback: true), at: 2, .unconfirmed,
+      "started-without-peer"),
+    Case(
+      "a peer that may be late", startedAfterRefusal(onLoopback: false), at: 2, .startup,
+      "before-ready"),
+    Case(
+      "the same time each day", busy.logs(.error, at: [100, 86_500]), at: 100_000, .current,
+      "fails-each-day"),
+    Case(
+      "any time of two days", busy.logs(.error, at: [100, 80_000]), at: 100_000, .background,
+      "followed-by-work"),
+    Case(
+      "a node's start, then served clients", node, web(readyAt: 0), at: 200, .startup,
+      "start-then-served"),
+    Case("a node's start without clients", node, at: 200, .current, "ends-excerpt"),
+  ]
+
   /// It passes a probe every three seconds.
   private static let probed = MadeTimeline.container("api", .running) { container in
     container.probe = .passing

@@ -328,6 +328,10 @@ import Testing
 
   private static let excerpt = MadeTimeline.logAlone()
 
+  private static let newWarning = MadeTimeline.Entry.bad("buffers a body") {
+    ($0.kind, $0.isNewComplaint) = (.departure, true)
+  }
+
   static let others: [Case] = [
     Case(
       "the user accepts it", server.logs(.bad("x") { $0.isIgnored = true }, every: 1, 9...30),
@@ -361,6 +365,13 @@ import Testing
       "other behaviour than before a change",
       server.logs(.bad("refuses a request") { $0.kind = .departure }, at: [50]), at: 99, .current,
       "unlike-good-state"),
+    Case(
+      "a new warning, after which it serves",
+      server.logs(newWarning, at: [50]).logs(.success, at: [51]), at: 99, .background,
+      "served-despite-change"),
+    Case(
+      "one after which it does not", server.logs(newWarning, at: [50]), at: 99, .current,
+      "unlike-good-state"),
     Case("a rejected line of its files", rejecting, at: 20, .current, "rejects-setting"),
     Case(
       "a rejected line, then served requests", rejecting.logs(.success, at: [10]), at: 20, .startup,
@@ -378,7 +389,7 @@ import Testing
   ]
 
   static let all: [Case] =
-    runs + time + proportion + requests + withoutTimes + others + order + healthChecks
+    runs + time + proportion + requests + withoutTimes + others + order + healthChecks + workSince
 
   @Test func eachRowDecidesACase() {
     let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)

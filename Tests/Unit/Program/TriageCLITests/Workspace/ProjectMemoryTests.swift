@@ -59,16 +59,6 @@ import Testing
     log("10.0.0.1 - - \"GET \(path) HTTP/1.1\" \(status) 15", at: seconds)
   }
 
-  @Test(arguments: [("/a", false), ("/health", true)])
-  func aComplaintEndsWhenTheFailedRequestSucceeds(path: String, counts: Bool) {
-    let client = requests("/a", 500, at: 110..<130) + requests(path, 200, at: 131..<160)
-    let departures = Deviations(
-      service: "db", good: state(0), log: log("ERROR no such table", at: 110..<130), changes: [],
-      changed: time(100), settled: time(100), now: time(160),
-      recovered: Deviations.recovery(in: [client], since: time(100)))
-    #expect((departures.first != nil) == counts)
-  }
-
   private func hasSucceeded(_ lines: [TailLine], hasCrashed: Bool = false) -> Bool? {
     let good = UsualActivity(
       requests("/a", 200, at: 0..<2) + log("sent", at: 2..<20), now: time(20))

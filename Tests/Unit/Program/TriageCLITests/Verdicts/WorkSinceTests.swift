@@ -1,0 +1,54 @@
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// The verdict on a saved log follows from its work and its runs, without any cause.
+@Suite struct WorkSinceTests {
+  private static func isFaulty(_ lines: [String]) throws -> Bool {
+    let folder = try TemporaryFolder()
+    try folder.write("app.log", lines.joined(separator: "\n") + "\n")
+    return withExtendedLifetime(folder) {
+      AnalyzeCommand.run(arguments: [folder.path + "/app.log"]).output.hasPrefix("FAULTY")
+    }
+  }
+
+  private static func requests(_ path: String, _ status: Int, _ count: Int = 1) -> [String] {
+    Array(repeating: "INFO: 10.0.0.1:4000 - \"GET \(path) HTTP/1.1\" \(status)", count: count)
+  }
+
+  @Test(arguments: [("/health", 300, true), ("/b", 20, true), ("/b", 300, false), ("/a", 1, false)])
+  func aFailedRouteStaysAFaultUntilItSucceedsOrIsLostInWork(path: String, count: Int, stays: Bool)
+    throws
+  {
+    #expect(try Self.isFaulty(Self.requests("/a", 500) + Self.requests(path, 200, count)) == stays)
+  }
+
+  @Test(arguments: [(2, true), (50, false)])
+  func oneFailureAfterMuchOfTheSameWorkIsStray(successes: Int, isFault: Bool) throws {
+    #expect(
+      try Self.isFaulty(Self.requests("/a", 200, successes) + Self.requests("/a", 500)) == isFault)
+  }
+
+  @Test(arguments: [(0, true), (9, false)])
+  func aRouteThatFailsByTurnsNeedsMoreSuccesses(more: Int, isFault: Bool) throws {
+    let turn = Self.requests("/a", 500) + Self.requests("/a", 200, 2)
+    #expect(try Self.isFaulty(turn + turn + Self.requests("/a", 200, more)) == isFault)
+  }
+
+  @Test(arguments: [true, false])
+  func aKillIsNoCrashWhenComposeRecreates(isRecreated: Bool) throws {
+    let lines =
+      ["Attaching to api-1", "api-1  | hello"] + (isRecreated ? ["api-1 has been recreated"] : [])
+    #expect(
+      try Self.isFaulty(lines + ["api-1 exited with code 137", "api-1  | hello"]) != isRecreated)
+  }
+
+  @Test(arguments: [("db", false), ("web", true)])
+  func onlyItsOwnStartEndsAFailedStart(started: String, isFault: Bool) throws {
+    let lines = [
+      "Creating db ... ", "Creating db ... error", "ERROR: for db  Cannot start service db: zork",
+    ]
+    #expect(try Self.isFaulty(lines + ["Creating \(started) ... done"]) == isFault)
+  }
+}
