@@ -25,30 +25,9 @@ package struct OwnCode: CauseSource {
     }
   }
 
-  /// The places of the decisive lines' errors, and of the single errors of working services.
-  package func locations(of lines: [DecisiveLine], _ services: [ServiceStatus]) -> [CodeLocation] {
-    let decisive = lines.compactMap(stack.code)
-    let noted = services.compactMap { service -> CodeLocation? in
-      guard !decisive.contains(where: { $0.service == service.name }) else { return nil }
-      return notedTraces(of: service).first.map { location(of: $0, in: service.name) }
-    }
-    return decisive + noted
-  }
-
-  /// A service as a report shows it: its notes name places in the project, not in the container.
-  package func withProjectPaths(_ service: ServiceStatus) -> ServiceStatus {
-    var shown = service
-    for trace in notedTraces(of: service) {
-      let code = location(of: trace, in: service.name)
-      shown.notes = shown.notes.map { $0.replacing("(\(trace.place))", with: "(\(code.location))") }
-    }
-    return shown
-  }
-
-  private func notedTraces(of service: ServiceStatus) -> [StackTrace] {
-    (stack.traces[service.name] ?? []).map(\.trace).filter {
-      service.notedPlaces.contains($0.place)
-    }
+  /// The place in the project where an error was raised; nil without a frame of its own code.
+  package func location(of error: LoggedError, in service: String) -> CodeLocation? {
+    StackTrace(error).map { location(of: $0, in: service) }
   }
 
   /// The innermost frame that lies in a project file, or else the innermost one.

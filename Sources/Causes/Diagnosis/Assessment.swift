@@ -36,6 +36,10 @@ package struct Assessment: Equatable, Sendable {
   ///
   /// They are never the answer.
   package var guesses: [FoundCause] = []
+  /// The sentences of the summary that are about no single service or cause.
+  package var caveats: [String] = []
+  /// The services whose state the summary tells, where no fault is seen.
+  package var summarized: [String] = []
 
   /// Whether something is broken or unexplained.
   package var isBroken: Bool { verdict == .faulty || verdict == .unknown && isFaultSeen }

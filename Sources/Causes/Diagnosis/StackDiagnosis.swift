@@ -93,5 +93,9 @@ extension Assessment {
       timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
       services: diagnosis.services,
       incidents: diagnosis.incidents, guesses: diagnosis.guesses)
+    caveats = VerdictTable(diagnosis).caveats
+    if verdict == .unknown, !isFaultSeen {
+      summarized = VerdictTable(diagnosis).waiting.map(\.name)
+    }
   }
 }

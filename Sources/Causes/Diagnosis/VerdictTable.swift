@@ -36,8 +36,10 @@ struct VerdictTable {
     {
       return (.unknown, unprovenSummary, isFaultSeen: true)
     }
-    if has(.stopped) { return (.unknown, sentences(about: .stopped), isFaultSeen: false) }
-    if has(.starting) { return (.unknown, sentences(about: .starting), isFaultSeen: false) }
+    if !waiting.isEmpty {
+      let sentences = waiting.map { "\($0.name) \($0.reason)." }
+      return (.unknown, sentences.joined(separator: " "), isFaultSeen: false)
+    }
     if !diagnosis.recovered.isEmpty {
       return (
         .recovered, "Nothing is broken now. \(diagnosis.recovered.summary)", isFaultSeen: false
@@ -65,27 +67,45 @@ struct VerdictTable {
 
   // MARK: Summaries
 
-  private func sentences(about state: ServiceStatus.State) -> String {
-    diagnosis.services.filter { $0.state == state }.prefix(3).map { "\($0.name) \($0.reason)." }
-      .joined(separator: " ")
+  /// The first services that are stopped, or else those that are starting.
+  var waiting: [ServiceStatus] {
+    let state: ServiceStatus.State = has(.stopped) ? .stopped : .starting
+    return Array(diagnosis.services.filter { $0.state == state }.prefix(3))
   }
 
-  /// The summary of a fault without an accepted cause.
-  private var unprovenSummary: String {
-    let roots = diagnosis.incidents.prefix(3).compactMap { incident in
+  /// The sentences of the summary that are about no single service or cause.
+  var caveats: [String] {
+    guard !diagnosis.causes.contains(where: \.isAccepted) else { return diagnosis.caveats }
+    let open = stackFacts + [retry ?? "", NovelErrors(base: base).sentence.trimmingBlanks]
+    return open.filter { !$0.isEmpty } + diagnosis.caveats
+  }
+
+  private var roots: [ServiceStatus] {
+    diagnosis.incidents.prefix(3).compactMap { incident in
       diagnosis.services.first { $0.name == incident.root }
     }
+  }
+
+  private var stackFacts: [String] {
     // Where a service has the same finding, its bare title would read as the root's.
     let errors = stackErrors.filter { error in
       roots.isEmpty || base.findings.all(error.id).allSatisfy { $0.service == nil }
     }
-    let facts =
-      roots.map { "\($0.name) \($0.reason)." }
-      + Set(errors.map { $0.title.hasSuffix("?") ? $0.title : $0.title + "." }).sorted()
-      .prefix(2)
+    return Array(
+      Set(errors.map { $0.title.hasSuffix("?") ? $0.title : $0.title + "." }).sorted().prefix(2))
+  }
+
+  private var retry: String? {
+    guard !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) else { return nil }
+    return "Try what failed once more: if it works now, these errors are old."
+  }
+
+  /// The summary of a fault without an accepted cause.
+  private var unprovenSummary: String {
+    let facts = roots.map { "\($0.name) \($0.reason)." } + stackFacts
     let cause =
-      if !roots.isEmpty, roots.allSatisfy({ $0.state == .recovering }) {
-        "Try what failed once more: if it works now, these errors are old."
+      if let retry {
+        retry
       } else if let first = diagnosis.causes.first {
         "Not confirmed: \(first.title)."
       } else if base.inputs == ["compose"] {

@@ -54,10 +54,8 @@ package struct ServiceStatus: Equatable, Sendable {
   package var rule: String
   /// The services that it needs, by `depends_on` and by addresses in its settings and its log.
   package var dependsOn: [String]
-  /// Background errors that do not stop the service, each a phrase that follows the name.
+  /// What is worth saying beside the state, each a phrase that follows the name.
   package var notes: [String]
-  /// The places in a program's code that the notes name, as its stack traces write them.
-  package var notedPlaces: [String] = []
 
   /// The rule that decided, if it is one on which other modules act.
   package var basis: Basis? { Basis(rawValue: rule) }

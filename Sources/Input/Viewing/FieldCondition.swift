@@ -33,6 +33,8 @@ package struct FieldCondition: Sendable {
     guard !name.isEmpty, !needsOrder || number(wanted) != nil else { return nil }
   }
 
+  var isAboutError: Bool { ["errorType", "errorMessage", "errorPlace"].contains(name) }
+
   /// The value of a field in an event, or else in the line; nil if neither has one.
   static func value(of name: String, in event: EventSummary, _ record: Record) -> String? {
     if let known = event.fields.first(where: { $0.name == name }) { return known.value }

@@ -43,6 +43,7 @@ package struct RecordFilter {
     var (isMatch, isWordWritten) = (true, false)
     if writer.form != .raw || wantsErrorsOnly || !conditions.isEmpty || !words.isEmpty {
       let names = conditions.isEmpty ? [:] : ["service": record.service, "replica": record.replica]
+      interpreter.readsErrors = writer.form == .json || conditions.contains(where: \.isAboutError)
       record.interpret(by: interpreter) { event, parsed in
         isWordWritten = hasWord(parsed.text)
         for condition in conditions {

@@ -1,4 +1,5 @@
 import Basics
+import Findings
 import Intake
 import Interpretation
 import LogStream
@@ -42,6 +43,10 @@ package struct RecordRedaction {
       return isShown ? value : redactor.redact(value)
     }
     record.event?.work = work
+    guard let error = record.event?.error else { return }
+    record.event?.error = LoggedError(
+      type: error.type.map { redactor.redact($0) }, message: redactor.redact(error.message),
+      frame: error.frame.map { StackFrame(path: redactor.redact($0.path), line: $0.line) })
   }
 
   private mutating func hide(_ text: inout [UInt8]) {

@@ -1,4 +1,5 @@
 import Basics
+package import Findings
 package import LogStream
 import Rules
 
@@ -11,9 +12,13 @@ package struct EventSummary: Sendable {
   /// The kind of the line, or of the request with its status.
   package let kind: UInt64
   package var work: LoggedWork<String>?
+  package let errorKey: ErrorGroup.Key?
+  /// Nil unless the interpreter reads errors.
+  package var error: LoggedError?
 
   init(_ event: LogEvent, isError: Bool) {
     (role, level, self.isError) = (event.role, event.record.level, isError)
+    errorKey = event.errorKey
     work = event.work?.map { $0.string(limit: 2048) }
     if let status = work?.status, status >= 400, event.mark == .failure {
       // The reason after the status, such as `Not Found`, says nothing more.
@@ -40,6 +45,10 @@ package struct EventSummary: Sendable {
     add("role", role.rawValue)
     add("level", level?.rawValue)
     add("isError", isError)
+    add("errorGroup", errorKey?.id)
+    add("errorType", error?.type)
+    add("errorMessage", error?.message)
+    add("errorPlace", error?.frame?.place)
     guard let work else { return all }
     add("method", work.method)
     add(work.status == nil ? "job" : "path", work.target)

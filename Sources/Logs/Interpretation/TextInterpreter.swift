@@ -5,6 +5,8 @@ package import Rules
 
 /// Interprets texts that were kept from a log, as the analysis interprets its records.
 package final class TextInterpreter {
+  /// Whether summaries have their error, which is slow to read.
+  package var readsErrors: Bool = false
   private let parser = RecordParser()
   private var matcher: SignatureMatcher
   private var readers: [String: EventReader] = [:]
@@ -34,7 +36,9 @@ package final class TextInterpreter {
   }
 
   package func summary(of event: LogEvent) -> EventSummary {
-    EventSummary(event, isError: isError(event))
+    var summary = EventSummary(event, isError: isError(event))
+    if readsErrors { summary.error = event.error }
+    return summary
   }
 
   /// Whether a report may count or quote the event as an error, or as a part of one.

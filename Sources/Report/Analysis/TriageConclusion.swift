@@ -1,3 +1,4 @@
+import Basics
 import CauseSources
 import ComposeFile
 import Diagnosis
@@ -93,9 +94,8 @@ package struct TriageConclusion {
     of stack: ExaminedStack, _ assessed: AssessedFindings, _ explained: ExplainedStack,
     _ advice: Advice, _ observed: ObservedStack
   ) -> TriageReport {
-    var assessment = SiteAdvice(observed.known, stack.model).adapted(
+    let assessment = SiteAdvice(observed.known, stack.model).adapted(
       Assessment(explained.diagnosis, advice))
-    assessment.services = assessment.services.map(OwnCode(stack: observed).withProjectPaths)
     var report = TriageReport(
       toolVersion: Release.version, patternsDigest: library.digest,
       assessment: assessment, findings: explained.findings,
@@ -108,6 +108,14 @@ package struct TriageConclusion {
     (report.decisive, report.code) = (explained.decisive, explained.code)
     Self.addFolder(of: observed, to: &report)
     report.activity = assessed.activity
+    report.errors =
+      ErrorListing(
+        timelines: assessed.timelines.timelines, health: assessed.health, table: report.activity,
+        code: OwnCode(stack: observed)
+      ).list
+    let working = Set(assessment.services.filter { $0.state == .healthy }.map(\.name))
+    let minor = report.errors.entries.compactMap(\.code).filter { working.contains($0.service) }
+    report.code = (report.code + minor).distinct(by: \.service)
     report.notes += knowledge.projectFolders.map { "The rules in \($0) were used." }
     report.notes += [assessed.ignoredNote].compactMap { $0 }
     report.notes += UnreadFacts(stack: observed).notes(with: stack.uncheckedCoverage(assessed))

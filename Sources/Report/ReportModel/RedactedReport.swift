@@ -54,12 +54,7 @@ private final class ReportRedaction {
       update(&line.places, redact)
       update(&line.also, hide)
     }
-    update(&report.code) { code in
-      hide(&code.error)
-      hide(&code.path)
-      hide(&code.file)
-      hide(&code.text)
-    }
+    update(&report.code, redact)
     update(&report.changes) { change in
       hide(&change.name)
       update(&change.lines) { hide(&$0.text) }
@@ -77,6 +72,7 @@ private final class ReportRedaction {
       hide(&row.total)
       hide(&row.line)
     }
+    update(&report.errors.entries, redact)
     hide(&report.notes)
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
@@ -95,6 +91,23 @@ private final class ReportRedaction {
       report.diffNotes += report.assessment.remedies[index].cutPatch(around: redactor.holdsSecret)
     }
     return report
+  }
+
+  private func redact(_ code: inout CodeLocation) {
+    hide(&code.error)
+    hide(&code.path)
+    hide(&code.file)
+    hide(&code.text)
+  }
+
+  private func redact(_ entry: inout ErrorList.Entry) {
+    hide(&entry.sample)
+    hide(&entry.error.type)
+    hide(&entry.error.message)
+    hide(&entry.error.outer)
+    hide(&entry.work)
+    entry.error.frame = nil
+    update(&entry.code, redact)
   }
 
   private func redact(_ place: inout Place) {
@@ -183,7 +196,6 @@ private final class ReportRedaction {
     update(&assessment.services) { service in
       hide(&service.why.text)
       hide(&service.notes)
-      hide(&service.notedPlaces)
     }
     update(&assessment.ruledOut) { cause in
       hide(&cause.title)

@@ -88,6 +88,7 @@ package struct TriageReport: Sendable {
   /// The project folder, to which paths and commands are relative; nil if it is not known.
   package var folder: String?
   package var unexplained: [Unexplained]
+  @Indirect package var errors: ErrorList = ErrorList()
   package var activity: ActivityTable = ActivityTable()
   /// The filter on log lines; nil if all were analysed.
   @Indirect package var selection: SelectionSummary?

@@ -19,12 +19,11 @@ package struct ServiceStates {
       let reason = row.result.reason(facts)
       let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
       let notes = ServiceNotes(facts: facts)
-      var status = ServiceStatus(
+      let status = ServiceStatus(
         name: timeline.name, state: row.result.state, reason: reason.text,
         isFaultTitle: reason.isFaultTitle, since: reason.since,
         rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
         notes: notes.all + ending(of: timeline, in: row.result.state))
-      status.notedPlaces = notes.places
       services[timeline.name] = ServiceHealth(
         status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
         isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,

@@ -6,6 +6,11 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
     package var isWarning: Bool
 
     package init(hash: UInt64, isWarning: Bool) { (self.hash, self.isWarning) = (hash, isWarning) }
+
+    /// The name by which `view --where errorGroup=ID` finds the records.
+    package var id: String {
+      (isWarning ? "w" : "e") + String((hash &* 0x9E37_79B9_7F4A_7C15) >> 36, radix: 16)
+    }
   }
 
   package let key: Key

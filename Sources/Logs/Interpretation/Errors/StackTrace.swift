@@ -28,12 +28,14 @@ package struct StackTrace: Equatable, Sendable {
 
   /// Whether the type of the error points to a mistake in the code.
   package var isMistakeInCode: Bool { Self.mistakes.contains(where: error.hasPrefix) }
-
-  /// `/app/shop.py:9`: the innermost frame.
-  package var place: String { frames.first?.place ?? "" }
 }
 
 extension StackTrace {
+  package init?(_ error: LoggedError) {
+    guard let frame = error.frame else { return nil }
+    self.init(error: error.text, frames: [frame])
+  }
+
   /// Reads the trace around the line of an error; nil without a frame of the program's own code.
   ///
   /// `written` is the line with its header, and `innermost` a frame that `above` has lost.

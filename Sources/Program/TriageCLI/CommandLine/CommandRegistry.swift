@@ -5,8 +5,8 @@ enum CommandRegistry {
   static let commands: [any Command.Type] = general + weaviate
 
   private static let general: [any Command.Type] = [
-    AnalyzeCommand.self, ViewCommand.self, StatsCommand.self, FixCommand.self, WatchCommand.self,
-    CollectCommand.self,
+    AnalyzeCommand.self, ViewCommand.self, ErrorsCommand.self, StatsCommand.self,
+    FixCommand.self, WatchCommand.self, CollectCommand.self,
     CompareCommand.self, ExplainCommand.self, MCPCommand.self, MemoryCommand.self,
     ComposeCheckCommand.self, ComposeShowCommand.self, ComposeFixCommand.self,
     ScanCommand.self, MergeCommand.self, TemplatesCommand.self, BaselineCommand.self,
@@ -36,8 +36,8 @@ enum CommandRegistry {
 
   /// The main commands, which `--help` lists.
   static let everyday: [any Command.Type] = [
-    AnalyzeCommand.self, ViewCommand.self, StatsCommand.self, FixCommand.self, WatchCommand.self,
-    CollectCommand.self,
+    AnalyzeCommand.self, ViewCommand.self, ErrorsCommand.self, StatsCommand.self,
+    FixCommand.self, WatchCommand.self, CollectCommand.self,
     CompareCommand.self, ExplainCommand.self, ComposeCheckCommand.self, RedactCommand.self,
   ]
 

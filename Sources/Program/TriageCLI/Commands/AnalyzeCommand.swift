@@ -123,7 +123,7 @@ struct AnalyzeCommand: Command {
       return knowledge
     }
     analysis.baseline = try words["--baseline"].map { try BaselineFile.read($0) }
-    options.viewCommand = ViewCommand.commandLine(reading: paths, ProjectChoice.Options(words))
+    options.source = ViewCommand.source(reading: paths, ProjectChoice.Options(words))
     // `fix` has no filters, so it would diagnose something else.
     if analysis.selection == nil {
       options.fix = FixInvocation(

@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import Collecting
 import EvidenceFiles
 import Findings
@@ -6,7 +7,9 @@ import Intake
 import Live
 import Platform
 import Redaction
+import ReportModel
 import Viewing
+import WeaviateTriage
 
 /// The logs that a command line names, with its filters, for the commands that read single records.
 struct RecordSource {
@@ -90,10 +93,7 @@ struct RecordSource {
     -> (records: MergedRecords, chosen: ChosenLogs)
   {
     let logs = LogView(intake, temporaryFolder: context.environment["TMPDIR"])
-    guard !logs.isEmpty else {
-      throw AnalysisError.noEvidence(
-        problems.isEmpty ? ["there is no log in this input"] : problems)
-    }
+    guard !logs.isEmpty else { throw noLog }
     let chosen = logs.resolving(selection)
     let records = logs.records(withEvents: withEvents, of: chosen.isWanted)
     if let error = chosen.missingService(among: records.services) { throw error }
@@ -112,8 +112,13 @@ struct RecordSource {
     return printer
   }
 
-  /// Passes each chosen record, interpreted and redacted; Ctrl-C ends a pipe that stays open.
+  /// Passes each chosen record, interpreted and redacted.
   mutating func read(_ body: (ViewedRecord) -> Void) throws {
+    _ = try read(try openToEnd(), body)
+  }
+
+  /// Opens the input so that it can be read again; Ctrl-C ends a pipe that stays open.
+  mutating func openToEnd() throws -> EvidenceIntake {
     var piped: ReplayedText?
     if isPiped {
       Interruption.holdAll()
@@ -121,15 +126,35 @@ struct RecordSource {
         path: "-", folder: context.environment["TMPDIR"] ?? "/tmp",
         input: PipeSource(isInterrupted: context.isInterrupted))
     }
-    let (records, chosen) = try records(of: try open(piped: piped), withEvents: false)
+    return try open(piped: piped)
+  }
+
+  /// The errors that a report on the whole input lists, redacted.
+  mutating func errors(in intake: EvidenceIntake) throws -> ErrorList {
+    let outcome = TriageRun(intake, knowledge.value, product: WeaviateAnalyzer()).run()
+    problems += outcome.problems
+    guard !outcome.logs.isEmpty else { throw noLog }
+    redactor.keep(outcome.report.meaningfulNames)
+    return (words.has("--no-redact") ? outcome.report : outcome.report.redacted(by: &redactor))
+      .errors
+  }
+
+  private var noLog: AnalysisError {
+    .noEvidence(problems.isEmpty ? ["there is no log in this input"] : problems.distinct())
+  }
+
+  mutating func read(_ intake: EvidenceIntake, _ body: (ViewedRecord) -> Void) throws -> ChosenLogs
+  {
+    let (records, chosen) = try records(of: intake, withEvents: false)
     var printer = printer(RecordWriter(.columns), chosen)
     for record in records { printer.pass(record, to: body) }
     problems += records.problems + printer.filter.problems
+    return chosen
   }
 
   /// A command's output with the warnings and the exit status of its input.
   func outcome(_ output: String) -> CommandLineProgram.Outcome {
     let status: ExitStatus = problems.isEmpty ? .nothingFound : .incomplete
-    return (output, (notes + problems).warningLines, status.rawValue)
+    return (output, (notes + problems.distinct()).warningLines, status.rawValue)
   }
 }

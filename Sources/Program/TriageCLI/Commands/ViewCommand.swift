@@ -129,10 +129,10 @@ struct ViewCommand: Command {
 
 extension ViewCommand {
   /// The command line that prints the lines of some inputs; nil for one that cannot be read again.
-  static func commandLine(reading operands: [String], _ project: ProjectChoice.Options) -> String? {
+  static func source(reading operands: [String], _ project: ProjectChoice.Options) -> [String]? {
     guard !operands.contains(where: { $0.hasPrefix("-") || $0.hasPrefix("/dev/") }) else {
       return nil
     }
-    return ShellWord.line(["logtriage", "view"] + operands + project.words)
+    return ShellWord.line(operands + project.words) == nil ? nil : operands + project.words
   }
 }

@@ -44,7 +44,7 @@ struct ReportDelivery {
       status = .incomplete
     }
     // A file is passed on, and the paths in the command line are not redacted.
-    if output != nil { (options.fix, options.viewCommand) = (nil, nil) }
+    if output != nil { (options.fix, options.source) = (nil, nil) }
     if terminal.outputIsTerminal { options.links = links(report) }
     let text =
       explained == nil

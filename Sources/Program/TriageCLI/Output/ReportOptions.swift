@@ -41,7 +41,7 @@ struct ReportOptions: Sendable {
   /// How `logtriage fix` reads the same input; nil where it cannot.
   var fix: FixInvocation?
   /// How `logtriage view` reads the same input; nil where it cannot.
-  var viewCommand: String?
+  var source: [String]?
   /// The URL of each input that the terminal can open.
   var links: [String: String] = [:]
   /// What an HTML report shows around each outage.
@@ -73,7 +73,7 @@ struct ReportOptions: Sendable {
         columns: width ?? terminal.width, usesColor: !isFile && terminal.usesColor, detail: detail)
       renderer.links = links
       renderer.fixCommand = fix?.commandLine
-      renderer.viewCommand = viewCommand
+      renderer.source = source
       renderer.canApply = fix?.isRunningStack ?? false
       return renderer.render(report)
     case .markdown:

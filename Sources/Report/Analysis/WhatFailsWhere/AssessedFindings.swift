@@ -24,7 +24,7 @@ struct AssessedFindings {
   private(set) var ignoredSettings: [Risk] = []
 
   private let ignored: IgnoreList
-  private let timelines: StackTimelines
+  let timelines: StackTimelines
 
   init(
     _ findings: FindingSet, _ timelines: StackTimelines, _ health: StackHealth,

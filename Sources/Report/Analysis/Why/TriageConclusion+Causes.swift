@@ -42,7 +42,7 @@ extension TriageConclusion {
     let decisive = Self.decisive(assessed, for: diagnosis)
     var explained = ExplainedStack(
       diagnosis: diagnosis, decisive: decisive,
-      code: OwnCode(stack: observed).locations(of: decisive, diagnosis.services),
+      code: decisive.compactMap(observed.code),
       findings: findings.all)
     explained.addDetails(of: observed, stack.places)
     return explained

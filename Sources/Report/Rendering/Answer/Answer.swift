@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import ReportModel
@@ -26,7 +27,7 @@ struct Answer {
   let caveats: [String]
   let remarks: [Remark]
 
-  /// How many background errors and risks are listed before the rest is counted.
+  /// How many notes and risks are listed before the rest is counted.
   private static let maxRemarks = 2
 
   init(_ report: TriageReport) {
@@ -34,11 +35,11 @@ struct Answer {
     verdict = assessment.verdict
     let selected = FaultSelection(report).faults
     let sentence = selected.first?.headline ?? assessment.sentence
-    let rest = sentence == assessment.sentence ? nil : Self.restOfSummary(report)
+    let rest = sentence == assessment.sentence ? [] : assessment.caveats
     let subject = UnnamedLog(among: assessment.services)
     faults = selected.map { subject.named(in: $0) }
     headline = subject.named(in: sentence)
-    caveats = [report.selection?.sentence, rest].compactMap { $0 } + report.notes
+    caveats = ([report.selection?.sentence].compactMap { $0 } + rest + report.notes).distinct()
     remarks = (selected.isEmpty ? Self.withoutFault(report) : Self.beside(selected, report)).map {
       Remark(label: $0.label, text: subject.named(in: $0.text), command: $0.command)
     }
@@ -47,20 +48,6 @@ struct Answer {
   /// `FAULTY`, `RECOVERED`, `HEALTHY` or `UNKNOWN`.
   var verdictWord: String { verdict.rawValue.uppercased() }
 
-  /// The summary's sentences that no fault block repeats, such as that an API refused access.
-  private static func restOfSummary(_ report: TriageReport) -> String? {
-    let assessment = report.assessment
-    let repeated =
-      assessment.causes.map(\.title) + report.notes
-      + assessment.services.map { "\($0.name) \($0.reason)" }
-    // The first sentence is what the headline says.
-    let later = Prose.sentences(assessment.summary).dropFirst().joined(separator: " ")
-    let rest = repeated.filter { !$0.isEmpty }.reduce(later) { $0.replacing($1, with: "") }
-    // What is left of "Not confirmed: TITLE." is no sentence.
-    let sentences = Prose.sentences(rest).filter { $0.split(separator: " ").count > 4 }
-    return sentences.isEmpty ? nil : sentences.joined(separator: " ")
-  }
-
   private static func withoutFault(_ report: TriageReport) -> [Remark] {
     let assessment = report.assessment
     // The row of a service that repeats a line says more than a note on its last line.
@@ -68,7 +55,7 @@ struct Answer {
     let unexplained = assessment.services.filter {
       $0.state != .unknown || !shown.contains($0.name)
     }
-    let unsettled = assessment.services
+    let unsettled = assessment.services.filter { !assessment.summarized.contains($0.name) }
       .filter { [.starting, .recovering, .stopped, .suspect].contains($0.state) }.map(\.sentence)
     func serviceNotes(ofJudged isJudged: Bool) -> [String] {
       unexplained.filter { ($0.state != .unknown) == isJudged }.flatMap { service in
@@ -87,7 +74,7 @@ struct Answer {
       unjudged.isEmpty || assessment.services.count == 1
       ? [] : ["cannot tell whether \(Phrase.list(unjudged, max: 5)) \(verb)"]
     let notes = (unsettled + background.working + gaps + background.unjudged)
-      .filter { !assessment.summary.contains($0) }.map { Remark(label: .note, text: $0) }
+      .map { Remark(label: .note, text: $0) }
     let changed = report.changes.prefix(1).map { change in
       let others = report.changes.dropFirst().map(\.place)
       let more = others.isEmpty ? "" : ". Also changed: \(Phrase.list(others))"
@@ -100,12 +87,10 @@ struct Answer {
     let named = Set(faults.flatMap(\.services))
     let others = report.assessment.services.filter {
       [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
-        && !report.assessment.summary.contains("\($0.name) \($0.reason)")
     }
     let pending = report.assessment.risks.filter { $0.isPending || $0.id == Place.riskID }.map(
       remark)
     var remarks = capped(pending + others.map { Remark(label: .note, text: $0.sentence) })
-    if let over = StaleErrors.note(in: report) { remarks.append(Remark(label: .note, text: over)) }
     if faults.allSatisfy({ $0.cause == nil && $0.check == nil }), LookedAt(report).isLogsOnly {
       remarks.append(
         Remark(

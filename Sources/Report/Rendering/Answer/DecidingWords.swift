@@ -58,6 +58,14 @@ enum DecidingWords {
       width: width)
   }
 
+  /// Returns the type of an error with the best part of its message.
+  static func of(_ error: LoggedError, objects: [String] = [], width: Int) -> String {
+    var short = error
+    let room = max(width / 2, width - (error.text.count - error.message.count))
+    short.message = of(error.message, keywords: [], objects: objects, width: room)
+    return short.text
+  }
+
   /// The consecutive clauses that fit and have the most weight; of equal ones, the first.
   private static func bestRange(of clauses: [Clause], width: Int) -> Range<Int> {
     let ranges = clauses.indices.map { start in

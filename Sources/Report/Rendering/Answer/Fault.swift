@@ -13,6 +13,17 @@ struct Fault {
     var objects: [String] = []
     /// Where a reader finds the line; nil for the location of the evidence.
     var location: String?
+    /// The errors like it.
+    var group: ErrorList.Entry?
+    /// Whether the headline has its whole message.
+    var isInHeadline = false
+
+    /// How often the log has it: `59 times, last at 01:58:30 UTC`; nil for a single line.
+    var frequency: String? {
+      guard let extent = group?.extent, extent.count > 1 else { return nil }
+      let last = extent.last.time.map { "\(Phrase.clock($0).dropFirst(11)) UTC" }
+      return "\(Phrase.number(extent.count)) times, last at \(last ?? "line \(extent.last.line)")"
+    }
 
     var citation: String { location ?? evidence.location }
 
@@ -33,8 +44,6 @@ struct Fault {
   var excerpts: [FileExcerpt] = []
   /// The state of the service and what follows from it, a sentence each.
   var facts: [String] = []
-  /// The one of those facts that only guesses at a bug, so that the error itself can replace it.
-  var guessOfBug: String?
   /// The one of those facts that names the other services of the incident.
   var spread: String?
   var effects: [Effect] = []
@@ -93,8 +102,9 @@ struct Fault {
     for line in lines.compactMap({ $0 }) { quote(line) }
     guard cause?.isLastResort ?? true else { return }
     let clients = Phrase.list([incident.root] + incident.affected, max: 3)
+    for index in quotes.indices { quotes[index].isInHeadline = false }
     headline = "\(server) runs, but \(clients) fail when they use it"
-    facts.removeAll { [spread, guessOfBug] in $0 == spread || $0 == guessOfBug }
+    facts.removeAll { [spread] in $0 == spread }
     excerpts.removeAll { $0.lines.allSatisfy { $0.marked == nil } }
   }
 

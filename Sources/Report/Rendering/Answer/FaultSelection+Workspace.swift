@@ -4,8 +4,6 @@ import Findings
 import ReportModel
 
 extension Fault {
-  /// A longer error is quoted below a headline that names only its type.
-  private static let maxHeadlineError = 110
   private static let ofConnections: Set<FailureClass?> = [
     .nameNotResolved, .connectionRefused, .peerUnreachable, .notReadyYet, .wrongCredentials,
   ]
@@ -21,12 +19,10 @@ extension Fault {
       $0.service == status.name && (wantsHints || $0.workedUntil != nil)
     }
     if isTakenBack { return excerpts.removeAll() }
-    guard let code = report.code.first(where: { $0.service == status.name }), excerpts.isEmpty
-    else { return }
-    if cause == nil || cause?.title == code.error {
-      nameError(code, status, report.decisive.first { $0.service == status.name })
-    } else if Self.ofConnections.contains(cause?.failureClass) {
-      // Where a client fails to reach its server or to log in, the call that tried says nothing.
+    let code = report.code.first { $0.service == status.name } ?? errors.first?.code
+    nameError(of: status, raisedAt: code)
+    // Where a client fails to reach its server or to log in, the call that tried says nothing.
+    guard let code, excerpts.isEmpty, !Self.ofConnections.contains(cause?.failureClass) else {
       return
     }
     let inContainer = code.file == nil ? "" : " (\(code.path) in the container)"
@@ -37,31 +33,6 @@ extension Fault {
       excerpts = [excerpt]
     } else {
       facts.insert("The error is in \(code.location)\(inContainer)", at: 0)
-    }
-  }
-
-  /// Puts the error into the headline, and the state of the service below it.
-  private mutating func nameError(
-    _ code: CodeLocation, _ status: ServiceStatus, _ line: DecisiveLine?
-  ) {
-    let isWhole = code.error.count <= Self.maxHeadlineError
-    let error = isWhole ? code.error : String(code.error.prefix { $0 != ":" }.prefix(60))
-    let verb =
-      switch status.basis {
-      case .crashLoop: "keeps crashing"
-      case .crashed: "has crashed"
-      default: status.state == .suspect && cause == nil ? "has logged" : "fails"
-      }
-    let isEnded = status.basis == .crashLoop || status.basis == .crashed
-    if cause == nil, isEnded { facts.insert(status.sentence, at: 0) }
-    headline = "\(status.name) \(verb): \(error)"
-    // That the program crashes, or has a bug, says less than its error.
-    facts.removeAll { [guessOfBug] in $0 == guessOfBug }
-    if !isEnded { facts.removeAll { $0.contains(error) } }
-    quotes.removeAll { quote in
-      let isError = quote.evidence.location == line?.evidence.location
-      return isError
-        ? isWhole && quote.evidence.around == nil && code.file != nil : code.file != nil
     }
   }
 }

@@ -11,6 +11,7 @@ struct FaultSelection {
   private let statuses: [String: ServiceStatus]
   private let decisive: [String: [DecisiveLine]]
   private let errors: [String?: [Finding]]
+  private let listed: [String: [ErrorList.Entry]]
   private var assessment: Assessment { report.assessment }
 
   init(_ report: TriageReport) {
@@ -18,6 +19,7 @@ struct FaultSelection {
     groups = report.groups.byID
     statuses = Dictionary(report.assessment.services.map { ($0.name, $0) }) { first, _ in first }
     decisive = Dictionary(grouping: report.decisive, by: \.service)
+    listed = Dictionary(grouping: report.errors.entries, by: \.service)
     errors = Dictionary(
       grouping: report.findings.filter { $0.severity == .error }, by: \.subject?.name)
   }
@@ -51,6 +53,7 @@ struct FaultSelection {
       let (status, line) = (root.flatMap { statuses[$0] }, root.flatMap { decisive[$0]?.first })
       let hasCrashed = status?.basis == .crashLoop || status?.basis == .crashed
       if let line, hasCrashed { faults[index].quote(line) }
+      faults[index].addErrors(faults[index].services.distinct().flatMap { listed[$0] ?? [] })
       faults[index].addWorkspace(of: report, status)
       faults[index].mark(line?.places ?? [])
       faults[index].setCoincidencesAside()
@@ -247,11 +250,6 @@ struct FaultSelection {
     if let line = incident.outage?.line, line.service == incident.root { fault.quote(line) }
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread, facts.size].compactMap { $0 }
-    addGuess(among: assessment.causes.filter { Self.explains($0, incident) }, to: &fault)
-    // The headline already says that the program crashes.
-    if status?.basis == .crashLoop || status?.basis == .crashed {
-      fault.facts.removeAll { [guess = fault.guessOfBug] in $0 == guess }
-    }
     return fault
   }
 
@@ -262,7 +260,6 @@ struct FaultSelection {
     var fault = Fault(headline: assessment.sentence, services: lines.map(\.service))
     fault.quotes = lines.isEmpty ? firstError(of: nil) : quotes(of: lines)
     fault.excerpts = FileExcerpt.of(nil, report.groups.filter { $0.severity == .error } + possible)
-    addGuess(among: assessment.causes, to: &fault)
     return fault
   }
 
@@ -278,25 +275,13 @@ struct FaultSelection {
   private func firstError(of service: String?) -> [Fault.Quote] {
     let known =
       service == nil ? report.findings.filter { $0.severity == .error } : errors[service] ?? []
-    let unknown = report.unexplained.filter { $0.severity == .error }.map(\.sample).filter {
-      sample in
-      service.map { sample.source.split(whereSeparator: "/.".contains).contains($0[...]) } ?? true
-    }
+    let entries = service.map { listed[$0] ?? [] } ?? report.errors.entries
+    let unknown = entries.filter { !$0.isWarning && $0.status != .startup }.map(\.sample)
     let samples =
       known.filter { $0.kind == .log }.flatMap(\.samples) + unknown
       + known.filter { $0.kind == .container }.flatMap(\.samples)
     return samples.filter { !$0.text.isEmpty }.prefix(1)
       .map { Fault.Quote(evidence: $0, keywords: []) }
-  }
-
-  /// Adds a sentence on the likeliest possible cause; similarity guesses are not among the causes.
-  private func addGuess(among causes: [FoundCause], to fault: inout Fault) {
-    guard let cause = causes.first(where: { $0.confidence == .possible }) else { return }
-    if assessment.incidents.isEmpty, assessment.summary.contains(cause.title) {
-      return fault.facts.append("More about it: logtriage explain \(cause.id)")
-    }
-    fault.facts.append("Not confirmed: \(Prose.continuing(cause.title)) [\(cause.id)]")
-    if cause.isLastResort, cause.failureClass == .programBug { fault.guessOfBug = fault.facts.last }
   }
 }
 

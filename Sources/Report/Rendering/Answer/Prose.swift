@@ -16,11 +16,10 @@ enum Prose {
     return title.prefix(1).lowercased() + title.dropFirst()
   }
 
-  /// Replaces the `It` of a title such as `It has a memory limit`, or prepends the missing names.
+  /// Prepends the names that a title lacks.
   static func naming(_ names: [String], in title: String) -> String {
     let missing = names.filter { !title.contains($0) }
     guard !missing.isEmpty else { return title }
-    if missing.count == 1, title.hasPrefix("It ") { return missing[0] + title.dropFirst(2) }
     return "\(Phrase.list(missing, max: 3)): \(continuing(title))"
   }
 

@@ -30,6 +30,9 @@ package struct JSONRenderer: Sendable {
           + assessment.guesses.map { cause($0, isGuess: true) }),
       "decisive": .array(report.decisive.map(decisive)),
       "code": .array(report.code.map(JSONWorkspace.code)),
+      "work": .array(report.errors.work.map(work)),
+      "errors": .array(report.errors.entries.map(error)),
+      "errorsOmitted": .integer(report.errors.omitted),
       "changes": .array(report.changes.map(JSONWorkspace.change)),
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
@@ -319,7 +322,7 @@ extension JSONRenderer {
     ])
   }
 
-  private func sample(_ evidence: Evidence) -> JSONOutput {
+  func sample(_ evidence: Evidence) -> JSONOutput {
     .object(quote(evidence) + around(evidence))
   }
 

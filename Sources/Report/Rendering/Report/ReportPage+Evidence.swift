@@ -78,17 +78,6 @@ extension ReportPage {
     return Section("What happened", anchor: "story", [.list(.bullets, items), .figure(figure)])
   }
 
-  /// The warnings and errors that no signature matches.
-  var unexplained: Section {
-    let items = report.stillUnexplained.map { line in
-      Item(
-        label: (line.severity.rawValue, line.severity.style),
-        "\(code: line.template) (\(Phrase.number(line.count))x)",
-        at: [Inline(code: line.sample.location)], line.sample.quote)
-    }
-    return Section("Not explained", rank: .folded, anchor: "unexplained", [.list(.bullets, items)])
-  }
-
   var findingList: Section {
     let listed = findings.all.filter {
       listsAllFindings || !findings.cited.contains($0.id) && $0.severity >= .warning

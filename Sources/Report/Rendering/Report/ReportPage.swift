@@ -28,7 +28,8 @@ struct ReportPage {
   var document: Document {
     var sections =
       fixes + [
-        nextCheck, story, services, readings, cluster, effects, risks, causes, ruledOut,
+        nextCheck, ErrorTable(report.errors).section(isWhole: isWhole), story, services, readings,
+        cluster, effects, risks, causes, ruledOut,
       ]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
     // Beside known causes, the reader has no further lines to judge.
@@ -36,7 +37,7 @@ struct ReportPage {
       !answer.faults.isEmpty && answer.faults.allSatisfy { $0.cause != nil }
     if isWhole || answer.faults.isEmpty { sections.append(otherChanges) }
     if isWhole { sections.append(decisiveLines) }
-    if isWhole || !isSettled { sections += [unexplained, findingList] }
+    if isWhole || !isSettled { sections.append(findingList) }
     if isWhole { sections.append(inputs) }
     let read = isWhole ? "" : "Read: \(LookedAt(report).sentence). `--verbose` lists all; "
     return Document(
@@ -74,7 +75,10 @@ struct ReportPage {
 
   private func evidence(of fault: Fault) -> [Block] {
     let quotes = fault.quotes.map { quote in
-      let place = [Inline(code: quote.citation), Inline(meaning(of: quote, in: fault) ?? "")]
+      let place = [
+        Inline(code: quote.citation), Inline(quote.frequency ?? ""),
+        Inline(meaning(of: quote, in: fault) ?? ""),
+      ]
       return Item(
         Inline(place, separator: ": "), [.quote(quote.text(width: 240), of: quote.evidence)])
     }

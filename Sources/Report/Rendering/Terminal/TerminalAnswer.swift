@@ -12,7 +12,7 @@ struct TerminalAnswer {
   /// The URL of each input that a terminal can open.
   let links: [String: String]
 
-  private static let maxFaults = 5
+  static let maxFaults = 5
   private static let maxTableRows = 4
 
   /// Writes the answer; `story` has the past outages, which stand before the remarks.
@@ -51,7 +51,9 @@ struct TerminalAnswer {
     // Unless the cause is confirmed, the reader has to judge the line, so it gets more room.
     let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 2 : 5)
     for quote in fault.quotes {
-      page.location(quote.citation, link: links[quote.evidence.source])
+      let frequency = quote.frequency.map { " (\($0))" } ?? ""
+      page.location(quote.citation + frequency, link: links[quote.evidence.source])
+      guard !quote.isInHeadline else { continue }
       page.quote(quote.text(width: width), around: quote.evidence.around)
     }
     for excerpt in fault.excerpts {

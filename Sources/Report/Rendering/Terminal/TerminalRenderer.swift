@@ -1,3 +1,4 @@
+import Diagnosis
 package import ReportModel
 
 /// Writes a report for a terminal.
@@ -22,8 +23,8 @@ package struct TerminalRenderer: Sendable {
   package var fixCommand: String?
   /// Whether the input is a running stack, to which that command can apply a fix.
   package var canApply = false
-  /// The command that prints the lines of the input; nil where it cannot be read again.
-  package var viewCommand: String?
+  /// The words by which another command reads the same input; nil where it cannot be read again.
+  package var source: [String]?
   /// The URL of each input that the terminal can open, by its path in the report.
   package var links: [String: String] = [:]
 
@@ -32,6 +33,10 @@ package struct TerminalRenderer: Sendable {
     self.columns = columns
     self.usesColor = usesColor
     self.detail = detail
+  }
+
+  private func command(_ name: String) -> String {
+    ShellWord.line(["logtriage", name] + (source ?? [])) ?? "logtriage \(name)"
   }
 
   /// Returns the whole text, ending with a line break.
@@ -45,11 +50,19 @@ package struct TerminalRenderer: Sendable {
       TerminalAnswer(
         answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links
       ).write(on: &page, story: story)
+      let errors = ErrorTable(report.errors)
+      let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
+      errors.write(besides: faults, command: command("errors"), on: &page)
+      let end = page.lineCount
       story.writeActivity(on: &page)
+      if page.lineCount == end, let work = errors.work {
+        page.blank()
+        page.remark("read", .faint, work)
+      }
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }
-      if let viewCommand { story.writeCommand(viewCommand, on: &page) }
+      if source != nil { story.writeCommand(command("view"), on: &page) }
     case .verbose:
       return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }

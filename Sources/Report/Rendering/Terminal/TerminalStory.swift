@@ -64,9 +64,11 @@ struct TerminalStory {
 
   /// The command that prints the lines behind the answer.
   func writeCommand(_ view: String, on page: inout TerminalPage) {
-    let quote = answer.faults.first?.quotes.first?.evidence
-    guard let options = Story.viewOptions(report.assessment, quoting: quote) else { return }
-    page.blank()
+    let quote = answer.faults.first?.quotes.first
+    guard
+      let options = quote?.viewOptions(report.assessment)
+        ?? Story.viewOptions(report.assessment, quoting: quote?.evidence)
+    else { return }
     page.line([("see: ", .note), (SanitizedText.line("\(view) \(options)"), .plain)], indent: 0)
   }
 }

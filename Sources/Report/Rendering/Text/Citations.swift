@@ -15,18 +15,6 @@ extension TriageReport {
     return ids
   }
 
-  /// The unexplained lines, without those that are shown as decisive or as evidence of a cause.
-  var stillUnexplained: [Unexplained] {
-    let supporting = Set(assessment.causes.flatMap(\.supporting))
-    let shown =
-      decisive.map(\.evidence) + findings.filter { supporting.contains($0.id) }.flatMap(\.samples)
-    let locations = Set(shown.map(\.location))
-    let messages = Set(shown.map { Prose.letters($0.text) })
-    return unexplained.filter {
-      !locations.contains($0.sample.location) && !messages.contains(Prose.letters($0.sample.text))
-    }
-  }
-
   /// The next check, unless all that it would decide is confirmed.
   var openCheck: NextCheck? {
     guard let check = assessment.nextCheck else { return nil }

@@ -105,7 +105,6 @@ package struct LogAnalysis: Sendable {
         entries.append(Entry(symptom: symptom(of: line), lines: [line]))
         guard entries.count <= Self.maxTraces, let trace = StackTrace(of: line, among: suspects)
         else { continue }
-        entries[entries.count - 1].symptom.place = trace.place
         traces.append((line.evidence, trace))
       }
     }

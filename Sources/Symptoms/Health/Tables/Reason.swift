@@ -101,8 +101,8 @@ struct Reason {
       case .gaveUp: "is not started again by its supervisor"
       case .line where symptom.count >= HealthPolicy.minRepeats:
         facts.hasStopped(symptom)
-          ? "logged \(what) \(symptom.count) times"
-          : "keeps logging \(what): \(symptom.count) times"
+          ? "logged \(what) repeatedly"
+          : "keeps logging \(what)"
       case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
       }
     return Reason(text, since: symptom.first.time)

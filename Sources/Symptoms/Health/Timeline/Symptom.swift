@@ -61,8 +61,6 @@ package struct Symptom: Equatable, Sendable {
   package var isRoutine = false
   /// Its record names an exception: `KeyError: 'x'`.
   package var isException = false
-  /// Where in the program's own code the exception was raised: `/app/shop.py, line 9`.
-  package var place: String?
   /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false
   /// The present run logged it about a line that the user's files still have.

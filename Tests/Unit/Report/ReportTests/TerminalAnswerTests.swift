@@ -183,13 +183,6 @@ extension TriageReport {
     #expect(renderer.render(.twoIncidents).contains("\u{1b}]8;;file:///srv/") == usesColor)
   }
 
-  @Test func aDecisiveLineIsNotAlsoUnexplained() {
-    var report = TriageReport.twoIncidents
-    #expect(report.stillUnexplained.isEmpty)
-    report.decisive = []
-    #expect(report.stillUnexplained.count == 1)
-  }
-
   @Test(arguments: [40, 60, 100])
   func aLongLineIsCutToTheWordsThatDecide(width: Int) {
     let line = TriageReport.twoIncidents.decisive[0].evidence.text

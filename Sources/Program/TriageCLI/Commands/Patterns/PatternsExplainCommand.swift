@@ -22,6 +22,7 @@ enum PatternsExplainCommand: Command {
   private static func explain(_ library: RuleLibrary, _ line: String) -> Outcome {
     let index = library.index
     let interpreter = TextInterpreter(index)
+    interpreter.readsErrors = true
     var (text, events) = ("", "")
     ExampleLine.read(line) { record in
       let fields = interpreter.summary(of: record.text.string).fields.filter { $0.value != "false" }

@@ -1,0 +1,94 @@
+import Collecting
+import EvidenceFiles
+import Findings
+import Intake
+import Interpretation
+import Rendering
+import ReportModel
+import Rules
+import Viewing
+
+/// `logtriage errors`: the whole list of which a report shows the first rows.
+enum ErrorsCommand: Command {
+  static let redactsItself = true
+
+  static let syntax = CommandSyntax(
+    "errors", summary: "list the errors and warnings by kind, with counts",
+    operands: .paths("SOURCE", 0...Int.max),
+    options: RecordSource.syntax + [
+      OptionSyntax(
+        "--format", .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal)")
+    ]
+      + ProjectChoice.Options.syntax,
+    discussion: [
+      RecordSource.discussion,
+      "A row has the innermost message, and the last place in the program's own code. It is marked "
+        + "as new if the log has no such error before --since, or else before the service's last "
+        + "start. Times are in UTC.",
+    ],
+    examples: [
+      "logtriage errors samples/postgres-wrong-password",
+      "logtriage errors --service api --since 10m",
+    ],
+    statuses: ViewCommand.syntax.statuses)
+
+  static func run(_ words: CommandWords, _ context: CommandContext) throws -> Outcome {
+    var source = try RecordSource(words, context)
+    let intake = try source.openToEnd()
+    var list = try source.errors(in: intake)
+    if try LineSelection(words) != nil || words.has("--where") {
+      guard intake.files.allSatisfy(\.entry.isRereadable) else {
+        throw UsageError("a filter reads the input twice: name a file, or use standard input")
+      }
+      var counts = ChosenErrors(list.entries)
+      let chosen = try source.read(intake) { counts.add($0) }
+      list.entries = counts.entries(newSince: chosen.since)
+    }
+    if words["--format"] == "json" { return source.outcome(JSONRenderer().render(list)) }
+    let terminal = context.terminal
+    return source.outcome(
+      ErrorTable(list).text(columns: terminal.width, usesColor: terminal.usesColor))
+  }
+}
+
+/// Counts the errors of a whole log again, among the records that a filter chose.
+private struct ChosenErrors {
+  private struct Key: Hashable {
+    let service: String
+    /// The id of a group, or the message of failed work.
+    let name: String
+  }
+
+  private let all: [(key: Key, entry: ErrorList.Entry)]
+  private let known: Set<Key>
+  private var extents: [Key: Burst] = [:]
+
+  init(_ entries: [ErrorList.Entry]) {
+    all = entries.map { (Key(service: $0.service, name: $0.id ?? $0.error.message), $0) }
+    known = Set(all.map(\.key))
+  }
+
+  mutating func add(_ record: ViewedRecord) {
+    var names = [record.event?.errorKey?.id].compactMap { $0 }
+    if let work = record.event?.work, work.outcome == .failed, !work.isRepeat {
+      names.append(ErrorList.Entry.message(ofFailed: work.name, status: work.status))
+    }
+    let place = Occurrence(
+      record: 0, line: record.line, time: record.time.map(Timestamp.init(nanoseconds:)))
+    for key in names.map({ Key(service: record.service, name: $0) }) where known.contains(key) {
+      extents[key, default: Burst(first: place, last: place, count: 0)].count += 1
+      extents[key]?.last = place
+    }
+  }
+
+  func entries(newSince since: Timestamp?) -> [ErrorList.Entry] {
+    all.compactMap { key, whole in
+      guard let extent = extents[key] else { return nil }
+      var entry = whole
+      if let since, let first = whole.extent.first.time { entry.isNew = first >= since }
+      entry.extent = extent
+      return entry
+    }
+  }
+}

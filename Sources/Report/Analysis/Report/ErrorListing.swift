@@ -1,0 +1,112 @@
+import Basics
+import CauseSources
+import Findings
+import Health
+import ReportModel
+
+/// Lists the error groups of all services, with what the health tables have decided about each.
+struct ErrorListing {
+  let timelines: [ServiceTimeline]
+  let health: StackHealth
+  let table: ActivityTable
+  let code: OwnCode
+
+  /// The seconds around a start in which services miss each other.
+  private static let startPeriod = 60.0
+
+  var list: ErrorList {
+    var list = ErrorList()
+    let first = timelines.flatMap { [$0.container?.started, $0.log.ready?.time] }.compactMap { $0 }
+    let starts = first + table.rows.flatMap(\.starts)
+    for service in timelines {
+      let logged = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
+      list.entries += logged + failedWork(of: service, besides: Set(logged.flatMap(\.work)))
+      list.omitted += service.activity.errors.omitted
+      list.records += service.log.end.record
+      if service.activity.requests > 0 { list.work.append(.init(service.name, service.activity)) }
+    }
+    list.entries.sort { Self.rank($0) > Self.rank($1) }
+    list.work.sort { $0.count > $1.count }
+    list.first = timelines.compactMap(\.log.start).min()
+    list.last = timelines.compactMap(\.log.end.time).max()
+    return list
+  }
+
+  private static func rank(_ entry: ErrorList.Entry) -> (Int, Int64, Int) {
+    let merits = [
+      entry.status != .startup, !entry.isWarning, entry.id != nil, entry.status == .current,
+      entry.isNew, entry.error.type != nil,
+    ]
+    let merit = merits.reduce(0) { sum, holds in 2 * sum + (holds ? 1 : 0) }
+    return (merit, entry.extent.last.time?.nanoseconds ?? .min, entry.extent.last.line)
+  }
+
+  /// Nil for an error that the user ignores.
+  private func entry(of group: ErrorGroup, in service: ServiceTimeline, _ starts: [Timestamp])
+    -> ErrorList.Entry?
+  {
+    let judged = zip(service.symptoms, health.services[service.name]?.symptoms ?? []).first {
+      symptom, _ in
+      symptom.kind != .failedRequests && symptom.last.record == group.last.record
+    }
+    let status = judged?.1.status
+    guard status != .ignored else { return nil }
+    let extent = Burst(first: group.first, last: group.last, count: group.count)
+    var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
+    (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
+    entry.isNew = Self.isAfterLastStart(group.first, of: service)
+    entry.code = code.location(of: group.error, in: service.name)
+    if !entry.isWarning { entry.work = service.activity.work(failedBy: group).map(\.text) }
+    let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
+    if [.current, .unconfirmed, .awaitingRetry].contains(status) {
+      entry.status = .current
+    } else if health.services[service.name]?.incident == nil,
+      status == .startup || isUsualAtStart && Self.isOnlyAround(starts, group)
+    {
+      entry.status = .startup
+    }
+    return entry
+  }
+
+  private static func isOnlyAround(_ starts: [Timestamp], _ group: ErrorGroup) -> Bool {
+    group.bursts.kept.flatMap { [$0.first.time, $0.last.time] }.allSatisfy { time in
+      starts.contains { start in abs(time?.seconds(since: start) ?? .infinity) <= startPeriod }
+    }
+  }
+
+  private static func isAfterLastStart(_ first: Occurrence, of service: ServiceTimeline) -> Bool {
+    let log = service.log
+    if let started = service.container?.started, let begin = log.start, let time = first.time {
+      return begin < started && started <= time
+    }
+    let starts = [log.earlierRunEnd, log.lastBanner, log.starts > 1 ? log.ready?.record : nil]
+    return first.record > starts.compactMap { $0 }.max() ?? .max
+  }
+
+  private func failedWork(of service: ServiceTimeline, besides explained: Set<String>) -> [ErrorList
+    .Entry]
+  {
+    service.activity.routes.filter { !explained.contains($0.text) }.flatMap { route in
+      route.responses.filter { $0.status >= 500 }.map { responses in
+        let isJob = !route.text.isEmpty && !route.text.contains("/")
+        let message = ErrorList.Entry.message(
+          ofFailed: route.text, status: isJob ? nil : responses.status)
+        let isOnlyStatus = responses.count == route.failures.count
+        let last = isOnlyStatus ? route.failures.kept.last?.last : nil
+        let extent = Burst(
+          first: Occurrence(record: 0, line: responses.sample.line ?? 0, time: responses.first),
+          last: last ?? Occurrence(record: 0, line: 0, time: responses.last), count: responses.count
+        )
+        var entry = ErrorList.Entry(
+          service.name, LoggedError(message: message), sample: responses.sample, extent: extent)
+        entry.work = [route.text]
+        entry.isNew = Self.isAfterLastStart(
+          route.failures.kept.first?.first ?? extent.first, of: service)
+        if route.openFailures != nil, health.services[service.name]?.incident != nil {
+          entry.status = .current
+        }
+        return entry
+      }
+    }
+  }
+}

@@ -1,0 +1,105 @@
+import Basics
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Connects the quotes of a fault with their error groups, and makes the error its headline.
+extension Fault {
+  /// Two lines of a terminal; the quote below has the rest.
+  private static let maxHeadlineError = 110
+
+  /// The groups that the quotes show.
+  var errors: [ErrorList.Entry] { quotes.compactMap(\.group) }
+
+  /// Gives each quote its group; a failed request gets the error that failed it before it.
+  mutating func addErrors(_ entries: [ErrorList.Entry]) {
+    for index in quotes.indices { quotes[index].group = entries.stating(quotes[index].evidence) }
+    // The lines of one trace are one error.
+    if quotes.count > 1, quotes[0].group != nil, quotes[0].group == quotes[1].group {
+      quotes[1].group = nil
+    }
+    guard cause?.isLastResort ?? true, errors.allSatisfy(\.isWarning),
+      let reason = entries.first(where: {
+        $0.service == services.first && $0.status == .current && $0.id != nil && !$0.work.isEmpty
+      })
+    else { return }
+    quotes.insert(Quote(evidence: reason.sample, keywords: [], group: reason), at: 0)
+  }
+
+  /// Puts the error into the headline, unless a cause says more than its class.
+  mutating func nameError(of status: ServiceStatus, raisedAt code: CodeLocation?) {
+    let isOwnCode = code != nil && cause?.title == code?.error
+    guard cause?.isLastResort ?? true || isOwnCode, status.faultTitle == nil,
+      status.state != .recovering
+    else { return }
+    let group = quotes.first?.group.flatMap {
+      $0.service == status.name && !$0.isWarning ? $0 : nil
+    }
+    let logged = group.map { quotes[0].error(of: $0) }
+    guard let error = logged ?? code.map({ LoggedError(message: $0.error) }) else { return }
+    let text = DecidingWords.of(
+      error, objects: quotes.first?.objects ?? [], width: Self.maxHeadlineError)
+    let work = group?.work.count == 1 ? group?.work.first ?? "" : ""
+    headline =
+      switch status.basis {
+      case .crashLoop: "\(status.name) keeps crashing: \(text)"
+      case .crashed: "\(status.name) has crashed: \(text)"
+      case _ where !work.isEmpty: "\(status.name): \(work) fails with \(text)"
+      default:
+        "\(status.name) \(status.state == .suspect && cause == nil ? "has logged" : "fails"): \(text)"
+      }
+    if cause == nil { facts.insert(status.sentence, at: 0) }
+    if code?.file != nil { quotes = Array(quotes.prefix(1)) }
+    if let quote = quotes.first, quote.evidence.around == nil {
+      quotes[0].isInHeadline = text == error.text && quote.evidence.text.hasSuffix(error.message)
+    }
+  }
+}
+
+extension Fault.Quote {
+  /// The options of `view` for the records of its group; nil where an outage's period has more.
+  func viewOptions(_ assessment: Assessment) -> String? {
+    guard let group, let id = group.id, assessment.incidents.first?.outage == nil else {
+      return nil
+    }
+    let service = assessment.services.count > 1 ? ["--service", group.service] : []
+    return ShellWord.line(service + ["--where", "errorGroup=\(id)", "--context", "3"])
+  }
+
+  /// The group's error with the values of this line, since the first of a group may name another port.
+  fileprivate func error(of group: ErrorList.Entry) -> LoggedError {
+    var error = group.error
+    let start = error.message.prefix { !$0.isNumber }
+    if start.count < error.message.count,
+      let index = evidence.text.firstRange(of: start)?.lowerBound,
+      case let own = String(evidence.text[index...]),
+      Prose.letters(own) == Prose.letters(error.message)
+    {
+      error.message = own
+    }
+    return error
+  }
+}
+
+extension [ErrorList.Entry] {
+  /// The group that has a line in its first record, or else the words of its message.
+  fileprivate func stating(_ line: Evidence) -> ErrorList.Entry? {
+    guard let number = line.line else { return nil }
+    let own = filter { $0.id != nil && $0.sample.source == line.source }
+    if let exact = own.first(where: {
+      [$0.sample.line, $0.extent.first.line, $0.extent.last.line].contains(number)
+    }) {
+      return exact
+    }
+    let letters = Prose.letters(line.text)
+    let similar = own.filter { entry in
+      let texts = ([entry.error.text] + entry.error.outer).map(Prose.letters)
+      return entry.extent.first.line <= number
+        && texts.contains {
+          Swift.min($0.count, letters.count) > 12
+            && (letters.contains($0.prefix(200)) || $0.contains(letters))
+        }
+    }
+    return similar.max { $0.extent.first.line < $1.extent.first.line }
+  }
+}

@@ -1,0 +1,155 @@
+import Basics
+import Findings
+package import ReportModel
+
+/// Lays out the work and the errors of a report: as rows for a terminal, or as a section.
+package struct ErrorTable {
+  private let list: ErrorList
+
+  /// The rows of a short report, and those of a ticket.
+  private static let maxRows = (short: 5, ticket: 30)
+
+  package init(_ list: ErrorList) { self.list = list }
+
+  /// The page of `logtriage errors`, with every entry in full.
+  package func text(columns: Int, usesColor: Bool) -> String {
+    var page = TerminalPage(columns: columns, usesColor: usesColor)
+    if list.entries.isEmpty { page.line("No errors or warnings.") }
+    write(list.entries, title: "Errors", isWhole: true, on: &page)
+    page.prose(omission, indent: 0, style: .faint)
+    return page.text
+  }
+
+  /// Writes the first rows that the faults do not show, and counts the rest.
+  func write(besides faults: [Fault], command: String, on page: inout TerminalPage) {
+    let shown = faults.flatMap(\.errors)
+    let others = list.entries.filter { !shown.contains($0) }
+    let all = Self.foldingStarts(others)
+    // Beside a fault, a warning that has no part in it would only distract.
+    let rows = all.filter { faults.isEmpty || !$0.isWarning || $0.status == .current }.prefix(
+      Self.maxRows.short)
+    guard !rows.isEmpty else { return }
+    page.blank()
+    let title =
+      rows.allSatisfy(\.isWarning) ? "Warnings" : shown.isEmpty ? "Errors" : "Other errors"
+    write(Array(rows), title: title, isWhole: false, on: &page)
+    if all.count > rows.count {
+      page.line(
+        [("\(all.count - rows.count) more: ", .faint), (SanitizedText.line(command), .plain)],
+        indent: 2)
+    }
+  }
+
+  func section(isWhole: Bool) -> Section {
+    let all = isWhole ? list.entries : Self.foldingStarts(list.entries)
+    let rows = all.prefix(isWhole ? .max : Self.maxRows.ticket).map { entry -> [Inline] in
+      let error = [
+        Inline(Self.label(of: entry)), Inline(code: entry.error.text),
+        Inline(code: entry.code?.location ?? ""),
+      ]
+      return [
+        Inline(entry.service), Inline(Phrase.number(entry.extent.count)), Inline(last(of: entry)),
+        Inline(error, separator: " "),
+      ]
+    }
+    let more = all.count > rows.count ? "--verbose has \(all.count - rows.count) more. " : ""
+    return Section(
+      "Work and errors", anchor: "errors",
+      [
+        .paragraph(Inline(work ?? "")),
+        .table(columns: ["service", "count", "last", "error"], rows: rows),
+        .paragraph(Inline(more + omission)),
+      ])
+  }
+
+  /// One sentence on the requests and jobs of the whole logs; nil without a log.
+  var work: String? {
+    guard list.records > 0 else { return nil }
+    let period = Phrase.period(list.first, list.last).map { " (\($0))" } ?? ""
+    var parts = list.work.prefix(3).map { work in
+      let name = work.service == UnnamedLog.name ? "" : " in \(work.service)"
+      return
+        "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
+    }
+    if list.work.count > parts.count {
+      parts.append(Phrase.count(list.work.count - parts.count, "more service"))
+    }
+    let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
+    return (parts.isEmpty ? idle : parts.joined(separator: "; ")) + period
+  }
+
+  private var omission: String {
+    list.omitted == 0
+      ? "" : "\(Phrase.count(list.omitted, "older record")) of rare kinds are in no count."
+  }
+
+  /// The entries, with one for all errors of starts.
+  private static func foldingStarts(_ entries: [ErrorList.Entry]) -> [ErrorList.Entry] {
+    let starts = entries.filter { $0.status == .startup }
+    guard starts.count > 1, var row = starts.first else { return entries }
+    for other in starts.dropFirst() { row.extent.add(other.extent) }
+    let services = Set(starts.map(\.service)).count
+    if services > 1 { row.service = "\(services) services" }
+    row.error = LoggedError(
+      message: "\(starts.count) kinds, such as \(Wrapping.cut(row.error.text, width: 48))")
+    (row.code, row.isNew) = (nil, false)
+    return entries.filter { $0.status != .startup } + [row]
+  }
+
+  private static func label(of entry: ErrorList.Entry) -> String {
+    let words = [
+      entry.isNew ? "new" : nil, entry.isWarning ? "warning" : nil,
+      entry.status == .startup ? "at start" : nil,
+    ].compactMap { $0 }
+    return words.isEmpty ? "" : "(\(words.joined(separator: " ")))"
+  }
+
+  /// The time of day, with the date unless the logs end on that day; without a time, the line.
+  private func last(of entry: ErrorList.Entry) -> String {
+    let last = entry.extent.last
+    guard let clock = last.time.map(Phrase.clock) else {
+      return last.line > 0 ? "line \(last.line)" : ""
+    }
+    let isLastDay = list.last.map(Phrase.clock)?.prefix(10) == clock.prefix(10)
+    return String(isLastDay ? clock.dropFirst(11) : clock.dropFirst(5).dropLast(3))
+  }
+
+  private func write(
+    _ entries: [ErrorList.Entry], title: String, isWhole: Bool, on page: inout TerminalPage
+  ) {
+    guard !entries.isEmpty else { return }
+    let cells =
+      [[title, "count", "last"]]
+      + entries.map { entry in
+        let name = entry.service == UnnamedLog.name ? "" : entry.service
+        return [
+          "  " + Wrapping.cut(name, width: page.columns / 5), Phrase.number(entry.extent.count),
+          last(of: entry),
+        ]
+      }
+    let widths = (0..<3).map { column in cells.map { DisplayWidth.of($0[column]) }.max() ?? 0 }
+    let fronts = cells.map { row in
+      row[0] + blanks(widths[0] + widths[1] + 1 - DisplayWidth.of(row[0]) - row[1].count) + row[1]
+        + "  " + row[2]
+    }
+    let column = widths.reduce(5, +)
+    // A narrow window has the message below its numbers.
+    let hang = page.columns - column < 36 ? 4 : column
+    page.line(fronts[0], .strong)
+    for (entry, front) in zip(entries, fronts.dropFirst()) {
+      let (label, room) = (Self.label(of: entry), page.columns - hang)
+      let isBrief = entry.isWarning && entry.status == .other
+      let width = isBrief ? room - label.count - 1 : 2 * room - 8
+      let message = isWhole ? entry.error.text : DecidingWords.of(entry.error, width: width)
+      let work = isWhole && entry.id != nil ? entry.work.filter { !$0.isEmpty } : []
+      let details = [
+        entry.code?.location, work.isEmpty ? nil : "fails " + Phrase.list(work, max: 3),
+      ].compactMap { $0 }
+      let text =
+        "\(label) \(message) " + (details.isEmpty ? "" : "(\(details.joined(separator: "; ")))")
+      page.labelled(
+        front, entry.status == .current ? .bad : .faint, text, hang: hang,
+        gap: column - DisplayWidth.of(front))
+    }
+  }
+}

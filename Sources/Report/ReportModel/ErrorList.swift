@@ -1,0 +1,68 @@
+package import Findings
+
+/// The facts that a report has under every verdict: the work that it saw, and the errors.
+package struct ErrorList: Equatable, Sendable {
+  /// One error group of a service, or the failures of a route that no logged error explains.
+  package struct Entry: Equatable, Sendable {
+    /// The raw values appear in JSON.
+    package enum Status: String, Sendable {
+      /// It is a symptom of a present fault.
+      case current
+      /// It came only around a start or a rolling restart that is over.
+      case startup
+      case other
+    }
+
+    package var service: String
+    /// The field `errorGroup` of its records in `view`; nil for failed work.
+    package var id: String?
+    package var error: LoggedError
+    /// The line that states its first error.
+    package var sample: Evidence
+    /// Its count, and its first and last record.
+    package var extent: Burst
+    package var isWarning: Bool = false
+    package var status: Status = .other
+    /// Whether the log reaches back before the service's last start, and had no such error then.
+    package var isNew: Bool = false
+    /// Its own frame, as a place in the project.
+    package var code: CodeLocation?
+    /// The routes and jobs that failed with it.
+    package var work: [String] = []
+
+    package init(_ service: String, _ error: LoggedError, sample: Evidence, extent: Burst) {
+      (self.service, self.error, self.sample, self.extent) = (service, error, sample, extent)
+    }
+
+    /// The message of work that failed with an HTTP status; a job has none.
+    package static func message(ofFailed work: String, status: Int?) -> String {
+      status.map { "\($0) for \(work.isEmpty ? "a request" : work)" } ?? "\(work) failed"
+    }
+  }
+
+  /// The requests or jobs in the whole log of one service.
+  package struct Work: Equatable, Sendable {
+    package let service: String
+    package let unit: WorkUnit
+    package let count: Int
+    package let failed: Int
+
+    package init(_ service: String, _ activity: Activity) {
+      (self.service, unit) = (service, activity.unit)
+      (count, failed) = (activity.requests, activity.failures.count)
+    }
+  }
+
+  /// Errors before warnings; of each, the current and the new ones first, and then the latest.
+  package var entries: [Entry] = []
+  /// The records of rare groups that were dropped to bound memory.
+  package var omitted: Int = 0
+  /// The services that show work, the busiest first.
+  package var work: [Work] = []
+  /// The records of all logs, and the times of the first and the last.
+  package var records: Int = 0
+  package var first: Timestamp?
+  package var last: Timestamp?
+
+  package init() {}
+}
