@@ -48,7 +48,7 @@ package struct CopyPartition: Equatable, Sendable {
   }
 
   /// The path of a read that brings all replicas of an object to its newest version.
-  func repairPath(_ id: String) -> String {
+  package func repairPath(_ id: String) -> String {
     "/v1/objects/\(collection)/\(id)?consistency_level=ALL\(tenantQuery)"
   }
 

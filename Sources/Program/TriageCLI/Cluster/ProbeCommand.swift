@@ -97,13 +97,14 @@ enum ProbeCommand: Command {
     }
   }
 
-  /// The collections of the first node that responds; empty if none does.
+  /// The collections that any node has.
   private static func collections(
     _ arguments: ClusterArguments, _ commandContext: CommandContext
   ) -> [String] {
-    let endpoints = ClusterSource(live: arguments, commandContext)?.endpoints ?? []
+    guard var source = ClusterSource(live: arguments, commandContext) else { return [] }
     let key = try? commandContext.apiKey(file: arguments.keyFile)
-    let names = CollectionNames.fetch(endpoints, arguments.transport(commandContext), bearer: key)
+    source.query(arguments.transport(commandContext), key: key, timeout: 5)
+    let names: [String] = Placement(source.cluster).collections.map(\.name)
     return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
   }
 

@@ -81,7 +81,8 @@ struct CurlTransport: NodeTransport {
 
   private static func response(_ result: ProcessBatch.Result) -> HTTPResponse {
     let marker = Array(marker.utf8)
-    guard let start = lastIndex(of: marker, in: result.output) else {
+    let trailer: ArraySlice<UInt8> = result.output.suffix(maxTrailerBytes)
+    guard let start = trailer.ranges(of: marker).last?.lowerBound else {
       let failure: HTTPFailure =
         switch result.end {
         case .tooLong: .tooLong
@@ -97,16 +98,6 @@ struct CurlTransport: NodeTransport {
       return HTTPResponse(status: 0, seconds: seconds, failure: failure(result.status))
     }
     return HTTPResponse(status: status, body: Array(result.output[..<start]), seconds: seconds)
-  }
-
-  private static func lastIndex(of marker: [UInt8], in bytes: [UInt8]) -> Int? {
-    guard bytes.count >= marker.count else { return nil }
-    // The trailer is short, so the search ends soon where there is one.
-    for start in stride(from: bytes.count - marker.count, through: 0, by: -1)
-    where bytes[start] == marker[0] && bytes[start..<start + marker.count].elementsEqual(marker) {
-      return start
-    }
-    return nil
   }
 
   /// What curl's exit status means (`man curl`, EXIT CODES).

@@ -3,7 +3,7 @@ package import Findings
 /// A summary of the cluster for the operator: nodes, collections and findings.
 package struct ClusterSurvey: Sendable {
   /// The state of one node, from its own responses and those of its peers.
-  package struct Node: Equatable, Sendable {
+  package struct Node: Encodable, Equatable, Sendable {
     package var service: String
     /// The node's own name; nil if unknown.
     package var name: String?
@@ -23,6 +23,14 @@ package struct ClusterSurvey: Sendable {
     package var sees: [String]?
     /// Its gossip status (`HEALTHY` …); nil if no node lists it.
     package var gossip: String?
+
+    /// The keys of `cluster --format json`.
+    private enum CodingKeys: String, CodingKey {
+      case service, version, leader, state, voters, nonVoters, appliedIndex, sees, gossip
+      case name = "node"
+      case isReachable = "reachable"
+      case isReady = "ready"
+    }
   }
 
   package let nodes: [Node]

@@ -1,7 +1,7 @@
 /// The expected and actual placement of one collection over all nodes.
-package struct CollectionSurvey: Equatable, Sendable {
+package struct CollectionSurvey: Encodable, Equatable, Sendable {
   /// Whether the nodes agree on the collection.
-  package enum Agreement: String, Sendable {
+  package enum Agreement: String, Encodable, Sendable {
     case yes, no
     /// A response that is needed is missing.
     case unknown
@@ -35,6 +35,18 @@ package struct CollectionSurvey: Equatable, Sendable {
   package var agreement: Agreement
   /// Short descriptions of problems and caveats.
   package var issues: [String]
+
+  /// The keys of `cluster --format json`.
+  private enum CodingKeys: String, CodingKey {
+    case factor, hasTenants, tenants, schemaOn, shards, distribution, objects, issues
+    case name = "collection"
+    case isAsync = "asyncReplication"
+    case schemaQueried = "schemaAsked"
+    case minReplicas = "fewestReplicas"
+    case unloaded = "notLoaded"
+    case writtenObjects = "objectsInFiles"
+    case agreement = "agrees"
+  }
 
   /// All collections that any node knows, sorted by name.
   static func all(of cluster: ClusterView, _ placement: Placement) -> [CollectionSurvey] {

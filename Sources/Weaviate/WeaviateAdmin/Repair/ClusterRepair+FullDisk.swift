@@ -113,12 +113,7 @@ extension ClusterRepair {
       try size < disk(of: node).available
     else { return false }
     host.log("moving the replica of \(collection.name) on \(node.service) into damaged")
-    try run {
-      try stop([node])
-      try script(Self.moveToDamaged, on: node, [folder])
-    } finally: {
-      try up([node])
-    }
+    try whileStopped(node, renews: true) { try script(Self.moveToDamaged, on: node, [folder]) }
     _ = try waitUntil("ready", node, within: 60)
     return true
   }

@@ -34,13 +34,7 @@ extension ClusterRepair {
     let emptied: [RepairNode] = nodes.filter {
       named.contains($0) || begun.isOpen && begun.aside.contains($0.service)
     }
-    for node in emptied where try !hasOldData(node) {
-      throw refusal(
-        .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
-        next: begun.isOpen && begun.aside.contains(node.service)
-          ? "Give it the volume that it had when the repair began, and run {command} again"
-          : "Name only nodes that were set aside")
-    }
+    try requireOldData(on: emptied, begun)
     try requireNames(emptied)
     try requireStartable(nodes)
     let ports: [Int]? = try recovery.port.map { try freePorts(emptied.count, from: $0) }
@@ -78,11 +72,7 @@ extension ClusterRepair {
     try requireProject()
     let journal = try journal()
     guard !journal.isOpen else { throw refusal(ofOpenRepair: "a repair is open") }
-    for node in wanted where try !hasOldData(node) {
-      throw refusal(
-        .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
-        next: "Name only nodes that were set aside")
-    }
+    try requireOldData(on: wanted, journal)
     try confirm("start temporary nodes on the old data of \(wanted.list)")
     let placed: [String: ShardPlacement] = (try? placements(on: readyNode())) ?? [:]
     let left: [ShardCopy] = journal.inventory.shards.filter { copy in
@@ -105,6 +95,16 @@ extension ClusterRepair {
     let unserved: [ShardCopy] = left.filter { !servedPaths.contains($0.path) }
     if !unserved.isEmpty {
       show("warning: none of them serves \(unserved.summary); keep these files\n")
+    }
+  }
+
+  private func requireOldData(on emptied: [RepairNode], _ begun: RepairJournal) throws {
+    for node in emptied where try !hasOldData(node) {
+      throw refusal(
+        .noOldData, "\(node.service) has no folder \(Self.asideFolder)",
+        next: begun.isOpen && begun.aside.contains(node.service)
+          ? "Give it the volume that it had when the repair began, and run {command} again"
+          : "Name only nodes that were set aside")
     }
   }
 

@@ -109,8 +109,7 @@ extension ClusterRepair {
   private func hasMissedDeletes(_ partition: CopyPartition) throws -> Bool {
     var deleted = 0
     try forEachDifference(in: partition) { difference in
-      let path = "/v1/objects/\(partition.collection)/\(difference.id)?consistency_level=ALL"
-      let response = try send(nodes[0], path + partition.tenantQuery)
+      let response = try send(nodes[0], partition.repairPath(difference.id))
       if response.isDeleteConflict { deleted += 1 }
     }
     return deleted > 0

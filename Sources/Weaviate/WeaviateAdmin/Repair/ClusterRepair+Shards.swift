@@ -104,12 +104,13 @@ extension ClusterRepair {
     try readRepair()
   }
 
-  private func whileStopped(_ node: RepairNode, _ work: () throws -> Void) throws {
+  /// With `renews`, the node comes back with the settings of the compose file.
+  func whileStopped(_ node: RepairNode, renews: Bool = false, _ work: () throws -> Void) throws {
     try run {
       try stop([node])
       try work()
     } finally: {
-      try start([node])
+      try renews ? up([node]) : start([node])
     }
   }
 
@@ -223,11 +224,8 @@ extension ClusterRepair {
     try requireOnVolume([node])
     try confirm("rebuild the vector index of \(collection) on \(node.service)")
     var moved: [String] = []
-    try run {
-      try stop([node])
+    try whileStopped(node, renews: true) {
       moved = try script(Self.moveIndexes, on: node, in: collection.lowercased(), shards)
-    } finally: {
-      try up([node])
     }
     _ = try waitUntil("ready", node, within: 120)
     guard !moved.isEmpty else {

@@ -13,9 +13,7 @@ extension ClusterTables {
 
   /// One line for each node and reason, with the requests that failed.
   var unobserved: [String] {
-    let groups = Self.grouped(gaps) {
-      $0.path.prefix(2) == $1.path.prefix(2) && $0.reason == $1.reason
-    }
+    let groups = Self.grouped(gaps) { $0.path.prefix(2) + [$0.reason] }
     return groups.map { first, all in
       let requests = all.flatMap { $0.path.dropFirst(2) }
       let suffix = requests.isEmpty ? "" : "/" + requests.joined(separator: ", ")
@@ -29,7 +27,7 @@ extension ClusterTables {
       $0.path.count > 1 && !isKnown($0.reason, request: $0.path.dropFirst(2).first)
     }
     let items = new.map { (service: $0.path[1], reason: Self.shortened($0.reason)) }
-    let lines = Self.grouped(items) { $0.reason == $1.reason }.map { first, all in
+    let lines = Self.grouped(items) { [$0.reason] }.map { first, all in
       "\(list(services: all.map(\.service))): \(first.reason)"
     }
     guard lines.count > Self.maxReasons else { return lines }

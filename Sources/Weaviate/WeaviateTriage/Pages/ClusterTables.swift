@@ -45,24 +45,17 @@ struct ClusterTables {
     node.leader.map { $0.isEmpty ? "none" : $0 } ?? "-"
   }
 
-  /// Groups equal items in the order of their first appearance.
-  static func grouped<Item>(
-    _ items: [Item], by areEqual: (Item, Item) -> Bool
-  ) -> [(first: Item, all: [Item])] {
-    var groups: [(first: Item, all: [Item])] = []
-    for item in items {
-      if let index = groups.firstIndex(where: { areEqual($0.first, item) }) {
-        groups[index].all.append(item)
-      } else {
-        groups.append((item, [item]))
-      }
-    }
-    return groups
+  /// Groups items by a key, in the order of their first appearance.
+  static func grouped<Item>(_ items: [Item], by key: (Item) -> [String]) -> [(
+    first: Item, all: [Item]
+  )] {
+    let groups: [[String]: [Item]] = Dictionary(grouping: items, by: key)
+    return items.distinct(by: key).map { ($0, groups[key($0)] ?? []) }
   }
 
   /// The distinct services in their order, or "all N nodes".
   func list(services all: [String]) -> String {
-    let services = Self.grouped(all, by: ==).map(\.first)
+    let services = all.distinct()
     let isAll = services.count > 2 && Set(services) == Set(survey.nodes.map(\.service))
     return isAll ? "all \(services.count) nodes" : services.joined(separator: ", ")
   }
@@ -126,7 +119,7 @@ struct ClusterTables {
   /// Collections with the same issues share a line.
   var collectionIssues: [String] {
     let affected = survey.collections.filter { !$0.issues.isEmpty }
-    return Self.grouped(affected) { $0.issues == $1.issues }.map { first, all in
+    return Self.grouped(affected, by: \.issues).map { first, all in
       "\(all.map(\.name).listed(max: 8)): \(first.issues.joined(separator: "; "))"
     }
   }
@@ -176,7 +169,7 @@ struct ClusterTables {
   /// The warnings and errors, the worst first; findings with the same title share a line.
   var issues: [String] {
     let findings = survey.findings.filter { $0.severity >= .warning }
-    let groups = Self.grouped(findings) { $0.severity == $1.severity && $0.title == $1.title }
+    let groups = Self.grouped(findings) { [$0.severity.rawValue, $0.title] }
     return groups.map { first, all in
       let head = "\(first.severity.rawValue): \(first.title)"
       let subjects = all.compactMap(\.subject?.name)
