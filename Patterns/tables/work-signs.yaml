@@ -8,6 +8,8 @@
     - [lock, locked, lockfile, running, progress, busy, overlap, overlapping]
 - is: wait
   words: [[slow, slowlog, duration, waiting, blocked]]
+- is: stop
+  words: [[shutdown, shutting, sigterm, sigquit, exiting, stopping]]
 # Routes whose answer waits for an event on purpose.
 - is: heldOpen
   words:

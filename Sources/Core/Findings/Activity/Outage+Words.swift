@@ -10,8 +10,6 @@ extension Outage {
     case .errorLines: return "\(front) logged \(Phrase.count(failures.count, "error"))"
     case .abandoned: return "\(work) to \(front) got no answer before their clients gave up"
     case .skipped: return "\(front) skipped \(Phrase.count(failures.count, "run"))"
-    case .gap where kind == .down:
-      return "\(front) had steady work before, and lost that of this time"
     case .gap:
       return "\(replica ?? front) finished no \(unit) for \(Phrase.elapsed(failures.seconds ?? 0))"
     case .work where kind == .slow: return "\(work) were slow in the log of \(front)"
@@ -38,7 +36,8 @@ extension Outage {
     let (be, isOpen) = status == .ongoing ? ("is", true) : ("was", false)
     let isRestarted = !isOpen && restarted.contains(service)
     switch (kind, service == root ? basis : .unknown) {
-    case (.down, _): return "was down, and was started again"
+    case (.down, _):
+      return isOpen ? "is down: it was stopped amid its work" : "was down, and was started again"
     case (.slow, _):
       let own = slowWork.first { $0.service == service }
       return "\(be) slow" + (isOpen ? own.map { ": " + $0.comparison("takes") } ?? "" : "")

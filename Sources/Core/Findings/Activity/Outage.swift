@@ -92,8 +92,8 @@ package struct Outage: Equatable, Sendable {
 
   package var first: Timestamp? { failures.first.time }
   package var last: Timestamp? { failures.last.time }
-  /// Whether clients wait, so that no error need show it.
-  package var isOfWaiting: Bool { kind == .slow || kind == .stalled || measure == .abandoned }
+  /// Whether clients wait for an answer, so that no error need show it.
+  package var isOfWaiting: Bool { kind != .failed || measure == .abandoned }
   /// Whether work shows it, and not only error lines.
   package var countsRequests: Bool { measure != .errorLines }
   package var failedRequests: Int? {

@@ -44,7 +44,7 @@ struct StackReadings {
 
   private func showsTrouble(_ container: ContainerInspection, _ log: StampedLog) -> Bool {
     if container.hasFailed || container.state.health?.status == "unhealthy" { return true }
-    let times = log.last(200).filter(\.isTrouble).map(\.time)
+    let times = log.last(200).filter { $0.isTrouble || $0.isLong }.map(\.time)
     guard let first = times.first, let last = times.last else { return false }
     // Most programs write some alarming words at their start.
     let start = container.restartCount == 0 ? container.state.started ?? first : first

@@ -24,6 +24,8 @@ struct StackLines: LineInterpreter {
     return meaning
   }
 
+  func isProbe(_ route: Activity.Route) -> Bool { route.isProbe }
+
   func isReady(_ kind: Activity.Kind, in service: String) -> Bool {
     logs[service]?.isReady(kind) ?? false
   }

@@ -130,7 +130,7 @@ final class StackTimelines {
       outages = StackOutages(
         timelines, rules: StackLines(logs: logs, addresses: addresses), now: now
       ) { outage in
-        (outage.isOfWaiting || outage.kind == .down)
+        outage.isOfWaiting
           && signatures.ignored.covers(outage.id, of: outage.root)
       }
       timelines = outages?.applied(to: timelines, now: now) ?? timelines

@@ -102,7 +102,7 @@ struct FailingRoutes {
 }
 
 extension Activity.Route {
-  var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
+  package var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
 
   /// Whether it has failed again after a few successes, and has not had more of them since.
   fileprivate var failsByTurns: Bool {

@@ -16,6 +16,8 @@ package struct TailLine: Sendable {
   package let path: String?
   /// Whether it reports work that failed or was abandoned, or may report any other failure.
   package let isTrouble: Bool
+  /// Whether it reports work that took a second or more.
+  package let isLong: Bool
   private let isFailedJob: Bool
 
   /// Nil for a line without a timestamp.
@@ -23,15 +25,16 @@ package struct TailLine: Sendable {
     guard let time = StampedLog.time(of: line) else { return nil }
     let bytes = line.drop { $0 != 0x20 }.dropFirst()
     (self.time, text) = (time, String(decoding: bytes.prefix(2000), as: UTF8.self))
-    (kind, status, path, isTrouble, isFailedJob) = bytes.withUnsafeBytes { text in
+    (kind, status, path, isTrouble, isFailedJob, isLong) = bytes.withUnsafeBytes { text in
       let event = interpreter.event(of: ByteText(text))
       let hasFailed = event.work?.outcome == .failed
+      let isLong = event.work?.seconds ?? 0 >= 1
       guard let request = event.work, let status = request.status else {
         let kind = LineKind.ofFirstWords(bytes)
-        return (kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed)
+        return (kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed, isLong)
       }
       let isTrouble = hasFailed || request.outcome == .abandoned
-      return (request.kind, status, request.path?.string, isTrouble, false)
+      return (request.kind, status, request.path?.string, isTrouble, false, isLong)
     }
   }
 

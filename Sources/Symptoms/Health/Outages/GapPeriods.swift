@@ -10,15 +10,32 @@ struct GapPeriods {
 
   private var activity: Activity { log.activity }
 
-  /// The gaps from which a start of the program brought the work back.
+  /// The time since the last work, unless it is as short as the stop of a whole stack.
+  private var open: WorkGaps.Gap? {
+    let gap = activity.gaps.map { WorkGaps.Gap(before: $0.last, after: log.end) }
+    return gap?.seconds ?? 0 > OutagePolicy.minStall ? gap : nil
+  }
+
+  /// The gaps from which a start of the program brought the work back, or that follow its stop.
   var down: [Outage] {
+    // Nobody misses a service that mostly answers its health check.
+    let probes = activity.routes.filter(log.rules.isProbe).map(\.successes).reduce(0, +)
+    guard 2 * probes < activity.requests else { return [] }
     let gaps = (activity.gaps?.kept ?? []).compactMap(missedWork)
     let starts = gaps.isEmpty ? [] : log.starts
-    let stops = gaps.filter { gap in
+    var stops = gaps.filter { gap in
       starts.contains { start in
         let delay = gap.last.time?.seconds(since: start) ?? .infinity
         return (0...min(gap.seconds ?? 0, Self.slack(of: gap))).contains(delay)
       } && !ranOn(in: gap) && !isServed(gap)
+    }
+    // Where the engine is asked, it tells whether the service runs now.
+    if log.service.isLogOnly, let gap = open.flatMap(missedWork), !isServed(gap),
+      let stop = stopLine(in: gap)?.evidence.time, !ranOn(in: gap),
+      log.service.log.end.time?.seconds(since: stop) ?? 0 <= OutagePolicy.lag,
+      !log.starts.contains(where: { $0 > stop })
+    {
+      stops.append(gap)
     }
     return stops.overlapping(within: OutagePolicy.minStall) { $0 }.compactMap { gaps in
       guard gaps.compactMap(\.seconds).reduce(0, +) > OutagePolicy.maxInterruption else {
@@ -30,12 +47,11 @@ struct GapPeriods {
 
   /// The gaps in which work was under way or arrived.
   var stalled: [Outage] {
-    guard let gaps = activity.gaps else { return [] }
-    let isRunning = log.service.isRunning || log.service.isLogOnly
-    let open = isRunning ? [WorkGaps.Gap(before: gaps.last, after: log.end)] : []
+    var gaps = activity.gaps?.kept ?? []
+    if let open, log.service.isRunning || log.service.isLogOnly { gaps.append(open) }
     let longest = activity.routes.compactMap(\.timing?.durations.median).max() ?? 0
     let limit = max(OutagePolicy.minStall, 2 * longest)
-    return (gaps.kept + open).filter { $0.seconds > limit }.compactMap(missedWork)
+    return gaps.filter { $0.seconds > limit }.compactMap(missedWork)
       .filter { isSpannedByWork($0) || hasArrivals($0) }.map { outage(.stalled, $0) }
   }
 
@@ -79,6 +95,7 @@ struct GapPeriods {
   private func outage(_ kind: Incident.Kind, _ gap: Burst) -> Outage {
     var outage = log.outage(kind, gap, isOver: gap.last != log.end)
     outage.measure = .gap
+    if kind == .down { outage.line = stopLine(in: gap) }
     return outage
   }
 
@@ -115,9 +132,14 @@ struct GapPeriods {
     }
   }
 
-  /// Whether the engine shows that the program ended only well after its work did.
+  private func stopLine(in gap: Burst) -> DecisiveLine? {
+    log.service.stopLine(-HealthPolicy.sameEvent...(gap.seconds ?? 0), from: gap.first)
+  }
+
+  /// Whether the program ended only well after its work did, as in a deployment at a quiet time.
   private func ranOn(in gap: Burst) -> Bool {
-    let delays = log.service.ends.compactMap { end in gap.first.time.map(end.seconds(since:)) }
+    let ends = log.service.ends + [stopLine(in: gap)?.evidence.time].compactMap { $0 }
+    let delays = ends.compactMap { end in gap.first.time.map(end.seconds(since:)) }
     return delays.filter((0...(gap.seconds ?? 0)).contains).min() ?? 0 > Self.slack(of: gap)
   }
 

@@ -27,6 +27,8 @@ package protocol LineInterpreter {
   func meaning(of kind: Activity.Kind, in service: String) -> LineMeaning?
   /// Whether the line says that the program is ready.
   func isReady(_ kind: Activity.Kind, in service: String) -> Bool
+  /// Whether the route is that of a health check or a scrape.
+  func isProbe(_ route: Activity.Route) -> Bool
 }
 
 /// What began with an outage: new kinds of lines, and the ends and starts of runs.
@@ -88,7 +90,7 @@ struct OutageOnset {
       let own = every.filter { isDuring($0) }
       if let last = own.compactMap(\.last.time).max() { starts.append((service, last)) }
       let isLooping = own.contains { $0.count >= HealthPolicy.minLoopStarts }
-      if isLooping || endedAtOnset(service) { ended.append(service) }
+      if isLooping || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
     }
     restarted = starts.sorted { $0.time < $1.time }.map(\.service)
     lines = newLines(among: all, rules).sorted { Self.rank($0) > Self.rank($1) }
@@ -130,11 +132,14 @@ struct OutageOnset {
     return time > first && outage.overlaps(start.first.time, time, within: OutagePolicy.lead)
   }
 
-  private func endedAtOnset(_ service: ServiceTimeline) -> Bool {
+  private func endedAtOnset(_ service: ServiceTimeline, isRestarted: Bool) -> Bool {
     guard let first = outage.first, !service.isFinishedJob else { return false }
-    return service.ends.contains { end in
-      (-OutagePolicy.lead...OutagePolicy.lag).contains(end.seconds(since: first))
-    }
+    let onset = -OutagePolicy.lead...OutagePolicy.lag
+    if service.ends.contains(where: { onset.contains($0.seconds(since: first)) }) { return true }
+    // A reload or a single worker logs such a line too, but then the log simply goes on.
+    let isSilent = service.log.end.time?.seconds(since: first) ?? 0 <= OutagePolicy.lag
+    return (isRestarted || isSilent && service.isLogOnly && service.log.ready != nil)
+      && service.stopLine(onset, from: outage.failures.first) != nil
   }
 
   // MARK: Lines
@@ -219,6 +224,16 @@ extension ServiceTimeline {
   var ends: [Timestamp] {
     let runs = (container?.earlierRuns ?? []) + (container?.runs ?? [])
     return (runs.map(\.end) + [container?.finished]).compactMap { $0 }
+  }
+
+  /// The first line about its own stop, within some seconds from a moment.
+  func stopLine(_ seconds: ClosedRange<Double>, from moment: Occurrence) -> DecisiveLine? {
+    let lines = activity.kinds.filter { $0.role != .error }.flatMap { kind in
+      kind.bursts.kept.map(\.first).filter { place in
+        seconds.contains(place.seconds(since: moment) ?? .infinity) && WorkSign.stop.isIn(kind.text)
+      }.map { DecisiveLine(kind, at: $0, of: name) }
+    }
+    return lines.min { $0.evidence.line ?? 0 < $1.evidence.line ?? 0 }
   }
 }
 

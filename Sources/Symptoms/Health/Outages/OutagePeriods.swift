@@ -21,8 +21,8 @@ struct OutagePeriods {
     let gaps = logs.map { GapPeriods(log: $0, services: services) }
     let waits = logs.map(SlowPeriods.init)
     let kinds: [[Outage]] = [
-      services.flatMap(outages(of:)), waits.flatMap(\.abandoned), gaps.flatMap(\.stalled),
-      gaps.flatMap(\.down), gaps.flatMap(\.skipped), waits.flatMap(\.slow),
+      services.flatMap(outages(of:)), waits.flatMap(\.abandoned), gaps.flatMap(\.down),
+      gaps.flatMap(\.stalled), gaps.flatMap(\.skipped), waits.flatMap(\.slow),
     ]
     var found: [Outage] = []
     for outage in kinds.flatMap({ Self.overlapping($0).compactMap(atFront) }) {

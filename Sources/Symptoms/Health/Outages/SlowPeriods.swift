@@ -29,7 +29,7 @@ struct SlowPeriods {
 
   /// The runs at the limit that best parts the slow work from the rest.
   private func slowRuns(of route: Activity.Route) -> [Run] {
-    guard let timing = route.timing else { return [] }
+    guard let timing = route.timing, !log.rules.isProbe(route) else { return [] }
     let unserved = route.responses.filter { $0.status >= 304 && ![499, 504].contains($0.status) }
     let choices = timing.longWork.map { limit, bursts -> [Run] in
       let faster = timing.durations.below(limit)

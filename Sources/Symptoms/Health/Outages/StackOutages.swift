@@ -217,8 +217,9 @@ extension ServiceTimeline {
   /// That clients cannot reach a server says nothing against it, if it runs or has started since.
   var failsByOutage: Bool {
     guard let outage, !outage.isOfWaiting else { return outage != nil }
-    let isReached = outage.line?.failureClass?.isAboutPeer == false
-    return name == outage.root && outage.basis == .named && !outage.restarted.contains(name)
+    let isReached = outage.line?.failureClass?.isAboutPeer == false && outage.basis == .named
+    return name == outage.root && [.named, .ended].contains(outage.basis)
+      && !outage.restarted.contains(name)
       && (isReached || isLogOnly && outage.failures.first.successes > 0)
   }
 }

@@ -9,6 +9,8 @@ enum WorkSign: String {
   case skip
   /// Something took long, or still waits.
   case wait
+  /// The program is about to end.
+  case stop
   /// The route answers only when it has news, as a long poll does.
   case heldOpen
 

@@ -41,7 +41,7 @@ import Testing
     var second = 0
     return (0..<4000).map { _ in
       second += random.below(8) == 0 ? random.below(200) : 1
-      let statuses = [200, 200, 200, 302, 404, 500, 400 + random.below(30)]
+      let statuses = [200, 200, 200, 302, 404, 499, 500, 400 + random.below(30)]
       let kind = random.below(3) == 0 ? random.below(kinds) : random.below(3)
       return Entry(
         second: hasTimes ? second : nil, kind: UInt64(kind),

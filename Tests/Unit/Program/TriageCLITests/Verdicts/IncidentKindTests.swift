@@ -1,0 +1,183 @@
+import Foundation
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// Slow, stalled and down work, each beside the everyday event that looks like it.
+@Suite struct IncidentKindTests {
+  private struct Log {
+    private var lines: [(second: Int, text: String)] = []
+
+    mutating func add(_ container: String, at second: Int, _ text: String) {
+      let time = Date(timeIntervalSince1970: 1_773_014_400 + Double(second)).ISO8601Format()
+      lines.append((second, "\(container)  | \(time.dropLast()).000000000Z \(text)\n"))
+    }
+
+    mutating func request(
+      _ path: String = "/items", to container: String = "api-1", at second: Int,
+      took seconds: Double = 0.05, status: Int = 200
+    ) {
+      let fields = #""path":"\#(path)","status":\#(status),"duration_ms":\#(Int(seconds * 1000))"#
+      add(container, at: second, #"{"level":"info","msg":"request","method":"GET",\#(fields)}"#)
+    }
+
+    func report(_ options: String...) throws -> String {
+      let folder = try TemporaryFolder()
+      try folder.write("night.log", lines.sorted { $0.second < $1.second }.map(\.text).joined())
+      return withExtendedLifetime(folder) {
+        AnalyzeCommand.run(arguments: [folder.path + "/night.log"] + options).output
+      }
+    }
+
+    /// `api is slow` for each open incident, `api was slow` for each that is over.
+    func told() throws -> [String] {
+      let told = try Told(report("--json"))
+      return told.incidents.map { "\($0.root) is \($0.kind)" }
+        + told.recovered.map { "\($0.root) was \($0.kind)" }
+    }
+  }
+
+  private struct Told: Decodable {
+    struct Incident: Decodable {
+      struct Details: Decodable { var basis: String }
+
+      var kind, root: String
+      var last: String?
+      var outage: Details?
+    }
+
+    var incidents, recovered: [Incident]
+
+    init(_ json: String) throws {
+      self = try JSONDecoder().decode(Told.self, from: Data(json.utf8))
+    }
+  }
+
+  @Test(arguments: [
+    (100..<160, ["api was slow"]), (100..<200, ["api is slow"]), (100..<105, []), (0..<60, []),
+  ])
+  func workIsSlowIfItWasQuickBeforeAndStaysSlowForAWhile(slow: Range<Int>, told: [String]) throws {
+    var log = Log()
+    for second in 0..<200 { log.request(at: second, took: slow.contains(second) ? 4 : 0.05) }
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [(17.0, "pricing"), (0.4, "api")])
+  func theInnermostSlowServiceIsTheRoot(quote: Double, root: String) throws {
+    var log = Log()
+    for second in 0..<150 {
+      log.request(at: second)
+      log.request("/checkout", at: second, took: second < 100 ? 0.45 : 18)
+      log.request("/quote", to: "pricing-1", at: second, took: second < 100 ? 0.4 : quote)
+    }
+    let report = try log.report()
+    #expect(report.hasPrefix("FAULTY  \(root) is slow"))
+    #expect(report.contains(/api GET \/checkout +50 +450ms +18s/))
+  }
+
+  @Test(arguments: [[2], [1, 2, 3]]) func onlyAFaultOfOneReplicaNamesIt(broken: [Int]) throws {
+    var log = Log()
+    for second in 0..<300 {
+      let replica = 1 + second % 3
+      let fails = broken.contains(replica) && (100..<160).contains(second)
+      log.request(to: "api-\(replica)", at: second, status: fails ? 500 : 200)
+    }
+    #expect(try log.report().contains("only api-2") == (broken == [2]))
+  }
+
+  @Test(arguments: [true, false]) func clientsThatGiveUpCountOnlyIfThatIsNew(isNew: Bool) throws {
+    var log = Log()
+    for second in 0..<200 {
+      let givesUp = isNew ? (100..<140).contains(second) : second % 3 == 0
+      log.request(at: second, status: givesUp ? 499 : 200)
+    }
+    #expect(try log.told() == (isNew ? ["api was failed"] : []))
+  }
+
+  @Test(arguments: [(100, ["api was down"]), (155, []), (nil, [])] as [(Int?, [String])])
+  func aGapIsAnOutageOnlyIfAStopBeganIt(stop: Int?, told: [String]) throws {
+    var log = Log()
+    for second in 0..<200 where !(100..<160).contains(second) { log.request(at: second) }
+    if let stop {
+      log.add("api-1", at: stop, "INFO Shutting down")
+      log.add("api-1", at: 159, "Server listening on 0.0.0.0:8000")
+    }
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [(160, ["api is down"]), (105, [])])
+  func aStoppedServiceIsDownIfTheStackGoesOn(end: Int, told: [String]) throws {
+    var log = Log()
+    for second in 0..<100 { log.request(at: second) }
+    log.add("api-1", at: 100, "INFO Shutting down")
+    log.add("db-1", at: end, "LOG:  checkpoint starting: time")
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [true, false]) func aWorkerStallsOnlyWhileJobsArrive(arrive: Bool) throws {
+    var log = Log()
+    for second in stride(from: 0, to: 200, by: 2) {
+      let task = "INFO Task mail.send[\(second)]"
+      log.add(
+        "worker-1", at: second, arrive || second < 100 ? task + " received" : "INFO heartbeat")
+      if second < 100 { log.add("worker-1", at: second, task + " succeeded in 0.1s: None") }
+    }
+    #expect(try log.told() == (arrive ? ["worker is stalled"] : []))
+  }
+
+  @Test(arguments: [
+    ("the last run is still in progress", ["sync is stalled"]), ("nothing has changed", []),
+  ])
+  func onlyRunsThatAreSkippedForAnotherOneAreAStall(reason: String, told: [String]) throws {
+    var log = Log()
+    for run in 0..<20 {
+      log.add("sync-1", at: 600 * run, run < 10 ? "INFO copied 7 files" : "INFO skipped: \(reason)")
+    }
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: Sweep.of(0..<20, few: 2)) func anOrdinaryDayRaisesNoAlarm(seed: Int) throws {
+    var random = SeededGenerator(seed: seed)
+    var (log, second) = (Log(), 0)
+    while second < 2 * 86_400 {
+      // The load is 1 at noon and 0 at midnight, when visitors are rare and answers quick.
+      let load = 1 - abs(Double(second % 86_400) / 43_200 - 1)
+      second += 1 + random.below(load < 0.25 ? 3000 : Int(120 / load))
+      let chance = Double.random(in: 0.01..<1, using: &random)
+      switch random.below(8) {
+      case 0: log.request("/export", at: second, took: 20 + 40 * chance)
+      case 1: log.request("/updates", at: second, took: min(30, 10 * chance / load))
+      case 2: log.request("/chat/poll", at: second, took: load > 0.6 ? chance : 30)
+      case 3: log.request("/chat", at: second, took: 3600 * chance * load, status: 101)
+      case 4: log.request("/cached", at: second, took: chance < 0.3 ? 5 : 0.02)
+      default: log.request(at: second, took: (0.2 + load) * (0.5 + chance))
+      }
+    }
+    #expect(try log.told() == [])
+  }
+
+  private static let nights: [String] = [
+    "nights/shop-1", "nights/shop-2", "nights/links-1", "nights/links-2", "nights-2/api-1",
+    "nights-2/caddy-1", "nights-2/cron-1", "nights-2/queue-1", "nights-weaviate/weaviate-1",
+  ]
+
+  @Test(arguments: nights) func anOutageKeepsItsRootWhenTheLogIsCutNearItsEnd(night: String) throws
+  {
+    let log = Repository.recorded.appending(path: night + "/compose.log.gz").path
+    func told(_ options: String...) throws -> Told {
+      try Told(AnalyzeCommand.run(arguments: [log, "--json"] + options).output)
+    }
+    let outages = try told().recovered
+    #expect(!outages.isEmpty)
+    // A log that is cut while its only busy service is down just ends with a stop, as after Ctrl-C.
+    for outage in outages where outage.kind != "down" {
+      let last = try #require(outage.last).prefix { $0 != "." && $0 != "Z" }
+      let cut = try Date(last + "Z", strategy: .iso8601).addingTimeInterval(-3)
+      let open = try #require(try told("--until", cut.ISO8601Format()).incidents.first)
+      #expect(open.kind == outage.kind)
+      // The restart that ended an outage lies after the cut, and may be all that shows its root.
+      if outage.outage?.basis != "restarted" { #expect(open.root == outage.root, "until \(last)") }
+    }
+  }
+}
