@@ -60,6 +60,17 @@ def shown_failures(fault: Any, see: list[str]) -> int:
     return failed or sum(record["role"] == "error" for record in own)
 
 
+def error_in_headline(text: str) -> str:
+    """A line that the headline has whole is cited, and not quoted again."""
+    error = re.search(r"(?:crashing:|crashed:|logged:|fails:|fails with) (.*?)(?:  +\[\S+\])?$", text.split("\n")[0])
+    return error[1] if error else ""
+
+
+def group_sizes(see: list[str]) -> list[int]:
+    records = [json.loads(line) for line in run(*see, "--json").split("\n") if line]
+    return list(collections.Counter((record["service"], record["errorGroup"]) for record in records if "errorGroup" in record).values())
+
+
 def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
     """Each check that applies to the report of an input, with what is wrong."""
     text = run(str(path))
@@ -71,8 +82,11 @@ def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
     if report["verdict"] == "recovered":
         quote = (fault.get("outage") or {}).get("line")
     else:
-        first = re.search(r"(?m)^(.*)\n +\| (.*)", text)
-        quote = first[2] if first and re.fullmatch(r"  \S+:\d+", first[1]) else None
+        first = re.search(r"(?m)^  \S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
+        quote = first and (first[2] or error_in_headline(text))
+        if first and first[1]:
+            counted = int(first[1].replace(",", ""))
+            yield "counts", None if counted in group_sizes(see) else f"{command[1]} prints no error {counted} times"
     if quote:
         shown = run(*see)
         is_shown = has_quote(quote, shown) or has_quote(quote, run(*see, "--raw"))

@@ -1,0 +1,37 @@
+@testable import Findings
+import Foundation
+import Testing
+
+@Suite struct ErrorGroupsTests {
+  private func activity(_ hashes: some Sequence<UInt64>) -> Activity {
+    var activity = Activity()
+    for (line, hash) in zip(1..., hashes) {
+      let key = ErrorGroup.Key(hash: hash, isWarning: false)
+      activity.addError(key, at: Occurrence(record: line, line: line, time: nil)) {
+        ErrorGroup(key, LoggedError(message: "\(hash)"), sample: Evidence(source: "a", line: line))
+      }
+    }
+    return activity
+  }
+
+  @Test func aFloodLeavesTheNewestAndTheFrequentGroups() {
+    let errors = activity([0, 0, 0] + Array(1...1000)).errors
+    #expect(errors.all.count <= 256)
+    #expect(errors.all.first?.count == 3 && errors.all.last?.key.hash == 1000)
+    #expect(errors.all.map(\.count).reduce(errors.omitted, +) == 1003)
+  }
+
+  @Test(arguments: [0, 1, 17, 199]) func twoPartsGiveTheWhole(cut: Int) {
+    let hashes = (0..<200).map { (index: UInt64) in index * index % 47 }
+    var joined = activity(hashes[..<cut]).errors
+    joined.append(
+      activity(hashes[cut...]).errors, after: Occurrence(record: cut, line: cut, time: nil))
+    #expect(joined == activity(hashes).errors)
+  }
+
+  @Test(arguments: [[], [1, 2, 1]] as [[UInt64]]) func aStoredActivityOpens(hashes: [UInt64]) throws
+  {
+    let stored = try JSONEncoder().encode(activity(hashes))
+    #expect(try JSONDecoder().decode(Activity.self, from: stored).errors == activity(hashes).errors)
+  }
+}
