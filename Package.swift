@@ -204,7 +204,9 @@ let package = Package(
         "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateCopy", "YAML",
       ]),
 
-    module("Engine/Live", ["Basics", "Docker", "Essentials", "Findings", "LogStream", "Platform"]),
+    module(
+      "Engine/Live",
+      ["Basics", "Docker", "Essentials", "Findings", "JSON", "LogStream", "Platform"]),
     module(
       "Engine/Collecting",
       [

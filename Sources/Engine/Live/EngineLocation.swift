@@ -1,3 +1,4 @@
+import JSON
 import Essentials
 import Basics
 
@@ -69,26 +70,6 @@ package enum EngineLocation: Equatable, Sendable {
 
   // MARK: Settings
 
-  private struct Configuration: Decodable {
-    var currentContext: String?
-  }
-
-  private struct Context: Decodable {
-    var name: String
-    var endpoints: [String: Endpoint]
-
-    enum CodingKeys: String, CodingKey {
-      case name = "Name"
-      case endpoints = "Endpoints"
-    }
-  }
-
-  private struct Endpoint: Decodable {
-    var host: String?
-
-    enum CodingKeys: String, CodingKey { case host = "Host" }
-  }
-
   /// What tells the engine in use from the user's others in stored state; empty for the default one.
   package static func identity(_ environment: [String: String]) -> String {
     let settings = environment.filter { !$0.value.isEmpty }
@@ -106,8 +87,8 @@ package enum EngineLocation: Equatable, Sendable {
     return !["unix:", "npipe:", "fd:"].contains(where: address.hasPrefix)
   }
 
-  private static func read<Value: Decodable>(_ path: String, as type: Value.Type) -> Value? {
-    FileManager.default.contents(atPath: path).flatMap { try? JSONDecoder().decode(type, from: $0) }
+  private static func members(ofFile path: String) -> [String: JSONValue] {
+    FileManager.default.contents(atPath: path).flatMap { JSONValue($0) }?.members ?? [:]
   }
 
   private static func folder(_ settings: [String: String]) -> String {
@@ -117,7 +98,7 @@ package enum EngineLocation: Equatable, Sendable {
 
   private static func context(_ settings: [String: String]) -> String {
     settings["DOCKER_CONTEXT"]
-      ?? read("\(folder(settings))/config.json", as: Configuration.self)?.currentContext ?? ""
+      ?? members(ofFile: "\(folder(settings))/config.json")["currentContext"]?.string ?? ""
   }
 
   /// The engine's address, such as `tcp://build.test:2376`; nil for a context that is not stored.
@@ -126,9 +107,10 @@ package enum EngineLocation: Equatable, Sendable {
     let name = context(settings)
     guard !name.isEmpty, name != "default" else { return "unix://" }
     let contexts = "\(folder(settings))/contexts/meta"
-    return ((try? FileManager.default.contentsOfDirectory(atPath: contexts)) ?? [])
-      .compactMap { read("\(contexts)/\($0)/meta.json", as: Context.self) }
-      .first { $0.name == name }?.endpoints["docker"]?.host
+    let context = ((try? FileManager.default.contentsOfDirectory(atPath: contexts)) ?? [])
+      .map { members(ofFile: "\(contexts)/\($0)/meta.json") }
+      .first { $0["Name"]?.string == name }
+    return context?["Endpoints"]?.members["docker"]?.members["Host"]?.string
   }
 
   /// The host behind a name that may be an alias of ssh; nil if it is behind a proxy or jump host.

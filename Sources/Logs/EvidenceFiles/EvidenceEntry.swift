@@ -155,7 +155,9 @@ extension EvidenceEntry.Location {
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)
     case .headed(let head, let rest):
-      return HeadedSource(head) { () throws(LogStreamError) in try rest.open(path: path) }
+      return JoinedSource(MemorySource(head)) { () throws(LogStreamError) in
+        try rest.open(path: path)
+      }
     case .wide(let base, let isBigEndian):
       return UTF16Source(try base.open(path: path), isBigEndian: isBigEndian)
     case .saved(let base, let form): return form.lines(of: try base.open(path: path))
@@ -176,11 +178,10 @@ extension EvidenceEntry.Location {
         limit: limit)
     case .deflated(let base, let check, let size):
       // gzip is deflate with a header and a trailer, and its program checks what it unpacks.
-      let wrapped = JoinedSource([
-        MemorySource([0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 255]), try base.open(path: path),
-        MemorySource(
-          Self.littleEndian(check) + Self.littleEndian(UInt32(truncatingIfNeeded: size))),
-      ])
+      let header: [UInt8] = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 255]
+      let trailer = Self.littleEndian(check) + Self.littleEndian(UInt32(truncatingIfNeeded: size))
+      let body = JoinedSource(try base.open(path: path)) { MemorySource(trailer) }
+      let wrapped = JoinedSource(MemorySource(header)) { body }
       return try ProgramSource(
         program: "gzip", arguments: ["-dc"], source: wrapped, limit: size)
     }

@@ -30,14 +30,14 @@ final class PartSource: ByteSource {
   }
 }
 
-/// A source with cached first bytes, which opens its base only when more are read.
-final class HeadedSource: ByteSource {
-  private let head: MemorySource
+/// One source after another; the second is opened only when the first has ended.
+final class JoinedSource: ByteSource {
+  private let head: any ByteSource
   private var open: (() throws(LogStreamError) -> any ByteSource)?
   private var rest: (any ByteSource)?
 
-  init(_ head: [UInt8], rest open: @escaping () throws(LogStreamError) -> any ByteSource) {
-    self.head = MemorySource(head)
+  init(_ head: any ByteSource, rest open: @escaping () throws(LogStreamError) -> any ByteSource) {
+    self.head = head
     self.open = open
   }
 
@@ -49,23 +49,5 @@ final class HeadedSource: ByteSource {
       self.open = nil
     }
     return try rest?.read(into: buffer) ?? 0
-  }
-}
-
-/// One source after another.
-final class JoinedSource: ByteSource {
-  private var parts: [any ByteSource]
-
-  init(_ parts: [any ByteSource]) {
-    self.parts = parts.reversed()
-  }
-
-  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    while let part = parts.last {
-      let count = try part.read(into: buffer)
-      if count > 0 { return count }
-      parts.removeLast()
-    }
-    return 0
   }
 }

@@ -143,10 +143,8 @@ extension ContainerLimits {
     } else if let quota = positive("CpuQuota") {
       processors = Double(quota) / Double(positive("CpuPeriod") ?? 100_000)
     }
-    ulimits = host["Ulimits"].elements.compactMap { limit in
-      guard let name = limit["Name"].text else { return nil }
-      return Ulimit(name: name, soft: limit["Soft"].integer ?? 0)
-    }
+    let nofile = host["Ulimits"].elements.first { $0["Name"].text == "nofile" }
+    openFiles = nofile.map { $0["Soft"].integer ?? 0 }
   }
 }
 

@@ -1,11 +1,5 @@
 /// The resource limits of a container; nil means unlimited.
 package struct ContainerLimits: Equatable, Sendable {
-  /// One `ulimit`.
-  struct Ulimit: Equatable, Sendable {
-    var name: String
-    var soft: Int
-  }
-
   /// Bytes.
   package var memory: Int?
   /// Processor cores, from NanoCpus or quota and period.
@@ -13,8 +7,7 @@ package struct ContainerLimits: Equatable, Sendable {
   package var processes: Int?
   /// Bytes of `/dev/shm`; the engine's default is 64 MiB.
   var sharedMemory: Int?
-  var ulimits: [Ulimit] = []
 
   /// The soft limit of open files, if one was set.
-  package var openFiles: Int? { ulimits.first { $0.name == "nofile" }?.soft }
+  package var openFiles: Int?
 }

@@ -117,7 +117,7 @@ package struct StepScope {
   // MARK: Roles
 
   /// The products that placeholders and lists may name, as in `{postgres.exec}`.
-  private static let products: Set<String> = [
+  package static let products: Set<String> = [
     "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
     "elasticsearch", "haproxy", "prometheus", "mosquitto",
   ]

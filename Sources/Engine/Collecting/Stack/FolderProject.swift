@@ -1,5 +1,5 @@
+import ComposeFile
 import Essentials
-import StackModel
 import Diagnosis
 
 /// Finds the compose project of a folder.
@@ -9,7 +9,7 @@ package enum FolderProject {
 
   /// The compose file that it would take, as a name in the folder.
   package static func file(in folder: String) -> String? {
-    Deployment.standardFiles.first { FileManager.default.fileExists(atPath: "\(folder)/\($0)") }
+    ProjectFiles.names.first { FileManager.default.fileExists(atPath: "\(folder)/\($0)") }
   }
 
   /// The absolute path without links and without a trailing slash.

@@ -157,9 +157,7 @@ package struct ProjectChoice: Equatable, Sendable {
     let assigned = lines.last { $0.hasPrefix(variable) }.map {
       String($0.dropFirst(variable.count))
     }
-    let name = assigned ?? project.name?.value ?? folder.lastPathPart ?? ""
-    return String(
-      name.lowercased().filter { $0.isAlphanumeric(or: "_-") }.drop { "_-".contains($0) })
+    return ProjectName.normalized(assigned ?? project.name?.value ?? folder.lastPathPart ?? "")
   }
 
   /// How compose would start the project.

@@ -1,3 +1,4 @@
+import Basics
 import Docker
 import Platform
 
@@ -38,12 +39,8 @@ struct HostProcesses {
 
   /// The different users of the processes without children.
   var workers: [ProcessUser] {
-    var users: [ProcessUser] = []
-    for folder in leaves {
-      let user = HostFiles.text(folder + "/status").flatMap { ProcessUser(procStatus: $0) }
-      if let user, !users.contains(user) { users.append(user) }
-    }
-    return users
+    leaves.compactMap { HostFiles.text($0 + "/status") }
+      .compactMap { ProcessUser(procStatus: $0) }.distinct()
   }
 
   /// The number and limit of each process's descriptors; nil for one that this user may not count.

@@ -270,7 +270,7 @@ package struct EvidenceReader {
       ($0.split(separator: "/").count, $0) < ($1.split(separator: "/").count, $1)
     }
     func name(_ path: String) -> String { path.lastPathPart ?? path }
-    let base = shallow.first { Deployment.standardFiles.contains(name($0)) } ?? shallow.first
+    let base = shallow.first { ProjectFiles.names.contains(name($0)) } ?? shallow.first
     guard let base else { return [] }
     let folder = base.dropLast(name(base).count)
     let overrides = shallow.filter {

@@ -77,7 +77,7 @@ struct ClusterSource {
       addNodes(
         of: project, file: project.mainFiles.first ?? choice.folder, commandContext.environment)
     } else if files.isEmpty, endpoints.isEmpty {
-      let found = Deployment.standardFiles.first { (try? commandContext.readFile($0)) != nil }
+      let found = ProjectFiles.names.first { (try? commandContext.readFile($0)) != nil }
       guard let file = found else { return nil }
       files = [file]
     }

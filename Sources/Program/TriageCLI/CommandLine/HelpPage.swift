@@ -1,3 +1,5 @@
+import Rendering
+
 /// The text of `logtriage COMMAND --help`, at most 80 columns wide.
 struct HelpPage {
   private static let width = 80
@@ -33,13 +35,7 @@ struct HelpPage {
       option.value.map { option.impliedValue == nil ? " \($0.label)" : " [\($0.label)]" } ?? ""
     let left = "  \(short)\(option.name)\(value)"
     let text = wrapped(Self.summary(option), indent: 24)
-    let body = text.split(separator: "\n", omittingEmptySubsequences: false)
-    // The first line is indented like the others and gives way to the option's name.
-    guard left.count < 23, let first = body.first else {
-      return left + "\n" + String(repeating: " ", count: 24) + text
-    }
-    let padded = left + String(repeating: " ", count: 24 - left.count)
-    return padded + first + "\n" + body.dropFirst().dropLast().map { $0 + "\n" }.joined()
+    return (left.count < 23 ? left.padded(to: 24) : left + "\n" + "".padded(to: 24)) + text
   }
 
   /// An option's summary, with its allowed values.
@@ -50,19 +46,8 @@ struct HelpPage {
   }
 
   private func wrapped(_ text: some StringProtocol, indent: Int = 0) -> String {
-    let margin = String(repeating: " ", count: indent)
-    var lines: [String] = []
-    var line = ""
-    for word in text.split(separator: " ") {
-      let room = Self.width - indent
-      if !line.isEmpty, line.count + 1 + word.count > room {
-        lines.append(line)
-        line = ""
-      }
-      line += (line.isEmpty ? "" : " ") + word
-    }
-    lines.append(line)
-    return lines.enumerated().map { ($0 == 0 ? "" : margin) + $1 + "\n" }.joined()
+    let lines = Wrapping.lines(String(text), width: Self.width - indent)
+    return lines.joined(separator: "\n" + String(repeating: " ", count: indent)) + "\n"
   }
 }
 

@@ -1,3 +1,4 @@
+import Basics
 import Analysis
 import Intake
 import Templates
@@ -60,12 +61,10 @@ private enum BaselineText {
   }
 
   private static func shapes(_ lines: ArraySlice<Substring>) -> [Substring] {
-    var seen: Set<Substring> = []
     let shapes = lines.compactMap { line -> (key: Substring, line: Substring)? in
       let parts = line.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-      guard parts.count == 4, seen.insert(parts[3]).inserted else { return nil }
-      return (parts[3], line)
-    }
+      return parts.count == 4 ? (parts[3], line) : nil
+    }.distinct(by: \.key)
     return shapes.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(\.line)
   }
 }

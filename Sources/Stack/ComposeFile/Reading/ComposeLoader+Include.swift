@@ -49,7 +49,7 @@ extension ComposeLoader {
   /// Adds included services and resources; the including file takes precedence.
   func withIncluded(_ included: ComposeNode, _ tree: ComposeNode) -> ComposeNode {
     var entries = tree.entries
-    for section in included.entries where Self.sections.contains(section.key) {
+    for section in included.entries where ValueShape.sections.contains(section.key) {
       guard let index = entries.firstIndex(where: { $0.key == section.key }) else {
         entries.append(section)
         continue
@@ -67,8 +67,4 @@ extension ComposeLoader {
     }
     return tree.with(.map(entries))
   }
-
-  private static let sections: Set<String> = [
-    "services", "volumes", "networks", "secrets", "configs", "models",
-  ]
 }

@@ -1,7 +1,7 @@
 /// Finds the files of a project by compose's rules.
-enum ProjectFiles {
+package enum ProjectFiles {
   /// The names of a compose file, the first that exists is taken (compose-go `cli/options.go`).
-  static let names = [
+  package static let names = [
     "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
   ]
   private static let overrides = [

@@ -4,7 +4,7 @@ import Basics
 ///
 /// The shell's variable wins, then the top-level `name`, then the folder's name
 /// (compose-spec/compose-go `cli/options.go`, `loader/loader.go`).
-enum ProjectName {
+package enum ProjectName {
   /// Sets the variable where nothing else did.
   static func add(
     to scope: inout VariableScope, files: [String], folder: String?,
@@ -43,7 +43,7 @@ enum ProjectName {
   }
 
   /// Lower case without what container names may not have.
-  private static func normalized(_ name: String) -> String {
+  package static func normalized(_ name: String) -> String {
     let kept = name.lowercased().filter { $0.isAlphanumeric(or: "_-") }
     return String(kept.drop { "_-".contains($0) })
   }

@@ -127,7 +127,8 @@ struct ShapeReading {
       return
     }
     let near = Spelling.nearest(entry.key, in: known.keys.filter { $0 != entry.key }.sorted())
-    let isTopLevel = !path.isEmpty && ValueShape.topLevelKeys.contains(entry.key)
+    let isTopLevel =
+      !path.isEmpty && (ValueShape.sections.contains(entry.key) || entry.key == "include")
     warn(
       entry.value, .unknownKey,
       "\(key) is no key of \(holder)", detail: near.map { "did you mean \($0)?" },
@@ -189,8 +190,8 @@ extension ShapeReading {
 }
 
 extension ValueShape {
-  static let topLevelKeys: Set<String> = [
-    "services", "volumes", "networks", "secrets", "configs", "include", "models",
+  static let sections: Set<String> = [
+    "services", "volumes", "networks", "secrets", "configs", "models",
   ]
 
   /// Whether a text in quotes would do.

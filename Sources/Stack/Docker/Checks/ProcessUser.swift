@@ -1,5 +1,5 @@
 /// The ids that decide what a process may read and write, as its container sees them.
-package struct ProcessUser: Codable, Equatable, Sendable {
+package struct ProcessUser: Codable, Hashable, Sendable {
   package var uid: UInt32
   var gid: UInt32
   /// All its groups, including `gid`.

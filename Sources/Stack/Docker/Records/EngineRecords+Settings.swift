@@ -27,10 +27,10 @@ extension EngineRecords {
     if let processes = limits.processes {
       add("pids-limit", "It has a process limit", "\(processes)")
     }
-    if let nofile = limits.ulimits.first(where: { $0.name == "nofile" }) {
-      add("nofile-limit", "It has a limit of open files", "\(nofile.soft)")
+    if let nofile = limits.openFiles {
+      add("nofile-limit", "It has a limit of open files", "\(nofile)")
       // Standard streams, libraries and listeners of a bare server take a third of this.
-      if nofile.soft <= 64 { add("nofile-limit-low", "It may open few files", "\(nofile.soft)") }
+      if nofile <= 64 { add("nofile-limit-low", "It may open few files", "\(nofile)") }
     }
     if let shared = limits.sharedMemory, shared < 64 << 20 {
       add("shm-limit", "Its /dev/shm is smaller than the default of 64m", "\(shared >> 10)k")

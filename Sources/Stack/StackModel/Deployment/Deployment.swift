@@ -1,3 +1,5 @@
+import ComposeFile
+
 /// All services of a stack, also those that only a log shows, and how compose started them.
 package struct Deployment: Equatable, Sendable {
   package var services: [DeployedService] = []
@@ -25,7 +27,7 @@ package struct Deployment: Equatable, Sendable {
   /// How compose made a service's container, or else would make it.
   package func invocation(of service: DeployedService?) -> ComposeInvocation {
     var result = service?.invocation ?? invocation ?? ComposeInvocation(project: project)
-    if result.files.isEmpty, let composeFile, !Self.standardFiles.contains(composeFile) {
+    if result.files.isEmpty, let composeFile, !ProjectFiles.names.contains(composeFile) {
       result.files = [composeFile]
     }
     (result.profiles, result.scale) = (profiles, scale)
@@ -34,9 +36,4 @@ package struct Deployment: Equatable, Sendable {
 
   /// Whether a compose file or a label identifies the project.
   package var isComposed: Bool { composeFile != nil || services.contains(where: \.isComposed) }
-
-  /// The names under which compose finds its file without `-f`.
-  package static let standardFiles: [String] = [
-    "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
-  ]
 }

@@ -1,3 +1,4 @@
+import Basics
 import ComposeFile
 package import Findings
 
@@ -80,8 +81,6 @@ extension ComposeService {
     if let value = option("--" + dashed) ?? option("--" + name) { return value.trimmingQuotes }
     let words = commandWords.flatMap { $0.split(separator: " ").map(String.init) }
     let found = words.last { $0.hasPrefix(name + "=") || $0.hasPrefix("-c" + name + "=") }
-    return found.flatMap { word in
-      word.firstIndex(of: "=").map { String(word[word.index(after: $0)...]).trimmingQuotes }
-    }
+    return found?.assignment?.value.trimmingQuotes
   }
 }

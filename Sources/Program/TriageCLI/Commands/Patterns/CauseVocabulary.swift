@@ -1,3 +1,4 @@
+import Remedies
 import ComposeChecks
 import Diagnosis
 import Findings
@@ -21,7 +22,7 @@ struct CauseVocabulary {
         + CheckRule.all.map(\.id))
     findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
-    names = Set(Self.otherNames + Self.products + ClusterCommands.names)
+    names = Set(Self.otherNames + StepScope.products + ClusterCommands.names)
     for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
       switch reference.kind {
       case .name: names.insert(Self.withoutRole(reference.text))
@@ -58,17 +59,12 @@ struct CauseVocabulary {
   /// Removes the role from a name: `peer.exec` is `exec` of another service.
   private static func withoutRole(_ name: String) -> String {
     let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
-    let isRole = parts.count == 2 && (["peer", "client"] + products).contains(parts[0])
+    let isRole = parts.count == 2 && (["peer", "client"] + StepScope.products).contains(parts[0])
     return isRole ? parts[1] : name
   }
 
   /// Names whose rest comes from the input or is the author's choice.
   private static let openPrefixes = ["found.", "env.", "run:", "root:"]
-
-  private static let products = [
-    "postgres", "redis", "nginx", "mariadb", "rabbitmq", "etcd", "mongodb", "kafka",
-    "elasticsearch", "haproxy", "prometheus", "mosquitto",
-  ]
 
   private static let otherFindings = words(
     """

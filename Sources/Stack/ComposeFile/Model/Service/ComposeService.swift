@@ -84,10 +84,8 @@ package struct ComposeService: Sendable {
   /// The mount that holds a path of the container: the one with the longest target above it.
   package func mount(holding path: String) -> VolumeMount? {
     volumes.filter { mount in
-      let target =
-        mount.target.count > 1 && mount.target.hasSuffix("/")
-        ? String(mount.target.dropLast()) : mount.target
-      return path == target || target == "/" || path.hasPrefix(target + "/")
+      let target = mount.target.hasSuffix("/") ? String(mount.target.dropLast()) : mount.target
+      return mount.target == "/" || path.isWithin(target)
     }.max { $0.target.count < $1.target.count }
   }
 
