@@ -151,10 +151,9 @@ package struct SignatureMatcher: Sendable {
 
   /// Decides what still waits for a line that never came.
   ///
-  /// - Parameter end: Until when the logs were watched; without it, the time of the latest record
-  ///   of any source, since logs are saved together.
-  package mutating func finish(observedUntil end: Timestamp? = nil) {
-    guard let end = end?.nanoseconds ?? latest else { return }
+  /// Every log counts as watched until the latest record of any source: logs are saved together.
+  package mutating func finish() {
+    guard let end = latest else { return }
     for service in services.indices {
       for (tally, number) in services[service].signatures.enumerated() {
         guard let sequence = index[number].signature.sequence else { continue }

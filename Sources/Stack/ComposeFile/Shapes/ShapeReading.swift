@@ -190,6 +190,7 @@ extension ShapeReading {
 }
 
 extension ValueShape {
+  /// The top-level keys that hold definitions by name.
   static let sections: Set<String> = [
     "services", "volumes", "networks", "secrets", "configs", "models",
   ]

@@ -3,13 +3,9 @@ import ComposeFile
 
 /// Compares the user, password and database of a connection with the accounts of its server.
 struct LoginMismatches {
-  private let stack: Stack
-  private let client: ComposeService
-  private let connection: Connection
-
-  init(stack: Stack, client: ComposeService, connection: Connection) {
-    (self.stack, self.client, self.connection) = (stack, client, connection)
-  }
+  let stack: Stack
+  let client: ComposeService
+  let connection: Connection
 
   var mismatches: [SettingMismatch] {
     guard let server = stack.server(of: connection), let accounts = stack.accounts(of: server),

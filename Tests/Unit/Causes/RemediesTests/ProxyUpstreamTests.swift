@@ -18,7 +18,9 @@ import Testing
       """, files: ["a.conf": line]
     ).files
     let read: ComposeProject.FileReader = { files[$0].map { Array($0.utf8) } }
-    let findings = CheckList.general.findings(in: ComposeProject(readFile: read), readFile: read)
+    let stack = Stack(
+      ComposeProject(readFile: read), files: InputFiles(isComplete: false, readFile: read))
+    let findings = CheckList.general(skippingHostsIn: []).findings(in: stack)
     #expect(findings.contains("compose/networks-disjoint") == isFound)
   }
 }

@@ -43,7 +43,7 @@ import Testing
     #expect(first.state.exitCode == 137 && first.restartCount == 2)
     #expect(first.variable("B") == "x=y" && first.variable("C") == nil)
     #expect(first.limits.memory == 64 << 20 && first.limits.processors == 0.5)
-    #expect(first.limits.processes == 50 && first.limits.ulimits.first?.soft == 40)
+    #expect(first.limits.processes == 50 && first.limits.openFiles == 40)
     #expect(first.mounts.first?.isWritable == false && first.mounts.first?.identity == "data")
     #expect(
       first.mount(holding: "/data/pg")?.name == "data" && first.mount(holding: "/database") == nil)

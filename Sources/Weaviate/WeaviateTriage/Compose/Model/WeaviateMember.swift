@@ -11,8 +11,6 @@ package struct WeaviateMember: Equatable, Sendable {
   package var version: String?
   /// The host port that is published for REST, where one is.
   package var restPort: Int?
-  /// The named volume or bind source of the data path, where there is one.
-  var volume: String?
   /// Where the server keeps its data.
   var dataPath: String
   /// Whether CLUSTER_JOIN is set.
@@ -34,7 +32,7 @@ extension WeaviateCluster {
       WeaviateMember(
         service: node.service.name, node: node.hostname,
         version: node.version?.description, restPort: node.publishedRestPort,
-        volume: node.service.mount(holding: node.dataPath)?.source, dataPath: node.dataPath,
+        dataPath: node.dataPath,
         hasJoin: !node.joinEntries.isEmpty, isFounder: index == founderIndex)
     }
   }
