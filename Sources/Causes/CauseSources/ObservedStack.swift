@@ -7,6 +7,7 @@ import Health
 package import Intake
 package import Interpretation
 package import Remedies
+package import Rules
 package import StackModel
 
 /// A diagnosed stack beside its project folder: what is written, what runs, and what failed.
@@ -25,6 +26,8 @@ package final class ObservedStack {
   package var errors: [String: [Evidence]] = [:]
   /// The services that have crashed or whose work fails; the other roots only log errors.
   package var failing: Set<String> = []
+  /// The rules and formats by which the logs were read.
+  package var rules: RuleIndex?
   /// When each service last logged its decisive line or ended.
   private let lastErrors: [String: Timestamp]
   private let containers: [String: ContainerInspection]

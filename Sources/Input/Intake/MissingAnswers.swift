@@ -1,4 +1,4 @@
-import Docker
+package import Docker
 import Findings
 import JSON
 
@@ -7,6 +7,8 @@ package struct MissingAnswers {
   /// Those without which a failing service may look well; one message each.
   package private(set) var problems: [String] = []
   package private(set) var notes: [String] = []
+  /// The paths of the logs that lack their older lines.
+  private var cutLogs: [String] = []
 
   package init(in evidence: StackEvidence) {
     guard let manifest = evidence.readFile("manifest.json").flatMap({ JSONValue($0) })?.members,
@@ -17,6 +19,7 @@ package struct MissingAnswers {
     for file in (manifest["files"]?.elements ?? []).map(\.members) {
       if let name = file["name"]?.string, file["leftOutBytes"] != nil, file["problem"] == nil {
         notes.append("\(name): \(Coverage.shortenedLog), so its counts are minimums.")
+        cutLogs.append(name)
       }
       guard let name = file["name"]?.string, let reason = file["problem"]?.string?.prefix(300)
       else { continue }
@@ -24,6 +27,7 @@ package struct MissingAnswers {
         // A log that the engine does not keep is a setting, and old lines do not decide the present.
         let isKnown =
           reason.contains("does not support reading") || reason.hasPrefix(Coverage.shortenedLog)
+        cutLogs.append(name)
         if isKnown {
           notes.append("\(name): \(reason).")
         } else {
@@ -38,6 +42,21 @@ package struct MissingAnswers {
         } else {
           notes.append(text + ", so earlier runs are unknown.")
         }
+      }
+    }
+  }
+
+  /// Marks the logs that a limit of the collection or the engine's rotation has cut.
+  package mutating func markCutLogs(in pass: inout LogPass, of containers: [ContainerInspection]) {
+    for log in pass.logs {
+      if log.sources.contains(where: { path in cutLogs.contains(where: path.hasSuffix) }) {
+        pass.markCut(log.service)
+      } else if let container = containers.first(where: { $0.service == log.service }),
+        let input = pass.inputs.first(where: { $0.path == log.sources.first }),
+        let note = container.rotationNote(first: log.first, bytes: input.bytes, lines: input.lines)
+      {
+        notes.append(note + ", so its counts are minimums.")
+        pass.markCut(log.service)
       }
     }
   }

@@ -1,4 +1,6 @@
+import Docker
 import EvidenceFiles
+import Findings
 package import Intake
 package import LogStream
 
@@ -9,6 +11,8 @@ package final class LogCursor {
   private var index = 0
   private var source: (any ByteSource)?
   private var failures: [String] = []
+  /// The container that wrote the log, if the engine describes it.
+  var container: ContainerInspection?
 
   /// With `keepsLinesApart`, each line of a stack trace is a record.
   package init(_ files: [EvidenceFile], keepsLinesApart: Bool = false) {
@@ -32,6 +36,12 @@ package final class LogCursor {
     let isCut = statistics.cutLines > 0 || statistics.cutRecordBytes > 0
     let losses = [statistics.refusal, damage, isCut ? "lines above 1 MiB are cut" : nil]
     return failures + losses.compactMap { $0 }.map { "\(path): \($0)" }
+  }
+
+  var rotationNote: String? {
+    let read = reader.statistics
+    return container?.rotationNote(
+      first: read.firstTime.map(Timestamp.init(nanoseconds:)), bytes: read.bytes, lines: read.lines)
   }
 
   /// Opens the first file ahead of reading it, so that the programs of several logs start at once.

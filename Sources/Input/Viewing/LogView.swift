@@ -10,6 +10,7 @@ package struct LogView {
   private let choice: LogChoice
   private let names: [String: String]
   private let events: [ViewedRecord]
+  private let containers: [ContainerInspection]
   private let temporaryFolder: String
 
   /// More logs are read one after the other, since each open one takes a buffer and descriptors.
@@ -17,7 +18,7 @@ package struct LogView {
 
   package init(_ intake: EvidenceIntake, temporaryFolder: String? = nil) {
     let (evidence, folders) = EvidenceReader(intake).evidence()
-    let containers = evidence.engine.inspections.values
+    containers = evidence.engine.inspections.values
     let all = LogSet.all(of: intake.viewedLogs).sets
     let known = StackFacts.serviceNames(containers, evidence.project)
     let names = ContainerServices.joined(known, logs: all.map(\.name))
@@ -63,6 +64,9 @@ package struct LogView {
       let queue = merged.addQueue(
         service: service, container: set.files.first?.container, paths: paths)
       queue.isForeign = cursor.isForeign
+      if !set.name.first.contains(Evidence.logFilesFolder) {
+        cursor.container = containers.first { $0.service == service }
+      }
       if merged.cursors.count < Self.maxOpenLogs {
         merged.cursors.append(cursor)
         cursor.open()

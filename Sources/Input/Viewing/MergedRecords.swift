@@ -18,6 +18,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   /// The next record of each queue, the oldest last.
   private var heads: [Head] = []
   private var earlierProblems: [String] = []
+  private var earlierNotes: [String] = []
   private let spool: Spool
 
   init(_ spool: Spool) { self.spool = spool }
@@ -26,6 +27,9 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   package var problems: [String] {
     earlierProblems + cursors.flatMap(\.problems) + [spool.problem].compactMap { $0 }
   }
+
+  /// A message for each log of which the engine may have deleted lines.
+  package var notes: [String] { Set(earlierNotes + cursors.compactMap(\.rotationNote)).sorted() }
 
   func addQueue(service: String, container: String? = nil, paths: [String]) -> RecordQueue {
     let queue = RecordQueue(service: service, paths: paths, spool: spool)
@@ -37,6 +41,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   func readWhole(_ cursor: LogCursor, _ body: (Record) -> Void) {
     while spool.problem == nil, cursor.advance(body) {}
     earlierProblems += cursor.problems
+    if let note = cursor.rotationNote { earlierNotes.append(note) }
   }
 
   func start(events: [ViewedRecord]) {

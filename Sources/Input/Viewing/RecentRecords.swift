@@ -1,5 +1,6 @@
 import Interpretation
 package import Redaction
+package import Rules
 
 /// The last records of one service, which a watch shows around a finding.
 package struct RecentRecords {
@@ -27,9 +28,9 @@ package struct RecentRecords {
   }
 
   /// The lines as `view` shows them, the oldest first.
-  package func lines(_ redactor: inout Redactor?) -> [String] {
+  package func lines(_ rules: RuleIndex, _ redactor: inout Redactor?) -> [String] {
     let writer = RecordWriter(.columns)
-    let interpreter = TextInterpreter()
+    let interpreter = TextInterpreter(rules)
     for var record in records {
       record.text = redactor?.redact(record.text) ?? record.text
       record.interpret(by: interpreter)

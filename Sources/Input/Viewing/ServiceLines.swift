@@ -3,6 +3,7 @@ package import Intake
 import Interpretation
 import LogStream
 package import Redaction
+package import Rules
 
 /// Reads the log of one service again, for the records around a time, a line or a text.
 package struct ServiceLines {
@@ -34,13 +35,16 @@ package struct ServiceLines {
   }
 
   package let logs: LogView
+  private let rules: RuleIndex
 
   /// The bytes of a record that are kept at its start, and as many at its end.
   private static let maxRecordBytes = 4096
   /// The bytes of a log in which secrets are looked for that other lines may repeat unlabelled.
   private static let maxLearnedBytes = 16 << 20
 
-  package init(_ intake: EvidenceIntake) { logs = LogView(intake) }
+  package init(_ intake: EvidenceIntake, _ rules: RuleIndex) {
+    (logs, self.rules) = (LogView(intake), rules)
+  }
 
   /// Reads the records at a place; with `folds`, each kind of record is listed once.
   package func excerpt(
@@ -98,7 +102,7 @@ package struct ServiceLines {
   private func read(_ service: String, _ body: (_ number: Int, ViewedRecord) -> Void) {
     var keys = PrivateKeys()
     var number = 0
-    let interpreter = TextInterpreter()
+    let interpreter = TextInterpreter(rules)
     for var record in logs.records(withEvents: false, of: { $0 == service }) where !record.isBlank {
       number += 1
       keys.hide(in: &record)

@@ -47,6 +47,7 @@ package struct TriageConclusion {
       stack.evidence, model: stack.model, known: base.stack, findings: assessed.all,
       incidents: health.incidents, decisive: assessed.decisive, traces: assessed.traces,
       logs: pass.logs, clusterNodes: stack.clusterNodes)
+    observed.rules = knowledge.index
     observed.errors = assessed.ownErrors
     observed.failing = Set(health.statuses.filter { $0.state == .failing }.map(\.name))
     let causes = causes(of: stack, assessed, observed, base)

@@ -66,7 +66,7 @@ package struct TriageRun {
   package func run(_ parts: [LogPart]? = nil) -> Outcome {
     var product = product
     var (evidence, folders) = EvidenceReader(intake).evidence(for: &product)
-    let missing = MissingAnswers(in: evidence)
+    var missing = MissingAnswers(in: evidence)
     // A file of no known kind is used once the analysis asks for it, as for a mounted one.
     var asked: Set<String> = []
     evidence.readFile = { [read = evidence.readFile] path in
@@ -79,7 +79,8 @@ package struct TriageRun {
     let infos = evidence.paths.filter { $0.lastPathPart == "engine-info.json" }
     if infos.count == 1 { evidence.engineInfo = evidence.readFile(infos[0]).map(EngineInfo.init) }
     let inspections = evidence.engine.inspections.values
-    let (pass, chosen) = logs(parts, inspections, evidence.project, folders)
+    var (pass, chosen) = logs(parts, inspections, evidence.project, folders)
+    missing.markCutLogs(in: &pass, of: inspections)
     let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
     evidence.selection = chosen?.selection(in: pass)
     if let until = evidence.selection?.until { evidence.dropWhatFollows(until) }

@@ -58,7 +58,7 @@ package struct ContainerInspection: Equatable, Sendable {
   package var hasReadOnlyRoot = false
   package var extraHosts: [String] = []
   package var logDriver = ""
-  var logOptions: [String: String] = [:]
+  package var logOptions: [String: String] = [:]
 
   package init() {}
 

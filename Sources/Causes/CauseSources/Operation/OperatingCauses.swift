@@ -148,6 +148,6 @@ extension ObservedStack {
       let source = logs.first(where: { $0.service == service })?.sources.last,
       let bytes = evidence.readLog(source, EvidenceReader.maxFileBytes)
     else { return [] }
-    return StampedLog(bytes).last(OperationPolicy.comparedLines, until: time)
+    return StampedLog(bytes, rules).last(OperationPolicy.comparedLines, until: time)
   }
 }

@@ -26,6 +26,8 @@ package struct LineKinds: Sendable {
 
   /// Whether the log is one of very many, of which each may keep only little.
   package var isSmall: Bool = false
+  /// Whether the log lacks older lines; only the evidence beside it tells, so it is not stored.
+  package var isCut: Bool = false
   private var slots: [Kind] = []
   /// For each sort, ascending by key.
   private var index: [[(key: UInt64, slot: Int)]] = Sort.allCases.map { _ in [] }
@@ -56,10 +58,10 @@ package struct LineKinds: Sendable {
     recent.items.filter { $0.key == kind.key }.map(\.place)
   }
 
-  /// Whether a kind may have had records before it found room.
+  /// Whether a kind may have had records before it found room, or before the log begins.
   package func isCountPartial(_ kind: Kind) -> Bool {
     let (entries, (exact, room)) = (index[kind.sort.rawValue], capacity(kind.sort))
-    return room > 0 && entries.count >= exact + room && kind.key >= entries[exact].key
+    return isCut || room > 0 && entries.count >= exact + room && kind.key >= entries[exact].key
   }
 
   package var unexplained: [UnexplainedLines] { slots.compactMap(\.unexplained) + summed.values }

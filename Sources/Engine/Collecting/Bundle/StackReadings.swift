@@ -2,6 +2,7 @@ import Docker
 import Failures
 import Findings
 import Live
+import Rules
 
 /// Decides from the ends of the logs whether readings are worth their time, and takes them.
 struct StackReadings {
@@ -13,8 +14,12 @@ struct StackReadings {
   private static let recent = 300.0
 
   /// Pairs the containers with their logs, which are given by container id.
-  init(_ inspections: [ContainerInspection], logs: [String: [UInt8]], now: Timestamp) {
-    containers = inspections.filter { !$0.isOneOff }.map { ($0, StampedLog(logs[$0.id] ?? [])) }
+  init(
+    _ inspections: [ContainerInspection], logs: [String: [UInt8]], rules: RuleIndex?, now: Timestamp
+  ) {
+    containers = inspections.filter { !$0.isOneOff }.map {
+      ($0, StampedLog(logs[$0.id] ?? [], rules))
+    }
     self.now = now
   }
 

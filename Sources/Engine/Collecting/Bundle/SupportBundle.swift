@@ -204,7 +204,7 @@ package struct SupportBundle {
       } + unreachedNodes()
     let stackReader = StackReader(
       source.program, inspections, allowsExec: allowsExec, checkSeconds: checkSeconds)
-    let measured = StackReadings(inspections, logs: texts, now: now)
+    let measured = StackReadings(inspections, logs: texts, rules: knowledge?.value.index, now: now)
       .added(to: checked, by: stackReader, logins)
     // The engine holds a container up while it copies from it, so this follows the readings.
     let search = LogFiles(inspections, source, isLocal: host != nil)

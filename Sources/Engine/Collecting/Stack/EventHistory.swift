@@ -7,7 +7,7 @@ import Platform
 ///
 /// The engine holds only its last 256 events. Each `docker cp` of a diagnosis adds three, so that
 /// repeated diagnoses would displace the crashes that they are meant to explain.
-struct EventHistory {
+package struct EventHistory {
   private typealias Entry = (line: [UInt8], event: ContainerEvent)
 
   private let folder: String
@@ -29,6 +29,19 @@ struct EventHistory {
   init(_ containers: [String], in folder: String) {
     self.containers = containers
     self.folder = folder
+  }
+
+  /// Deletes the events of some projects, or of all; returns the files, each with whether it is gone.
+  package static func forget(projects: [String]?, _ environment: [String: String]) -> [(
+    path: String, isGone: Bool
+  )] {
+    guard let folder = StateFolder.path(environment).map({ $0 + "/events" }) else { return [] }
+    return ((try? FileSystem.names(in: folder, limit: 1 << 16)) ?? []).compactMap { name in
+      let path = "\(folder)/\(name)"
+      let project = entries(StateFile(path).bytes).first?.event.project
+      guard projects?.contains(project ?? "") ?? true else { return nil }
+      return (path, (try? FileManager.default.removeItem(atPath: path)) != nil)
+    }
   }
 
   /// Returns the engine's events behind the earlier ones that it has forgotten, and stores them.

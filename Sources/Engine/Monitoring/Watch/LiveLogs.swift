@@ -110,7 +110,7 @@ struct LiveLogs {
 
   /// The last lines of a service, the oldest first.
   func lastLines(of service: String, _ redactor: inout Redactor?) -> [String] {
-    recent[service]?.lines(&redactor) ?? []
+    recent[service]?.lines(index, &redactor) ?? []
   }
 
   /// Forgets the symptoms of a service whose new container has not written yet.

@@ -26,13 +26,11 @@ enum MemoryCommand: Command {
       wanted == nil || entry.project?.name == wanted
         || entry.project?.folder == wanted.map(FolderProject.resolved)
     }
-    var lines = entries.isEmpty ? ["Nothing is remembered\(wanted.map { " of " + $0 } ?? "")."] : []
+    var lines: [String] = []
     for entry in entries {
       let title = entry.project.map { "\($0.name) in \($0.folder)" } ?? "\(entry.path) (unreadable)"
       if words.has("--forget") {
-        guard store?.forget(entry) == true else {
-          return ExitStatus.incomplete.error("\(entry.path) cannot be deleted; check its owner")
-        }
+        guard store?.forget(entry) == true else { return undeletable(entry.path) }
         lines.append("forgot " + title)
         continue
       }
@@ -42,7 +40,20 @@ enum MemoryCommand: Command {
           + "\(Phrase.clock(seen)) UTC"
       }
     }
+    if words.has("--forget") {
+      let projects = wanted.map { [$0] + entries.compactMap(\.project?.name) }
+      let files = EventHistory.forget(projects: projects, commandContext.environment)
+      if let left = files.first(where: { !$0.isGone }) { return undeletable(left.path) }
+      if !files.isEmpty {
+        lines.append("forgot the earlier runs of " + files.count.counting("container"))
+      }
+    }
+    if lines.isEmpty { lines = ["Nothing is remembered\(wanted.map { " of " + $0 } ?? "")."] }
     return (SanitizedText.lines(lines.map { $0 + "\n" }.joined()), "", 0)
+  }
+
+  private static func undeletable(_ path: String) -> Outcome {
+    ExitStatus.incomplete.error("\(path) cannot be deleted; check its owner")
   }
 }
 

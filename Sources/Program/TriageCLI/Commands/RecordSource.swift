@@ -148,6 +148,7 @@ struct RecordSource {
     let (records, chosen) = try records(of: intake, withEvents: false)
     var printer = printer(RecordWriter(.columns), chosen)
     for record in records { printer.pass(record, to: body) }
+    notes += records.notes
     problems += records.problems + printer.filter.problems
     return chosen
   }

@@ -106,6 +106,7 @@ struct ViewCommand: Command {
       while !printer.isFull, let chosen = tail?.popFirst() { printer.show(chosen) }
       return printer.takeBytes(isPause: !printer.isFull)
     }
+    source.notes += records.notes
     source.problems += records.problems + printer.filter.problems
     guard printer.count == 0, words["--tail"] != "0", source.problems.isEmpty,
       source.selection.hasTimes

@@ -150,7 +150,7 @@ extension MCPTool {
     var place = ServiceLines.Place()
     (place.line, place.path) = (decisive?.line, decisive?.line == nil ? nil : decisive?.source)
     if place.line == nil { place.end = reading.endOfFailedRun(of: service) }
-    let excerpt = ServiceLines(reading.bundle.intake)
+    let excerpt = ServiceLines(reading.bundle.intake, reading.bundle.index)
       .excerpt(of: service, at: place, &reading.redactor)
     return ToolAnswer.Section(
       title: "The log of \(service) where it fails (\(FoldedRecords.legend))",

@@ -37,7 +37,7 @@ extension MCPTool {
       throw ToolCall.Failure("`time` must be like 14:30:05, 2026-01-02T14:30:05Z or 10m")
     }
     return try ToolTarget(call["target"], call).read { reading in
-      let lines = ServiceLines(reading.bundle.intake)
+      let lines = ServiceLines(reading.bundle.intake, reading.bundle.index)
       let known = reading.bundle.outcome.logs.map(\.service)
       let named = call["service"].map { known.contains($0) ? $0 : lines.logs.service(named: $0) }
       guard let service = named ?? (known.count == 1 ? known[0] : nil), known.contains(service)

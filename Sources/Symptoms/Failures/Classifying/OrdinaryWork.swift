@@ -15,8 +15,10 @@ enum OrdinaryWork {
   ]
 
   /// The last record of such work, if the log ends with it.
-  static func last(among lines: [CandidateLine], records: Int) -> Moment? {
-    let ordinary = lines.filter { records - $0.last < HealthPolicy.lastRecords && isOrdinary($0) }
+  static func last(among lines: [CandidateLine], records: Int, rules: RuleIndex) -> Moment? {
+    let ordinary = lines.filter {
+      records - $0.last < HealthPolicy.lastRecords && isOrdinary($0, rules)
+    }
     let repeated = Dictionary(grouping: ordinary, by: firstWords).filter { words, lines in
       !words.isEmpty && (lines.count > 1 || lines.contains { $0.count > 1 })
     }
@@ -25,13 +27,13 @@ enum OrdinaryWork {
     }
   }
 
-  private static func isOrdinary(_ line: CandidateLine) -> Bool {
+  private static func isOrdinary(_ line: CandidateLine, _ rules: RuleIndex) -> Bool {
     // Only suspicious records have recent occurrences.
     guard line.recordLevel == .quiet || line.recordLevel == .unknown && line.recent.isEmpty,
       line.messageText.first?.isWhitespace == false
     else { return false }
     let text = line.messageText.prefix(Excerpt.maxOrdinaryLength).lowercased()
-    let work = TextInterpreter().summary(of: line.written).work
+    let work = TextInterpreter(rules).summary(of: line.written).work
     return work?.outcome ?? .done == .done && work?.isProbe != true && !text.hasPrefix("at ")
       && !idleWords.contains { text.contains($0) }
   }

@@ -24,7 +24,7 @@ extension LogAnalysis {
         && (hasEnded || line.isFatal || $0.isError)
     }.prefix(2 * Self.maxDistance)
     // The headers of a logged request are the client's, whichever of them the files name too.
-    let fields = Self.isRequest(line.candidate.written) ? [] : [line.candidate.written]
+    let fields = isRequest(line.candidate.written) ? [] : [line.candidate.written]
     let context = record.map(String.init) + fields + neighbours.map(\.messageText)
     // An unhandled error may be about anything.
     let isKnown = line.quality >= .knownMessage && line.failureClass != .programBug
@@ -35,8 +35,8 @@ extension LogAnalysis {
     return complaint
   }
 
-  static func isRequest(_ text: String) -> Bool {
-    TextInterpreter().summary(of: text).work?.status != nil
+  func isRequest(_ text: String) -> Bool {
+    TextInterpreter(classifier.library.index).summary(of: text).work?.status != nil
   }
 
   /// The warnings and errors since a time that blame a word or a line, each with its symptom.

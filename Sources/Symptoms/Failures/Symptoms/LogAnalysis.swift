@@ -2,6 +2,7 @@ package import Findings
 package import Health
 package import Interpretation
 import Redaction
+import Rules
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.
 package struct LogAnalysis: Sendable {
@@ -70,7 +71,7 @@ package struct LogAnalysis: Sendable {
     let lastExit = activity.ends.last { $0.record < activity.records }?.record ?? 0
     log.work = OrdinaryWork.last(
       among: suspects.filter { $0.last > lastExit && !known.contains($0.last) },
-      records: activity.records)
+      records: activity.records, rules: classifier.library.index)
     let errors = lines.filter { !$0.isHarmless && ($0.isError || $0.quality >= .knownMessage) }
     let exits = LoggedExits(activity, log, lastError: errors.map(\.last).max() ?? 0)
     let areRunsKnown = service.isRunning != nil || exits.hasRecovered

@@ -64,7 +64,7 @@ package struct ServiceFailure: Sendable {
   /// An error that points at a wrong line there says more than one of unknown wording that does
   /// not, and shows its class without a rule.
   package mutating func locate(with search: PlaceSearch, isFailing: Bool) {
-    guard line.quality >= .knownMessage || !LogAnalysis.isRequest(line.messageText) else { return }
+    guard line.quality >= .knownMessage || !analysis.isRequest(line.messageText) else { return }
     places = search.places(of: analysis.complaint(line, among: ranked))
     let isSettled = namesOwnFault && line.failureClass != .settingInvalid
     let rivals =

@@ -1,6 +1,7 @@
 @testable import Collecting
 import Docker
 import Findings
+import Platform
 import TestSupport
 import Testing
 
@@ -24,6 +25,19 @@ import Testing
   @Test(arguments: 0...3) func aForgottenCrashComesBackOnce(count: Int) throws {
     let actions = ["start", "die", "start"]
     #expect(try Self.remembered(actions, forgetting: count) == actions)
+  }
+
+  @Test(arguments: [(nil, 1), (["shop"], 1), (["blog"], 0)] as [([String]?, Int)])
+  func onlyTheNamedProjectIsForgotten(projects: [String]?, count: Int) throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    let environment = ["HOME": folder.path]
+    let actor = #""Actor":{"ID":"c1","Attributes":{"com.docker.compose.project":"shop"}}"#
+    let start = Array("{\"Type\":\"container\",\"Action\":\"start\",\(actor),\"time\":1}\n".utf8)
+    _ = EventHistory(["c1"], in: try #require(StateFolder.path(environment)) + "/events")
+      .completing(start + start)
+    #expect(EventHistory.forget(projects: projects, environment).count == count)
+    #expect(EventHistory.forget(projects: nil, environment).count == 1 - count)
   }
 
   @Test func anEndWithoutItsNextStartIsNotKept() throws {
