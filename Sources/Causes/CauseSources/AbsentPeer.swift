@@ -1,6 +1,5 @@
 import ComposeFile
 import Diagnosis
-import Docker
 import Findings
 import Intake
 import Remedies

@@ -1,4 +1,3 @@
-import StackModel
 import Docker
 import Basics
 import ComposeFile

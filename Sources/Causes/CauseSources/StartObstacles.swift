@@ -1,7 +1,6 @@
 import Basics
 import ComposeFile
 import Diagnosis
-import Docker
 import Findings
 import Intake
 import Remedies

@@ -1,5 +1,4 @@
 package import Basics
-import Diagnosis
 package import Docker
 package import Findings
 package import Health

@@ -1,9 +1,7 @@
-import Analysis
 import Basics
 import Diagnosis
 import Findings
 import Redaction
-import ReportModel
 import StackModel
 
 /// The remedies of a diagnosis as a commented shell script.

@@ -1,4 +1,3 @@
-import Basics
 import Collecting
 import Diagnosis
 import Docker

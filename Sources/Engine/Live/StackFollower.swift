@@ -1,5 +1,4 @@
 package import Docker
-import Findings
 package import Platform
 
 /// An event in a followed stack.

@@ -1,6 +1,5 @@
 import Basics
 import Diagnosis
-import Findings
 import Rendering
 import ReportModel
 

@@ -5,7 +5,6 @@ import Failures
 import Intake
 import Platform
 package import Rules
-import YAML
 
 /// What the program knows before it sees any input: rules and causes, with what is wrong with their
 /// files.

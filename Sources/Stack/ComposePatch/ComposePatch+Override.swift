@@ -1,6 +1,5 @@
 package import ComposeFile
 package import Findings
-import YAML
 
 extension ComposePatch {
   /// One compose file with a setting in the service's own lines, whatever the service inherits.

@@ -1,4 +1,3 @@
-import Basics
 package import Findings
 
 /// Finds the key of a compose service that governs a class of failure; errors seldom name it.

@@ -2,7 +2,6 @@ import Basics
 import ComposeFile
 import Diagnosis
 import Findings
-import Health
 package import Intake
 import Redaction
 import Remedies

@@ -1,8 +1,6 @@
 import Basics
 package import Diagnosis
-import Docker
 package import Findings
-import Health
 import Intake
 import Remedies
 import StackModel

@@ -2,7 +2,6 @@ import Basics
 import Diagnosis
 package import Docker
 import Findings
-import Remedies
 import StackModel
 
 /// A fault that arises while a stack works, without any edit; the raw value is its finding's id.

@@ -1,9 +1,7 @@
 import Basics
 import Diagnosis
 import Docker
-import Failures
 import Findings
-import Health
 import Intake
 import Remedies
 import StackModel

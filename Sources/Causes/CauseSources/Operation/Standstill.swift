@@ -2,7 +2,6 @@ import Basics
 import ComposeFile
 package import Diagnosis
 package import Docker
-import Findings
 import Remedies
 package import StackModel
 

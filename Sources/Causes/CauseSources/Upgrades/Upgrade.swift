@@ -4,7 +4,6 @@ import Docker
 import Findings
 import Health
 import Intake
-import StackModel
 
 /// A change of a service's image that the engine or the log shows, without a remembered state.
 struct Upgrade {

@@ -1,5 +1,3 @@
-import Findings
-
 /// The result of `CauseTable`: the chosen candidates, and why each other one was passed over.
 struct CauseChoice {
   /// In the order of the rows.

@@ -1,5 +1,4 @@
 import Basics
-import Findings
 
 /// Describes the missing inputs that would decide about a cause, and what each would show.
 struct UnseenEvidence {

@@ -1,7 +1,5 @@
 import Basics
 import Diagnosis
-import Docker
-import Findings
 import Health
 import StackModel
 

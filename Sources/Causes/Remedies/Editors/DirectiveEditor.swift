@@ -1,5 +1,3 @@
-import ComposeFile
-import Diagnosis
 import Findings
 import StackModel
 

@@ -1,8 +1,6 @@
-import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Findings
-import StackModel
 
 /// Doubles a `$` that is part of a secret, and that compose took for the start of a variable.
 ///

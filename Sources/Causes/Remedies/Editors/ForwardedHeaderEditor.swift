@@ -1,4 +1,3 @@
-import Diagnosis
 import Findings
 
 /// Gives a header that a proxy forwards the value that its client has sent.

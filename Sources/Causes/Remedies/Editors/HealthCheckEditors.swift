@@ -1,5 +1,4 @@
 import Basics
-import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Docker

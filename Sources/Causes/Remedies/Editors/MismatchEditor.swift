@@ -1,5 +1,4 @@
 import Basics
-import ComposeFile
 import Diagnosis
 import Findings
 import StackModel

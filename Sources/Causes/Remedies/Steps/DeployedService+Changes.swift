@@ -1,5 +1,4 @@
 import StackModel
-import Diagnosis
 
 /// Settings of a service with one part changed and all else kept.
 extension DeployedService {

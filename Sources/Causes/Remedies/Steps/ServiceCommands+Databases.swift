@@ -1,6 +1,5 @@
 import StackModel
 import BuiltInPatterns
-import Diagnosis
 
 /// Commands that run a database's client as its superuser.
 ///

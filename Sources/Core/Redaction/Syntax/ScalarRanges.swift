@@ -1,5 +1,3 @@
-import Basics
-
 /// Where the scalars of a JSON or YAML text stand, so that redaction leaves its syntax alone.
 package struct ScalarRanges {
   /// The bytes between the quotes, in order; of YAML also plain scalars and comments.

@@ -1,8 +1,6 @@
-import Analysis
 import Failures
 import Findings
 import Intake
-import ReportModel
 
 /// The refusals that a change asks for in its own words, while the service serves other requests.
 struct Announcement {

@@ -1,10 +1,8 @@
-import Analysis
 import Basics
 import ComposeFile
 import Findings
 import Intake
 import Redaction
-import ReportModel
 import StackModel
 
 /// Compares the files of a project with earlier texts, each pair once for all services.

@@ -1,4 +1,3 @@
-import Analysis
 import Basics
 import ComposeFile
 import Docker
@@ -7,7 +6,6 @@ import Findings
 import Intake
 import Platform
 import Redaction
-import ReportModel
 import StackModel
 
 /// A service as it is now: the state that may be remembered, and its changes since another.

@@ -1,4 +1,3 @@
-import Analysis
 import Docker
 import Intake
 import Live

@@ -1,6 +1,3 @@
-import Analysis
-import Basics
-import ComposeFile
 import Docker
 import Intake
 import Live

@@ -1,7 +1,4 @@
-import Diagnosis
-import Analysis
 import Basics
-import ComposeChecks
 import ComposeFile
 package import Docker
 package import Intake

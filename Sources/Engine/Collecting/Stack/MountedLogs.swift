@@ -1,4 +1,3 @@
-import Basics
 import Docker
 import Findings
 import Intake

@@ -1,8 +1,6 @@
 import Basics
-import ComposeFile
 import Docker
 import Findings
-import StackModel
 
 /// The questions that are worth their time only for a container in trouble.
 extension WorkspaceSurvey {

@@ -1,6 +1,5 @@
 import Basics
 import Findings
-import ReportModel
 
 /// Edits of lines that show no secret and do not depend on line ends; the input of `logtriage edit`.
 ///

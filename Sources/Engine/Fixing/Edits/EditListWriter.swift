@@ -1,10 +1,8 @@
-import Analysis
 import Basics
 import Diagnosis
 import Findings
 import Intake
 import Redaction
-import ReportModel
 
 /// Writes the edited files of a remedy as an ``EditList``.
 struct EditListWriter {

@@ -1,7 +1,6 @@
 import Basics
 import Collecting
 package import Diagnosis
-import Docker
 import Findings
 import Redaction
 import Remedies

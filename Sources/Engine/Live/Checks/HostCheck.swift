@@ -1,5 +1,4 @@
 package import Docker
-import Findings
 
 /// The checks that read the host's own files, for an engine that runs on this machine.
 struct HostCheck {

@@ -3,7 +3,6 @@ import ComposeFile
 import Findings
 import Platform
 import Redaction
-import ReportModel
 
 /// The user's program for messages, which takes each on standard input.
 package struct NotifyCommand: Sendable {

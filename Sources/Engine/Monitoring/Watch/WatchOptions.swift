@@ -1,5 +1,4 @@
 package import Collecting
-import Analysis
 package import Diagnosis
 package import Findings
 package import Live

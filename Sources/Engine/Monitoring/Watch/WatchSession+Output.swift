@@ -1,12 +1,10 @@
 import Analysis
 import Diagnosis
 import Docker
-import Failures
 import Findings
 import Health
 import Intake
 import Live
-import Redaction
 import Rendering
 
 /// Output of a watch: findings, the diagnosis, the current state and the report.

@@ -1,6 +1,5 @@
 import Basics
 import Docker
-import EvidenceFiles
 import StackModel
 
 /// The site of saved or collected evidence.

@@ -1,5 +1,4 @@
 import Basics
-import LogStream
 
 /// Keeps a CI runner from obeying text that logtriage quotes from its input.
 ///

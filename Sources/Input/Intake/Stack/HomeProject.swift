@@ -1,6 +1,5 @@
 package import ComposeFile
 package import Docker
-import Findings
 
 /// Which of several compose projects on one machine the analysis is about.
 package enum HomeProject {

@@ -1,4 +1,3 @@
-import ComposeFile
 package import Findings
 package import StackModel
 

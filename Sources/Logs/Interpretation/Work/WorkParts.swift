@@ -1,6 +1,5 @@
 import Basics
 import LogStream
-import Matching
 import Rules
 
 /// What one record says about a request or a job: the general reading, corrected by formats.

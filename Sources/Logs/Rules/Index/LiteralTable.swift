@@ -1,5 +1,4 @@
 import Findings
-import LogStream
 import Matching
 
 /// The keywords and one literal of each template, with what a hit of each means.

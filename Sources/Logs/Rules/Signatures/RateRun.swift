@@ -1,5 +1,3 @@
-import Findings
-
 /// What a signature with a rate remembers of one source of one service.
 ///
 /// A match counts when it lies in a run of `count` matches, one after the other, of which the last

@@ -1,5 +1,3 @@
-import Findings
-
 /// What a signature with a sequence remembers of one source of one service.
 ///
 /// Records without a time cannot be judged and never fire.

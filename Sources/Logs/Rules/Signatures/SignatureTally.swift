@@ -1,4 +1,3 @@
-import Findings
 import LogStream
 
 /// All matches of one signature in one service, counted or still undecided.

@@ -1,5 +1,4 @@
 import Basics
-import LogStream
 
 /// The lexical classes of a token in an English log.
 struct WordClass: OptionSet, Sendable {

@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 import WeaviateCopy
 import Synchronization
 

@@ -1,7 +1,5 @@
-import Analysis
 import Findings
 import Intake
-import ReportModel
 import Synchronization
 
 /// A progress line on standard error for long input.

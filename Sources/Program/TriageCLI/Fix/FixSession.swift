@@ -1,11 +1,8 @@
-import Analysis
 import Diagnosis
 import Findings
 import Fixing
 import Intake
-import Redaction
 import Rendering
-import ReportModel
 
 /// The terminal's side of `fix --apply`: it shows the progress, asks, and words the result.
 final class FixSession: RepairUser {

@@ -2,7 +2,6 @@ import Analysis
 import Intake
 import JSON
 import Redaction
-import WeaviateTriage
 
 extension MCPTool {
   static let file = MCPTool(

@@ -3,9 +3,7 @@ import Basics
 import Diagnosis
 import Findings
 import Redaction
-import Rendering
 import ReportModel
-import WeaviateTriage
 
 extension MCPTool {
   static let stack = MCPTool(

@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// The answer of a tool: redacted sections, shortened to a budget of tokens.
 struct ToolAnswer {

@@ -7,7 +7,6 @@ import Collecting
 import Platform
 import Redaction
 import ReportModel
-import Rules
 
 /// The argument `target` of a call: a path inside the server's folders, or a name of containers.
 struct ToolTarget {

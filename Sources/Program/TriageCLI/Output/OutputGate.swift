@@ -1,8 +1,6 @@
-import Analysis
 import Findings
 import Intake
 import Redaction
-import ReportModel
 
 /// The final filter on a command's output, which removes secrets and terminal control characters.
 ///

@@ -1,4 +1,3 @@
-import Basics
 import CauseSources
 import Diagnosis
 import Docker

@@ -1,6 +1,5 @@
 import Basics
 import BuiltInPatterns
-import ComposeChecks
 import ComposeFile
 import Docker
 import Findings

@@ -1,5 +1,4 @@
 import CauseSources
-import ComposeFile
 import Diagnosis
 import Docker
 import Findings

@@ -1,7 +1,6 @@
 import Basics
 import Diagnosis
 import Findings
-import ReportModel
 
 /// The part of a remedy that fits into a short report and is safe to follow.
 struct FixOutline {

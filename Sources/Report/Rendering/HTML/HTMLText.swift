@@ -1,7 +1,5 @@
 import Basics
 import Findings
-import Redaction
-import ReportModel
 
 /// Escapes text for an HTML page that is also well-formed XML.
 enum HTMLText {

@@ -1,6 +1,3 @@
-import Findings
-import ReportModel
-
 /// Writes blocks as HTML; long lists and tables are truncated, with a count of the rest.
 enum HTMLWriter {
   private static let maxRows = 400

@@ -1,6 +1,5 @@
 import Findings
 import JSON
-import ReportModel
 
 /// The members `code` and `changes` of the JSON report.
 enum JSONWorkspace {

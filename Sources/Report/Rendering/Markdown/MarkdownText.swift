@@ -1,7 +1,6 @@
 import Basics
 import Findings
 import Redaction
-import ReportModel
 
 /// Escapes text for Markdown, so that it creates no markup, link or mention.
 ///

@@ -1,7 +1,6 @@
 import Basics
 import Diagnosis
 import Findings
-import ReportModel
 
 /// The answer in at most three lines for each fault: the service, its line, and the fix.
 ///

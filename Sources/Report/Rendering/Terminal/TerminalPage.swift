@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// Builds terminal output, wrapped to the width except for commands and diffs.
 struct TerminalPage {

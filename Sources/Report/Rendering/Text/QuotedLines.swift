@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// A quoted line with those around it, numbered as in its file.
 enum QuotedLines {

@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// Breaks prose into lines of at most a number of terminal cells.
 package enum Wrapping {

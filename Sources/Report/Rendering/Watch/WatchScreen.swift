@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// The state and layout of the full-screen watch view.
 ///

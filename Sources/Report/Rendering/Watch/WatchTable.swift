@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// The service table of the watch screen, fitted to the terminal's width.
 struct WatchTable {

@@ -1,5 +1,3 @@
-import Basics
-
 /// Finds the connections in the settings of one client, without knowing its application.
 struct ConnectionFinder {
   let settings: [Setting]

@@ -1,6 +1,5 @@
 import Basics
 import ComposeFile
-import Findings
 
 /// Compares the host and the port of a connection with the services and their listeners.
 struct AddressMismatches {

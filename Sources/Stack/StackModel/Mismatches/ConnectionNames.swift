@@ -1,5 +1,4 @@
 import Basics
-import ComposeFile
 
 /// The words by which a log line can name the connection of a mismatch, or another of its client.
 struct ConnectionNames: Sendable {

@@ -1,6 +1,5 @@
 import Basics
 import Findings
-import Matching
 import Platform
 
 /// Guesses the class of an unknown message from its nearest known ones.

@@ -1,5 +1,4 @@
 import Basics
-import JSON
 import Weaviate
 
 /// The end of a repair: what is lost, and what is left behind.

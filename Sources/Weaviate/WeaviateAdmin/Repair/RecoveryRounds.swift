@@ -1,5 +1,4 @@
 import WeaviateCopy
-import JSON
 import Weaviate
 
 /// Serves each shard of the inventory through a temporary node, and copies it into the cluster.

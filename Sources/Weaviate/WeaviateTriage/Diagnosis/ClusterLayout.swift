@@ -1,6 +1,4 @@
-import Analysis
 import Basics
-import ComposeChecks
 package import Docker
 package import Findings
 import StackModel

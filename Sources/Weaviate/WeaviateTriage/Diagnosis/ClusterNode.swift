@@ -1,8 +1,5 @@
-import Analysis
-import ComposeChecks
 import Diagnosis
 import Docker
-import Findings
 import StackModel
 import Weaviate
 

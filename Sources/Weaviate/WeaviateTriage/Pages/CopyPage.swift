@@ -1,7 +1,6 @@
 import Findings
 import WeaviateAdmin
 import Rendering
-import ReportModel
 package import WeaviateCopy
 
 /// The text of a copy's report or plan.

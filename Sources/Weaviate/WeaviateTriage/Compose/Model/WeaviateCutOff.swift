@@ -1,4 +1,3 @@
-import ComposeChecks
 import Findings
 import StackModel
 

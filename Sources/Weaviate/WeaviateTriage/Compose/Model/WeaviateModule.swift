@@ -1,5 +1,4 @@
 import Basics
-import ComposeChecks
 import StackModel
 import YAML
 

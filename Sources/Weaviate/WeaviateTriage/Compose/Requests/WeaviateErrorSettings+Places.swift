@@ -1,5 +1,4 @@
 import Basics
-import ComposeChecks
 import ComposeFile
 import Findings
 import StackModel
