@@ -1,7 +1,7 @@
 import Basics
 import Findings
 import Intake
-import Interpretation
+package import Interpretation
 import LogStream
 import Rules
 
@@ -159,9 +159,13 @@ package final class RecordWriter {
   private func compose(_ record: ViewedRecord, usesColor: Bool) {
     body.removeAll()
     record.withText { text in
+      // Compose goes back to the start of the line before it tells an exit.
+      if record.isEvent {
+        return body.append(printable: text.dropping(text.hasPrefix("\r") ? 1 : 0))
+      }
       var parts = parts(of: text, hasLevel: record.level != nil)
       if let request = record.event?.work, request.status != nil, request.target != nil {
-        writeRow(of: request)
+        Self.row(of: request).withByteText { body.append(printable: $0) }
         let isTrouble = record.event?.role.isTrouble == true
         if !record.showsWholeLine {
           parts?.fields.removeAll { field in !Self.isAboutError(field) }
@@ -174,7 +178,7 @@ package final class RecordWriter {
         if parts == nil || parts?.message?.isEmpty == false { body.append(literal: "  ") }
       }
       guard let (message, fields) = parts else {
-        return body.append(printable: record.isEvent ? text : withoutHeader(text, of: record))
+        return body.append(printable: withoutHeader(text, of: record))
       }
       if let message { body.append(printable: message) }
       for field in fields {
@@ -202,13 +206,13 @@ package final class RecordWriter {
   }
 
   /// `GET /carts/7 502 12ms 10.0.0.1 id=7f`, whatever the format of the line.
-  private func writeRow(of request: LoggedWork<String>) {
+  package static func row(of request: LoggedWork<String>) -> String {
     let duration = request.seconds.map(Phrase.elapsed)
     let words = [
       request.method, request.target, request.status.map(String.init), duration, request.client,
       request.id.map { "id=\($0)" },
     ]
-    words.compactMap { $0 }.joined(separator: " ").withByteText { body.append(printable: $0) }
+    return words.compactMap { $0 }.joined(separator: " ")
   }
 
   private static func isAboutError(_ field: RecordFields.Field) -> Bool {

@@ -14,6 +14,8 @@ extension [OutageLines] {
   private static let maxBytesOfOutage = 70_000
   /// The bytes of a record's start, and of its end.
   private static let keptRecordBytes = 1200
+  /// A longer access line is folded behind its row.
+  private static let maxRequestBytes = 200
 
   /// The outages with the lines around each, from records in the order of time.
   package func addingLines(
@@ -31,8 +33,6 @@ extension [OutageLines] {
     for var record in all() {
       keys.hide(in: &record)
       record.interpret(by: interpreter)
-      // A ticket has no `--raw`, so its requests stay as they were written.
-      record.event?.work = nil
       for index in samples.indices { samples[index].take(record) }
       if samples.allSatisfy(\.isComplete) { break }
     }
@@ -46,14 +46,25 @@ extension [OutageLines] {
         // Each record may take a few times its share, and the last ones are not lost for the first.
         let allowed = Swift.min(
           Self.keptRecordBytes, Swift.max(100, 2 * room / (records.count - number)))
+        // A ticket has no `--raw`, so its requests stay as they were written.
+        let work = record.event?.work.take()
+        let error = record.withText { interpreter.event(of: $0).error }
         record.text = [UInt8](redact(record.shortText(allowed)).utf8)
         room -= record.text.count
         let severity: Severity? =
           record.gravity.flatMap { $0 >= .error ? .error : $0 == .warning ? .warning : nil }
+        var text = (record.isEvent ? "*** " : "") + writer.message(of: record)
+        // The page folds all but the first line.
+        if let error, let type = error.type, !text.prefix(while: { $0 != "\n" }).contains(type) {
+          text = redact(error.text) + "\n" + text
+        } else if let work, work.status != nil, text.utf8.count > Self.maxRequestBytes {
+          text =
+            String(redact(RecordWriter.row(of: work)).prefix(Self.maxRequestBytes)) + "\n" + text
+        }
         return OutageLines.Row(
           time: record.time.map(Timestamp.init(nanoseconds:)),
           service: record.replica ?? record.service,
-          severity: severity, text: (record.isEvent ? "*** " : "") + writer.message(of: record))
+          severity: severity, text: text)
       }
     }
     return outages

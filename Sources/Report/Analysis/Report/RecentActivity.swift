@@ -17,6 +17,8 @@ struct RecentActivity {
   private static let minRepeats = 8
   /// A line that has not come for so many seconds no longer repeats.
   private static let maxPause = 30.0
+  /// The engine's start and a ready line within so many seconds are one start.
+  private static let startSeconds = 15.0
   /// The services whose starts are looked for; a chart has fewer rows.
   private static let maxCharted = 64
 
@@ -44,7 +46,10 @@ struct RecentActivity {
         row.durations.merge(timing.durations)
       }
       if index < Self.maxCharted, let begin, let outages {
-        row.starts = outages.laterStarts(of: service, since: begin)
+        for start in outages.laterStarts(of: service, since: begin)
+        where row.starts.last.map(start.seconds(since:)) ?? .infinity > Self.startSeconds {
+          row.starts.append(start)
+        }
       }
       return row
     }

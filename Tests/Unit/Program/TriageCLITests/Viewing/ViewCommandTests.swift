@@ -46,6 +46,11 @@ import Testing
         """)
   }
 
+  @Test func anExitAfterACarriageReturnBelongsToItsContainer() throws {
+    let log = "web-1  | a\nweb-1  | b\n\rweb-1 exited with code 1\n"
+    #expect(try Self.run(["all.log": log]).output.hasSuffix("web | *** web-1 exited with code 1\n"))
+  }
+
   @Test(arguments: [
     (["--errors"], ["KeyError", "/price"], ["/items", "slow query"]),
     (["--where", "status>=500"], ["/price"], ["/items", "KeyError"]),
