@@ -188,7 +188,9 @@ let package = Package(
         "ReportModel", "Rules", "StackModel", "Templates", "Viewing", "YAML",
       ]),
 
-    module("Weaviate/Weaviate", ["Basics", "Essentials", "Findings", "JSON", "Platform"]),
+    module(
+      "Weaviate/Weaviate",
+      ["Basics", "BuiltInPatterns", "Essentials", "Findings", "JSON", "Platform", "YAML"]),
     module("Weaviate/WeaviateCopy", ["Basics", "JSON", "Weaviate"]),
     module(
       "Weaviate/WeaviateAdmin",

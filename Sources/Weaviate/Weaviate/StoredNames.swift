@@ -21,13 +21,11 @@ enum StoredNames {
     let service = cluster.service(of: member.name)
     let fixes = service.map { [SettingChange.environment($0, "CLUSTER_HOSTNAME", foreign[0])] }
     return [
-      ClusterFindings.finding(
-        "configuration-of-other-names", .error,
-        "The RAFT state on disk is that of nodes with other names",
+      Finding(
+        api: "configuration-of-other-names",
         proves:
           "\(member.name) holds the state of a cluster of \(member.members.joined(separator: ", ")) "
-          + "and is none of them, so it may not vote.",
-        about: ClusterFindings.subject(member.name, in: cluster),
+          + "and is none of them, so it may not vote.", about: cluster.subject(member.name),
         samples: LeadershipChecks.samples(cluster, [member]),
         values: ["old": foreign, "node": [member.name]], fixes: isCertain ? fixes ?? [] : [])
     ]
@@ -42,12 +40,11 @@ enum StoredNames {
     let absent = member.voters.filter { !known.contains($0) }
     guard !absent.isEmpty else { return [] }
     return [
-      ClusterFindings.finding(
-        "voters-without-service", .error, "Voters of the stored RAFT cluster have no service here",
+      Finding(
+        api: "voters-without-service",
         proves: "\(absent.joined(separator: ", ")) are still counted for the majority. Their "
           + "services were taken out of the compose file, or got other names.",
-        about: ClusterFindings.subject(member.name, in: cluster),
-        samples: LeadershipChecks.samples(cluster, [member]),
+        about: cluster.subject(member.name), samples: LeadershipChecks.samples(cluster, [member]),
         values: ["voters": absent, "node": [member.name]])
     ]
   }

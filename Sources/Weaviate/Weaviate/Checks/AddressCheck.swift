@@ -16,11 +16,8 @@ package enum AddressCheck {
     // A single follower is registered as soon as the former owner of its address is.
     guard moved.count > 1 || moved.first?.name == leader.name else { return [] }
     return moved.map { name, other in
-      ClusterFindings.finding(
-        "addresses-swapped", .warning,
-        "The node has the address that RAFT stores for another node",
-        proves: "The leader cannot register the nodes again, and schema changes fail on some.",
-        about: ClusterFindings.subject(name, in: cluster),
+      Finding(
+        api: "addresses-swapped", about: cluster.subject(name),
         samples: [
           (
             cluster.statisticsSource(of: leader.name),

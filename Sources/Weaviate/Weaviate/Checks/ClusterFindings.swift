@@ -1,4 +1,6 @@
+import BuiltInPatterns
 package import Findings
+import YAML
 
 /// Runs the checks on the nodes' responses; all findings are of kind `api`.
 package enum ClusterFindings {
@@ -47,21 +49,35 @@ package enum ClusterFindings {
       + ReadCheck.findings(cluster) + LossChecks.neverStored(cluster, placement)
       + IndexChecks.findings(cluster)
   }
+}
 
-  /// Makes a finding of kind `api` about a service, a node or a collection.
-  static func finding(
-    _ name: String, _ severity: Severity, _ title: String, proves: String = "",
+extension Finding {
+  private static let rows: [String?: [YAMLNode]] = Dictionary(
+    grouping: BuiltInPatterns.table("weaviate-findings"), by: \.["id"]?.text)
+
+  /// The severity and the texts of an id in `weaviate-findings.yaml`.
+  static func row(_ id: String) -> (severity: Severity, title: String, proves: String) {
+    func text(_ key: String) -> String { rows[id]?.first?[key]?.text ?? "" }
+    return (Severity(rawValue: text("severity")) ?? .error, text("title"), text("proves"))
+  }
+
+  /// A finding of kind `api`; its row has what is not given.
+  init(
+    api name: String, severity: Severity? = nil, title: String? = nil, proves: String? = nil,
     about subject: Subject? = nil, samples: [(source: String, text: String)] = [],
     values: [String: [String]] = [:], fixes: [SettingChange] = []
-  ) -> Finding {
-    Finding(
-      id: "weaviate/api/\(name)", kind: .api, severity: severity, title: title, proves: proves,
-      subject: subject, samples: samples.map { Evidence(source: $0.source, text: $0.text) },
-      values: values, fixes: fixes)
+  ) {
+    let id = "weaviate/api/\(name)"
+    let row = Self.row(id)
+    self.init(
+      id: id, kind: .api, severity: severity ?? row.severity, title: title ?? row.title,
+      proves: proves ?? row.proves, subject: subject,
+      samples: samples.map { Evidence(source: $0.source, text: $0.text) }, values: values,
+      fixes: fixes)
   }
+}
 
+extension ClusterView {
   /// The subject of a node: its service where known, else the node.
-  static func subject(_ node: String, in cluster: ClusterView) -> Subject {
-    cluster.service(of: node).map(Subject.service) ?? .node(node)
-  }
+  func subject(_ node: String) -> Subject { service(of: node).map(Subject.service) ?? .node(node) }
 }

@@ -55,13 +55,11 @@ enum ClusterIntactCheck: Equatable {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     guard Self(cluster) == .proven else { return [] }
     return [
-      ClusterFindings.finding(
-        "whole", .info, "All nodes are ready, see each other and are one cluster",
-        proves: "The logged errors about lost peers, elections or joins are over.",
+      Finding(
+        api: "whole",
         samples: cluster.views.map {
           ($0.source(.ready), "\($0.service): ready, \($0.nodes?.count ?? 0) nodes")
-        },
-        values: ["nodes": cluster.members.keys.sorted()])
+        }, values: ["nodes": cluster.members.keys.sorted()])
     ]
   }
 

@@ -113,7 +113,8 @@ package struct CollectionNeeds {
 
   private func finding(_ name: String, _ title: String, _ values: [String: [String]]) -> Finding {
     let source = view.source(view.schema == nil ? .schemaLocal : .schema)
-    return ClusterFindings.finding(
-      name, .info, title, about: .service(view.service), samples: [(source, title)], values: values)
+    return Finding(
+      api: name, severity: .info, title: title, about: .service(view.service),
+      samples: [(source, title)], values: values)
   }
 }

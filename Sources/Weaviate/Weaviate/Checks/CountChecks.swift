@@ -37,47 +37,29 @@ enum CountChecks {
     if distinct.count == 1 {
       guard areReplicas, !cluster.views.contains(where: { $0.hasObject[collection.name] == false })
       else { return [] }
-      return [
-        ClusterFindings.finding(
-          "counts-equal", .info, "All replicas hold the same number of objects", about: subject,
-          samples: samples)
-      ]
+      return [Finding(api: "counts-equal", about: subject, samples: samples)]
     }
     let listed = cluster.views.compactMap { $0.equalObjects[collection.name] }.first
     if let listed, let node = miscounting(collection, listed: listed) {
       return [
-        ClusterFindings.finding(
-          "count-wrong", .error, "All replicas list the same objects, but one node's count differs",
-          about: .service(cluster.service(of: node) ?? node), samples: samples,
+        Finding(
+          api: "count-wrong", about: .service(cluster.service(of: node) ?? node), samples: samples,
           values: ["counts": [text], "collection": [collection.name]])
       ]
     }
     if listed != nil {
       let note = "all replicas of \(collection.name) list the same objects, but count \(text)"
       return [
-        ClusterFindings.finding(
-          "objects-equal", .info,
-          "All replicas list the same objects, although their counts differ",
-          about: subject, samples: samples, values: ["note": [note]])
+        Finding(api: "objects-equal", about: subject, samples: samples, values: ["note": [note]])
       ]
     }
     guard collection.countsDiffer else {
-      return [
-        ClusterFindings.finding(
-          "counts-in-flux", .info, "The counts differ by no more than writes in flight explain",
-          about: subject, samples: samples)
-      ]
+      return [Finding(api: "counts-in-flux", about: subject, samples: samples)]
     }
     var result = [
-      ClusterFindings.finding(
-        areReplicas ? "counts-differ" : "counts-differ-by-node", .error,
-        areReplicas
-          ? "Replicas of a collection hold different numbers of objects"
-          : "The count depends on the node that is asked",
-        proves: areReplicas
-          ? "Writes were missed by some replicas and nothing has repaired them yet."
-          : "The nodes do not all reach the shards of the others.",
-        about: subject, samples: samples,
+      Finding(
+        api: areReplicas ? "counts-differ" : "counts-differ-by-node", about: subject,
+        samples: samples,
         values: [
           "counts": [text], "collection": [collection.name], "odd": odd(collection.counts),
           "behind": collection.counts.filter { $0.value == distinct.min() }.keys.sorted(),
@@ -86,9 +68,7 @@ enum CountChecks {
     let empty = collection.counts.filter { $0.value == 0 }.keys.sorted()
     if collection.factor > 1, !empty.isEmpty {
       result.append(
-        ClusterFindings.finding(
-          "replica-empty", .error, "A replica is empty while others hold objects", about: subject,
-          samples: samples, values: ["nodes": empty]))
+        Finding(api: "replica-empty", about: subject, samples: samples, values: ["nodes": empty]))
     }
     return result
   }
@@ -134,10 +114,10 @@ enum CountChecks {
         guard let collection = entry.key.countedCollection, isFailure(entry.value) else {
           return nil
         }
-        return ClusterFindings.finding(
-          "count-failed", .warning, "Objects of a collection cannot be counted through this node",
-          about: .service(view.service), samples: [(entry.value.source, entry.value.message)],
-          values: ["collection": [collection]])
+        return Finding(
+          api: "count-failed", about: .service(view.service),
+          samples: [(entry.value.source, entry.value.message)], values: ["collection": [collection]]
+        )
       }
     }
   }

@@ -18,8 +18,8 @@ enum IndexChecks {
       }
       let title = "Search finds every object that has a vector"
       return [
-        ClusterFindings.finding(
-          "indexes-complete", .info, title, about: .service(view.service),
+        Finding(
+          api: "indexes-complete", title: title, about: .service(view.service),
           samples: [(view.source(.indexTest), title)])
       ]
     } + cluster.views.prefix(1).flatMap(sharedCompression)
@@ -35,8 +35,8 @@ enum IndexChecks {
       "On \(version), the compressed vectors of \(names.sorted().listed(max: 3)) can overwrite each "
       + "other, so that search finds wrong objects after a restart"
     return [
-      ClusterFindings.finding(
-        "compression-shared", .info, title, about: .service(view.service),
+      Finding(
+        api: "compression-shared", title: title, about: .service(view.service),
         samples: [(view.source(.schema), title)], values: ["note": [title]])
     ]
   }
@@ -48,8 +48,8 @@ enum IndexChecks {
     let worst = readings.sorted { $0.missing > $1.missing }.prefix(20)
     guard let first = worst.first?.sentence else { return [] }
     return [
-      ClusterFindings.finding(
-        name, severity, first.prefix(1).uppercased() + first.dropFirst(),
+      Finding(
+        api: name, severity: severity, title: first.prefix(1).uppercased() + first.dropFirst(),
         about: .service(view.service),
         samples: worst.prefix(3).map { (view.source(.indexTest), $0.sentence) },
         values: [key: worst.map(\.sentence), "collection": Set(worst.map(\.collection)).sorted()])

@@ -30,11 +30,9 @@ enum LeadershipChecks {
     guard let first = groups.first else { return [] }
     if groups.count > 1 {
       return [
-        ClusterFindings.finding(
-          "several-leaders", .error,
-          "The nodes are \(groups.count) separate RAFT clusters",
-          proves: "Each group has a leader and a schema of its own: a collection exists only in "
-            + "the group where it was created.", samples: samples(cluster, members),
+        Finding(
+          api: "several-leaders", title: "The nodes are \(groups.count) separate RAFT clusters",
+          samples: samples(cluster, members),
           values: [
             "groups": groups.map { $0.joined(separator: ",") },
             "leaders": cluster.followers.keys.sorted(),
@@ -44,11 +42,9 @@ enum LeadershipChecks {
     guard members.count > 1 || cluster.expected.count <= 1 else { return [] }
     let leader = cluster.followers.keys.sorted()
     return [
-      ClusterFindings.finding(
-        "one-leader", .info, "All nodes that answer follow one leader",
-        proves: "They are one RAFT cluster now. It does not prove that their schemas are equal: "
-          + "histories that were merged differ silently.",
-        samples: samples(cluster, members), values: ["leader": leader, "group": first])
+      Finding(
+        api: "one-leader", samples: samples(cluster, members),
+        values: ["leader": leader, "group": first])
     ]
   }
 
@@ -56,34 +52,26 @@ enum LeadershipChecks {
     let alone = members.filter { $0.state == "Leader" && $0.members == [$0.name] }
     guard !alone.isEmpty, members.count > 1 || cluster.expected.count > 1 else { return [] }
     return alone.map { member in
-      ClusterFindings.finding(
-        "only-voter", .error, "The node leads a RAFT cluster of which it is the only member",
-        proves: "Its schema changes reach no other node.",
-        about: ClusterFindings.subject(member.name, in: cluster),
-        samples: samples(cluster, [member]), values: ["node": [member.name]])
+      Finding(
+        api: "only-voter", about: cluster.subject(member.name), samples: samples(cluster, [member]),
+        values: ["node": [member.name]])
     }
   }
 
   private static func leaderless(_ cluster: ClusterView, _ member: RaftStatistics) -> [Finding] {
     guard member.leader.isEmpty else { return [] }
-    let subject = ClusterFindings.subject(member.name, in: cluster)
+    let subject = cluster.subject(member.name)
     var result = [
-      ClusterFindings.finding(
-        "no-leader", .error, "The node knows no RAFT leader",
-        proves: "Schema changes fail on it, and writes too, because they ask the leader.",
-        about: subject, samples: samples(cluster, [member]),
+      Finding(
+        api: "no-leader", about: subject, samples: samples(cluster, [member]),
         values: ["state": [member.state ?? ""]])
     ]
     if member.configuration.isEmpty {
       let waiting =
         member.candidates.isEmpty ? "" : " (\(member.candidates.joined(separator: ", ")))"
       result.append(
-        ClusterFindings.finding(
-          member.candidates.isEmpty ? "bootstrap-without-candidates" : "bootstrap-waiting",
-          .error,
-          member.candidates.isEmpty
-            ? "RAFT has not started: no node has announced itself"
-            : "RAFT waits for more voters before it starts",
+        Finding(
+          api: member.candidates.isEmpty ? "bootstrap-without-candidates" : "bootstrap-waiting",
           proves: "The cluster has never formed; the nodes that announced themselves so far are "
             + "not enough\(waiting).", about: subject,
           samples: [
@@ -97,10 +85,8 @@ enum LeadershipChecks {
       let seen = cluster.listedNames
       let absent = member.voters.filter { !seen.contains($0) }
       result.append(
-        ClusterFindings.finding(
-          "leader-lost", .error, "The node has a RAFT configuration but no leader",
-          proves: "A majority of its voters cannot be reached, or they are names that no node has.",
-          about: subject, samples: samples(cluster, [member]),
+        Finding(
+          api: "leader-lost", about: subject, samples: samples(cluster, [member]),
           values: ["voters": member.voters, "away": absent]))
     }
     return result
@@ -110,11 +96,9 @@ enum LeadershipChecks {
     guard let own = member.configuration.first(where: { $0.id == member.name }), !own.isVoter
     else { return [] }
     return [
-      ClusterFindings.finding(
-        "non-voter", .warning, "The node is a member without a vote",
-        proves: "It follows the schema, but counts for no quorum.",
-        about: ClusterFindings.subject(member.name, in: cluster),
-        samples: samples(cluster, [member]), values: ["node": [member.name]])
+      Finding(
+        api: "non-voter", about: cluster.subject(member.name), samples: samples(cluster, [member]),
+        values: ["node": [member.name]])
     ]
   }
 
@@ -125,16 +109,16 @@ enum LeadershipChecks {
     let count = leader.voters.count
     if count == 1 {
       return [
-        ClusterFindings.finding(
-          "one-voter", .warning, "Only one of the members has a vote",
+        Finding(
+          api: "one-voter",
           proves: "When \(leader.name) is down, nothing can change the schema or take writes.",
           samples: samples(cluster, [leader]), values: ["voters": leader.voters])
       ]
     }
     guard count.isMultiple(of: 2) else { return [] }
     return [
-      ClusterFindings.finding(
-        "even-voters", .warning, "The number of voters is even (\(count))",
+      Finding(
+        api: "even-voters", title: "The number of voters is even (\(count))",
         proves: "\(count) voters survive no more failures than \(count - 1) would.",
         samples: samples(cluster, [leader]), values: ["voters": leader.voters])
     ]

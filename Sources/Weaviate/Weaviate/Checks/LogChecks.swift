@@ -18,12 +18,14 @@ package enum LogChecks {
   }
 
   private static func finding(
-    _ name: String, _ severity: Severity, _ title: String, proves: String = "",
+    _ name: String, title: String? = nil,
     from sources: [Finding], about subject: Subject? = nil, values: [String: [String]] = [:],
     fixes: [SettingChange] = []
   ) -> Finding {
-    Finding(
-      id: "weaviate/logs/\(name)", kind: .log, severity: severity, title: title, proves: proves,
+    let id = "weaviate/logs/\(name)"
+    let row = Finding.row(id)
+    return Finding(
+      id: id, kind: .log, severity: row.severity, title: title ?? row.title, proves: row.proves,
       subject: subject, count: max(sources.count, 1), first: sources.compactMap(\.first).min(),
       last: sources.compactMap(\.last).max(), samples: sources.compactMap(\.samples.first),
       values: values, fixes: fixes)
@@ -37,10 +39,8 @@ package enum LogChecks {
     if alone.count > 1, !nodeLogs.triesGossipMembers {
       result.append(
         finding(
-          "several-bootstrapped-alone", .warning,
-          "\(alone.count) nodes each bootstrapped a RAFT cluster of one",
-          proves: "Each made a cluster of its own at its first start, and this version asks only "
-            + "the members of RAFT_JOIN to join another.", from: alone))
+          "several-bootstrapped-alone",
+          title: "\(alone.count) nodes each bootstrapped a RAFT cluster of one", from: alone))
     }
     let replicaSignatures = ["replication/async-disabled", "replication/schema-never-arrives"]
     let peerSignatures = ["raft/peer-added", "raft/nonvoter-added", "raft/joined"]
@@ -54,12 +54,7 @@ package enum LogChecks {
       }
       result.append(
         finding(
-          "alone-though-replicated", .error,
-          "A node is the only voter of its RAFT cluster, and other nodes share its collections",
-          proves: "It holds a collection with a factor above 1, or is asked for one that it does "
-            + "not know: there are other nodes, and their schemas stay separate.",
-          from: replicated + shards,
-          about: replicated.first?.subject))
+          "alone-though-replicated", from: replicated + shards, about: replicated.first?.subject))
     }
     let lone = nodeLogs.all("raft/leader-elected").filter { leader in
       nodeLogs.finding("raft/peer-added", leader.subject) == nil
@@ -68,24 +63,17 @@ package enum LogChecks {
     if lone.count > 1 {
       result.append(
         finding(
-          "several-leaders", .error,
-          "\(lone.count) nodes became leader, none of them with followers",
-          proves: "One RAFT cluster has one leader per term; these are separate clusters.",
-          from: lone))
+          "several-leaders",
+          title: "\(lone.count) nodes became leader, none of them with followers", from: lone))
     } else if case let leaders = nodeLogs.lastingLeaders, leaders.count > 1 {
       result.append(
         finding(
-          "several-leaders", .error, "\(leaders.count) nodes are leaders at the same time",
-          proves: "One RAFT cluster has one leader per term; these are separate clusters.",
+          "several-leaders", title: "\(leaders.count) nodes are leaders at the same time",
           from: leaders))
     }
     let disks = nodeLogs.all("raft/configuration-on-disk-alone")
     if Set(disks.flatMap { $0.values["node"] ?? [] }).count > 1 {
-      result.append(
-        finding(
-          "separate-states-on-disk", .warning,
-          "Several nodes hold the RAFT state of a cluster of one on disk",
-          proves: "They were separate clusters before this start.", from: disks))
+      result.append(finding("separate-states-on-disk", from: disks))
     }
     return result
   }
@@ -97,18 +85,12 @@ package enum LogChecks {
     let alone = nodeLogs.all("raft/configured-alone")
     let all = nodeLogs.all("raft/configured-servers") + alone
     if alone.count > 1 {
-      result.append(
-        finding(
-          "configured-alone-on-several", .warning,
-          "Several nodes know only themselves as RAFT members (RAFT_JOIN unset or short)",
-          from: alone))
+      result.append(finding("configured-alone-on-several", from: alone))
     }
     let lists = all.compactMap { $0.values["servers"]?.first }
     let members = Set(lists.map { MemberList($0).names })
     if members.count > 1, members.contains(where: { $0.count > 1 }) {
-      result.append(
-        finding(
-          "configured-differently", .warning, "RAFT_JOIN is not the same on all nodes", from: all))
+      result.append(finding("configured-differently", from: all))
     }
     let rpc = nodeLogs.all("raft/rpc-listening")
     let portsOfRPC = Set(rpc.flatMap { $0.values["port"] ?? [] })
@@ -120,11 +102,10 @@ package enum LogChecks {
     if portsOfRPC.count > 1 || isRaftPortDisputed {
       result.append(
         finding(
-          "raft-ports-differ", .error,
-          portsOfRPC.count > 1
+          "raft-ports-differ",
+          title: portsOfRPC.count > 1
             ? "The nodes listen for RAFT requests on different ports"
             : "The nodes disagree about a member's RAFT port",
-          proves: "A node dials its peers with its own port numbers and does not reach them.",
           from: portsOfRPC.count > 1 ? rpc : all, values: ["ports": portsOfRPC.sorted()]))
     }
     return result
@@ -140,8 +121,7 @@ package enum LogChecks {
     where nodes.count > 1 && !name.isEmpty {
       result.append(
         finding(
-          "name-twice", .error, "Two containers call themselves \(name)",
-          proves: "Gossip and RAFT keep only one node per name.", from: nodes,
+          "name-twice", title: "Two containers call themselves \(name)", from: nodes,
           values: ["node": [name], "services": nodes.compactMap(\.subject?.name)]))
     }
     for node in named {
@@ -152,9 +132,7 @@ package enum LogChecks {
       else { continue }
       result.append(
         finding(
-          "state-of-other-name", .error, "The RAFT state on disk is that of nodes with other names",
-          proves: "This node is none of the members on its disk, so it may not vote.",
-          from: [disk, node], about: node.subject,
+          "state-of-other-name", from: [disk, node], about: node.subject,
           values: ["node": own, "old": MemberList.stored(in: lists)],
           fixes: oldName(lists, named, node)))
     }
@@ -183,22 +161,16 @@ package enum LogChecks {
     where failure.count >= 3 && !nodeLogs.served(after: failure) {
       result.append(
         finding(
-          "join-failed-repeatedly", .error,
-          "The node fails to join at every start (\(failure.count) times)",
-          proves: "This is not a startup race: what it joins does not answer on that port.",
-          from: [failure], about: failure.subject, values: failure.values))
+          "join-failed-repeatedly",
+          title: "The node fails to join at every start (\(failure.count) times)", from: [failure],
+          about: failure.subject, values: failure.values))
     }
     for configured in nodeLogs.all("gossip/configured") {
       guard !nodeLogs.served(after: configured), let log = nodeLogs.log(configured.subject),
         let end = log.last, let stamp = configured.last, let overall = nodeLogs.end,
         end.seconds(since: stamp) < 3, overall.seconds(since: end) >= 15
       else { continue }
-      result.append(
-        finding(
-          "stalled-in-join", .error, "The node went silent while it was joining gossip",
-          proves: "It printed its gossip settings and nothing more, while others continued: it "
-            + "neither joined nor opened its REST port.", from: [configured],
-          about: configured.subject))
+      result.append(finding("stalled-in-join", from: [configured], about: configured.subject))
     }
     let errors = [
       "gossip/push-pull-failed", "gossip/ping-failed", "gossip/send-failed", "raft/join-failed",
@@ -207,11 +179,7 @@ package enum LogChecks {
       finding.values.values.joined().contains { $0.contains("127.0.0.1") }
     }
     if !loopback.isEmpty, nodeLogs.services.count > 1 {
-      result.append(
-        finding(
-          "peers-at-loopback", .error, "Nodes are told to reach their peers at 127.0.0.1",
-          proves: "A peer advertises a loopback address, which leads every container to itself.",
-          from: loopback))
+      result.append(finding("peers-at-loopback", from: loopback))
     }
     return result
   }
@@ -235,11 +203,7 @@ package enum LogChecks {
     let nonvoters = nodeLogs.all("raft/join-failed-nonvoter")
     let hasNotified = !nodeLogs.all("raft/notified-peers").isEmpty
     if nonvoters.count > 1, !hasNotified, formed.allSatisfy({ nodeLogs.all($0).isEmpty }) {
-      result.append(
-        finding(
-          "no-voter-anywhere", .error, "No node counts itself among the voters",
-          proves: "None of the names in RAFT_JOIN is the name of one of these nodes.",
-          from: nonvoters))
+      result.append(finding("no-voter-anywhere", from: nonvoters))
     }
     let trying = nodeLogs.all("raft/join-failed") + nodeLogs.all("raft/notified-peers")
     let isLong = trying.contains {
@@ -248,17 +212,11 @@ package enum LogChecks {
     if isLong, formed.allSatisfy({ nodeLogs.all($0).isEmpty }),
       nodeLogs.all("raft/state-on-disk").isEmpty
     {
-      result.append(
-        finding(
-          "never-bootstrapped", .error, "RAFT never started: the nodes wait for more voters",
-          proves:
-            "The nodes ask and announce themselves again and again, and no leader was elected.",
-          from: trying))
+      result.append(finding("never-bootstrapped", from: trying))
     }
     let serving = nodeLogs.all("startup/serving")
     if serving.count == nodeLogs.services.count {
-      result.append(
-        finding("all-serving", .neutral, "Every node opened its REST port", from: serving))
+      result.append(finding("all-serving", from: serving))
     }
     return result
   }
@@ -273,12 +231,7 @@ package enum LogChecks {
       let lastFound = found.compactMap(\.last).max(), last > lastFound,
       end.seconds(since: last) < 60
     else { return [] }
-    return [
-      finding(
-        "leader-lost-for-good", .error, "The leader was lost, and none was elected until the end",
-        proves: "There was a RAFT cluster, and too few of its voters are left to elect a leader.",
-        from: losses)
-    ]
+    return [finding("leader-lost-for-good", from: losses)]
   }
 
   private static func versions(_ nodeLogs: NodeLogs) -> [Finding] {

@@ -23,9 +23,8 @@ enum LossChecks {
     }
     guard !parts.isEmpty else { return [] }
     return [
-      ClusterFindings.finding(
-        "shards-never-stored", .warning, "Some shards exist on no node",
-        proves: "Writes to them were acknowledged and not stored.",
+      Finding(
+        api: "shards-never-stored",
         samples: cluster.views.prefix(1).map { ($0.source(.nodesVerbose), parts.listed(max: 3)) },
         values: [
           "loss": [

@@ -19,10 +19,8 @@ enum MembershipChecks {
     let distinct = Set(lists.map(names))
     guard distinct.count > 1 else { return [] }
     return [
-      ClusterFindings.finding(
-        "gossip-differs", .error, "The nodes do not see the same members in gossip",
-        proves: "Requests through one node miss the replicas of nodes that it does not see, so "
-          + "counts differ by the node that is asked.", samples: samples(lists),
+      Finding(
+        api: "gossip-differs", samples: samples(lists),
         values: ["views": distinct.map { $0.joined(separator: ",") }])
     ]
   }
@@ -35,19 +33,16 @@ enum MembershipChecks {
       let others = lists.filter { $0.service != node.service }
       guard !others.isEmpty, !others.contains(where: { names($0).contains(name) }) else { continue }
       result.append(
-        ClusterFindings.finding(
-          "node-missing", .error, "No other node sees this node in gossip",
-          proves: "It is down, cannot be reached, or never joined. A node that is down disappears "
-            + "from this list.", about: .service(node.service),
-          samples: samples(others), values: ["node": [name]]))
+        Finding(
+          api: "node-missing", about: .service(node.service), samples: samples(others),
+          values: ["node": [name]]))
     }
     guard cluster.expected.count > 1 else { return result }
     return result
       + lists.filter { names($0).count == 1 }.map { view in
-        ClusterFindings.finding(
-          "alone-in-gossip", .error, "The node sees no other node in gossip",
-          proves: "It joined no other node, or lost them all.", about: .service(view.service),
-          samples: samples([view]), values: ["node": names(view)])
+        Finding(
+          api: "alone-in-gossip", about: .service(view.service), samples: samples([view]),
+          values: ["node": names(view)])
       }
   }
 
@@ -57,15 +52,9 @@ enum MembershipChecks {
       for node in view.nodes ?? [] where node.status != "HEALTHY" && !node.status.isEmpty {
         let isDataPort = ["UNAVAILABLE", "TIMEOUT"].contains(node.status)
         result.append(
-          ClusterFindings.finding(
-            isDataPort ? "node-unavailable" : "node-unhealthy", isDataPort ? .error : .warning,
-            isDataPort
-              ? "Gossip sees the node, but its data port does not answer"
-              : "The node reports itself as unhealthy",
-            proves: isDataPort
-              ? "Reads and writes that need its replicas fail."
-              : "Its gossip health is degraded: packets or peers are lost.",
-            about: ClusterFindings.subject(node.name, in: cluster),
+          Finding(
+            api: isDataPort ? "node-unavailable" : "node-unhealthy",
+            about: cluster.subject(node.name),
             samples: [(view.source(.nodes), "\(view.service) says \(node.name) is \(node.status)")],
             values: ["node": [node.name], "status": [node.status]]))
       }
@@ -78,10 +67,10 @@ enum MembershipChecks {
     let seen = cluster.listedNames
     guard lists.count > seen.count, lists.count > 1 else { return [] }
     return [
-      ClusterFindings.finding(
-        "fewer-names-than-nodes", .error,
-        "\(lists.count) nodes answer, but all of them together know only \(seen.count) names",
-        proves: "Two nodes have the same name, so gossip keeps only one of them.",
+      Finding(
+        api: "fewer-names-than-nodes",
+        title:
+          "\(lists.count) nodes answer, but all of them together know only \(seen.count) names",
         samples: samples(lists), values: ["names": seen.sorted()])
     ]
   }

@@ -19,10 +19,7 @@ enum ObjectTotalsCheck {
     else { return [] }
     let names = Set(own.map(\.collection)).sorted().prefix(3).joined(separator: ", ")
     return [
-      ClusterFindings.finding(
-        "files-without-objects", .info, "There are collections, and no files with objects",
-        proves: "As of some minutes ago, no object was on disk.",
-        samples: [(view.source(.nodesVerbose), "\(names): 0")])
+      Finding(api: "files-without-objects", samples: [(view.source(.nodesVerbose), "\(names): 0")])
     ]
   }
 
@@ -43,24 +40,14 @@ enum ObjectTotalsCheck {
     }
     if collections.allSatisfy({ $0.counts.values.allSatisfy { $0 == 0 } }) {
       let schema = cluster.views.prefix(1).map { ($0.source(.schemaLocal), "no collection") }
-      return [
-        ClusterFindings.finding(
-          "holds-nothing", .info, "The cluster holds no object",
-          proves: "A new cluster is empty, and so is one that has lost its data.",
-          samples: collections.isEmpty ? schema : samples)
-      ]
+      return [Finding(api: "holds-nothing", samples: collections.isEmpty ? schema : samples)]
     }
     let areAlike = collections.allSatisfy { collection in
       !collection.countsDiffer
         && (collection.factor == 1 || CountChecks.areReplicas(collection, nodes: nodes))
     }
     guard areAlike else { return [] }
-    return [
-      ClusterFindings.finding(
-        "replicas-alike", .info,
-        "Every collection can be counted, and all replicas hold the same number of objects",
-        proves: "No shard is closed, and no replica lacks objects now.", samples: samples)
-    ]
+    return [Finding(api: "replicas-alike", samples: samples)]
   }
 
   private static func hasFailedCount(_ view: NodeView) -> Bool {

@@ -20,9 +20,8 @@ enum PlacementChecks {
       placement.collections.allSatisfy({ $0.factor > 1 })
     else { return [] }
     return [
-      ClusterFindings.finding(
-        "all-replicated", .info, "Every collection has a replication factor above 1",
-        samples: [(first.source, "\(first.name): factor \(first.factor)")])
+      Finding(
+        api: "all-replicated", samples: [(first.source, "\(first.name): factor \(first.factor)")])
     ]
   }
 
@@ -35,11 +34,9 @@ enum PlacementChecks {
       guard collection.factor > 1, !incomplete.isEmpty else { continue }
       let holders = Set(incomplete.flatMap(\.nodes)).sorted()
       result.append(
-        ClusterFindings.finding(
-          "fewer-replicas-than-factor", .error,
-          "Shards of a collection with factor \(collection.factor) are on fewer nodes",
-          proves: "The replicas were assigned but never made: the other nodes do not know the "
-            + "collection, or failed to open the shard.",
+        Finding(
+          api: "fewer-replicas-than-factor",
+          title: "Shards of a collection with factor \(collection.factor) are on fewer nodes",
           about: Subject(.collection, collection.name),
           samples: [
             (
@@ -59,9 +56,8 @@ enum PlacementChecks {
         let affected = shards.filter { $0.value == "READONLY" }.keys.sorted()
         guard !affected.isEmpty else { continue }
         result.append(
-          ClusterFindings.finding(
-            "shards-read-only", .error, "Shards are read-only: writes to them are refused",
-            about: .service(view.service),
+          Finding(
+            api: "shards-read-only", about: .service(view.service),
             samples: [
               (
                 view.source(.shards(collection)),
@@ -74,8 +70,8 @@ enum PlacementChecks {
     let queried = cluster.views.filter { $0.shardStatuses.values.contains { !$0.isEmpty } }
     guard !queried.isEmpty else { return [] }
     return [
-      ClusterFindings.finding(
-        "shards-writable", .info, "All shards that were asked about take writes",
+      Finding(
+        api: "shards-writable",
         samples: queried.map { view in
           let collection = view.shardStatuses.keys.sorted().first ?? ""
           return (view.source(.shards(collection)), "\(view.service): READY")
@@ -90,26 +86,19 @@ enum PlacementChecks {
         let affected = (node.shards ?? []).filter { $0.isLoaded == false }
         guard !affected.isEmpty else { continue }
         result.append(
-          ClusterFindings.finding(
-            "shards-not-loaded", .neutral, "Shards are not loaded",
-            proves: "Lazy loading does this by design, and a damaged shard looks the same: its "
-              + "log decides.", about: ClusterFindings.subject(node.name, in: cluster),
+          Finding(
+            api: "shards-not-loaded", about: cluster.subject(node.name),
             samples: [
               (view.source(.nodesVerbose), "\(node.name): \(affected.count) shards not loaded")
-            ],
-            values: ["shards": affected.map(\.name)]))
+            ], values: ["shards": affected.map(\.name)]))
       }
     }
     return result
   }
 
-  private static let shardErrors: [(text: String, id: String, title: String)] = [
-    ("resolve node name", "shard-owner-unknown", "A shard's owner is not in gossip"),
-    ("local index", "shard-owner-lacks-collection", "A shard's owner does not know the collection"),
-    (
-      "non-existing index", "collection-unknown-here",
-      "This node does not know a collection that others hold"
-    ),
+  private static let shardErrors: [(text: String, id: String)] = [
+    ("resolve node name", "shard-owner-unknown"), ("local index", "shard-owner-lacks-collection"),
+    ("non-existing index", "collection-unknown-here"),
   ]
 
   /// Failed shard requests that name a missing node or collection.
@@ -120,11 +109,11 @@ enum PlacementChecks {
     for view in cluster.views {
       for (request, failure) in view.failures.sorted(by: { $0.value.source < $1.value.source }) {
         guard case .shards(let collection) = request else { continue }
-        guard let (_, id, title) = shardErrors.first(where: { failure.message.contains($0.text) })
+        guard let id = shardErrors.first(where: { failure.message.contains($0.text) })?.id
         else { continue }
         result.append(
-          ClusterFindings.finding(
-            id, .error, title, about: .service(view.service),
+          Finding(
+            api: id, about: .service(view.service),
             samples: [(failure.source, failure.message)], values: ["collection": [collection]]))
       }
     }

@@ -13,25 +13,13 @@ enum ReachabilityChecks {
     let sample = [(view.source(.ready), "HTTP \(view.ready ?? 0)")]
     switch view.ready {
     case 200:
-      return [
-        ClusterFindings.finding(
-          "ready", .info, "The node says that it is ready",
-          proves: "It has a RAFT leader (of whichever cluster it is in) and has loaded its data. "
-            + "It does not prove that all nodes are one cluster.",
-          about: subject, samples: sample)
-      ]
+      return [Finding(api: "ready", about: subject, samples: sample)]
     case .some(0) where !view.isReachable:
-      return [
-        ClusterFindings.finding(
-          "unreachable", .error, "The node's API cannot be reached",
-          proves: "Nothing listens on its REST port, or it does not answer.", about: subject,
-          samples: sample)
-      ]
+      return [Finding(api: "unreachable", about: subject, samples: sample)]
     case .some(let status) where status != 0 && status != 401:
       return [
-        ClusterFindings.finding(
-          "not-ready", .error, "The node says that it is not ready (HTTP \(status))",
-          proves: "It has no RAFT leader, has not loaded its data, or gossip reports it unhealthy.",
+        Finding(
+          api: "not-ready", title: "The node says that it is not ready (HTTP \(status))",
           about: subject, samples: sample)
       ]
     default:
@@ -44,10 +32,9 @@ enum ReachabilityChecks {
     let refused = view.failures.values.filter { [401, 403].contains($0.status) }
       .sorted { $0.source < $1.source }
     return [
-      ClusterFindings.finding(
-        "unauthorized", .info, "The API refused the request (401 or 403)",
-        proves: "logtriage had no valid key; this says nothing about the cluster.",
-        about: .service(view.service), samples: refused.prefix(1).map { ($0.source, $0.message) })
+      Finding(
+        api: "unauthorized", about: .service(view.service),
+        samples: refused.prefix(1).map { ($0.source, $0.message) })
     ]
   }
 
@@ -58,19 +45,15 @@ enum ReachabilityChecks {
     ] {
       guard let failure = view.failures[request], failure.status >= 500 else { continue }
       result.append(
-        ClusterFindings.finding(
-          name, .error, "The node cannot ask the others over their data ports",
-          proves: "One gossip member's data port does not answer; before 1.38.9 that fails the "
-            + "whole list.", about: .service(view.service),
-          samples: [(failure.source, failure.message)],
+        Finding(
+          api: name, about: .service(view.service), samples: [(failure.source, failure.message)],
           values: peer(failure.message)))
     }
     if let failure = view.failures[.schema], failure.message.contains("leader not found") {
       result.append(
-        ClusterFindings.finding(
-          "schema-without-leader", .error, "The schema cannot be read: there is no leader",
-          proves: "This node knows no RAFT leader; the HTTP status 403 is not about permissions.",
-          about: .service(view.service), samples: [(failure.source, failure.message)]))
+        Finding(
+          api: "schema-without-leader", about: .service(view.service),
+          samples: [(failure.source, failure.message)]))
     }
     return result
   }
@@ -92,10 +75,10 @@ enum ReachabilityChecks {
     let used = (view.schema ?? view.localSchema)?.flatMap(\.usedModules)
     return view.moduleFailures.sorted { $0.key < $1.key }.map { name, error in
       // A module that no collection uses breaks nothing.
-      ClusterFindings.finding(
-        "module-failed", used?.contains(name) == false ? .warning : .error,
-        "A module's meta call fails", about: .service(view.service),
-        samples: [(view.source(.meta), "\(name): \(error)")], values: ["module": [name]])
+      Finding(
+        api: "module-failed", severity: used?.contains(name) == false ? .warning : .error,
+        about: .service(view.service), samples: [(view.source(.meta), "\(name): \(error)")],
+        values: ["module": [name]])
     }
   }
 
@@ -103,9 +86,8 @@ enum ReachabilityChecks {
     let versions = Set(cluster.views.compactMap(\.version))
     guard versions.count > 1 else { return [] }
     return [
-      ClusterFindings.finding(
-        "versions-differ", .warning, "The nodes run different versions",
-        proves: "This is normal only during a rolling upgrade.",
+      Finding(
+        api: "versions-differ",
         samples: cluster.views.compactMap { view in
           view.version.map { (view.source(.meta), "\(view.service): \($0)") }
         }, values: ["versions": versions.sorted()])

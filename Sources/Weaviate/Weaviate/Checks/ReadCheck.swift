@@ -12,12 +12,11 @@ enum ReadCheck {
       // Any node that returned an object, or did not respond, may still have a copy.
       let isLost = affected.count + empty == cluster.nodeCount
       return affected.map { view in
-        ClusterFindings.finding(
-          isLost ? "objects-lost" : "replica-unreadable", .error,
-          isLost
+        Finding(
+          api: isLost ? "objects-lost" : "replica-unreadable",
+          title: isLost
             ? "No node returns an object of \(collection)"
             : "The node counts objects of \(collection), but returns none",
-          proves: "The index of ids lists objects that the object store does not have.",
           about: .service(view.service),
           samples: [
             (

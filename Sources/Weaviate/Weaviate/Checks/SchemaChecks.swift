@@ -19,9 +19,8 @@ enum SchemaChecks {
     let names = holders.filter { $0.value.count > 1 }.keys.sorted()
     guard !names.isEmpty else { return [] }
     return [
-      ClusterFindings.finding(
-        "collection-in-several", .neutral, "Separate clusters have collections of the same name",
-        proves: "Through gossip their nodes hold objects for each other.",
+      Finding(
+        api: "collection-in-several",
         samples: cluster.views.filter { $0.localSchema != nil }.prefix(3).map {
           ($0.source(.schemaLocal), names.joined(separator: ", "))
         }, values: ["collections": names])
@@ -53,10 +52,8 @@ enum SchemaChecks {
       return index(name).flatMap { own in index(leader).map { (own, $0) } }
     }
     guard let first = indexes.first, indexes.allSatisfy({ $0.own < $0.leader }) else { return nil }
-    return ClusterFindings.finding(
-      "node-lags", .error, "The node has not applied all of the leader's RAFT log",
-      proves: "Its collections differ until it has caught up; that is not a merge of histories.",
-      about: .service(view.service),
+    return Finding(
+      api: "node-lags", about: .service(view.service),
       samples: [
         (
           cluster.statisticsSource(of: name),
@@ -81,22 +78,12 @@ enum SchemaChecks {
     var result: [Finding] = []
     let allHaveLeader = views.allSatisfy { hasLeader($0, cluster) == true }
     if !all.isEmpty, views.count == cluster.views.count, views.allSatisfy({ $0.ready == 200 }) {
-      result.append(
-        ClusterFindings.finding(
-          "schema-equal-all-ready", .info, "All nodes are ready and hold the same collections",
-          samples: samples))
+      result.append(Finding(api: "schema-equal-all-ready", samples: samples))
     } else if all.isEmpty, allHaveLeader, views.contains(where: { $0.ready == 503 }) {
-      result.append(
-        ClusterFindings.finding(
-          "schema-empty-while-led", .error,
-          "No node holds any collection, and nodes with a leader are not ready",
-          proves: "A fresh cluster is empty and ready; here the log that all follow has no "
-            + "collections, and nodes cannot load what they have.", samples: samples))
+      result.append(Finding(api: "schema-empty-while-led", samples: samples))
     }
     return result + [
-      ClusterFindings.finding(
-        "schema-equal", .info, "All nodes hold the same collections",
-        samples: samples, values: ["collections": all.sorted()])
+      Finding(api: "schema-equal", samples: samples, values: ["collections": all.sorted()])
     ]
   }
 
@@ -128,16 +115,9 @@ enum SchemaChecks {
       holders.append("\(name)=\(having.map(\.displayName).joined(separator: "+"))")
     }
     return [
-      ClusterFindings.finding(
-        isOneCluster ? "schema-differs-under-one-leader" : "schema-differs", .error,
-        isOneCluster
-          ? "The nodes follow one leader and still hold different collections"
-          : "The nodes hold different collections",
-        proves: isOneCluster
-          ? "RAFT histories of separate clusters were merged: entries are missing on some nodes, "
-            + "and RAFT will not bring them back."
-          : "A collection is known only where it was created.",
-        samples: samples, values: ["collections": partial, "holders": holders])
+      Finding(
+        api: isOneCluster ? "schema-differs-under-one-leader" : "schema-differs", samples: samples,
+        values: ["collections": partial, "holders": holders])
     ]
   }
 }
