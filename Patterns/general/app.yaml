@@ -286,6 +286,8 @@ rules:
       - 'weaviate'
       - 'driver failed'
       - 'userland proxy'
+      - 'something went wrong with the request'
+      - 'rootlessport'
     also: [weaviate/startup/port-busy]
     source: 'the runtimes and client libraries named in the examples'
     examples:

@@ -4,10 +4,14 @@ rules:
     severity: error
     match:
       - 'driver failed programming external connectivity on endpoint {name:word}'
+      - 'something went wrong with the request: "listen tcp {address}: bind: address already in use'
+      - 'rootlessport listen tcp {address}: bind: address already in use'
     source: 'the Linux kernel and runc'
     examples:
       match:
         - 'Error response from daemon: driver failed programming external connectivity on endpoint web_1 (f8a5): Bind for 0.0.0.0:8080 failed: port is already allocated'
+        - 'Error: something went wrong with the request: "listen tcp :8080: bind: address already in use"'
+        - 'Error: rootlessport listen tcp 0.0.0.0:8080: bind: address already in use'
       no-match:
         - 'kernel: docker0: port 1(veth1) entered forwarding state'
 

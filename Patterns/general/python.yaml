@@ -95,6 +95,18 @@ rules:
       no-match:
         - 'INFO:     Waiting for application startup.'
 
+  - id: python/user-installation
+    title: 'A Python program is installed in the home folder of one user'
+    severity: neutral
+    match:
+      - 'File "/home/{user}/.local/bin/{program}", line'
+    source: 'PEP 370; the scripts that pip writes'
+    examples:
+      match:
+        - '  File "/home/shop/.local/bin/till", line 5, in <module>'
+      no-match:
+        - '  File "/usr/local/bin/till", line 5, in <module>'
+
   - id: python/no-thread
     title: 'Python cannot start another thread or process'
     severity: error

@@ -10,6 +10,7 @@ rules:
       - 'Could not check origin for Phoenix.Socket transport.'
       - 'no pg_hba.conf entry for host "{ip}", user "{user}", database "{db}", {}'
       - 'access forbidden by rule'
+      - 'HTTP proxy returned response code 403'
       - 'client denied by server configuration: {path}'
       - 'client intended to send too large body: {} bytes'
       - 'limiting requests, excess: {} by zone "{zone}"'

@@ -13,6 +13,7 @@ evidence:
   - {finding: dotnet/assembly-missing, counts: 2}
   - {finding: dotnet/icu-missing, counts: 2}
   - node/native-module
+  - {finding: python/user-installation, counts: 0}
   - {finding: container/restart-loop, counts: 0}
 requires:
   - python/module-missing
@@ -34,11 +35,14 @@ next-check:
   command: '{run:ls} -la'
   why: 'this command shows whether the module folder exists'
 remedy:
-  title: 'Install the module in the image'
+  title: 'Give the program the module'
   steps:
+    - do: 'Run {service} as the user {found.user}: Python finds the packages in a home folder only for its owner. If it runs as that user, add {found.module} to the image'
+      when: [python/user-installation]
     - do: 'Use a variant of {pulled-image} that has {found.module}, or add it in an image that you build from this one'
+      unless: [python/user-installation]
       otherwise:
-        - do: 'Add {found.module} to the image''s dependencies'
+        - do: 'Install the package of {found.module} in the image; if it is your own code, correct the import or the search path'
         - do: 'Add the missing module to the image''s dependencies'
     - do: 'Build and start {service}'
       operation: rebuild

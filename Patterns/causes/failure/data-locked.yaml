@@ -11,6 +11,7 @@ remedy:
   title: 'Make sure that only one container uses the data'
   steps:
     - do: 'Stop the other process that uses the data. Remove a lock only when nothing else uses the data'
+      when: [container/shared-volume]
     - do: 'Restart {service}'
       operation: restart
 source: the words that programs use for this kind of fault

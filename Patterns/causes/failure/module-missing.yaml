@@ -9,9 +9,5 @@ evidence:
   - failure/perhaps/module-missing
 remedy:
   title: 'Use an image that has the module, or install it in yours'
-  steps:
-    - do: 'Add {found.object} to the image, and check that no mount hides it'
-      otherwise: []
-    - do: 'Build and start {service}'
-      operation: rebuild
+  steps: []
 source: the words that programs use for this kind of fault

@@ -9,6 +9,5 @@ evidence:
   - failure/perhaps/peer-unreachable
 remedy:
   title: 'Check why the other side does not answer'
-  steps:
-    - do: 'Check that the other service runs, answers and shares a network with {service}'
+  steps: []
 source: the words that programs use for this kind of fault

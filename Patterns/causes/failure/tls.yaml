@@ -9,6 +9,5 @@ evidence:
   - failure/perhaps/tls
 remedy:
   title: 'Give both sides valid, matching certificates'
-  steps:
-    - do: 'Give the server a valid certificate for its name, and the client the certificate of its CA'
+  steps: []
 source: the words that programs use for this kind of fault

@@ -57,9 +57,24 @@ struct IncidentScope {
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
       return isWaiting && concernsBlamedPeer(evidence) ? .brokenConnection : nil
     }
+    guard !isBesideCrash(cause, evidence) else { return nil }
     if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .sameClass }
     guard provesHiddenFault(cause, evidence) else { return nil }
     return concernsBlamedPeer(evidence) ? .sameClass : .proof
+  }
+
+  /// Whether a cause has only lines that the root outlived, and it crashed of an error of another class.
+  private func isBesideCrash(_ cause: FoundCause, _ evidence: [Finding]) -> Bool {
+    guard let root = incident?.root, base.health.services[root]?.isDead == true,
+      !base.clusterNodes.contains(root),
+      let last = base.decisive[root], last.failureClass ?? cause.failureClass != cause.failureClass
+    else { return false }
+    return evidence.filter { $0.role != .state }.allSatisfy { finding in
+      finding.kind == .log && finding.service == root
+        && finding.samples.allSatisfy {
+          $0.line ?? 0 < last.evidence.line ?? 0 && $0.text != last.evidence.text
+        }
+    }
   }
 
   /// Whether the evidence of a cause lies in this incident.

@@ -106,7 +106,7 @@ struct VerdictTable {
     let cause =
       if let retry {
         retry
-      } else if let first = diagnosis.causes.first {
+      } else if facts.isEmpty, let first = diagnosis.causes.first {
         "Not confirmed: \(first.title)."
       } else if base.inputs == ["compose"] {
         "The compose file has errors."

@@ -116,8 +116,11 @@ struct RepeatedCrashes {
     let wasRestarted =
       lines[..<crashes[0]].contains { $0.time > last.time && $0.kind == lines[0].kind }
       || timeline.runs.compactMap(\.end).contains { $0 > last.time && $0 < lines[crashes[0]].time }
-    guard !wasRestarted else { return nil }
     let servers = stack.model.dependencies(of: name).sorted()
+    // Where others fail too and a server has logged errors, an item is no likelier than that server.
+    let ofServers = servers.flatMap { stack.errors[$0] ?? [] }.compactMap(\.time)
+    let isShared = stack.failing.count > 1 && ofServers.contains { $0 > last.time }
+    guard !wasRestarted, !isShared else { return nil }
     var candidate = Candidate(
       .sameInput, "The same message or item crashes each run", of: name,
       observed:

@@ -22,7 +22,7 @@ package struct UpgradedImages: CauseSource {
       let (root, line) = (symptoms.root, stack.decisive[symptoms.root])
       let failureClass = symptoms.classes.first
       guard failureClass?.mayFollowFromUpgrade ?? true, line?.places.first?.replacement == nil,
-        stack.evidence.engine.timelines[root]?.wasStopped != true
+        stack.evidence.engine.timelines[root]?.wasStopped != true, stack.failing.contains(root)
       else { return nil }
       // A client logs what its upgraded server no longer accepts.
       let isOfServer = [.protocolMismatch, .dataVersion].contains(failureClass)

@@ -21,6 +21,7 @@ struct AdviceConditions {
   private let service: DeployedService
   private let error: String
   private let isDown: Bool
+  private let hasPlace: Bool
   /// Whether the error is the engine's, for which localhost is the host.
   private let isOfEngine: Bool
   private let model: Stack
@@ -38,6 +39,7 @@ struct AdviceConditions {
     else { return nil }
     (self.cause, self.service) = (cause, service)
     error = text.base.decisive[service.service]?.evidence.text ?? ""
+    hasPlace = text.base.decisive[service.service]?.places.isEmpty == false
     isDown = text.base.health.services[service.service]?.isDown == true
     isOfEngine = text.findings([StartFailure.other.id]).contains { $0.service == service.service }
     (model, projectFiles) = (evidence?.model ?? Stack(nil), evidence?.projectFiles ?? [])
@@ -59,6 +61,9 @@ struct AdviceConditions {
       case .listensElsewhere where isUsualGuess || cause.id == "app/listens-on-loopback": ofLoopback
       case .outOfMemory where isUsualGuess: ofMemory
       case .deviceMissing where isGeneral: ofDevice
+      // Where the files are known and have no word of the error, it names no setting of theirs.
+      case .settingInvalid where isGeneral && service.written != nil && !hasPlace: .undecided(nil)
+      case .wrongPlatform where isGeneral && !namesProcessor: .undecided(nil)
       case .fileMissing: ofMissingFile
       case .startCommandBroken where cause.supporting.contains("shell/exec-format"):
         check(
@@ -74,7 +79,9 @@ struct AdviceConditions {
     let mayPassOn =
       isGeneral && ![.dataDamaged, .dataVersion, .dataLocked].contains(cause.failureClass)
     let logged = mayPassOn ? LoggedAdvice.sentence(in: error) : nil
-    return decided ?? logged.map { .replaced("The message says: \($0)") } ?? .fits
+    let passedOn = logged.map { Outcome.replaced("The message says: \($0)") }
+    if case .undecided(nil)? = decided, let passedOn { return passedOn }
+    return decided ?? passedOn ?? .fits
   }
 
   private func check(_ command: String, of word: String? = nil, _ why: String) -> Outcome {
@@ -82,6 +89,12 @@ struct AdviceConditions {
     scope.found["word"] = word.map { [$0] }
     return .undecided(
       scope.command(command).map { NextCheck($0, separates: [cause.id], why: why) })
+  }
+
+  private var namesProcessor: Bool {
+    ["cpu", "arch", "instruction", "exec format", "amd64", "code 132"].contains {
+      error.lowercased().contains($0)
+    }
   }
 
   private var namesFile: Bool {
@@ -127,7 +140,8 @@ struct AdviceConditions {
     let hosts = cause.objects.map { String($0.prefix { $0 != ":" }) }.filter {
       $0.contains(".") && $0.last?.isLetter == true
     }
-    guard hosts.count == 1 else { return nil }
+    // Without the files, nothing shows that the name is meant to be that of a service.
+    guard hosts.count == 1 else { return service.written == nil ? .undecided(nil) : nil }
     return check(
       "nslookup {found.word}", of: hosts[0],
       "this command shows whether the name is wrong, or only the DNS of the container fails")
@@ -160,12 +174,12 @@ struct AdviceConditions {
 
   private var ofDevice: Outcome? {
     let keys = [["devices"], ["gpus"], ["deploy", "resources", "reservations", "devices"]]
-    guard keys.contains(where: { service.written?.node[path: $0] != nil }) else { return nil }
+    if let node = service.written?.node, keys.allSatisfy({ node[path: $0] == nil }) { return nil }
     let device = cause.objects.first { $0.hasPrefix("/dev/") }
     return check(
       device == nil ? "ls /dev" : "ls -l {found.word}", of: device,
       "this command shows whether the host has the device. If not, it lacks the driver. If so, \(name) requests "
-        + "another device, or too few of its capabilities")
+        + "no device, another one, or too few of its capabilities")
   }
 
   private var ofMissingFile: Outcome? {

@@ -80,7 +80,8 @@ final class ExaminedStack {
   /// The mount of a service's build context, where no container shows its working folder.
   private static func hidingMount(of service: ComposeService) -> Finding? {
     guard let context = service.build?.context,
-      let mount = service.volumes.first(where: { $0.kind == .bind && $0.source == context })
+      let mount = service.volumes.first(where: { $0.kind == .bind && $0.source == context }),
+      !service.volumes.contains(where: { $0.target == mount.target + "/node_modules" })
     else { return nil }
     return Finding(
       id: "container/mount-over-workdir", kind: .compose, severity: .neutral,

@@ -8,7 +8,7 @@ import Places
 import StackModel
 
 extension ExplainedStack {
-  /// Adds what the compose files say about each cause: its key, and what its services share.
+  /// Adds what the compose files say about each cause: the key that it depends on.
   mutating func addDetails(of stack: ObservedStack, _ places: ServicePlaces) {
     let explained = Set(diagnosis.causes.filter { $0.confidence > .possible }.map(\.incident))
     for (position, line) in decisive.enumerated().prefix(ServicePlaces.maxServices)
@@ -18,7 +18,6 @@ extension ExplainedStack {
         .image("a pull may have brought a version without that option")
     }
     for (index, cause) in diagnosis.causes.enumerated() where cause.confidence > .possible {
-      diagnosis.entries[index].score.facts += shared(by: cause, stack)
       guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
         continue
       }
@@ -51,28 +50,5 @@ extension ExplainedStack {
         if found.count == 1 { decisive[position].places = found }
       }
     }
-  }
-
-  /// A sentence on what only the services that fail in the same way have in common.
-  private func shared(by cause: FoundCause, _ stack: ObservedStack) -> [String] {
-    func parts(_ service: ComposeService) -> [String] {
-      service.environmentFiles.map { "the env file \($0.path)" }
-        + service.volumes.compactMap(\.source).map { "the mount of \($0)" }
-        + [service.image?.value].compactMap { $0.map { "the image \($0)" } }
-    }
-    let names = decisive.map(\.service).filter {
-      let health = diagnosis.base.health.services[$0]
-      return health?.incident == cause.incident && health?.status.state == .failing
-        && !stack.clusterNodes.contains($0)
-    }
-    let members = names.compactMap(stack.model.service(named:)).map(parts)
-    guard members.count > 1, cause.mismatch == nil else { return [] }
-    let others = Set(stack.model.services.filter { !names.contains($0.name) }.flatMap(parts))
-    let common = members[0].filter { part in
-      !others.contains(part) && members.allSatisfy { $0.contains(part) }
-    }
-    guard !common.isEmpty else { return [] }
-    let list = common.prefix(2).joined(separator: " and ")
-    return ["Only the failing services use \(list), which may or may not be the reason"]
   }
 }

@@ -2,6 +2,14 @@ import Findings
 
 /// The run that a symptom belongs to.
 extension SymptomFacts {
+  /// Whether it only warns, and not of memory, in a run that was killed.
+  var isWarningBeforeKill: Bool {
+    let status =
+      service.container.map { $0.crashes.last?.exitCode ?? $0.exitCode } ?? service.log.exitCode
+    return status == 137 && symptom.level == .warning && !symptom.isSummary
+      && symptom.failureClass != .outOfMemory
+  }
+
   /// Whether the crashed run did not write it, or went on for long afterwards.
   var isUnrelatedToCrash: Bool {
     if runs.isBeforeCrashedRun(symptom.last) || isReplacedByNewError { return true }

@@ -63,6 +63,8 @@ enum SymptomTable {
 
     // An exception that the run before survived, or an error a day before the crash.
     Row("not-of-crashed-run", .past) { $0.hasCrashed && $0.isUnrelatedToCrash },
+    // `WARNING No module named 'azure'`, then exit status 137: a kill comes from outside.
+    Row("warning-before-kill", .background) { $0.hasCrashed && $0.isWarningBeforeKill },
     // `Failed to listen on 0.0.0.0, continuing`, which every good start logs too.
     Row("also-in-working-run", .background) { $0.hasCrashed && $0.isAlsoOfWorkingRun },
     // `exec /app/entrypoint.sh: no such file or directory`, then exit status 1.

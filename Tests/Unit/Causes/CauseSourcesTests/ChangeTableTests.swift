@@ -43,14 +43,14 @@ import Testing
         change.shown.workedUntil = nil
         change.shown.service = "mail"
       },
-      "git-named": facts { change, failure in
+      "rejected-typing-error": facts { change, failure in
+        change.mistake = .spelling
         change.shown.workedUntil = nil
         failure.error = "unknown word backoff_time"
       },
       "git": facts { change, _ in change.shown.workedUntil = nil },
       "named": facts { _, failure in failure.error = "error in app.conf:3" },
       "ended-an-error": facts { _, failure in failure.errors = [exception(at: 50)] },
-      "attempted-repair": facts { _, failure in failure.refusedSince = time(40) },
       "beside-new-image": facts { _, failure in failure.mayLieInNewImage = true },
       "hides-data": facts { change, failure in
         change.dropsMount = true
@@ -66,6 +66,30 @@ import Testing
   @Test func eachRowDecidesItsCase() {
     #expect(Set(Self.cases.keys) == Set((ChangeTable.rows + [ChangeTable.otherwise]).map(\.name)))
     for (name, facts) in Self.cases { #expect(ChangeTable.row(for: facts).name == name) }
+  }
+
+  @Test(arguments: ["cannot go on", "unknown word backoff_time"])
+  func eachConditionOfACauseIsNeeded(error: String) {
+    func isBlamed(_ edit: (inout Difference.Change, inout FailureContext) -> Void) -> Bool {
+      let facts = Self.facts { change, failure in
+        failure.error = error
+        edit(&change, &failure)
+      }
+      return ChangeTable.suspect(facts)?.link != nil
+    }
+    #expect(isBlamed { change, _ in change.failedBefore = ["mail"] })
+    #expect(!isBlamed { change, _ in change.failedBefore = ["api"] })
+    #expect(!isBlamed { change, _ in change.shown.workedUntil = nil })
+    #expect(!isBlamed { change, _ in change.succeeded = ["api": true] })
+    #expect(!isBlamed { _, failure in failure.hasWorked = false })
+    #expect(!isBlamed { _, failure in failure.isFailing = false })
+    #expect(!isBlamed { _, failure in failure.isErrorUsual = true })
+    #expect(!isBlamed { _, failure in failure.onset = Self.time(5) })
+  }
+
+  @Test func anEditAfterTheFirstRefusalIsAnAttemptedRepair() {
+    let facts = Self.facts { _, failure in failure.refusedSince = Self.time(40) }
+    #expect(ChangeTable.row(for: facts).relation == .hint)
   }
 
   @Test(arguments: [(50, false), (5, true)])

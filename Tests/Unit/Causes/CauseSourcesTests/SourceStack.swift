@@ -76,11 +76,13 @@ struct SourceStack {
     let traces = lines.map { line in
       (line.service, [trace].compactMap { $0 }.map { (error: line.evidence, trace: $0) })
     }
-    return ObservedStack(
+    let stack = ObservedStack(
       evidence, model: evidence.model(logged: found, logs: []), known: known, findings: found,
       incidents: lines.map { Incident(root: $0.service, since: $0.evidence.time) },
       decisive: Dictionary(uniqueKeysWithValues: lines.map { ($0.service, $0) }),
       traces: Dictionary(uniqueKeysWithValues: traces))
+    stack.failing = Set(lines.map(\.service))
+    return stack
   }
 
   /// What one source proposes.

@@ -78,7 +78,8 @@ import Testing
   @Test func aFaultWhoseCauseIsOnlyPossibleIsNotNamedAsIfItWereSure() throws {
     let result = Self.assess([try Self.weak()], [Self.finding("f")], health: Self.health(["a": 1]))
     #expect(result.verdict == .faulty)
-    #expect(result.summary == "a has crashed: exit status 1. Not confirmed: x.")
+    #expect(
+      result.summary == "a has crashed: exit status 1. No known cause explains this evidence.")
   }
 
   @Test(arguments: [("a", Confidence.confirmed), ("b", .likely)])

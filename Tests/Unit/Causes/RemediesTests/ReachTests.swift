@@ -127,16 +127,17 @@ import Testing
     #expect(Self.repair(stack).operations.last?.reloads == isReloaded)
   }
 
-  @Test(arguments: [(".env", "${POSTGRES_PASSWORD}", false), ("db.env", "Right-one-7", true)])
-  func aSecretIsReferredToOrAskedFor(file: String, written: String, isAsked: Bool) {
+  @Test(arguments: [(".env", true), ("db.env", false)])
+  func aSecretIsReferredToAndNeverCopied(file: String, isEdited: Bool) {
     let remedy = PlannedStack(
       """
       db: {image: postgres, env_file: \(file)}
       app: {image: shop, environment: {DATABASE_URL: 'postgres://postgres:old@db/postgres'}}
       """, files: [file: "POSTGRES_PASSWORD=Right-one-7\n"]
     ).remedy(.wrongCredentials, of: "app")
-    #expect(remedy.after.contains(":\(written)@"))
-    #expect(remedy.asks("copies a secret") == isAsked)
+    #expect(remedy.after.contains(":${POSTGRES_PASSWORD}@") == isEdited)
+    #expect(!"\(remedy)".contains("Right-one-7") && remedy.files.isEmpty != isEdited)
+    #expect(remedy.title.contains("variable NAME in .env") != isEdited)
   }
 
   @Test(arguments: [

@@ -283,6 +283,12 @@ import Testing
       crashedLater.logs(.error, at: [40]).logs(.fatal, at: [51]), at: 60, .past,
       "not-of-crashed-run"),
     Case(
+      "a warning does not explain a kill",
+      MadeTimeline.container("api", .exited) { $0.exitCode = 137 }.logs(warning, at: [9]), at: 10,
+      .background, "warning-before-kill"),
+    Case(
+      "but may explain an exit", crashed.logs(warning, at: [9]), at: 10, .current, "before-crash"),
+    Case(
       "a warning that a good start has too",
       crashedLater.logs(warning, at: [1, 51]).logs(.ready, at: [2]).logs(.fatal, at: [52]), at: 60,
       .background, "also-in-working-run"),

@@ -77,6 +77,16 @@ import Testing
       report.contains("worked until") && report.contains("Revert the change of shop.conf:1"))
   }
 
+  @Test(arguments: [("= 2", false), ("= 1", true)])
+  func textThatWasSeenToFailIsNoStateToGoBackTo(failing: String, isBlamed: Bool) throws {
+    try deploy("= 2", failing)
+    _ = project.report()
+    try deploy("= 2", "= 0")
+    let report = project.report()
+    #expect(report.contains("Revert") == isBlamed, "\(report)")
+    #expect(report.contains("worked until") == isBlamed, "\(report)")
+  }
+
   /// The effect of the first remedy, if `fix --apply` would carry it out.
   private func effect() throws -> String? {
     try project.json("remedies").first { $0["automatic"] as? Bool == true }?["effect"] as? String
