@@ -332,8 +332,9 @@ extension [OpenIndex] {
     contains { $0.isSame(as: index) && $0.reading.missing > 0 }
   }
 
-  /// Whether a later test misses more objects than it did among these.
+  /// Whether a later test misses more objects than it did among these, or recent ones beside a writer.
   fileprivate func isExceeded(by later: OpenIndex) -> Bool {
     later.reading.missing > first(where: later.isSame)?.reading.missing ?? 0
+      || later.reading.result == .unknown(.queued) && !later.node.isOn("ASYNC_INDEXING")
   }
 }

@@ -56,13 +56,18 @@ extension ClusterRepair {
   /// What stands in the way is left to the next steps of the repair; `verify` names what remains.
   package func finishFill() throws {
     guard options.isConfirmed, try nodes.allSatisfy({ try isReady($0) }),
-      try leaders(of: nodes).count < 2
+      try leaders(of: nodes).count < 2, try !areAddressesSwapped()
     else { return }
     if let problem = try follow(idleFor: 120, { try? fillBacklog() }) {
       host.log("note: \(problem)")
     }
-    do { try rebuildIndexes(through: nodes, named: []) } catch RepairError.refused(_, let reason, _)
-    {
+    let hasGap: Bool = try openIndexes(through: nodes).contains(where: \.reading.isGap)
+    guard try hasGap || !journal().rebuilding.isEmpty else { return }
+    // A slow node may still index the last objects, so the rebuild tests again after a pause.
+    host.pause(min(10, options.timeout ?? .infinity))
+    do {
+      try rebuildIndexes(through: nodes, named: [])
+    } catch RepairError.refused(_, let reason, _) {
       host.log("note: \(reason)")
     }
   }
