@@ -142,7 +142,8 @@ extension ServiceTimeline {
   /// A worker that died of the outage is silent too. So the service must have logged since, or have
   /// repeated its error for as long as the requests failed.
   private func hasEnded(_ symptom: Symptom, with outage: Outage) -> Bool {
-    guard isWithin(symptom.last, outage), symptom.kind != .gaveUp, symptom.kind != .refusedRequests
+    guard isWithin(symptom.last, outage), symptom.kind != .gaveUp, symptom.kind != .refusedRequests,
+      symptom.kind == .line || !outage.isOfWaiting
     else { return false }
     let secondsBeforeEnd = Moment(outage.failures.last).seconds(since: symptom.last) ?? 0
     let usualGap = Cadence(symptom)?.maxGap ?? 0
@@ -196,10 +197,11 @@ extension ServiceTimeline {
 
   /// Joins an open outage that it shows or causes, and marks the line that shows the cause.
   fileprivate mutating func takePart(in outage: Outage) {
-    guard name == outage.root || outage.affected.contains(name) else { return }
-    if self.outage == nil { self.outage = outage }
-    let behind = [outage.root] + (name == outage.front ? [outage.line?.service] : [])
-    dependencies.formUnion(behind.compactMap { $0 }.filter { $0 != name })
+    if name == outage.root || outage.affected.contains(name) {
+      self.outage = self.outage ?? outage
+      let behind = [outage.root] + (name == outage.front ? [outage.line?.service] : [])
+      dependencies.formUnion(behind.compactMap { $0 }.filter { $0 != name })
+    }
     guard let line = outage.line, line.service == name, name != outage.front, !outage.isOfWaiting
     else { return }
     for (index, symptom) in symptoms.enumerated() where symptom.text == line.evidence.text {
@@ -209,9 +211,7 @@ extension ServiceTimeline {
       }
     }
   }
-}
 
-extension ServiceTimeline {
   /// Whether an open outage makes it fail, although it may log no error.
   ///
   /// That clients cannot reach a server says nothing against it, if it runs or has started since.
