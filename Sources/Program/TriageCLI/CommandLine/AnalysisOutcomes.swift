@@ -53,7 +53,7 @@ extension MinedLogs {
   /// The error where no record was read: an empty list would look like a result.
   var noRecordsOutcome: CommandLineProgram.Outcome? {
     if let selectionError { return selectionError.outcome }
-    guard lines.messages.isEmpty else { return nil }
+    guard lines.messages.miner.messages == 0 else { return nil }
     return AnalysisError.noEvidence(problems.isEmpty ? ["no record in it"] : problems).outcome
   }
 
