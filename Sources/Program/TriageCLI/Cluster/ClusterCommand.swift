@@ -6,35 +6,12 @@ import WeaviateTriage
 /// `logtriage cluster`: compares the API responses of the nodes of a Weaviate cluster.
 enum ClusterCommand: Command {
   static let syntax = CommandSyntax(
-    "cluster", summary: "query the nodes of a Weaviate cluster and compare them",
+    "cluster",
     options: [
-      OptionSyntax(
-        "--saved", .folder, isRepeatable: true,
-        summary: "read saved responses (api/SERVICE/NAME.json) instead of querying nodes"),
-      OptionSyntax(
-        "--threshold", .choice("LEVEL", ["warning", "error"]),
-        summary: "lowest severity that causes exit status 1 (default warning)"),
+      OptionSyntax("--saved", .folder, isRepeatable: true),
+      OptionSyntax("--threshold", .choice("LEVEL", ["warning", "error"])),
       ClusterKeyOptions.noContainerKey,
-    ] + ClusterArguments.options,
-    discussion: [
-      "Shows which node is the leader, which collections each node has, and how the nodes "
-        + "differ. Does not change the cluster.",
-      "Without --node or --saved, it queries the nodes whose REST port is published in the "
-        + "compose file. It uses the compose file in the current folder unless you pass "
-        + "--compose. You cannot pass an API key on the command line. The default timeout is 15 "
-        + "seconds per response.",
-    ],
-    examples: [
-      "logtriage cluster",
-      "logtriage cluster --node a=http://10.0.0.1:8080 --node b=http://10.0.0.2:8080",
-      "logtriage cluster --saved bundle/ --format markdown",
-    ],
-    statuses: [
-      .init(.nothingFound, "nothing at or above the threshold"), .init(.found, "problems found"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "a request was refused, or a response is missing or damaged"),
-    ],
-    refused: ClusterArguments.refused)
+    ] + ClusterArguments.options, refused: ClusterArguments.refused)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments

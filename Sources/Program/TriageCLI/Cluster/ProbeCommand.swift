@@ -8,39 +8,17 @@ import WeaviateTriage
 /// `logtriage probe`: writes, checks and deletes one test record.
 enum ProbeCommand: Command {
   static let syntax = CommandSyntax(
-    "probe", summary: "write, read and delete a test record in a Weaviate cluster",
+    "probe",
     options: [
-      OptionSyntax(
-        "--collection", .text("NAME"), summary: "the collection to write to; it must exist"),
-      OptionSyntax("--yes", summary: "confirm the write (required)"),
-      OptionSyntax(
-        "--consistency", .choice("LEVEL", ["ONE", "QUORUM", "ALL"]),
-        summary: "consistency level of the write (default QUORUM)"),
-      OptionSyntax(
-        "--tenant", .text("NAME"),
-        summary: "an active tenant to write to, for multi-tenant collections"),
-      OptionSyntax(
-        "--allow-vectorizer", summary: "write even if this calls a vectorizer module"),
-      OptionSyntax("--force", summary: "write even if the cluster is split"),
-      OptionSyntax("--via", .text("NAME"), summary: "write through this node"),
-      OptionSyntax(
-        "--wait", .seconds(0...600),
-        summary: "how long to wait for the record to reach the replicas (default 10)"),
-    ] + ClusterArguments.options,
-    discussion: [
-      "Measures how long the cluster takes to acknowledge the write, and when the record "
-        + "appears on each node. Then deletes the record and checks that it is gone from every "
-        + "node.",
-      "The record always has the same ID, so if a run is killed, the next run cleans up. The "
-        + "probe does not run if the cluster is split, there is no leader, or the nodes disagree.",
-    ],
-    examples: ["logtriage probe --collection Article --yes"],
-    statuses: [
-      .init(.nothingFound, "the record reached all replicas and was deleted"),
-      .init(.found, "a step failed, or the probe was refused"),
-      .init(.usage, "usage error"), .init(.incomplete, "no node answers"),
-    ],
-    refused: ClusterArguments.refused)
+      OptionSyntax("--collection", .text("NAME")),
+      OptionSyntax("--yes"),
+      OptionSyntax("--consistency", .choice("LEVEL", ["ONE", "QUORUM", "ALL"])),
+      OptionSyntax("--tenant", .text("NAME")),
+      OptionSyntax("--allow-vectorizer"),
+      OptionSyntax("--force"),
+      OptionSyntax("--via", .text("NAME")),
+      OptionSyntax("--wait", .seconds(0...600)),
+    ] + ClusterArguments.options, refused: ClusterArguments.refused)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments

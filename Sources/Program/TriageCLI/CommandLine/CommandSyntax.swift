@@ -4,45 +4,21 @@ import Findings
 package struct CommandSyntax: Sendable {
   /// The words that name it, such as `compose check`.
   var name: [String]
-  /// What it does, in half a line.
-  var summary: String
   var operands: OperandSyntax
   /// The expected operands, for the error when none is given: `a folder or a file`.
   var wanted: String
   var options: [OptionSyntax]
-  /// Paragraphs of its help, wrapped when printed.
-  var discussion: [String] = []
-  /// Command lines as a user would type them.
-  var examples: [String] = []
-  /// What each exit status means.
-  var statuses: [StatusMeaning] = []
   /// Options that are rejected on purpose, with the reason.
   var refused: [String: String] = [:]
 
-  /// One exit status and when it is given.
-  struct StatusMeaning: Sendable {
-    var status: ExitStatus
-    var meaning: String
-
-    init(_ status: ExitStatus, _ meaning: String) {
-      self.status = status
-      self.meaning = meaning
-    }
-  }
-
   init(
-    _ name: String..., summary: String, operands: OperandSyntax = .none, wanted: String = "",
-    options: [OptionSyntax] = [], discussion: [String] = [], examples: [String] = [],
-    statuses: [StatusMeaning] = [], refused: [String: String] = [:]
+    _ name: String..., operands: OperandSyntax = .none, wanted: String = "",
+    options: [OptionSyntax] = [], refused: [String: String] = [:]
   ) {
     self.name = name
-    self.summary = summary
     self.operands = operands
     self.wanted = wanted
     self.options = options
-    self.discussion = discussion
-    self.examples = examples
-    self.statuses = statuses
     self.refused = refused
   }
 
@@ -116,6 +92,7 @@ struct OptionSyntax: Sendable {
   var short: Character?
   /// What its value is; nil for an option that takes none.
   var value: ValueSyntax?
+  /// Empty for an option of one command, which `Patterns/tables/help.yaml` describes.
   var summary: String
   /// Whether it may be given several times; otherwise the last one counts.
   var isRepeatable: Bool
@@ -127,7 +104,7 @@ struct OptionSyntax: Sendable {
   init(
     _ name: String, short: Character? = nil, _ value: ValueSyntax? = nil,
     isRepeatable: Bool = false, impliedValue: String? = nil, otherName: String? = nil,
-    summary: String
+    summary: String = ""
   ) {
     self.name = name
     self.short = short

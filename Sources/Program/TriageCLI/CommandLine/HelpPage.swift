@@ -11,12 +11,12 @@ struct HelpPage {
 
   var text: String {
     var parts = [usage, syntax.discussion.map { wrapped($0) }.joined(separator: "\n")]
-    parts.append(syntax.allOptions.map(row).joined())
+    parts.append(syntax.describedOptions.map(row).joined())
     if !syntax.examples.isEmpty {
       parts.append("Examples:\n" + syntax.examples.map { "  \($0)\n" }.joined())
     }
     if !syntax.statuses.isEmpty {
-      let list = syntax.statuses.map { "\($0.status.rawValue) \($0.meaning)" }
+      let list = syntax.statuses.map { "\($0.status) \($0.meaning)" }
       parts.append(wrapped("Exit status: \(list.joined(separator: "; "))."))
     }
     return parts.filter { !$0.isEmpty }.joined(separator: "\n")

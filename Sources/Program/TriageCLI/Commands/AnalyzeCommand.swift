@@ -15,70 +15,20 @@ struct AnalyzeCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "analyze", summary: "diagnose logs, bundles, API responses and compose files",
-    operands: .paths("PATH", 0...Int.max),
+    "analyze", operands: .paths("PATH", 0...Int.max),
     options: LineSelection.syntax + [
-      OptionSyntax(
-        "--context", .integer("N", 0...SurroundingLines.maxCount),
-        summary: "show N lines before and after each quoted log line")
+      OptionSyntax("--context", .integer("N", 0...SurroundingLines.maxCount))
     ] + ReportOptions.syntax + [
-      OptionSyntax(
-        "--output", short: "o", .file,
-        summary: "write the report to FILE; the extension (.md, .json, .html, .sarif or .xml) "
-          + "selects the format"),
-      OptionSyntax(
-        "--patterns", .folder, isRepeatable: true,
-        summary: "add rules and causes; later folders override earlier ones"),
-      OptionSyntax(
-        "--baseline", .file,
-        summary: "show what is new, gone or changed since a healthy run (see logtriage baseline)"),
-      OptionSyntax(
-        "--threads", .integer("N", 1...LogReading.maxThreads),
-        summary: "number of threads that read logs (default: one per CPU); does not affect the "
-          + "report"),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--patterns", .folder, isRepeatable: true),
+      OptionSyntax("--baseline", .file),
+      OptionSyntax("--threads", .integer("N", 1...LogReading.maxThreads)),
       OptionSyntax.exec, OptionSyntax.noRemember,
-      OptionSyntax(
-        "--no-project",
-        summary:
-          "analyse piped or saved lines alone, even if they are those of this folder's project"),
-      OptionSyntax(
-        "--wait", .text("TIME"), impliedValue: "2m",
-        summary: "wait until the running stack is healthy (status 0), keeps failing, or TIME is "
-          + "over (status 1); default 2m"),
+      OptionSyntax("--no-project"),
+      OptionSyntax("--wait", .text("TIME"), impliedValue: "2m"),
       OptionSyntax.ignore,
-      OptionSyntax(
-        "--explain", .text("NAME"),
-        summary: "instead of the report, show which rules gave a service its state, or why a "
-          + "cause was chosen or passed over"),
-    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax,
-    discussion: [
-      "PATH is a folder, a bundle, a log file, a compose file, a folder of saved API "
-        + "responses, or - for a log on standard input. It can also be the name of a container, a "
-        + "service or a compose project; logtriage then reads its logs, state and settings.",
-      "Without PATH, logtriage reads piped input. If there is none, it analyses the compose "
-        + "project that docker compose would find: in the current folder or above it, or by -p and "
-        + "-f. A service wins over a folder of its name; write NAME/ for the folder. You can omit "
-        + "the word analyze.",
-      "While a pipe stays open, a terminal shows the answer whenever it changes, and Ctrl-C ends "
-        + "with the report. If the lines prove to be the present logs of this folder's project, "
-        + "that project is analysed, with its files and state.",
-      "--since, --until, --service and --grep filter log lines. --until also leaves out later "
-        + "events, container states and files. A report that has left out lines says so, "
-        + "and does not call the stack healthy. Times are in UTC. A duration such as 10m "
-        + "counts back from the newest line in any log, or from now for running containers.",
-    ],
-    examples: [
-      "docker compose logs -f | logtriage analyze",
-      "docker logs -t db 2>&1 | logtriage analyze", "logtriage analyze shop-db-1",
-      "logtriage analyze samples/async-replication-disabled",
-      "logtriage analyze logs/ docker-compose.yaml --format json",
-      "logtriage analyze logs/ --service db --since 10m --context 3",
-    ],
-    statuses: [
-      .init(.nothingFound, "nothing found"), .init(.found, "something is broken or unexplained"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "an input was missing, unreadable or damaged"),
-    ])
+      OptionSyntax("--explain", .text("NAME")),
+    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax)
 
   private let paths: [String]
   var options: ReportOptions

@@ -8,23 +8,10 @@ enum BaselineCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "baseline", summary: "save a healthy run's log templates for analyze --baseline",
-    operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
+    "baseline", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
     options: [
-      OptionSyntax("--output", short: "o", .file, summary: "write the baseline to FILE"),
-      OptionSyntax(
-        "--with", .file, isRepeatable: true, summary: "include an earlier baseline"),
-    ],
-    discussion: [
-      "A baseline is a text file. It lists each log template (kind of line) with its count "
-        + "and times. For structured logs, it also describes the values of each field: true or "
-        + "false, the number of parts, or the error. It contains no variable values and no "
-        + "secrets. Each PATH counts as a separate run."
-    ],
-    examples: ["logtriage baseline samples/healthy-cluster -o good.baseline"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "an input was missing, unreadable or damaged"),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--with", .file, isRepeatable: true),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {

@@ -14,48 +14,17 @@ enum CollectCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "collect", summary: "save container logs and settings as a redacted bundle",
-    operands: .words("CONTAINER", 0...200),
+    "collect", operands: .words("CONTAINER", 0...200),
     options: [
-      OptionSyntax(
-        "--output", short: "o", .file,
-        summary: "the archive to write (default logtriage-TIME.tar.gz)"),
-      OptionSyntax("--all", summary: "include the containers of all projects"),
-      OptionSyntax(
-        "--label", .text("KEY=VALUE"), isRepeatable: true,
-        summary: "only containers with this label"),
-      OptionSyntax(
-        "--compose", .file, isRepeatable: true,
-        summary: "the compose file (default: the path in the container labels)"),
-      OptionSyntax(
-        "--since", .text("TIME"),
-        summary: "only logs and events since TIME (as in docker logs --since)"),
-      OptionSyntax(
-        "--log-size", .integer("MB", 1...2000),
-        summary: "size limit for each log; keeps the newest lines (default 20)"
-      ),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--all"),
+      OptionSyntax("--label", .text("KEY=VALUE"), isRepeatable: true),
+      OptionSyntax("--compose", .file, isRepeatable: true),
+      OptionSyntax("--since", .text("TIME")),
+      OptionSyntax("--log-size", .integer("MB", 1...2000)),
       OptionSyntax.exec,
-      OptionSyntax("--no-redact", summary: "leave passwords and keys in the bundle"),
-    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax,
-    discussion: [
-      "Writes a bundle for logtriage analyze. By default, it collects the logs of the compose "
-        + "project in the current folder. With --all, or if the folder has no compose file, it "
-        + "collects the logs of all containers. You can also select containers by name, and "
-        + "another project with -p, -f, --env-file and --profile, as in docker compose.",
-      "The bundle also contains the output of docker inspect, ps and events, the local "
-        + "compose and env files, the files they mount, the configuration files and start scripts "
-        + "in folders they mount, and Weaviate API responses. It records the "
-        + "host's memory, disk and clock, and the results of read-only checks: listening ports, "
-        + "owners of mounts and free space. A manifest lists sizes and errors.",
-      "If one part fails, the rest is still collected. Secrets are hidden before anything is "
-        + "written. The bundle is then read back and analysed. Only you can read the file.",
-    ],
-    examples: ["logtriage collect --project shop -o shop.tar.gz"],
-    statuses: [
-      .init(.nothingFound, "the complete bundle was written"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "the engine does not answer, or a part is missing or cannot be read back"),
-    ])
+      OptionSyntax("--no-redact"),
+    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (options, environment) = (ProjectChoice.Options(words), commandContext.environment)

@@ -13,29 +13,12 @@ struct CompareCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "compare", summary: "show what is new, gone and changed between two bundles",
-    operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs",
+    "compare", operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs",
     options: [
-      OptionSyntax(
-        "--format", .choice("FORMAT", ["terminal", "markdown", "json"]),
-        summary: "output format (default terminal)"),
-      OptionSyntax("--output", short: "o", .file, summary: "write the comparison to FILE"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "markdown", "json"])),
+      OptionSyntax("--output", short: "o", .file),
       OptionSyntax.patterns,
-    ] + ReportOptions.syntax.filter { kept.contains($0.name) },
-    discussion: [
-      "Analyses both inputs and compares their causes, observations, settings and "
-        + "mounted files. A problem is reported as gone only if AFTER contains the kind of "
-        + "evidence that would show it.",
-      "The result is one of: fixed, not-shown, better, unchanged, changed, worse, broke, "
-        + "clean. not-shown means that AFTER shows no problem but has less evidence than BEFORE.",
-    ],
-    examples: ["logtriage compare monday.tar.gz tuesday.tar.gz"],
-    statuses: [
-      .init(.nothingFound, "nothing is broken in AFTER"),
-      .init(.found, "something is broken or unexplained in AFTER"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "an input was missing, unreadable or damaged"),
-    ])
+    ] + ReportOptions.syntax.filter { kept.contains($0.name) })
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let inputs = try words.sources.map { source -> Input in

@@ -7,26 +7,7 @@ import Platform
 enum EditCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "edit", summary: "make the edits that a script of logtriage fix lists",
-    operands: .none, options: [],
-    discussion: [
-      "The script of logtriage fix calls it for a running stack, where a line holds a secret, or "
-        + "where a file has Windows line ends."
-        + " It reads the edits from standard input: @ FILE:LINE, and below it lines marked as in "
-        + "a diff. {{*}} matches any text; {{1}} matches it too, and writes it into a new line. "
-        + "@ FILE:LF gives a file Unix line ends.",
-      "It changes all files or none, and only below the current folder. They keep their line ends, "
-        + "owner and mode. logtriage fix --undo restores them.",
-      "Lines that begin with = are the plan of a script. It checks them against the running stack, "
-        + "and stops or asks where logtriage fix --apply would.",
-    ],
-    examples: ["logtriage edit < edits.txt"],
-    statuses: [
-      .init(.nothingFound, "the files have the edits"),
-      .init(.found, "an edit does not fit; nothing was changed"), .init(.usage, "usage error"),
-      .init(.incomplete, "a file cannot be read or written"),
-    ])
+  static let syntax = CommandSyntax("edit")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let input = try commandContext.terminal.inputIsTerminal ? [] : commandContext.readFile("-")

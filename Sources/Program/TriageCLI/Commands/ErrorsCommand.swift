@@ -13,25 +13,11 @@ enum ErrorsCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "errors", summary: "list the errors and warnings by kind, with counts",
-    operands: .paths("SOURCE", 0...Int.max),
+    "errors", operands: .paths("SOURCE", 0...Int.max),
     options: RecordSource.syntax + [
-      OptionSyntax(
-        "--format", .choice("FORMAT", ["terminal", "json"]),
-        summary: "output format (default terminal)")
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]))
     ]
-      + ProjectChoice.Options.syntax,
-    discussion: [
-      RecordSource.discussion,
-      "A row has the innermost message, and the last place in the program's own code. It is marked "
-        + "as new if the log has no such error before --since, or else before the service's last "
-        + "start. Times are in UTC.",
-    ],
-    examples: [
-      "logtriage errors samples/postgres-wrong-password",
-      "logtriage errors --service api --since 10m",
-    ],
-    statuses: ViewCommand.syntax.statuses)
+      + ProjectChoice.Options.syntax)
 
   static func run(_ words: CommandWords, _ context: CommandContext) throws -> Outcome {
     var source = try RecordSource(words, context)

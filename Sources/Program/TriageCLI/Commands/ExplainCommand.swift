@@ -8,16 +8,8 @@ enum ExplainCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "explain", summary: "explain an ID that a report shows in brackets",
-    operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed",
-    options: [PatternFolders.option],
-    discussion: [
-      "Shows what a cause or finding means, what counts as evidence for it, and what to be "
-        + "careful about. It reads no logs. To see how a cause was weighed for your stack, use "
-        + "logtriage analyze --explain ID."
-    ],
-    examples: ["logtriage explain postgres/auth-failed"],
-    statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error or unknown ID")])
+    "explain", operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed",
+    options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }

@@ -9,24 +9,11 @@ import LogStream
 /// or skipped parts. Read and unread bytes add up to the size of the input.
 struct InspectInputCommand: Command {
   static let syntax = CommandSyntax(
-    "inspect-input", summary: "show which parts of logs and archives can be read",
-    operands: .paths("PATH", 1...Int.max), wanted: "a folder, a file, an archive, or -",
+    "inspect-input", operands: .paths("PATH", 1...Int.max),
+    wanted: "a folder, a file, an archive, or -",
     options: [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
-      OptionSyntax(
-        "--lines", summary: "only count lines by format"),
-    ],
-    discussion: [
-      "PATH is a folder, a log, an archive, or - for standard input. Nothing is analysed. The "
-        + "table shows what was recognised, counted, damaged, truncated or skipped. --lines is "
-        + "faster: it reads each file once, and shows neither records nor clock skew."
-    ],
-    examples: [
-      "logtriage inspect-input bundle.tar.gz", "logtriage inspect-input logs/ --format json",
-    ],
-    statuses: [
-      .init(.nothingFound, "everything was read"), .init(.usage, "usage error"),
-      .init(.incomplete, "something could not be read"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
+      OptionSyntax("--lines"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {

@@ -6,19 +6,7 @@ import Platform
 enum InstallDocsCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "install-docs", summary: "install the manual page and shell completions",
-    operands: .paths("DIR", 1...1),
-    discussion: [
-      "DIR is a prefix such as /usr/local or ~/.local. The files are written to these folders "
-        + "under DIR: share/man/man1, share/bash-completion/completions, share/zsh/site-functions "
-        + "and share/fish/vendor_completions.d. The path of each file is printed."
-    ],
-    examples: ["logtriage install-docs ~/.local"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "a file cannot be written"),
-    ])
+  static let syntax = CommandSyntax("install-docs", operands: .paths("DIR", 1...1))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let named = words.operands[0]

@@ -6,19 +6,7 @@ import ReportModel
 /// `logtriage memory`: lists and forgets the good states.
 enum MemoryCommand: Command {
   static let syntax = CommandSyntax(
-    "memory", summary: "list or forget the remembered good states",
-    operands: .paths("PROJECT", 0...1),
-    options: [OptionSyntax("--forget", summary: "delete them, with the copies of their files")],
-    discussion: [
-      "When logtriage sees a service work, it keeps its compose, env and small mounted files, with "
-        + "their secrets, to show and revert a later change. PROJECT is a name or a folder; "
-        + "without it, all projects are meant. \(MemoryStore.offVariable)=1 switches this off."
-    ],
-    examples: ["logtriage memory", "logtriage memory --forget shop"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "a file cannot be deleted"),
-    ])
+    "memory", operands: .paths("PROJECT", 0...1), options: [OptionSyntax("--forget")])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)

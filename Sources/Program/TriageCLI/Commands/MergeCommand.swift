@@ -11,26 +11,14 @@ struct MergeCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "merge", summary: "merge the part files from scan and diagnose the result",
-    operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan",
+    "merge", operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan",
     options: ReportOptions.syntax + [
-      OptionSyntax("--output", short: "o", .file, summary: "write the report to FILE"),
-      OptionSyntax("--compose", .file, summary: "the compose file of the stack"),
-      OptionSyntax(
-        "--saved", .folder,
-        summary: "a folder of saved API responses, docker inspect output and similar files; logs "
-          + "in it are ignored"),
-      OptionSyntax(
-        "--partial", .file, summary: "write one merged part file instead of a report"),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--compose", .file),
+      OptionSyntax("--saved", .folder),
+      OptionSyntax("--partial", .file),
       OptionSyntax.patterns,
-    ],
-    discussion: [
-      "The report is the same as from running analyze on all the logs at once. With "
-        + "--reproducible, it is identical byte for byte, except that hidden values are not "
-        + "numbered."
-    ],
-    examples: ["logtriage merge a.part b.part --compose docker-compose.yaml"],
-    statuses: AnalyzeCommand.syntax.statuses)
+    ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))

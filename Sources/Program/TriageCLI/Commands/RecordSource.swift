@@ -23,11 +23,6 @@ struct RecordSource {
       OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
     ]
 
-  static let discussion: String =
-    "SOURCE is what analyze takes: a folder, a bundle, a log file, - for standard input, or the "
-    + "name of a container, a service or a project. Without one, it is piped input or else the "
-    + "compose project of this folder."
-
   let input: AnalyzeInput
   private(set) var selection: LineSelection
   /// What was lost of the input, and warnings that leave the exit status as it is.

@@ -10,26 +10,11 @@ enum RedactCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "redact", summary: "print a log or a settings file without its secrets",
-    operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input",
+    "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input",
     options: [
-      OptionSyntax("--output", short: "o", .file, summary: "write the output to FILE"),
-      OptionSyntax("--redact-addresses", summary: "hide public IP addresses too"),
-      OptionSyntax(
-        "--redaction-map", .file,
-        summary: "save each placeholder and its real value in a new file only you can read"),
-    ],
-    discussion: [
-      "Replaces secrets with placeholders such as <password-1>, as in a report. The input is "
-        + "read twice, so a password recognised in one line is also hidden in all other lines. "
-        + "The number of hidden values is printed to standard error.",
-      "Compressed files (gzip, zstd, xz, bzip2) and UTF-16 are written as plain UTF-8. Archives "
-        + "and other binary content are refused, and nothing is written.",
-    ],
-    examples: ["docker logs app 2>&1 | logtriage redact - > app.log"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "the file is no text or cannot be read, or an output cannot be written"),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--redact-addresses"),
+      OptionSyntax("--redaction-map", .file),
     ])
 
   /// Why nothing, or not all, was written.

@@ -9,33 +9,14 @@ enum ScanCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "scan", summary: "read logs into a part file for logtriage merge",
-    operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs",
+    "scan", operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs",
     options: [
-      OptionSyntax(
-        "--output", short: "o", .file, summary: "the part file to write, or - for standard output"),
-      OptionSyntax("--partial", .file, summary: "the same as --output"),
-      OptionSyntax(
-        "--root", .folder, summary: "make paths in the report relative to this folder"),
-      OptionSyntax(
-        "--range", .text("START-END"),
-        summary: "read only this byte range of one log, adjusted to record boundaries"),
+      OptionSyntax("--output", short: "o", .file),
+      OptionSyntax("--partial", .file),
+      OptionSyntax("--root", .folder),
+      OptionSyntax("--range", .text("START-END")),
       OptionSyntax.patterns,
-      OptionSyntax("--no-redact", summary: "do not hide passwords and keys in the part file"),
-    ],
-    discussion: [
-      "Scan different logs, or ranges of one log, then combine the part files with logtriage "
-        + "merge. You can merge in any order and in any number of steps. The report is the same "
-        + "as from a single run, except that hidden values are not numbered (<password>). Later "
-        + "releases can still read the part files."
-    ],
-    examples: [
-      "logtriage scan samples/quorum-lost -o quorum.part",
-      "logtriage scan big.log --range 0-500000000 -o 0.part",
-    ],
-    statuses: [
-      .init(.nothingFound, "the part was written"), .init(.usage, "usage error"),
-      .init(.incomplete, "an input was missing, unreadable or damaged"),
+      OptionSyntax("--no-redact"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {

@@ -4,10 +4,7 @@ import Rendering
 enum SchemaCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "schema", summary: "print the JSON Schema of the JSON report",
-    examples: ["logtriage schema > report.schema.json"],
-    statuses: [.init(.nothingFound, "success"), .init(.usage, "usage error")])
+  static let syntax = CommandSyntax("schema")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     (JSONRenderer.jsonSchema, "", 0)

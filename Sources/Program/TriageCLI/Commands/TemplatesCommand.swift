@@ -8,17 +8,11 @@ enum TemplatesCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "templates", summary: "group similar log lines into templates and count them",
-    operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
+    "templates", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
     options: [
-      OptionSyntax("--limit", .integer("N", 1...Int.max), summary: "show at most N templates"),
-      OptionSyntax(
-        "--format", .choice("FORMAT", ["terminal", "json"]),
-        summary: "output format (default terminal)"),
-    ] + LineSelection.syntax,
-    discussion: ["<*> marks a variable part, such as a number, ID, address, path or name."],
-    examples: ["logtriage templates samples/healthy-cluster --limit 20"],
-    statuses: BaselineCommand.syntax.statuses)
+      OptionSyntax("--limit", .integer("N", 1...Int.max)),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
+    ] + LineSelection.syntax)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var mined = MinedLogs(words.sources, selection: try LineSelection(words))

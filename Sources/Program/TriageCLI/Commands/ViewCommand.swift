@@ -13,43 +13,18 @@ struct ViewCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "view", summary: "show the log lines of all services in the order of time",
-    operands: .paths("SOURCE", 0...Int.max),
+    "view", operands: .paths("SOURCE", 0...Int.max),
     options: RecordSource.syntax + [
-      OptionSyntax(
-        "--errors", summary: "only errors, stack traces, failed requests and jobs, and crashes"),
-      OptionSyntax(
-        "--context", .integer("N", 0...1000),
-        summary: "show N records before and after each that a filter chooses"),
-      OptionSyntax(
-        "--tail", short: "n", .integer("N", 0...100_000),
-        summary: "only the last N chosen records; with --follow, the last N lines of each log"),
-      OptionSyntax("--follow", short: "f", summary: "go on with new lines, until Ctrl-C"),
-      OptionSyntax("--raw", summary: "print the lines as the programs wrote them"),
-      OptionSyntax(
-        "--format", .choice("FORMAT", ["terminal", "json"]),
-        summary: "output format (default terminal); json is one object for each record"),
-      OptionSyntax("--no-fold", summary: "on a terminal, show each repeat of a line"),
-      OptionSyntax("--no-pager", summary: "on a terminal, do not use PAGER or less"),
-      OptionSyntax("--output", short: "o", .file, summary: "write the lines to FILE"),
-    ] + projectOptions,
-    discussion: [
-      RecordSource.discussion,
-      "A stack trace stays whole. Starts, exits and kills stand between the lines, marked ***. "
-        + "A request is one row; other JSON and logfmt are message and fields. Times are in UTC; "
-        + "a line without one stays behind the line before it.",
-      "--follow takes containers and uncompressed log files. A pipe that stays open is always "
-        + "followed.",
-    ],
-    examples: [
-      "logtriage view samples/postgres-wrong-password --errors",
-      "logtriage view bundle.tar.gz --service db --since 14:03 --until 14:05",
-      "logtriage view -f --grep timeout --context 2",
-    ],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "an input was missing or damaged, or has no line in that time"),
-    ])
+      OptionSyntax("--errors"),
+      OptionSyntax("--context", .integer("N", 0...1000)),
+      OptionSyntax("--tail", short: "n", .integer("N", 0...100_000)),
+      OptionSyntax("--follow", short: "f"),
+      OptionSyntax("--raw"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
+      OptionSyntax("--no-fold"),
+      OptionSyntax("--no-pager"),
+      OptionSyntax("--output", short: "o", .file),
+    ] + projectOptions)
 
   /// As in `docker compose logs`, `-f` means `--follow`.
   private static var projectOptions: [OptionSyntax] {

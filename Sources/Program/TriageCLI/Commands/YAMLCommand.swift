@@ -3,17 +3,10 @@ import YAML
 /// `logtriage yaml FILE [--events]`: shows how a YAML file is read.
 enum YAMLCommand: Command {
   static let syntax = CommandSyntax(
-    "yaml", summary: "show how a YAML file is read", operands: .paths("FILE", 1...1),
+    "yaml", operands: .paths("FILE", 1...1),
     options: [
-      OptionSyntax(
-        "--events", summary: "print parser events in yaml-test-suite notation instead of JSON"),
-      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
-    ],
-    discussion: ["Prints each document as JSON on one line."],
-    examples: ["logtriage yaml docker-compose.yml"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "the file cannot be read or is not valid YAML"),
+      OptionSyntax("--events"),
+      OptionSyntax("--no-redact"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {

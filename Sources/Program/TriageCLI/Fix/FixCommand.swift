@@ -10,55 +10,20 @@ struct FixCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "fix", summary: "print the repair as a script, or apply it and check it",
-    operands: .paths("INPUT", 0...Int.max),
+    "fix", operands: .paths("INPUT", 0...Int.max),
     options: [
-      OptionSyntax(
-        "--apply", summary: "edit the files, recreate or restart what must be, and check the result"
-      ),
-      OptionSyntax("--yes", summary: "correct mistakes without asking"),
-      OptionSyntax(
-        "--revert", summary: "with --yes, or for the script: also revert changes of your own"),
-      OptionSyntax(
-        "--repair-cluster",
-        summary: "with --yes: agree to stop a Weaviate cluster and move its data"),
-      OptionSyntax(
-        "--with-other-changes",
-        summary: "go on although a new container gets other edits or another image too"),
-      OptionSyntax(
-        "--discard-unsaved", summary: "go on although the service loses data outside of volumes"),
-      OptionSyntax("--undo", summary: "restore the files that the last repair edited"),
-      OptionSyntax(
-        "--timeout", .seconds(1...3600),
-        summary:
-          "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
+      OptionSyntax("--apply"),
+      OptionSyntax("--yes"),
+      OptionSyntax("--revert"),
+      OptionSyntax("--repair-cluster"),
+      OptionSyntax("--with-other-changes"),
+      OptionSyntax("--discard-unsaved"),
+      OptionSyntax("--undo"),
+      OptionSyntax("--timeout", .seconds(1...3600)),
       OptionSyntax.exec, OptionSyntax.noRemember,
-      OptionSyntax("--no-redact", summary: "print passwords and keys in diffs and commands"),
+      OptionSyntax("--no-redact"),
       OptionSyntax.patterns, OptionSyntax.ignore,
-    ] + ProjectChoice.Options.syntax,
-    discussion: [
-      "INPUT is what analyze takes; without it, the compose project in the current folder. Without "
-        + "--apply nothing is changed.",
-      "--apply needs a running compose project whose files are on this machine. It applies only "
-        + "confirmed and likely causes, one at a time. It stops where a new container would also get "
-        + "other changes, or would lose data, and says how to continue. It rolls back an edit "
-        + "that has not helped, and also after Ctrl-C, SIGTERM or a closed terminal.",
-      "--yes only corrects how a server is reached, a misspelling or broken syntax, or raises a "
-        + "limit. To remove or restore a setting, answer the question or add --revert. Another "
-        + "server, database or user, a job that runs again, the restart of a running database and a "
-        + "new owner of files always need your answer. So does any change to a service that does "
-        + "not fail.",
-    ],
-    examples: [
-      "logtriage fix samples/postgres-wrong-password", "logtriage fix --apply",
-      "logtriage fix --undo",
-    ],
-    statuses: [
-      .init(.nothingFound, "the script was printed, the stack is repaired, or nothing is broken"),
-      .init(.found, "no repair is known or was applied, or the stack is still broken"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "an input cannot be read, or the repair has not shown itself yet"),
-    ])
+    ] + ProjectChoice.Options.syntax)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal

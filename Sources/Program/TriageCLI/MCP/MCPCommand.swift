@@ -8,23 +8,10 @@ enum MCPCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "mcp", summary: "serve the diagnosis to a coding assistant",
-    operands: .paths("FOLDER", 0...100),
+    "mcp", operands: .paths("FOLDER", 0...100),
     options: [
-      OptionSyntax("--allow-fix", summary: "offer the tool apply_fix, which changes the stack"),
+      OptionSyntax("--allow-fix"),
       OptionSyntax.exec, OptionSyntax.noRemember, OptionSyntax.patterns,
-    ],
-    discussion: [
-      "A server of the Model Context Protocol on standard input and output; the assistant starts "
-        + "it. Its tools are diagnose, log_lines, stack, file, explain and plan_fix. An answer has "
-        + "about 3,000 tokens at most, and passwords and keys are always hidden.",
-      "It reads files only below the FOLDERs (default: the current folder). It reads the logs and "
-        + "settings of any container. It changes nothing without --allow-fix.",
-    ],
-    examples: ["logtriage mcp", "logtriage mcp ~/shop --allow-fix"],
-    statuses: [
-      .init(.nothingFound, "the input has ended"), .init(.usage, "usage error"),
-      .init(.incomplete, "the server cannot start"),
     ],
     refused: ["--no-redact": "an assistant passes on what it reads, so secrets are always hidden"])
 

@@ -4,15 +4,8 @@ import WeaviateAdmin
 enum ClusterWaitCommand: RepairCommand {
   static let needsOneCluster: Bool = false
   static let syntax = step(
-    "wait", "wait until nodes are ready",
-    operands: .words("SERVICE", 0...100),
-    options: [
-      OptionSyntax("--writable", summary: "also wait until no shard is read-only")
-    ],
-    changes: false,
-    discussion: "Waits for the named nodes, or for all. If one does not become ready, it shows its "
-      + "last log lines.",
-    example: "node2")
+    "wait", operands: .words("SERVICE", 0...100), options: [OptionSyntax("--writable")],
+    changes: false)
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.wait(for: repair.nodes(words.operands))
@@ -24,22 +17,13 @@ enum ClusterWaitCommand: RepairCommand {
 /// `logtriage cluster verify`.
 enum ClusterVerifyCommand: RepairCommand {
   static let syntax = step(
-    "verify", "check for one cluster whose replicas agree and can be read",
+    "verify",
     options: [
-      OptionSyntax("--orphans", summary: "keep the repair open if a collection is in no schema"),
-      OptionSyntax(
-        "--lost", .text("PART"), isRepeatable: true,
-        summary: "name this known loss in the last line"),
-      OptionSyntax("--no-split", summary: "only check that there is at most one leader"),
-      OptionSyntax("--names", summary: "only check that each volume fits the name of its node"),
-    ],
-    changes: false,
-    discussion: "Waits until all nodes are ready, follow one leader, see each other, have the same "
-      + "collections, hold the same ids and versions, and find every object by its vector. "
-      + "It waits while replicas fill, and two minutes for anything else. Then it ends an "
-      + "open repair: it settles the inventory, starts the clients again, and lists what is "
-      + "lost, left behind or not looked at.",
-    example: "--timeout 60")
+      OptionSyntax("--orphans"),
+      OptionSyntax("--lost", .text("PART"), isRepeatable: true),
+      OptionSyntax("--no-split"),
+      OptionSyntax("--names"),
+    ], changes: false)
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     if words.has("--no-split") {
@@ -56,21 +40,14 @@ enum ClusterVerifyCommand: RepairCommand {
 enum ClusterUpCommand: RepairCommand {
   static let needsOneCluster: Bool = false
   static let syntax = step(
-    "up", "start the project so that nodes keep their IP addresses",
-    operands: .words("SERVICE", 0...100),
+    "up", operands: .words("SERVICE", 0...100),
     options: [
-      OptionSyntax("--no-recreate", summary: "only start the stopped nodes, as they are"),
-      OptionSyntax("--restart", .text("A,B"), summary: "restart these nodes, as they are"),
-      OptionSyntax("--force-recreate", summary: "recreate the named nodes even if unchanged"),
-      OptionSyntax("--build", summary: "build the images of the named nodes"),
-      OptionSyntax("--pull", summary: "pull the images of the named nodes again"),
-    ],
-    discussion:
-      "Does what `docker compose up -d` does, but starts the nodes first, in the order of "
-      + "their old addresses. It refuses an image that is older than a node's container. "
-      + "Any other service that is down stays so, unless a node needs it. "
-      + "If nodes are named, only these get new containers, and no client is started.",
-    example: "--yes")
+      OptionSyntax("--no-recreate"),
+      OptionSyntax("--restart", .text("A,B")),
+      OptionSyntax("--force-recreate"),
+      OptionSyntax("--build"),
+      OptionSyntax("--pull"),
+    ])
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     var start = ClusterRepair.PartialStart()
@@ -89,16 +66,11 @@ enum ClusterUpCommand: RepairCommand {
 /// `logtriage cluster start`.
 enum ClusterStartCommand: RepairCommand {
   static let syntax = step(
-    "start", "start nodes so that one with data becomes the leader",
-    operands: .words("SERVICE", 1...100),
+    "start", operands: .words("SERVICE", 1...100),
     options: [
-      OptionSyntax("--first", .text("SERVICE"), summary: "the node that the others join"),
-      OptionSyntax("--kept", .text("SERVICE"), summary: "a node that kept its data"),
-    ],
-    discussion:
-      "Starts the node that the others join, then the named majority, then all nodes, and "
-      + "waits after each.",
-    example: "--first node1 --kept node2 --yes node1 node2")
+      OptionSyntax("--first", .text("SERVICE")),
+      OptionSyntax("--kept", .text("SERVICE")),
+    ])
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.start(
@@ -109,11 +81,7 @@ enum ClusterStartCommand: RepairCommand {
 
 /// `logtriage cluster restart`.
 enum ClusterRestartCommand: RepairCommand {
-  static let syntax = step(
-    "restart", "apply the compose file to one node at a time",
-    discussion: "Goes on only when a node is ready and sees all others. It refuses if data is on a "
-      + "tmpfs.",
-    example: "--yes")
+  static let syntax = step("restart")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rollingRestart()
@@ -123,12 +91,7 @@ enum ClusterRestartCommand: RepairCommand {
 /// `logtriage cluster rejoin`.
 enum ClusterRejoinCommand: RepairCommand {
   static let needsOneCluster: Bool = false
-  static let syntax = step(
-    "rejoin", "wait for nodes, and reconnect one that stays alone",
-    operands: .words("SERVICE", 0...100),
-    discussion: "A node without CLUSTER_JOIN contacts nobody after a restart. If it is not ready "
-      + "after 40 seconds, this restarts another node, but none whose data is on a tmpfs.",
-    example: "--yes node1")
+  static let syntax = step("rejoin", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rejoin(repair.nodes(words.operands))
@@ -137,16 +100,7 @@ enum ClusterRejoinCommand: RepairCommand {
 
 /// `logtriage cluster readdress`.
 enum ClusterReaddressCommand: RepairCommand {
-  static let syntax = step(
-    "readdress", "give nodes new IP addresses if they got each other's",
-    options: [
-      OptionSyntax("--now", summary: "do it at once, whatever the logs say")
-    ],
-    discussion: "If addresses are swapped, or nodes still try to join after a minute, "
-      + "this stops all nodes, blocks their "
-      + "addresses with temporary containers, and starts them again. If one then stays "
-      + "outside, it restarts the leader.",
-    example: "--yes")
+  static let syntax = step("readdress", options: [OptionSyntax("--now")])
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.readdress(isCertain: words.has("--now"))
@@ -155,16 +109,7 @@ enum ClusterReaddressCommand: RepairCommand {
 
 /// `logtriage cluster fill`.
 enum ClusterFillCommand: RepairCommand {
-  static let syntax = step(
-    "fill", "make replicas catch up",
-    options: [
-      OptionSyntax("--read", summary: "only read the collections whose replicas differ, at ALL")
-    ],
-    discussion:
-      "Enables async replication permanently for collections whose replicas differ. Where "
-      + "ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. "
-      + "Then it waits for the replicas, and does what `cluster rebuild-index` does.",
-    example: "--yes")
+  static let syntax = step("fill", options: [OptionSyntax("--read")])
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try words.has("--read") ? repair.readRepair() : repair.fill()
@@ -178,12 +123,7 @@ enum ClusterFillCommand: RepairCommand {
 
 /// `logtriage cluster writable`.
 enum ClusterWritableCommand: RepairCommand {
-  static let syntax = step(
-    "writable", "let read-only shards take writes again",
-    operands: .words("SERVICE", 0...100),
-    discussion: "Sets read-only shards to READY, if every disk is below its limit. Named nodes are "
-      + "recreated instead, unless their data is on a tmpfs.",
-    example: "--yes")
+  static let syntax = step("writable", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     guard !words.operands.isEmpty else { return try repair.makeWritable() }

@@ -29,26 +29,16 @@ extension RepairCommand {
 
   static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] { [] }
 
-  /// The syntax of a step, with the options and exit statuses that all steps have.
+  /// The syntax of a step, with the options that all steps have.
   static func step(
-    _ verb: String, _ summary: String, operands: OperandSyntax = .none,
-    options: [OptionSyntax] = [], changes: Bool = true, discussion: String, example: String
+    _ verb: String, operands: OperandSyntax = .none,
+    options: [OptionSyntax] = [], changes: Bool = true
   ) -> CommandSyntax {
     let yes = OptionSyntax("--yes", summary: "do it (default: only say what would be done)")
     return CommandSyntax(
-      "cluster", verb, summary: summary, operands: operands,
+      "cluster", verb, operands: operands,
       options: options + (changes ? [yes] : []) + RepairOptions.syntax,
-      discussion: [
-        discussion,
-        "`logtriage fix` prints this command where a repair needs it. Run it in the folder of the "
-          + "compose file, on the machine of the engine. You can run it again after a failure.",
-      ],
-      examples: ["logtriage cluster \(verb) \(example)"],
-      statuses: [
-        .init(.nothingFound, "done, or there was nothing to do"),
-        .init(.found, changes ? "failed, or --yes was not given" : "the check failed"),
-        .init(.usage, "usage error"), .init(.incomplete, "interrupted"),
-      ], refused: ClusterArguments.refused)
+      refused: ClusterArguments.refused)
   }
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {

@@ -15,46 +15,9 @@ enum WatchCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "watch", summary: "follow containers and report problems as they happen",
-    operands: .words("CONTAINER", 0...200),
+    "watch", operands: .words("CONTAINER", 0...200),
     options: ProjectChoice.Options.syntax + WatchOptions.syntax + ClusterKeyOptions.syntax + [
       .noRemember
-    ],
-    discussion: [
-      "Follows Docker events and the logs of all containers, or only of the containers or "
-        + "compose services that you name. -p, -f, --env-file and --profile select one project, as "
-        + "in docker compose. Containers created or started later are added automatically.",
-      "A finding appears within a second of its log line. The diagnosis describes the current "
-        + "state and is shown whenever it changes. On exit, watch prints the full diagnosis, or "
-        + "writes it to the --report file.",
-      "On a terminal, watch shows a screen with one line per service, the diagnosis and the "
-        + "newest findings. Up and Down select a service, Enter shows its log lines, Esc goes "
-        + "back, r writes the report, ? lists the keys and q quits. With --plain, or if the output is not a "
-        + "terminal, it prints lines instead.",
-      "--on-finding runs a program for each finding, without a shell. Any words after the "
-        + "program name are passed as arguments. The limits are 4 runs at once, 10 seconds per "
-        + "run and 60 runs per minute.",
-      "--notify runs a program without a shell; quotes keep the words of an argument together. A "
-        + "crash loop sends one message, and a deployment sends none. A delivery that fails or takes "
-        + "more than 30 seconds is tried again.",
-      "To read standard input, use: docker compose up | logtriage watch -",
-      "watch sends only read-only commands to the engine.",
-    ],
-    examples: [
-      "logtriage watch", "logtriage watch --project shop --report shop.html",
-      "logtriage watch -f dev.yaml --env-file dev.env",
-      "logtriage watch api --for 10m --exit-on likely",
-      "logtriage watch --format jsonl --on-finding ./notify",
-      "logtriage watch --notify 'curl -fsS --data-binary @- https://ntfy.sh/TOPIC'",
-    ],
-    statuses: [
-      .init(.nothingFound, "nothing is broken at the end"),
-      .init(.found, "something is broken or unexplained"),
-      .init(.usage, "usage error"),
-      .init(
-        .incomplete,
-        "the engine does not answer, the name was not found, the report cannot be written, or "
-          + "--notify-test failed"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {

@@ -75,44 +75,24 @@ extension WatchOptions {
   }
 
   static let syntax: [OptionSyntax] = [
-    OptionSyntax(
-      "--label", .text("KEY=VALUE"), isRepeatable: true, summary: "only containers with this label"),
-    OptionSyntax(
-      "--compose", .file, isRepeatable: true,
-      summary: "the compose file (default: the path in the container labels)"),
-    OptionSyntax(
-      "--tail", .text("LINES"),
-      summary: "number of earlier log lines to read, or all (default 20000)"),
-    OptionSyntax(
-      "--since", .text("TIME"), summary: "read log lines since TIME (as in docker logs --since)"),
-    OptionSyntax("--for", .text("TIME"), summary: "stop after a duration such as 90s, 10m or 2h"),
-    OptionSyntax("--until", .text("TIME"), summary: "stop at this time (RFC 3339)"),
-    OptionSyntax(
-      "--exit-on", .choice("CONFIDENCE", ["possible", "likely", "confirmed"]),
-      summary: "stop when a cause reaches this confidence"),
-    OptionSyntax(
-      "--report", short: "o", .file, otherName: "--output",
-      summary: "write the report to FILE on exit and on SIGUSR1; the extension (.md, .html or "
-        + ".json) selects the format; also --output"),
-    OptionSyntax(
-      "--format", .choice("FORM", ["terminal", "jsonl"]),
-      summary: "output format (jsonl prints one JSON line per finding, diagnosis and state)"),
-    OptionSyntax("--plain", summary: "print lines instead of the interactive screen"),
-    OptionSyntax(
-      "--on-finding", .text("COMMAND"),
-      summary: "run a program for each finding, with the finding as JSON on standard input"),
-    OptionSyntax(
-      "--notify", .text("COMMAND"),
-      summary: "run a program when an incident has settled, has another cause or is over, with a "
-        + "short message on standard input"),
-    OptionSyntax("--notify-test", summary: "send one message through --notify now, and exit"),
-    OptionSyntax(
-      "--settle", .text("TIME"),
-      summary: "how long a fault must last before --notify reports it (default 30s)"),
-    OptionSyntax("--verbose", summary: "also show informational findings"),
-    OptionSyntax("--no-api", summary: "do not query Weaviate nodes"),
-    OptionSyntax("--patterns", .folder, isRepeatable: true, summary: "add signatures and causes"),
+    OptionSyntax("--label", .text("KEY=VALUE"), isRepeatable: true),
+    OptionSyntax("--compose", .file, isRepeatable: true),
+    OptionSyntax("--tail", .text("LINES")),
+    OptionSyntax("--since", .text("TIME")),
+    OptionSyntax("--for", .text("TIME")),
+    OptionSyntax("--until", .text("TIME")),
+    OptionSyntax("--exit-on", .choice("CONFIDENCE", ["possible", "likely", "confirmed"])),
+    OptionSyntax("--report", short: "o", .file, otherName: "--output"),
+    OptionSyntax("--format", .choice("FORM", ["terminal", "jsonl"])),
+    OptionSyntax("--plain"),
+    OptionSyntax("--on-finding", .text("COMMAND")),
+    OptionSyntax("--notify", .text("COMMAND")),
+    OptionSyntax("--notify-test"),
+    OptionSyntax("--settle", .text("TIME")),
+    OptionSyntax("--verbose"),
+    OptionSyntax("--no-api"),
+    OptionSyntax("--patterns", .folder, isRepeatable: true),
     OptionSyntax.ignore,
-    OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
+    OptionSyntax("--no-redact"),
   ]
 }

@@ -29,6 +29,8 @@ import Testing
     #expect(lines.allSatisfy { $0.count <= 80 || $0.hasPrefix("  logtriage patterns explain") })
     let syntax = try Self.syntax(title)
     #expect(syntax.allOptions.allSatisfy { outcome.output.contains($0.name) })
+    #expect(!syntax.summary.isEmpty && !syntax.statuses.isEmpty)
+    #expect(syntax.describedOptions.allSatisfy { !$0.summary.isEmpty })
     #expect(!syntax.examples.isEmpty && outcome.output.contains("Examples:"))
   }
 
@@ -65,14 +67,14 @@ import Testing
   // MARK: The parser
 
   private static let sample = CommandSyntax(
-    "sample", summary: "a sample", operands: .paths("PATH", 1...2),
+    "sample", operands: .paths("PATH", 1...2),
     options: [
-      OptionSyntax("--format", short: "f", .choice("FORMAT", ["text", "json"]), summary: ""),
-      OptionSyntax("--level", .choice("LEVEL", ["ONE", "ALL"]), summary: ""),
-      OptionSyntax("--set", .text("X"), isRepeatable: true, summary: ""),
-      OptionSyntax("--count", .integer("N", 1...9), summary: ""),
-      OptionSyntax("--wait", .seconds(0.5...60), summary: ""),
-      OptionSyntax("--all", summary: ""),
+      OptionSyntax("--format", short: "f", .choice("FORMAT", ["text", "json"])),
+      OptionSyntax("--level", .choice("LEVEL", ["ONE", "ALL"])),
+      OptionSyntax("--set", .text("X"), isRepeatable: true),
+      OptionSyntax("--count", .integer("N", 1...9)),
+      OptionSyntax("--wait", .seconds(0.5...60)),
+      OptionSyntax("--all"),
     ], refused: ["--token": "no"])
 
   @Test(

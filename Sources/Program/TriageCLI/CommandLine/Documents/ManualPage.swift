@@ -26,14 +26,14 @@ struct ManualPage {
     var text = ".SS \"logtriage \(escaped(syntax.title)) \(escaped(syntax.operands.usage))\"\n"
     text += paragraph(syntax.summary.prefix(1).uppercased() + syntax.summary.dropFirst() + ".")
     for part in syntax.discussion { text += ".PP\n" + paragraph(part) }
-    for option in syntax.allOptions {
+    for option in syntax.describedOptions {
       let short = option.short.map { "\\fB\\-\($0)\\fR, " } ?? ""
       let value = option.value.map { " \\fI\(escaped($0.label))\\fR" } ?? ""
       text += ".TP\n\(short)\\fB\(escaped(option.name))\\fR\(value)\n"
       text += paragraph(HelpPage.summary(option) + ".")
     }
     if !syntax.statuses.isEmpty {
-      let list = syntax.statuses.map { "\($0.status.rawValue): \($0.meaning)" }
+      let list = syntax.statuses.map { "\($0.status): \($0.meaning)" }
       text += ".PP\n" + paragraph("Exit status: \(list.joined(separator: "; ")).")
     }
     if !syntax.examples.isEmpty {

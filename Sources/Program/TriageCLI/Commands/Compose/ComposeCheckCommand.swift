@@ -9,29 +9,13 @@ import WeaviateTriage
 /// `logtriage compose check`: what is wrong or fragile in a compose file.
 struct ComposeCheckCommand: Command {
   static let syntax = CommandSyntax(
-    "compose", "check", summary: "find errors and risks in a compose file and suggest fixes",
-    operands: .paths("FILE", 0...1),
+    "compose", "check", operands: .paths("FILE", 0...1),
     options: [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
-      OptionSyntax(
-        "--file", short: "f", .file, isRepeatable: true,
-        summary: "a compose file; later ones override earlier ones"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
+      OptionSyntax("--file", short: "f", .file, isRepeatable: true),
       ComposeFiles.environmentOption,
-      OptionSyntax("--all", summary: "also show neutral notes, such as secrets in plain text"),
-      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
-    ],
-    discussion: [
-      "Resolves the file as Docker Compose would, then checks it. Also reads the .env file, "
-        + "the env_file entries and the mounted files next to it. Each finding gives its "
-        + "location. Nothing is started or changed.",
-      "Without FILE it checks the files that docker compose would find, in the current folder or "
-        + "above it.",
-    ],
-    examples: ["logtriage compose check", "logtriage compose check docker-compose.yml"],
-    statuses: [
-      .init(.nothingFound, "no warnings or errors"), .init(.found, "warnings or errors found"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "the file cannot be read"),
+      OptionSyntax("--all"),
+      OptionSyntax("--no-redact"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {

@@ -13,27 +13,11 @@ struct ComposeFixCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "compose", "fix", summary: "print a unified diff that changes only the given settings",
-    operands: .paths("FILE", 1...Int.max),
+    "compose", "fix", operands: .paths("FILE", 1...Int.max),
     options: [
-      OptionSyntax(
-        "--set", .text("SERVICE.KEY=VALUE"), isRepeatable: true, summary: "add or edit a setting"),
-      OptionSyntax(
-        "--unset", .text("SERVICE.KEY"), isRepeatable: true, summary: "remove a setting"),
-      OptionSyntax(
-        "--no-redact", summary: "print the diff even if it shows a password or a key"),
-    ],
-    discussion: [
-      "Apply the diff with `patch -p1` or `git apply` in the folder of the compose file. KEY "
-        + "is an environment variable (RAFT_JOIN) or a setting (mem_limit, healthcheck.retries, "
-        + "volumes./data). If a changed line contains a secret, only the setting is named, "
-        + "unless you pass --no-redact."
-    ],
-    examples: ["logtriage compose fix docker-compose.yml --set db.mem_limit=1g | patch -p1"],
-    statuses: [
-      .init(.nothingFound, "the diff was printed, or there is nothing to change"),
-      .init(.usage, "usage error"),
-      .init(.incomplete, "the file cannot be read, or the diff would show a secret"),
+      OptionSyntax("--set", .text("SERVICE.KEY=VALUE"), isRepeatable: true),
+      OptionSyntax("--unset", .text("SERVICE.KEY"), isRepeatable: true),
+      OptionSyntax("--no-redact"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {

@@ -7,22 +7,12 @@ import ReportModel
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 struct ComposeShowCommand: Command {
   static let syntax = CommandSyntax(
-    "compose", "show", summary: "show the resolved settings and where each one comes from",
-    operands: .paths("FILE", 1...Int.max),
+    "compose", "show", operands: .paths("FILE", 1...Int.max),
     options: [
-      OptionSyntax("--service", .text("NAME"), isRepeatable: true, summary: "only this service"),
+      OptionSyntax("--service", .text("NAME"), isRepeatable: true),
       ComposeFiles.environmentOption,
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
-      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
-    ],
-    discussion: [
-      "Prints every setting of every service, and where it is defined. Merges, includes, "
-        + "extends and variables are resolved first. Later files override earlier ones."
-    ],
-    examples: ["logtriage compose show docker-compose.yml --service db"],
-    statuses: [
-      .init(.nothingFound, "success"), .init(.usage, "usage error"),
-      .init(.incomplete, "the file cannot be read"),
+      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
+      OptionSyntax("--no-redact"),
     ])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {

@@ -11,11 +11,6 @@ struct PatternFolders {
     "--patterns", .folder, isRepeatable: true,
     summary: "add a folder of patterns; they replace patterns with the same ID")
 
-  static let statuses: [CommandSyntax.StatusMeaning] = [
-    .init(.nothingFound, "success"), .init(.found, "no match, or problems found"),
-    .init(.usage, "usage error"),
-  ]
-
   init(_ words: CommandWords, _ commandContext: CommandContext) throws {
     var sources = try PatternSources(
       named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))

@@ -5,15 +5,7 @@ enum PatternsCheckCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "patterns", "check", summary: "check pattern files against their examples and each other",
-    operands: .paths("PATH", 0...1),
-    options: [PatternFolders.option],
-    discussion: [
-      "PATH is a folder of patterns, or one file or subfolder in it. The default is ./.logtriage, "
-        + "else ./Patterns.",
-      "Also reports findings and {names} that a cause refers to and that do not exist.",
-    ],
-    examples: ["logtriage patterns check Patterns"], statuses: PatternFolders.statuses)
+    "patterns", "check", operands: .paths("PATH", 0...1), options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let sources = try PatternFolders(words, commandContext).sources

@@ -8,17 +8,7 @@ enum PatternsCountCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "patterns", "count", summary: "count the lines that contain each signature literal",
-    operands: .words("FILE", 0...Int.max),
-    options: [PatternFolders.option],
-    discussion: [
-      "Literals are the fixed strings that logtriage searches for before it matches signatures.",
-      "For each literal, prints the number of lines that contain it, a tab and the literal. "
-        + "Without FILE, prints only the literals.",
-      "A literal that occurs in many lines slows down the analysis.",
-    ],
-    examples: ["logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log"],
-    statuses: PatternFolders.statuses)
+    "patterns", "count", operands: .words("FILE", 0...Int.max), options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { library in

@@ -6,12 +6,7 @@ import Rules
 /// `logtriage patterns explain`: which rules match a line.
 enum PatternsExplainCommand: Command {
   static let syntax = CommandSyntax(
-    "patterns", "explain",
-    summary: "show the event of a line, the rules that match it, and near misses",
-    operands: .words("LINE", 1...Int.max),
-    options: [PatternFolders.option],
-    examples: ["logtriage patterns explain 'FATAL:  sorry, too many clients already'"],
-    statuses: PatternFolders.statuses)
+    "patterns", "explain", operands: .words("LINE", 1...Int.max), options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary {

@@ -5,10 +5,7 @@ enum PatternsListCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "patterns", "list", summary: "list the rules whose ID or title contains all the given words",
-    operands: .words("WORD", 0...Int.max),
-    options: [PatternFolders.option],
-    examples: ["logtriage patterns list raft leader"], statuses: PatternFolders.statuses)
+    "patterns", "list", operands: .words("WORD", 0...Int.max), options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { library in

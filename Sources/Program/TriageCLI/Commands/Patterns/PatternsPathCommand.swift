@@ -4,11 +4,7 @@ import Rules
 enum PatternsPathCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "patterns", "path", summary: "print the pattern folders in use",
-    operands: .none,
-    options: [PatternFolders.option],
-    examples: ["logtriage patterns path"], statuses: PatternFolders.statuses)
+  static let syntax = CommandSyntax("patterns", "path", options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let sources = try PatternFolders(words, commandContext).sources

@@ -7,11 +7,7 @@ enum PatternsShowCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "patterns", "show", summary: "show one rule and what it means",
-    operands: .words("ID", 1...1),
-    options: [PatternFolders.option],
-    examples: ["logtriage patterns show weaviate/raft/leader-elected"],
-    statuses: PatternFolders.statuses)
+    "patterns", "show", operands: .words("ID", 1...1), options: [PatternFolders.option])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }

@@ -1,0 +1,1013 @@
+# The prose of `logtriage COMMAND --help`, of the manual and of the completions.
+# What a command accepts is its `CommandSyntax`. `summary` says what it does in half a line, and
+# `discussion` has paragraphs, which are wrapped when printed. `options` describes the command's own
+# options; those that commands share are described where they are declared.
+
+- command: analyze
+  summary: diagnose logs, bundles, API responses and compose files
+  discussion:
+    - >-
+      PATH is a folder, a bundle, a log file, a compose file, a folder of saved API responses, or -
+      for a log on standard input. It can also be the name of a container, a service or a compose
+      project; logtriage then reads its logs, state and settings.
+    - >-
+      Without PATH, logtriage reads piped input. If there is none, it analyses the compose project
+      that docker compose would find: in the current folder or above it, or by -p and -f. A service
+      wins over a folder of its name; write NAME/ for the folder. You can omit the word analyze.
+    - >-
+      While a pipe stays open, a terminal shows the answer whenever it changes, and Ctrl-C ends with
+      the report. If the lines prove to be the present logs of this folder's project, that project
+      is analysed, with its files and state.
+    - >-
+      --since, --until, --service and --grep filter log lines. --until also leaves out later events,
+      container states and files. A report that has left out lines says so, and does not call the
+      stack healthy. Times are in UTC. A duration such as 10m counts back from the newest line in
+      any log, or from now for running containers.
+  options:
+    --context: show N lines before and after each quoted log line
+    --output: >-
+      write the report to FILE; the extension (.md, .json, .html, .sarif or .xml) selects the format
+    --patterns: add rules and causes; later folders override earlier ones
+    --baseline: show what is new, gone or changed since a healthy run (see logtriage baseline)
+    --threads: "number of threads that read logs (default: one per CPU); does not affect the report"
+    --no-project: >-
+      analyse piped or saved lines alone, even if they are those of this folder's project
+    --wait: >-
+      wait until the running stack is healthy (status 0), keeps failing, or TIME is over (status 1);
+      default 2m
+    --explain: >-
+      instead of the report, show which rules gave a service its state, or why a cause was chosen or
+      passed over
+  examples:
+    - docker compose logs -f | logtriage analyze
+    - docker logs -t db 2>&1 | logtriage analyze
+    - logtriage analyze shop-db-1
+    - logtriage analyze samples/async-replication-disabled
+    - logtriage analyze logs/ docker-compose.yaml --format json
+    - logtriage analyze logs/ --service db --since 10m --context 3
+  statuses: &of-analysis
+    0: nothing found
+    1: something is broken or unexplained
+    2: usage error
+    3: an input was missing, unreadable or damaged
+
+- command: baseline
+  summary: save a healthy run's log templates for analyze --baseline
+  discussion:
+    - >-
+      A baseline is a text file. It lists each log template (kind of line) with its count and times.
+      For structured logs, it also describes the values of each field: true or false, the number of
+      parts, or the error. It contains no variable values and no secrets. Each PATH counts as a
+      separate run.
+  options:
+    --output: write the baseline to FILE
+    --with: include an earlier baseline
+  examples:
+    - logtriage baseline samples/healthy-cluster -o good.baseline
+  statuses: &of-templates
+    0: success
+    2: usage error
+    3: an input was missing, unreadable or damaged
+
+- command: cluster
+  summary: query the nodes of a Weaviate cluster and compare them
+  discussion:
+    - >-
+      Shows which node is the leader, which collections each node has, and how the nodes differ.
+      Does not change the cluster.
+    - >-
+      Without --node or --saved, it queries the nodes whose REST port is published in the compose
+      file. It uses the compose file in the current folder unless you pass --compose. You cannot
+      pass an API key on the command line. The default timeout is 15 seconds per response.
+  options:
+    --saved: read saved responses (api/SERVICE/NAME.json) instead of querying nodes
+    --threshold: lowest severity that causes exit status 1 (default warning)
+  examples:
+    - logtriage cluster
+    - logtriage cluster --node a=http://10.0.0.1:8080 --node b=http://10.0.0.2:8080
+    - logtriage cluster --saved bundle/ --format markdown
+  statuses:
+    0: nothing at or above the threshold
+    1: problems found
+    2: usage error
+    3: a request was refused, or a response is missing or damaged
+
+- command: cluster copy
+  summary: copy the data of one node into a Weaviate cluster
+  discussion:
+    - >-
+      Use this to recover data from a detached node, or to move collections. It creates missing
+      collections and tenants, copies objects with their IDs and vectors, then references, then
+      aliases. At the end it compares every object and every setting.
+    - >-
+      Pause all writes to the sources and the target while it runs. It deletes nothing, replaces
+      older versions, and keeps what the cluster wrote later than the source. If you run it again it
+      continues where it stopped, and objects that were deleted on the target come back.
+    - >-
+      All replicas must be running. Inactive tenants are activated while they are read. Roles and
+      users are not copied. An object's creation and update times become the time of the copy, so
+      name all sources in one command to let the newest version win.
+  options:
+    --from: a source node, as http://HOST:PORT; of several, the newest version of an object wins
+    --to: >-
+      a node of the target cluster; data is sent to the first one, and objects are counted on each
+      one at the end
+    --collection: copy only this collection
+    --yes: "copy the data (default: only show what would be copied)"
+    --source-key-file: >-
+      read the key of the sources from FILE (default: use $WEAVIATE_SOURCE_API_KEY, else the
+      target's key)
+  examples:
+    - logtriage cluster copy --from localhost:18080 --to localhost:8080
+    - logtriage cluster copy --from localhost:18080 --to localhost:8080 --yes
+  statuses:
+    0: the comparison found all of the sources' data in the cluster
+    1: something differs, could not be seen or cannot be kept, or --yes was not given
+    2: usage error
+    3: the copy stopped early (run the same command again)
+
+- command: cluster copy-credentials
+  summary: give all nodes one node's cluster credentials
+  discussion:
+    - >-
+      Sets CLUSTER_BASIC_AUTH_USERNAME and CLUSTER_BASIC_AUTH_PASSWORD in the compose file, without
+      printing them. FILE.before undoes only this edit.
+    - &repair-step >-
+      `logtriage fix` prints this command where a repair needs it. Run it in the folder of the
+      compose file, on the machine of the engine. You can run it again after a failure.
+  examples:
+    - logtriage cluster copy-credentials --yes node1
+  statuses: &of-repair-step
+    0: done, or there was nothing to do
+    1: failed, or --yes was not given
+    2: usage error
+    3: interrupted
+
+- command: cluster copy-raft
+  summary: replace a damaged RAFT state by that of another node
+  discussion:
+    - The damaged state is kept as raft.broken. Do not change the schema while this runs.
+    - *repair-step
+  options:
+    --from: a node that works
+  examples:
+    - logtriage cluster copy-raft --from node1 --yes node2
+  statuses: *of-repair-step
+
+- command: cluster fill
+  summary: make replicas catch up
+  discussion:
+    - >-
+      Enables async replication permanently for collections whose replicas differ. Where
+      ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. Then it
+      waits for the replicas, and does what `cluster rebuild-index` does.
+    - *repair-step
+  options:
+    --read: only read the collections whose replicas differ, at ALL
+  examples:
+    - logtriage cluster fill --yes
+  statuses: *of-repair-step
+
+- command: cluster load
+  summary: unpack saved data into the volume of a node
+  discussion:
+    - >-
+      Unpacks SERVICE-old.tar if it exists, else SERVICE-data.tar. It refuses if the folder holds a
+      node's data.
+    - *repair-step
+  options:
+    --into: the folder in the container
+  examples:
+    - logtriage cluster load --into /var/lib/weaviate --yes node1
+  statuses: *of-repair-step
+
+- command: cluster readdress
+  summary: give nodes new IP addresses if they got each other's
+  discussion:
+    - >-
+      If addresses are swapped, or nodes still try to join after a minute, this stops all nodes,
+      blocks their addresses with temporary containers, and starts them again. If one then stays
+      outside, it restarts the leader.
+    - *repair-step
+  options:
+    --now: do it at once, whatever the logs say
+  examples:
+    - logtriage cluster readdress --yes
+  statuses: *of-repair-step
+
+- command: cluster rebuild-index
+  summary: rebuild vector indexes that miss objects
+  discussion:
+    - >-
+      Tests the indexes, stops the project's clients, recreates the nodes that hold a gap with
+      ASYNC_INDEXING, rebuilds, and recreates them without when all queues are empty. Vector search
+      in these collections finds nothing meanwhile. A replica that no rebuild mends is moved aside
+      and filled again. No object and none of your files is changed.
+    - *repair-step
+  options:
+    --collection: only this collection, even if no test can decide on it
+  examples:
+    - logtriage cluster rebuild-index --yes
+  statuses: *of-repair-step
+
+- command: cluster recover
+  summary: copy the data that was set aside into the cluster
+  discussion:
+    - >-
+      Opens before-repair of each named node as a temporary node, and copies from all in one run, so
+      that the newest version of an object wins. It fails unless each collection and each shard that
+      set-aside listed is in the cluster, or was read and compared. What clients wrote meanwhile
+      stays.
+    - *repair-step
+  options:
+    --to: a node that kept its data
+    --shared: "nodes stored shards for each other: put those back first"
+    --orphans: rebuild collections that are in no schema
+    --into-existing: copy into it, although it was made anew with other settings
+    --port: "first port of the temporary nodes (default: any)"
+  examples:
+    - logtriage cluster recover --to node1 --yes node2 node3
+  statuses: *of-repair-step
+
+- command: cluster rejoin
+  summary: wait for nodes, and reconnect one that stays alone
+  discussion:
+    - >-
+      A node without CLUSTER_JOIN contacts nobody after a restart. If it is not ready after 40
+      seconds, this restarts another node, but none whose data is on a tmpfs.
+    - *repair-step
+  examples:
+    - logtriage cluster rejoin --yes node1
+  statuses: *of-repair-step
+
+- command: cluster repair-disk
+  summary: bring back nodes whose disk was full
+  discussion:
+    - >-
+      Run it before you free space: it notes the full nodes in full-disk.txt and stops. Run it again
+      when there is room: it restarts them, and replaces replicas or rebuilds vector indexes that
+      were half written. If space is already free, name the nodes.
+    - *repair-step
+  examples:
+    - logtriage cluster repair-disk --yes
+  statuses: *of-repair-step
+
+- command: cluster repair-shards
+  summary: move damaged files of shards aside
+  discussion:
+    - >-
+      A replica is moved into the folder damaged only if the other nodes agree on its count. Of a
+      last copy only the damaged segment is moved, or the vector index is rebuilt. Without an
+      option, the logs say which vector indexes are damaged.
+    - *repair-step
+  options:
+    --segment: a damaged segment file
+    --whole-collection: move a replica's collection, as 1.37 and later need
+    --lengths: rename damaged proplengths files
+    --collection: make its indexes on the named node anew
+  examples:
+    - logtriage cluster repair-shards --lengths --yes node2
+  statuses: *of-repair-step
+
+- command: cluster restart
+  summary: apply the compose file to one node at a time
+  discussion:
+    - Goes on only when a node is ready and sees all others. It refuses if data is on a tmpfs.
+    - *repair-step
+  examples:
+    - logtriage cluster restart --yes
+  statuses: *of-repair-step
+
+- command: cluster restore-names
+  summary: give each node the old name that its data belongs to
+  discussion:
+    - >-
+      Reads from each volume which of the old names it can have, and sets CLUSTER_HOSTNAME and
+      RAFT_JOIN in the compose file. FILE.before undoes only this edit.
+    - *repair-step
+  examples:
+    - logtriage cluster restore-names --yes node1 node2 node3
+  statuses: *of-repair-step
+
+- command: cluster restore-voters
+  summary: write services for voters that were removed
+  discussion:
+    - >-
+      Finds the volume of each named voter, and adds a copy of the remaining service with that
+      volume and name. FILE.before undoes only this edit.
+    - *repair-step
+  options:
+    --into: the compose file to edit
+    --port: new services get the ports after this one
+  examples:
+    - logtriage cluster restore-voters --into compose.yaml --yes node2 node3
+  statuses: *of-repair-step
+
+- command: cluster save
+  summary: save the data of nodes as SERVICE-data.tar
+  discussion:
+    - >-
+      A running node is stopped while it is saved, unless its data is on a tmpfs. The archive must
+      hold each shard of the node. An older archive is renamed.
+    - *repair-step
+  options:
+    --from-container: the data is not on a volume; leave the nodes stopped
+  examples:
+    - logtriage cluster save --yes node1
+  statuses: *of-repair-step
+
+- command: cluster serve-old
+  summary: open the data that a repair has set aside
+  discussion:
+    - >-
+      Starts a temporary node on before-repair of each named node, and prints its address and the
+      command that removes it.
+    - *repair-step
+  examples:
+    - logtriage cluster serve-old --yes node2
+  statuses: *of-repair-step
+
+- command: cluster set-aside
+  summary: stop all nodes, and move the data of some aside
+  discussion:
+    - >-
+      Lists each collection and each shard with objects in PROJECT-SERVICE-repair.json, stops the
+      project's clients, saves each schema as schema-PORT.json, stops all nodes, and moves the data
+      of the named ones into the folder before-repair of their volumes. Nothing is deleted. The
+      other nodes are saved as SERVICE-data.tar. It refuses a cluster that needs no repair, and a
+      repair that could not be finished. `cluster verify` starts the clients again.
+    - *repair-step
+  options:
+    --leave: do not copy it back; its files stay
+  examples:
+    - logtriage cluster set-aside --yes node2 node3
+  statuses: *of-repair-step
+
+- command: cluster shrink
+  summary: copy every shard to one node, so that it can run alone
+  discussion:
+    - >-
+      Needs Weaviate 1.32 or later, and mostly REPLICA_MOVEMENT_ENABLED on all nodes. When the node
+      has every shard, it prints how to remove the others.
+    - *repair-step
+  examples:
+    - logtriage cluster shrink --yes node1
+  statuses: *of-repair-step
+
+- command: cluster start
+  summary: start nodes so that one with data becomes the leader
+  discussion:
+    - >-
+      Starts the node that the others join, then the named majority, then all nodes, and waits after
+      each.
+    - *repair-step
+  options:
+    --first: the node that the others join
+    --kept: a node that kept its data
+  examples:
+    - logtriage cluster start --first node1 --kept node2 --yes node1 node2
+  statuses: *of-repair-step
+
+- command: cluster up
+  summary: start the project so that nodes keep their IP addresses
+  discussion:
+    - >-
+      Does what `docker compose up -d` does, but starts the nodes first, in the order of their old
+      addresses. It refuses an image that is older than a node's container. Any other service that
+      is down stays so, unless a node needs it. If nodes are named, only these get new containers,
+      and no client is started.
+    - *repair-step
+  options:
+    --no-recreate: only start the stopped nodes, as they are
+    --restart: restart these nodes, as they are
+    --force-recreate: recreate the named nodes even if unchanged
+    --build: build the images of the named nodes
+    --pull: pull the images of the named nodes again
+  examples:
+    - logtriage cluster up --yes
+  statuses: *of-repair-step
+
+- command: cluster verify
+  summary: check for one cluster whose replicas agree and can be read
+  discussion:
+    - >-
+      Waits until all nodes are ready, follow one leader, see each other, have the same collections,
+      hold the same ids and versions, and find every object by its vector. It waits while replicas
+      fill, and two minutes for anything else. Then it ends an open repair: it settles the
+      inventory, starts the clients again, and lists what is lost, left behind or not looked at.
+    - *repair-step
+  options:
+    --orphans: keep the repair open if a collection is in no schema
+    --lost: name this known loss in the last line
+    --no-split: only check that there is at most one leader
+    --names: only check that each volume fits the name of its node
+  examples:
+    - logtriage cluster verify --timeout 60
+  statuses:
+    0: done, or there was nothing to do
+    1: the check failed
+    2: usage error
+    3: interrupted
+
+- command: cluster wait
+  summary: wait until nodes are ready
+  discussion:
+    - >-
+      Waits for the named nodes, or for all. If one does not become ready, it shows its last log
+      lines.
+    - *repair-step
+  options:
+    --writable: also wait until no shard is read-only
+  examples:
+    - logtriage cluster wait node2
+  statuses:
+    0: done, or there was nothing to do
+    1: the check failed
+    2: usage error
+    3: interrupted
+
+- command: cluster writable
+  summary: let read-only shards take writes again
+  discussion:
+    - >-
+      Sets read-only shards to READY, if every disk is below its limit. Named nodes are recreated
+      instead, unless their data is on a tmpfs.
+    - *repair-step
+  examples:
+    - logtriage cluster writable --yes
+  statuses: *of-repair-step
+
+- command: collect
+  summary: save container logs and settings as a redacted bundle
+  discussion:
+    - >-
+      Writes a bundle for logtriage analyze. By default, it collects the logs of the compose project
+      in the current folder. With --all, or if the folder has no compose file, it collects the logs
+      of all containers. You can also select containers by name, and another project with -p, -f,
+      --env-file and --profile, as in docker compose.
+    - >-
+      The bundle also contains the output of docker inspect, ps and events, the local compose and
+      env files, the files they mount, the configuration files and start scripts in folders they
+      mount, and Weaviate API responses. It records the host's memory, disk and clock, and the
+      results of read-only checks: listening ports, owners of mounts and free space. A manifest
+      lists sizes and errors.
+    - >-
+      If one part fails, the rest is still collected. Secrets are hidden before anything is written.
+      The bundle is then read back and analysed. Only you can read the file.
+  options:
+    --output: the archive to write (default logtriage-TIME.tar.gz)
+    --all: include the containers of all projects
+    --label: only containers with this label
+    --compose: "the compose file (default: the path in the container labels)"
+    --since: only logs and events since TIME (as in docker logs --since)
+    --log-size: size limit for each log; keeps the newest lines (default 20)
+    --no-redact: leave passwords and keys in the bundle
+  examples:
+    - logtriage collect --project shop -o shop.tar.gz
+  statuses:
+    0: the complete bundle was written
+    2: usage error
+    3: the engine does not answer, or a part is missing or cannot be read back
+
+- command: compare
+  summary: show what is new, gone and changed between two bundles
+  discussion:
+    - >-
+      Analyses both inputs and compares their causes, observations, settings and mounted files. A
+      problem is reported as gone only if AFTER contains the kind of evidence that would show it.
+    - >-
+      The result is one of: fixed, not-shown, better, unchanged, changed, worse, broke, clean.
+      not-shown means that AFTER shows no problem but has less evidence than BEFORE.
+  options:
+    --format: output format (default terminal)
+    --output: write the comparison to FILE
+  examples:
+    - logtriage compare monday.tar.gz tuesday.tar.gz
+  statuses:
+    0: nothing is broken in AFTER
+    1: something is broken or unexplained in AFTER
+    2: usage error
+    3: an input was missing, unreadable or damaged
+
+- command: completions
+  summary: print a shell completion script
+  discussion:
+    - "To enable completion in bash, run: source <(logtriage completions bash)"
+    - To install the scripts for all three shells, use logtriage install-docs.
+  examples:
+    - logtriage completions zsh > _logtriage
+  statuses:
+    0: success
+    2: usage error
+
+- command: compose check
+  summary: find errors and risks in a compose file and suggest fixes
+  discussion:
+    - >-
+      Resolves the file as Docker Compose would, then checks it. Also reads the .env file, the
+      env_file entries and the mounted files next to it. Each finding gives its location. Nothing is
+      started or changed.
+    - >-
+      Without FILE it checks the files that docker compose would find, in the current folder or
+      above it.
+  options:
+    --format: output format
+    --file: a compose file; later ones override earlier ones
+    --all: also show neutral notes, such as secrets in plain text
+    --no-redact: do not hide passwords and keys
+  examples:
+    - logtriage compose check
+    - logtriage compose check docker-compose.yml
+  statuses:
+    0: no warnings or errors
+    1: warnings or errors found
+    2: usage error
+    3: the file cannot be read
+
+- command: compose fix
+  summary: print a unified diff that changes only the given settings
+  discussion:
+    - >-
+      Apply the diff with `patch -p1` or `git apply` in the folder of the compose file. KEY is an
+      environment variable (RAFT_JOIN) or a setting (mem_limit, healthcheck.retries, volumes./data).
+      If a changed line contains a secret, only the setting is named, unless you pass --no-redact.
+  options:
+    --set: add or edit a setting
+    --unset: remove a setting
+    --no-redact: print the diff even if it shows a password or a key
+  examples:
+    - logtriage compose fix docker-compose.yml --set db.mem_limit=1g | patch -p1
+  statuses:
+    0: the diff was printed, or there is nothing to change
+    2: usage error
+    3: the file cannot be read, or the diff would show a secret
+
+- command: compose show
+  summary: show the resolved settings and where each one comes from
+  discussion:
+    - >-
+      Prints every setting of every service, and where it is defined. Merges, includes, extends and
+      variables are resolved first. Later files override earlier ones.
+  options:
+    --service: only this service
+    --format: output format
+    --no-redact: do not hide passwords and keys
+  examples:
+    - logtriage compose show docker-compose.yml --service db
+  statuses:
+    0: success
+    2: usage error
+    3: the file cannot be read
+
+- command: edit
+  summary: make the edits that a script of logtriage fix lists
+  discussion:
+    - >-
+      The script of logtriage fix calls it for a running stack, where a line holds a secret, or
+      where a file has Windows line ends. It reads the edits from standard input: @ FILE:LINE, and
+      below it lines marked as in a diff. {{*}} matches any text; {{1}} matches it too, and writes
+      it into a new line. @ FILE:LF gives a file Unix line ends.
+    - >-
+      It changes all files or none, and only below the current folder. They keep their line ends,
+      owner and mode. logtriage fix --undo restores them.
+    - >-
+      Lines that begin with = are the plan of a script. It checks them against the running stack,
+      and stops or asks where logtriage fix --apply would.
+  examples:
+    - logtriage edit < edits.txt
+  statuses:
+    0: the files have the edits
+    1: an edit does not fit; nothing was changed
+    2: usage error
+    3: a file cannot be read or written
+
+- command: errors
+  summary: list the errors and warnings by kind, with counts
+  discussion:
+    - &source >-
+      SOURCE is what analyze takes: a folder, a bundle, a log file, - for standard input, or the
+      name of a container, a service or a project. Without one, it is piped input or else the
+      compose project of this folder.
+    - >-
+      A row has the innermost message, and the last place in the program's own code. It is marked as
+      new if the log has no such error before --since, or else before the service's last start.
+      Times are in UTC.
+  options:
+    --format: output format (default terminal)
+  examples:
+    - logtriage errors samples/postgres-wrong-password
+    - logtriage errors --service api --since 10m
+  statuses: &of-records
+    0: success
+    2: usage error
+    3: an input was missing or damaged, or has no line in that time
+
+- command: explain
+  summary: explain an ID that a report shows in brackets
+  discussion:
+    - >-
+      Shows what a cause or finding means, what counts as evidence for it, and what to be careful
+      about. It reads no logs. To see how a cause was weighed for your stack, use logtriage analyze
+      --explain ID.
+  examples:
+    - logtriage explain postgres/auth-failed
+  statuses:
+    0: success
+    2: usage error or unknown ID
+
+- command: fix
+  summary: print the repair as a script, or apply it and check it
+  discussion:
+    - >-
+      INPUT is what analyze takes; without it, the compose project in the current folder. Without
+      --apply nothing is changed.
+    - >-
+      --apply needs a running compose project whose files are on this machine. It applies only
+      confirmed and likely causes, one at a time. It stops where a new container would also get
+      other changes, or would lose data, and says how to continue. It rolls back an edit that has
+      not helped, and also after Ctrl-C, SIGTERM or a closed terminal.
+    - >-
+      --yes only corrects how a server is reached, a misspelling or broken syntax, or raises a
+      limit. To remove or restore a setting, answer the question or add --revert. Another server,
+      database or user, a job that runs again, the restart of a running database and a new owner of
+      files always need your answer. So does any change to a service that does not fail.
+  options:
+    --apply: edit the files, recreate or restart what must be, and check the result
+    --yes: correct mistakes without asking
+    --revert: "with --yes, or for the script: also revert changes of your own"
+    --repair-cluster: "with --yes: agree to stop a Weaviate cluster and move its data"
+    --with-other-changes: go on although a new container gets other edits or another image too
+    --discard-unsaved: go on although the service loses data outside of volumes
+    --undo: restore the files that the last repair edited
+    --timeout: "how long to wait for the result (default: 60, and up to 300 while a service starts)"
+    --no-redact: print passwords and keys in diffs and commands
+  examples:
+    - logtriage fix samples/postgres-wrong-password
+    - logtriage fix --apply
+    - logtriage fix --undo
+  statuses:
+    0: the script was printed, the stack is repaired, or nothing is broken
+    1: no repair is known or was applied, or the stack is still broken
+    2: usage error
+    3: an input cannot be read, or the repair has not shown itself yet
+
+- command: inspect-input
+  summary: show which parts of logs and archives can be read
+  discussion:
+    - >-
+      PATH is a folder, a log, an archive, or - for standard input. Nothing is analysed. The table
+      shows what was recognised, counted, damaged, truncated or skipped. --lines is faster: it reads
+      each file once, and shows neither records nor clock skew.
+  options:
+    --format: output format
+    --lines: only count lines by format
+  examples:
+    - logtriage inspect-input bundle.tar.gz
+    - logtriage inspect-input logs/ --format json
+  statuses:
+    0: everything was read
+    2: usage error
+    3: something could not be read
+
+- command: install-docs
+  summary: install the manual page and shell completions
+  discussion:
+    - >-
+      DIR is a prefix such as /usr/local or ~/.local. The files are written to these folders under
+      DIR: share/man/man1, share/bash-completion/completions, share/zsh/site-functions and
+      share/fish/vendor_completions.d. The path of each file is printed.
+  examples:
+    - logtriage install-docs ~/.local
+  statuses:
+    0: success
+    2: usage error
+    3: a file cannot be written
+
+- command: mcp
+  summary: serve the diagnosis to a coding assistant
+  discussion:
+    - >-
+      A server of the Model Context Protocol on standard input and output; the assistant starts it.
+      Its tools are diagnose, log_lines, stack, file, explain and plan_fix. An answer has about
+      3,000 tokens at most, and passwords and keys are always hidden.
+    - >-
+      It reads files only below the FOLDERs (default: the current folder). It reads the logs and
+      settings of any container. It changes nothing without --allow-fix.
+  options:
+    --allow-fix: offer the tool apply_fix, which changes the stack
+  examples:
+    - logtriage mcp
+    - logtriage mcp ~/shop --allow-fix
+  statuses:
+    0: the input has ended
+    2: usage error
+    3: the server cannot start
+
+- command: memory
+  summary: list or forget the remembered good states
+  discussion:
+    - >-
+      When logtriage sees a service work, it keeps its compose, env and small mounted files, with
+      their secrets, to show and revert a later change. PROJECT is a name or a folder; without it,
+      all projects are meant. LOGTRIAGE_NO_REMEMBER=1 switches this off.
+  options:
+    --forget: delete them, with the copies of their files
+  examples:
+    - logtriage memory
+    - logtriage memory --forget shop
+  statuses:
+    0: success
+    2: usage error
+    3: a file cannot be deleted
+
+- command: merge
+  summary: merge the part files from scan and diagnose the result
+  discussion:
+    - >-
+      The report is the same as from running analyze on all the logs at once. With --reproducible,
+      it is identical byte for byte, except that hidden values are not numbered.
+  options:
+    --output: write the report to FILE
+    --compose: the compose file of the stack
+    --saved: >-
+      a folder of saved API responses, docker inspect output and similar files; logs in it are
+      ignored
+    --partial: write one merged part file instead of a report
+  examples:
+    - logtriage merge a.part b.part --compose docker-compose.yaml
+  statuses: *of-analysis
+
+- command: patterns check
+  summary: check pattern files against their examples and each other
+  discussion:
+    - >-
+      PATH is a folder of patterns, or one file or subfolder in it. The default is ./.logtriage,
+      else ./Patterns.
+    - Also reports findings and {names} that a cause refers to and that do not exist.
+  examples:
+    - logtriage patterns check Patterns
+  statuses: &of-patterns
+    0: success
+    1: no match, or problems found
+    2: usage error
+
+- command: patterns count
+  summary: count the lines that contain each signature literal
+  discussion:
+    - Literals are the fixed strings that logtriage searches for before it matches signatures.
+    - >-
+      For each literal, prints the number of lines that contain it, a tab and the literal. Without
+      FILE, prints only the literals.
+    - A literal that occurs in many lines slows down the analysis.
+  examples:
+    - logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log
+  statuses: *of-patterns
+
+- command: patterns explain
+  summary: show the event of a line, the rules that match it, and near misses
+  examples:
+    - "logtriage patterns explain 'FATAL:  sorry, too many clients already'"
+  statuses: *of-patterns
+
+- command: patterns list
+  summary: list the rules whose ID or title contains all the given words
+  examples:
+    - logtriage patterns list raft leader
+  statuses: *of-patterns
+
+- command: patterns new
+  summary: draft a rule from a log line
+  discussion:
+    - >-
+      Fill in meaning and fix, and save the draft as .logtriage/NAME.yaml beside the compose file.
+      The next report shows them as headline and fix.
+  examples:
+    - logtriage patterns new app.log:12
+  statuses: *of-patterns
+
+- command: patterns path
+  summary: print the pattern folders in use
+  examples:
+    - logtriage patterns path
+  statuses: *of-patterns
+
+- command: patterns show
+  summary: show one rule and what it means
+  examples:
+    - logtriage patterns show weaviate/raft/leader-elected
+  statuses: *of-patterns
+
+- command: probe
+  summary: write, read and delete a test record in a Weaviate cluster
+  discussion:
+    - >-
+      Measures how long the cluster takes to acknowledge the write, and when the record appears on
+      each node. Then deletes the record and checks that it is gone from every node.
+    - >-
+      The record always has the same ID, so if a run is killed, the next run cleans up. The probe
+      does not run if the cluster is split, there is no leader, or the nodes disagree.
+  options:
+    --collection: the collection to write to; it must exist
+    --yes: confirm the write (required)
+    --consistency: consistency level of the write (default QUORUM)
+    --tenant: an active tenant to write to, for multi-tenant collections
+    --allow-vectorizer: write even if this calls a vectorizer module
+    --force: write even if the cluster is split
+    --via: write through this node
+    --wait: how long to wait for the record to reach the replicas (default 10)
+  examples:
+    - logtriage probe --collection Article --yes
+  statuses:
+    0: the record reached all replicas and was deleted
+    1: a step failed, or the probe was refused
+    2: usage error
+    3: no node answers
+
+- command: redact
+  summary: print a log or a settings file without its secrets
+  discussion:
+    - >-
+      Replaces secrets with placeholders such as <password-1>, as in a report. The input is read
+      twice, so a password recognised in one line is also hidden in all other lines. The number of
+      hidden values is printed to standard error.
+    - >-
+      Compressed files (gzip, zstd, xz, bzip2) and UTF-16 are written as plain UTF-8. Archives and
+      other binary content are refused, and nothing is written.
+  options:
+    --output: write the output to FILE
+    --redact-addresses: hide public IP addresses too
+    --redaction-map: save each placeholder and its real value in a new file only you can read
+  examples:
+    - docker logs app 2>&1 | logtriage redact - > app.log
+  statuses:
+    0: success
+    2: usage error
+    3: the file is no text or cannot be read, or an output cannot be written
+
+- command: scan
+  summary: read logs into a part file for logtriage merge
+  discussion:
+    - >-
+      Scan different logs, or ranges of one log, then combine the part files with logtriage merge.
+      You can merge in any order and in any number of steps. The report is the same as from a single
+      run, except that hidden values are not numbered (<password>). Later releases can still read
+      the part files.
+  options:
+    --output: the part file to write, or - for standard output
+    --partial: the same as --output
+    --root: make paths in the report relative to this folder
+    --range: read only this byte range of one log, adjusted to record boundaries
+    --no-redact: do not hide passwords and keys in the part file
+  examples:
+    - logtriage scan samples/quorum-lost -o quorum.part
+    - logtriage scan big.log --range 0-500000000 -o 0.part
+  statuses:
+    0: the part was written
+    2: usage error
+    3: an input was missing, unreadable or damaged
+
+- command: schema
+  summary: print the JSON Schema of the JSON report
+  examples:
+    - logtriage schema > report.schema.json
+  statuses:
+    0: success
+    2: usage error
+
+- command: stats
+  summary: count requests and jobs, with failures and durations
+  discussion:
+    - *source
+    - >-
+      A request has failed if its status is 500 or above. Counts are exact; the median and the 95th
+      percentile are within 6.25%. Below a row are the times at which its work failed, was slow, or
+      paused.
+    - Where a file or a container is named stats, write logtriage --stats.
+  options:
+    --by: group by route (the default), client, status, replica or any field of the lines
+    --top: at most N rows for each service (default 15; all in JSON)
+    --errors: only the work that failed or has an error
+    --format: output format (default terminal); json has durations in seconds
+  examples:
+    - logtriage stats samples/three-outages
+    - logtriage stats bundle.tar.gz --by client --where 'status>=400' --since 1h
+  statuses:
+    0: success
+    2: usage error
+    3: an input was missing or damaged, or no line has the field
+
+- command: templates
+  summary: group similar log lines into templates and count them
+  discussion:
+    - "<*> marks a variable part, such as a number, ID, address, path or name."
+  options:
+    --limit: show at most N templates
+    --format: output format (default terminal)
+  examples:
+    - logtriage templates samples/healthy-cluster --limit 20
+  statuses: *of-templates
+
+- command: view
+  summary: show the log lines of all services in the order of time
+  discussion:
+    - *source
+    - >-
+      A stack trace stays whole. Starts, exits and kills stand between the lines, marked ***. A
+      request is one row; other JSON and logfmt are message and fields. Times are in UTC; a line
+      without one stays behind the line before it.
+    - >-
+      --follow takes containers and uncompressed log files. A pipe that stays open is always
+      followed.
+  options:
+    --errors: only errors, stack traces, failed requests and jobs, and crashes
+    --context: show N records before and after each that a filter chooses
+    --tail: only the last N chosen records; with --follow, the last N lines of each log
+    --follow: go on with new lines, until Ctrl-C
+    --raw: print the lines as the programs wrote them
+    --format: output format (default terminal); json is one object for each record
+    --no-fold: on a terminal, show each repeat of a line
+    --no-pager: on a terminal, do not use PAGER or less
+    --output: write the lines to FILE
+  examples:
+    - logtriage view samples/postgres-wrong-password --errors
+    - logtriage view bundle.tar.gz --service db --since 14:03 --until 14:05
+    - logtriage view -f --grep timeout --context 2
+  statuses: *of-records
+
+- command: watch
+  summary: follow containers and report problems as they happen
+  discussion:
+    - >-
+      Follows Docker events and the logs of all containers, or only of the containers or compose
+      services that you name. -p, -f, --env-file and --profile select one project, as in docker
+      compose. Containers created or started later are added automatically.
+    - >-
+      A finding appears within a second of its log line. The diagnosis describes the current state
+      and is shown whenever it changes. On exit, watch prints the full diagnosis, or writes it to
+      the --report file.
+    - >-
+      On a terminal, watch shows a screen with one line per service, the diagnosis and the newest
+      findings. Up and Down select a service, Enter shows its log lines, Esc goes back, r writes the
+      report, ? lists the keys and q quits. With --plain, or if the output is not a terminal, it
+      prints lines instead.
+    - >-
+      --on-finding runs a program for each finding, without a shell. Any words after the program
+      name are passed as arguments. The limits are 4 runs at once, 10 seconds per run and 60 runs
+      per minute.
+    - >-
+      --notify runs a program without a shell; quotes keep the words of an argument together. A
+      crash loop sends one message, and a deployment sends none. A delivery that fails or takes more
+      than 30 seconds is tried again.
+    - "To read standard input, use: docker compose up | logtriage watch -"
+    - watch sends only read-only commands to the engine.
+  options:
+    --label: only containers with this label
+    --compose: "the compose file (default: the path in the container labels)"
+    --tail: number of earlier log lines to read, or all (default 20000)
+    --since: read log lines since TIME (as in docker logs --since)
+    --for: stop after a duration such as 90s, 10m or 2h
+    --until: stop at this time (RFC 3339)
+    --exit-on: stop when a cause reaches this confidence
+    --report: >-
+      write the report to FILE on exit and on SIGUSR1; the extension (.md, .html or .json) selects
+      the format; also --output
+    --format: output format (jsonl prints one JSON line per finding, diagnosis and state)
+    --plain: print lines instead of the interactive screen
+    --on-finding: run a program for each finding, with the finding as JSON on standard input
+    --notify: >-
+      run a program when an incident has settled, has another cause or is over, with a short message
+      on standard input
+    --notify-test: send one message through --notify now, and exit
+    --settle: how long a fault must last before --notify reports it (default 30s)
+    --verbose: also show informational findings
+    --no-api: do not query Weaviate nodes
+    --patterns: add signatures and causes
+    --no-redact: do not hide passwords and keys
+  examples:
+    - logtriage watch
+    - logtriage watch --project shop --report shop.html
+    - logtriage watch -f dev.yaml --env-file dev.env
+    - logtriage watch api --for 10m --exit-on likely
+    - logtriage watch --format jsonl --on-finding ./notify
+    - logtriage watch --notify 'curl -fsS --data-binary @- https://ntfy.sh/TOPIC'
+  statuses:
+    0: nothing is broken at the end
+    1: something is broken or unexplained
+    2: usage error
+    3: >-
+      the engine does not answer, the name was not found, the report cannot be written, or
+      --notify-test failed
+
+- command: yaml
+  summary: show how a YAML file is read
+  discussion:
+    - Prints each document as JSON on one line.
+  options:
+    --events: print parser events in yaml-test-suite notation instead of JSON
+    --no-redact: do not hide passwords and keys
+  examples:
+    - logtriage yaml docker-compose.yml
+  statuses:
+    0: success
+    2: usage error
+    3: the file cannot be read or is not valid YAML
