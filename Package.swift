@@ -178,7 +178,10 @@ let package = Package(
     module(
       "Report/Rendering",
       ["Basics", "Diagnosis", "Findings", "Interpretation", "JSON", "Redaction", "ReportModel"],
-      resources: [.embedInCode("Schema/report.schema.json")]),
+      resources: [
+        .embedInCode("Schema/report.schema.json"), .embedInCode("HTML/page.css"),
+        .embedInCode("HTML/page.js"),
+      ]),
     module(
       "Report/Analysis",
       [

@@ -140,7 +140,7 @@ extension WatchSession {
     }
     var snapshot = WatchSnapshot()
     snapshot.services = services
-    let running = snapshot.services.count { $0.status != .gone }
+    let running = snapshot.services.count { ![.stopped, .completed].contains($0.state) }
     snapshot.title =
       (options.choice.project.map { "\($0): " } ?? "")
       + "\(running) of \(snapshot.services.count) services, \(traffic.rate) lines/s, "
@@ -162,7 +162,7 @@ extension WatchSession {
       let load = own.compactMap { loads[$0.id] ?? loads[String($0.id.prefix(12))] }.first
       let state = statuses[name]?.state ?? .unknown
       return WatchSnapshot.Service(
-        name: name, state: state.rawValue, status: state.displayStatus,
+        name: name, state: state,
         restarts: own.map(\.restartCount).max() ?? 0, errors: errors[name] ?? [],
         cpu: load?.processor ?? "", memory: load?.memory ?? "")
     }
@@ -198,17 +198,6 @@ extension WatchSession {
     if let problem = notifications.problem { display.note("--on-finding: \(problem)") }
     if notifications.dropped > 0 {
       display.note("--on-finding: too many findings; skipped \(notifications.dropped)")
-    }
-  }
-}
-
-extension ServiceStatus.State {
-  fileprivate var displayStatus: WatchSnapshot.Service.Status {
-    switch self {
-    case .failing, .blocked: .failing
-    case .suspect, .recovering, .starting: .degraded
-    case .stopped, .completed: .gone
-    case .recovered, .healthy, .unknown: .healthy
     }
   }
 }

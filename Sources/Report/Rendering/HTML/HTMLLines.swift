@@ -62,32 +62,4 @@ struct HTMLLines: Drawing {
   }
 
   private static func clock(_ time: Timestamp) -> String { String(Phrase.clock(time).suffix(8)) }
-
-  static let style = """
-    .rows{max-height:32rem;overflow:auto;border:1px solid var(--line);border-radius:4px;\
-    padding:.3rem .6rem;font:.82rem/1.45 ui-monospace,SFMono-Regular,Menlo,Consolas,monospace}
-    .rows>div:not([hidden]){display:grid;grid-template-columns:4.6rem 8rem minmax(0,1fr);gap:0 .4rem}
-    .rows span,.rows details,.rows b{white-space:pre-wrap;overflow-wrap:anywhere;margin:0}
-    .rows time{color:var(--muted)}.rows i{font-style:normal;font-weight:700;color:var(--caution)}
-    .rows [data-level="2"] i{color:var(--bad)}
-    .line-filter{margin:.6rem 0}.line-filter label{display:inline-block;margin:0 .8rem .3rem 0}
-    .line-filter select,.line-filter input{font:inherit;max-width:14rem}
-    @media (max-width:45rem){.rows>div:not([hidden]){grid-template-columns:4.6rem minmax(0,1fr);\
-    margin-bottom:.3rem}.rows span,.rows details{grid-column:1/3}}
-    @media print{.rows{max-height:none}.line-filter{display:none}}
-    """
-
-  static let script = """
-    (function(){
-    var box=document.querySelector('.line-filter');if(!box)return;
-    var rows=[].slice.call(document.querySelectorAll('.rows>div'));
-    function value(name){return document.getElementById('line-'+name).value}
-    function show(){var service=value('service'),level=+value('level'),text=value('text').toLowerCase();
-    var shown=rows.filter(function(row){
-    row.hidden=service!==''&&row.querySelector('b').textContent!==service||+row.dataset.level<level||
-    row.textContent.toLowerCase().indexOf(text)<0;return !row.hidden});
-    document.getElementById('line-count').textContent=shown.length+' of '+rows.length}
-    box.hidden=false;box.addEventListener('input',show);show();
-    })();
-    """
 }

@@ -61,8 +61,7 @@ extension Document {
       <meta name="viewport" content="width=device-width, initial-scale=1"/>
       <meta name="referrer" content="no-referrer"/>
       <title>\(HTMLText.escaped(title))</title>
-      <style>\(HTMLStyle.sheet)
-      \(HTMLLines.style)</style>
+      <style>\(String(decoding: PackageResources.page_css, as: UTF8.self))</style>
       </head>
       <body>
       <header>
@@ -73,8 +72,7 @@ extension Document {
       \(shown.map { $0.html }.joined())</main>
       <footer><p class="faint">\(HTMLText.escaped(footer))</p></footer>
       <script>//<![CDATA[
-      \(HTMLStyle.script)
-      \(HTMLLines.script)
+      \(String(decoding: PackageResources.page_js, as: UTF8.self))
       //]]></script>
       </body>
       </html>

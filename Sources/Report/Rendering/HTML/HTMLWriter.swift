@@ -1,5 +1,13 @@
 /// Writes blocks as HTML; long lists and tables are truncated, with a count of the rest.
 enum HTMLWriter {
+  /// The field that filters the findings; the script shows it.
+  private static let searchField = """
+    <div class="searching" role="search" hidden="hidden"><label for="search">Search</label> \
+    <input id="search" type="search" autocomplete="off"/> \
+    <span id="found" role="status"></span></div>
+
+    """
+
   private static let maxRows = 400
   private static let maxDiffLines = 5000
   /// The bytes of a list after which its further items lose their blocks.
@@ -102,7 +110,7 @@ enum HTMLWriter {
     case .bullets: "<ul>\n\(text)</ul>\n" + more
     case .steps: "<ol class=\"steps\">\n\(text)</ol>\n"
     case .cards, .places: text + more
-    case .entries: HTMLStyle.searchField + text + more
+    case .entries: searchField + text + more
     }
   }
 }

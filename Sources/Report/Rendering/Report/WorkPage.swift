@@ -106,10 +106,9 @@ package struct WorkPage {
     all += pauses(of: row).suffix(Self.maxPeriods).map { first, last in
       (first, last, last == nil ? "the last one" : "none")
     }
-    let day = table.period.map { Phrase.clock($0.upperBound).prefix(11) } ?? ""
-    let isOneDay = table.period.map { Phrase.clock($0.lowerBound).hasPrefix(day) } ?? false
+    let showsDay = table.period.map { Phrase.day($0.lowerBound) != Phrase.day($0.upperBound) }
     return all.compactMap { first, last, text in
-      Phrase.period(first, last).map { "\($0.dropFirst(isOneDay ? day.count : 0)): \(text)" }
+      Phrase.period(first, last, showsDay: showsDay == true).map { "\($0): \(text)" }
     }.sorted()
   }
 

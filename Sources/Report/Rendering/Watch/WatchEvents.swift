@@ -65,8 +65,7 @@ package struct WatchDiagnosis: Equatable, Sendable {
     func safe(_ text: String) -> String { redactor?.redact(text) ?? text }
     verdict = assessment.verdict
     self.isTakenDown = isTakenDown
-    isFault =
-      assessment.verdict == .faulty || assessment.verdict == .unknown && assessment.isFaultSeen
+    isFault = assessment.isBroken
     summary = safe(assessment.summary)
     causes = assessment.causes.filter { $0.confidence > .possible }.prefix(3).map { cause in
       Cause(

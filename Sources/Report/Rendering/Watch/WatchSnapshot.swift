@@ -1,12 +1,11 @@
+package import Findings
+
 /// Everything that the screen of a watch shows at one moment, without secrets.
 package struct WatchSnapshot: Sendable {
   /// One service in one line.
   package struct Service: Equatable, Sendable {
-    package enum Status: Sendable { case healthy, degraded, failing, gone }
-
     package var name: String
-    package var state: String
-    package var status: Status
+    package var state: ServiceStatus.State
     var restarts: Int
     /// Errors in each of the last minutes, the present one last.
     package var errors: [Int]
@@ -15,12 +14,11 @@ package struct WatchSnapshot: Sendable {
     package var memory: String
 
     package init(
-      name: String, state: String, status: Status, restarts: Int = 0, errors: [Int] = [],
+      name: String, state: ServiceStatus.State, restarts: Int = 0, errors: [Int] = [],
       cpu: String = "", memory: String = ""
     ) {
       self.name = name
       self.state = state
-      self.status = status
       self.restarts = restarts
       self.errors = errors
       self.cpu = cpu

@@ -43,11 +43,11 @@ struct WatchTable {
     let bar = String(service.errors.suffix(Self.minutes).map { Self.bar($0, of: highest) })
     let errors = hasErrors ? blanks(Self.minutes - bar.count) + bar + " \(Phrase.number(now))" : ""
     let text = widths.row(
-      name: SanitizedText.line(service.name), state: SanitizedText.line(service.state),
+      name: SanitizedText.line(service.name), state: service.state.rawValue,
       restarts: service.restarts > 0 ? Phrase.number(service.restarts) : "", errors: errors,
       cpu: SanitizedText.line(service.cpu), memory: SanitizedText.line(service.memory))
     let mark = isPicked ? "> " : "  "
-    return mark + service.status.style.paint(text, usesColor: usesColor)
+    return mark + service.state.rowStyle.paint(text, usesColor: usesColor)
   }
 
   static func bar(_ count: Int, of highest: Int) -> Character {
@@ -81,7 +81,7 @@ struct WatchTable {
         errors = 16
         left -= errors + 1
       }
-      state = max(1, min(left, widest(services.map(\.state), 5)))
+      state = max(1, min(left, widest(services.map(\.state.rawValue), 5)))
     }
 
     func row(
@@ -108,13 +108,14 @@ struct WatchTable {
   }
 }
 
-extension WatchSnapshot.Service.Status {
-  var style: TextStyle {
+extension ServiceStatus.State {
+  /// A whole row has this style, so only trouble gets a colour.
+  fileprivate var rowStyle: TextStyle {
     switch self {
-    case .healthy: .plain
-    case .degraded: .caution
-    case .failing: .bad
-    case .gone: .faint
+    case .failing, .blocked: .bad
+    case .suspect, .recovering, .starting: .caution
+    case .stopped, .completed: .faint
+    case .recovered, .healthy, .unknown: .plain
     }
   }
 }

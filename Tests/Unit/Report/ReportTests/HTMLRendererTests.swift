@@ -58,10 +58,15 @@ import FoundationXML
     #expect(html.ranges(of: "class=\"arrow\"").count == 3)
   }
 
-  @Test(arguments: [HTMLPalette.light.pairs, HTMLPalette.dark.pairs])
-  func everyTextCanBeRead(pairs: [(text: String, background: String)]) {
-    for pair in pairs {
-      #expect(Self.contrast(pair.text, pair.background) >= 4.5, "\(pair)")
+  @Test(arguments: ["text", "muted", "link", "bad", "caution", "good", "note", "added", "removed"])
+  func everyTextCanBeReadInBothSchemes(name: String) {
+    let page = HTMLRenderer().render(.splitCluster)
+    func colors(_ name: String) -> [String] {
+      page.ranges(of: "--\(name): ").map { String(page[$0.upperBound...].prefix(7)) }
+    }
+    for ground in ["added", "removed"].contains(name) ? [name + "-ground"] : ["ground", "card"] {
+      let contrasts = zip(colors(name), colors(ground)).map(Self.contrast)
+      #expect(contrasts.count == 2 && contrasts.allSatisfy { $0 >= 4.5 })
     }
   }
 
@@ -76,15 +81,6 @@ import FoundationXML
       return 0.2126 * parts[0] + 0.7152 * parts[1] + 0.0722 * parts[2]
     }
     return ((levels.max() ?? 0) + 0.05) / ((levels.min() ?? 0) + 0.05)
-  }
-}
-
-extension HTMLPalette {
-  /// Pairs of a text colour and its background.
-  var pairs: [(text: String, background: String)] {
-    let texts = [text, muted, link, bad, caution, good, note]
-    return texts.flatMap { [($0, background), ($0, card)] }
-      + [(added, addedBackground), (removed, removedBackground)]
   }
 }
 

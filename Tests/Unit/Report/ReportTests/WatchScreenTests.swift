@@ -13,8 +13,8 @@ import Testing
     snapshot.clock = "10:27:03 UTC"
     snapshot.services = (0..<count).map { number in
       WatchSnapshot.Service(
-        name: "service-\(number)", state: number == 1 ? "ends with 3" : "runs 5m",
-        status: number == 1 ? .failing : .healthy, restarts: number == 1 ? 7 : 0,
+        name: "service-\(number)",
+        state: number == 1 ? .failing : .healthy, restarts: number == 1 ? 7 : 0,
         errors: number == 1 ? [0, 2, 8] : [0, 0, 0], cpu: "0.1%", memory: "1MiB / 64MiB")
     }
     var redactor: Redactor?
@@ -54,7 +54,7 @@ import Testing
   @Test func itShowsServicesDiagnosisAndFindings() {
     var screen = WatchScreen(usesColor: false)
     let text = screen.frame(Self.snapshot(), columns: 100, rows: 30).joined(separator: "\n")
-    for part in ["ends with 3", "FAULTY since 10:12:03", "7 times", "Fault 0", "▂█ 8", "0.1%"] {
+    for part in ["failing", "FAULTY since 10:12:03", "7 times", "Fault 0", "▂█ 8", "0.1%"] {
       #expect(text.contains(part), "\(part)\n\(text)")
     }
   }
