@@ -1,3 +1,4 @@
+import Basics
 import BuiltInPatterns
 package import LogStream
 import YAML
@@ -7,20 +8,57 @@ package enum Complaints {
   /// The level that the words of a line suggest; nil if they do not complain.
   ///
   /// A debug line and a counter such as `failed=0` do not complain.
-  package static func level(of line: String) -> Level? {
+  static func level(of line: String) -> Level? {
     let text = line.lowercased()
-    let words = text.split { !$0.isLetter && !$0.isNumber && !"_-/".contains($0) }
+    let words = words(of: text[...], joinedBy: "_-/")
     for (index, word) in words.enumerated() {
-      guard let level = complaints[String(word)] else { continue }
+      guard let level = complaints[word] else { continue }
       if level == .debug { return nil }
-      let next = words.dropFirst(index + 1).first ?? ""
-      let isCounter = index > 0 && words[index - 1] == "0" || emptyValues.contains(next)
-      if !isCounter { return level }
+      if !isCounter(at: index, of: words) { return level }
     }
-    return phrases.contains { text.contains($0) } ? .error : nil
+    return phrases.contains { text.containsBytes(of: $0) } ? .error : nil
   }
 
-  private static let emptyValues: Set<Substring> = ["0", "false", "null", "nil", "none", "log"]
+  /// The gravest level that a message names near the start of a line, as `app: fatal error:` does.
+  package static func namedLevel(in message: String) -> Level? {
+    let lines = message.utf8.split(separator: 0x0A).map(Substring.init)
+    return lines.compactMap { line in
+      namedLevel(inLine: line).flatMap { LineForm(line).isFrame ? nil : $0 }
+    }.max()
+  }
+
+  private static func namedLevel(inLine line: Substring) -> Level? {
+    // `E20260102 03:04:05.000000`, as glog writes it.
+    if line.utf8.count > 20, line.utf8.dropFirst().prefix(8).allSatisfy(\.isDigit),
+      line.first?.isUppercase == true
+    {
+      return ["F": .fatal, "E": .error, "W": .warning][line.first]
+    }
+    // `hs_err_pid7.log` is no error.
+    let words = words(of: line.prefix(120), joinedBy: "_./-")
+    let places = words.indices.prefix(20).dropFirst(LineForm.beginsAsProse(line) ? 1 : 0)
+    return places.compactMap { index -> Level? in
+      let word = words[index].lowercased()
+      if index > 0, word == words[index], isCounter(at: index, of: words) { return nil }
+      switch word {
+      case "fatal", "panic", "emerg", "critical", "crit", "ftl", "crt", "alert": return .fatal
+      case "error", "err", "severe": return .error
+      case "warning", "warn", "wrn": return .warning
+      default: return index == 0 && word == "exception" ? .error : nil
+      }
+    }.max()
+  }
+
+  private static func words(of text: Substring, joinedBy joints: String) -> [String] {
+    text.utf8.split { !$0.isAlphanumeric(or: joints) }.map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  private static func isCounter(at index: Int, of words: [String]) -> Bool {
+    index > 0 && words[index - 1] == "0"
+      || emptyValues.contains(words.dropFirst(index + 1).first ?? "")
+  }
+
+  private static let emptyValues: Set<String> = ["0", "false", "null", "nil", "none", "log"]
   private static let rows = BuiltInPatterns.table("complaints")
   private static let phrases: [String] = rows.flatMap { $0["phrases"]?.texts ?? [] }
   private static let complaints: [String: Level] = rows.reduce(into: [:]) { levels, row in

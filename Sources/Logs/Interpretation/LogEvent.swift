@@ -48,6 +48,18 @@ package struct LogEvent {
     return ErrorGroup(key, reading.error, sample: sample, isHarmless: isHarmless)
   }
 
+  /// The level that the words of a troubled record name where its header has none; reading it is slow.
+  package var namedLevel: Level? {
+    guard role.isTrouble, !isNote, record.level ?? .info < .warning else { return nil }
+    let message = (record.message.isEmpty ? record.text : record.message).string(limit: 1 << 14)
+    return Complaints.namedLevel(in: ([message] + reasons).joined(separator: ": "))
+  }
+
+  /// Whether it is an error or a warning, or complains in plain words; reading it is slow.
+  package var complains: Bool {
+    errorKey != nil && !isHarmless || Complaints.level(of: record.text.string(limit: 2000)) != nil
+  }
+
   /// What the record counts as in a chart.
   package var severity: Severity? {
     role == .error ? .error : role == .warning && !isHarmless ? .warning : nil

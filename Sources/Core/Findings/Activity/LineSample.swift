@@ -12,6 +12,8 @@ package struct LineSample: Equatable, Sendable, Codable {
   package var source: String = ""
   package var place: Occurrence = Occurrence(record: 0, line: 0, time: nil)
   package var level: LineLevel = .unknown
+  /// The level that its words name where `level` is unknown; only the first of a kind has it.
+  package var namedLevel: LineLevel?
   /// Whether a rule knows it, and not as trouble.
   package var isHarmless: Bool = false
   /// The ids of the signatures that match it.

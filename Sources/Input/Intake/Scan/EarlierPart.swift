@@ -1,3 +1,4 @@
+import Failures
 import Findings
 import Interpretation
 
@@ -48,7 +49,9 @@ struct EarlierPart: Decodable {
     var all: [String: Activity] = [:]
     for name in Set(spans.map(\.log.service)).union((failures ?? [:]).keys) {
       let span = spans.first { $0.log.service == name }
-      all[name] = Activity(failures?[name], log: span?.log, hash: LineKind.of)
+      all[name] = Activity(failures?[name], log: span?.log, hash: LineKind.of) { message in
+        LineLevel(Complaints.namedLevel(in: message))
+      }
       if let intervals = span?.intervals { all[name]?.intervals = intervals }
     }
     let unmatched = loose.map { Unexplained(container: $0.key, signatures: [], lines: $0.value) }

@@ -41,6 +41,7 @@ struct ErrorGrouping: Sendable {
     }
     guard !event.isHarmless, !event.isNote else { return nil }
     if TraceRules.opening(record.message.firstLine) != .none { return .error }
+    if event.namedLevel ?? .info >= .error { return .error }
     let text = record.text.string(limit: 2000)
     if let level = Complaints.level(of: text) { return level }
     let isKnown = rules.messageRules(matching: text).contains {

@@ -71,7 +71,8 @@ struct LineClassifier {
     let line = String(text)
     let matches = LineMatches(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
-    let level = Self.level(of: candidate.recordLevel, text)
+    let named = offset == 0 || matches.mark == .failure ? candidate.namedLevel : nil
+    let level = Self.weight(of: named ?? candidate.recordLevel)
     let isPlain = matches.mark != .failure && matches.knownLetters == 0 && level == 0
     let features = LineFeatures(
       level: level, hasFailureKeyword: matches.mark == .failure,
@@ -164,37 +165,12 @@ struct LineClassifier {
     return Array(result.prefix(NamedObjects.maxCount))
   }
 
-  /// The severity by the record's level, else by a level word near the start: `fatal error:`.
-  private static func level(of recordLevel: LineLevel, _ text: Substring) -> Double {
-    switch recordLevel {
-    case .fatal: return 5
-    case .error: return 3
-    case .warning: return 1
-    case .quiet: return 0
-    case .unknown: break
+  private static func weight(of level: LineLevel) -> Double {
+    switch level {
+    case .fatal: 5
+    case .error: 3
+    case .warning: 1
+    case .quiet, .unknown: 0
     }
-    var score = 0.0
-    // `E20260102 03:04:05.000000`, as glog writes it.
-    if text.dropFirst().prefix(8).allSatisfy(\.isNumber), text.count > 20 {
-      switch text.first {
-      case "F": return 5
-      case "E": return 3
-      case "W": return 1
-      case "I": return 0
-      default: break
-      }
-    }
-    // `hs_err_pid7.log` is no error.
-    let words = text.prefix(120).split { !$0.isLetter && !$0.isNumber && !"_./-".contains($0) }
-    if words.first?.lowercased() == "exception" { score = 3 }
-    for word in words.prefix(20).dropFirst(LineForm.beginsAsProse(text) ? 1 : 0) {
-      switch word.lowercased() {
-      case "fatal", "panic", "emerg", "critical", "crit", "ftl", "crt", "alert": return 5
-      case "error", "err", "severe": score = max(score, 3)
-      case "warning", "warn", "wrn": score = max(score, 1)
-      default: break
-      }
-    }
-    return score
   }
 }

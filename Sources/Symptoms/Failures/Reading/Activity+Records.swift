@@ -1,7 +1,7 @@
 import Basics
 package import Findings
 package import Interpretation
-import LogStream
+package import LogStream
 import Rules
 
 /// Counts the events of a log.
@@ -64,6 +64,7 @@ extension Activity {
       }
       sample.overwrite(withFailure: event, at: place, keepsCauses: isFirst)
       (sample.signatures, sample.frame) = (signatures(), frame)
+      if isFirst { sample.namedLevel = LineLevel(event.namedLevel) }
     }
   }
 }
@@ -93,6 +94,14 @@ extension LineSample {
   }
 }
 
+extension LineLevel {
+  /// Nil below the level of a warning.
+  package init?(_ level: Level?) {
+    guard let level, level >= .warning else { return nil }
+    self = level == .fatal ? .fatal : level == .error ? .error : .warning
+  }
+}
+
 /// The parts of an event in the types that an activity keeps.
 extension LogEvent {
   var text: UnsafeRawBufferPointer { record.text.withBytes { $0 } }
@@ -107,15 +116,8 @@ extension LogEvent {
       || record.message.hasPrefix("HINT:") && message.count > 5
   }
 
-  var level: LineLevel {
-    switch record.level {
-    case .fatal: .fatal
-    case .error: .error
-    case .warning: .warning
-    // Some servers write the reason of their end at the level of a note.
-    default: isNote ? .quiet : .unknown
-    }
-  }
+  /// Some servers write the reason of their end at the level of a note.
+  var level: LineLevel { LineLevel(record.level) ?? (isNote ? .quiet : .unknown) }
 
   func place(_ number: Int) -> Occurrence {
     Occurrence(record: number, line: line, time: time)

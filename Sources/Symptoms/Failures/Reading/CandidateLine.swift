@@ -32,6 +32,7 @@ package struct CandidateLine: Equatable, Sendable {
   var recent: [Moment] = []
   var firstTime: Timestamp?
   var isCountPartial = false
+  var namedLevel: LineLevel?
 
   /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
@@ -128,6 +129,7 @@ extension CandidateLine {
     if let latest = kind.latest { self = updated(by: CandidateLine(latest)) }
     recent = lines.recentPlaces(of: kind).map(Moment.init)
     isCountPartial = lines.isCountPartial(kind)
+    namedLevel = kind.first.namedLevel
   }
 }
 

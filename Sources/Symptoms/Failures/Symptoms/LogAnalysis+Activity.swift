@@ -25,7 +25,8 @@ extension LogAnalysis {
       kind.role == .error ? .error : kind.role == .warning ? .warning : .unknown
     let candidate = CandidateLine(
       source: kind.source, line: 1, recordLevel: level, isHarmless: kind.isHarmless,
-      written: String(kind.text.prefix { $0 != "\n" }), messageText: kind.text, first: 1, last: 1)
+      written: String(kind.text.prefix { $0 != "\n" }), messageText: kind.text, first: 1, last: 1,
+      namedLevel: kind.first.namedLevel)
     let lines = classifier.lines(of: candidate).filter { !$0.isFrame }
     guard let best = lines.max(by: { $0.score < $1.score }), !best.isPlain else { return nil }
     let isKnown = best.quality >= .knownMessage

@@ -18,20 +18,23 @@ package struct TailLine: Sendable {
   package let isTrouble: Bool
   /// Whether it reports work that took a second or more.
   package let isLong: Bool
-  private let isFailedJob: Bool
+  /// Whether it reports a failed job, or complains and is no request.
+  package let isComplaint: Bool
 
   /// Nil for a line without a timestamp.
   init?(_ line: ArraySlice<UInt8>, _ interpreter: TextInterpreter) {
     guard let time = StampedLog.time(of: line) else { return nil }
     let bytes = line.drop { $0 != 0x20 }.dropFirst()
     (self.time, text) = (time, String(decoding: bytes.prefix(2000), as: UTF8.self))
-    (kind, status, path, isTrouble, isFailedJob, isLong) = bytes.withUnsafeBytes { text in
+    (kind, status, path, isTrouble, isComplaint, isLong) = bytes.withUnsafeBytes { text in
       let event = interpreter.event(of: ByteText(text))
       let hasFailed = event.work?.outcome == .failed
       let isLong = event.work?.seconds ?? 0 >= 1
       guard let request = event.work, let status = request.status else {
         let kind = LineKind.ofFirstWords(bytes)
-        return (kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed, isLong)
+        return (
+          kind, nil, nil, hasFailed || event.role.isTrouble, hasFailed || event.complains, isLong
+        )
       }
       let isTrouble = hasFailed || request.outcome == .abandoned
       return (request.kind, status, request.path?.string, isTrouble, false, isLong)
@@ -45,9 +48,6 @@ package struct TailLine: Sendable {
 
   package var isSuccess: Bool { status.map(WorkOutcome.init) == .done }
   package var isWork: Bool { status == nil ? !isTrouble && !text.isEmpty : isSuccess }
-  package var isComplaint: Bool {
-    isFailedJob || status == nil && Complaints.level(of: text) != nil
-  }
 
   /// A hash of its request's path with its ids, which `kind` leaves out; nil for a path without one.
   package var exactPath: UInt64? {

@@ -1,5 +1,6 @@
 import Findings
 import Foundation
+import Health
 import Rules
 import Testing
 
@@ -27,6 +28,16 @@ import Testing
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
     #expect(try encoder.encode(parts) == encoder.encode(SampleLog.activity(lines)))
+  }
+
+  @Test(arguments: [
+    ("till: panic in the drawer", true), ("warning about the till, then error 7", true),
+    ("till counted, error=0", false),
+  ])
+  func aLevelInTheWordsMakesAnErrorForReportAndViewAlike(line: String, isError: Bool) {
+    let activity = SampleLog.activity(["ready to serve", line])
+    #expect(AnalysedLog(activity).analysis.symptoms.contains { $0.level >= .error } == isError)
+    #expect(activity.errors.all.contains { !$0.key.isWarning } == isError)
   }
 
   @Test func detailsBelongToTheLineBefore() {
