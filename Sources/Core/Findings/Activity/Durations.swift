@@ -49,11 +49,7 @@ package struct Durations: Equatable, Sendable, Codable {
 
   private mutating func add(_ bin: Bin) {
     count += bin.total.count
-    var (low, high) = (0, bins.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if bins[middle].index < bin.index { low = middle + 1 } else { high = middle }
-    }
+    let low = bins.insertionIndex { $0.index < bin.index }
     if low < bins.count, bins[low].index == bin.index {
       bins[low].total.add(bin.total)
     } else {

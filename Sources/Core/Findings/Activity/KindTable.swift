@@ -20,11 +20,7 @@ struct KindTable<Value: Equatable & Sendable & Codable>: Equatable, Sendable, Co
   /// Changes the value of a key, unless the table is full of lower ones.
   @inline(__always)
   mutating func update(_ key: UInt64, new: () -> Value, _ change: (inout Value) -> Void) {
-    var (low, high) = (0, keys.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if keys[middle] < key { low = middle + 1 } else { high = middle }
-    }
+    let low = keys.insertionIndex { $0 < key }
     if low == keys.count || keys[low] != key {
       guard low < Self.capacity else { return }
       keys.insert(key, at: low)

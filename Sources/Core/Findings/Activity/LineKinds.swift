@@ -156,11 +156,7 @@ package struct LineKinds: Sendable {
   private mutating func slot(_ sort: Sort, _ role: Activity.LineRole, _ key: UInt64) -> Int? {
     let (row, (exact, room)) = (sort.rawValue, capacity(sort))
     let count = index[row].count
-    var (low, high) = (0, count)
-    while low < high {
-      let middle = (low + high) / 2
-      if index[row][middle].key < key { low = middle + 1 } else { high = middle }
-    }
+    var low = index[row].insertionIndex { $0.key < key }
     if low < count, index[row][low].key == key { return index[row][low].slot }
     guard low < exact || room > 0 else { return nil }
     let kind = Kind(sort: sort, role: role, key: key, isEarly: count < room / 2)

@@ -23,7 +23,8 @@ package enum BaselineFile {
       return try TemplateBaseline(parsing: bytes)
     } catch {
       throw Unreadable(
-        reason: "\(path):\(error.line): not as logtriage baseline writes it: \(error.reason)")
+        reason:
+          "\(path):\(error.line): not as logtriage baseline writes it: \(error.reason.rawValue)")
     }
   }
 }

@@ -50,7 +50,7 @@ package struct JSONFileLine {
     }
     at += 18
     if line.hasPrefix(",\"attrs\":{", at: at) {
-      guard let end = attributesEnd(line, at: at + 10) else { return false }
+      guard let end = JSONObjectScanner.nestedEnd(line, at + 9) else { return false }
       at = end
     }
     guard line.hasPrefix(",\"time\":\"", at: at),
@@ -60,22 +60,6 @@ package struct JSONFileLine {
     time = instant.nanoseconds
     return line.skippingBlanks(from: instant.end + 2) >= line.count
       || line.byte(instant.end + 2) == UInt8(ascii: "\r")
-  }
-
-  /// The offset after the attributes, which are a flat object of strings.
-  private func attributesEnd(_ line: ByteText, at start: Int) -> Int? {
-    var at = start
-    var ignored = false
-    while at < line.count {
-      switch line.byte(at) {
-      case UInt8(ascii: "\""):
-        guard let end = JSONObjectScanner.stringEnd(line, at + 1, &ignored) else { return nil }
-        at = end + 1
-      case UInt8(ascii: "}"): return at + 1
-      default: at += 1
-      }
-    }
-    return nil
   }
 
   private static func parseAnyOrder(_ line: ByteText) -> JSONFileLine? {

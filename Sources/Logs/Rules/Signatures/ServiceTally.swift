@@ -39,12 +39,8 @@ struct ServiceTally {
 
   /// The index in `tallies` of a signature's tally, which is made if there is none.
   mutating func indexOfTally(_ signature: Int) -> Int {
-    var (low, high) = (0, signatures.count)
-    while low < high {
-      let middle = (low + high) >> 1
-      if signatures[middle] == signature { return middle }
-      if signatures[middle] < signature { low = middle + 1 } else { high = middle }
-    }
+    let low = signatures.insertionIndex { $0 < signature }
+    if low < signatures.count, signatures[low] == signature { return low }
     signatures.insert(signature, at: low)
     tallies.insert(SignatureTally(), at: low)
     isInRange.insert(nil, at: low)

@@ -1,15 +1,23 @@
 package import Findings
-package import LogStream
+import LogStream
 
 /// The shapes of a run that is compared with a baseline, each with its earliest record.
 package struct SampledShapes: Sendable {
-  /// The highest severity and the earliest record of one shape.
-  struct Note: Sendable {
-    var severity: Severity
-    var sample: Evidence
+  /// What the records of one or more shapes say.
+  package struct Note: Sendable {
+    /// The highest severity and the earliest record.
+    package var severity: Severity
+    package var sample: Evidence
+    /// The numbers of the signatures that match them.
+    package var signatures: Set<Int> = []
+    /// Whether one is a warning or an error that matches none.
+    package var hasUnmatchedError: Bool = false
 
     func merged(with other: Note) -> Note {
-      Note(severity: max(severity, other.severity), sample: min(sample, other.sample))
+      Note(
+        severity: max(severity, other.severity), sample: min(sample, other.sample),
+        signatures: signatures.union(other.signatures),
+        hasUnmatchedError: hasUnmatchedError || other.hasUnmatchedError)
     }
   }
 
@@ -19,30 +27,24 @@ package struct SampledShapes: Sendable {
   /// The number of notes above which those of dropped shapes are pruned.
   private static let maxNotes = 2 * ShapeSketch.maxSlots
 
-  /// Counts a record under the shape of its message, or under a given shape; returns the shape's id.
-  @discardableResult
-  package mutating func add(_ record: Record, source: String, shape: [UInt8]? = nil) -> ShapeID {
+  /// Counts a record under the shape of its message, or under a given shape.
+  mutating func add(_ record: Record, source: String, signatures: [Int] = [], shape: [UInt8]? = nil)
+  {
     let time = record.time.map(Timestamp.init(nanoseconds:))
     let id = shape.map { miner.add(shape: $0, at: time) } ?? miner.add(record.message, at: time)
     let level = record.level ?? .info
     let severity: Severity = level >= .error ? .error : level == .warning ? .warning : .info
-    if let known = notes[id] {
-      if known.severity < severity { notes[id]?.severity = severity }
-      guard Self.isEarlier(time, source, record.line, than: known.sample) else { return id }
+    var note = notes[id] ?? Note(severity: severity, sample: Evidence(record, source: source))
+    if MessageShape.isEarlier(time, note.sample.time) {
+      note.sample = Evidence(record, source: source)
     }
-    let sample = Evidence(record, source: source)
-    notes[id] = Note(severity: notes[id]?.severity ?? severity, sample: sample)
+    note.severity = max(note.severity, severity)
+    for number in signatures where !note.signatures.contains(number) {
+      note.signatures.insert(number)
+    }
+    if signatures.isEmpty, level >= .warning { note.hasUnmatchedError = true }
+    notes[id] = note
     prune()
-    return id
-  }
-
-  /// The order of `Evidence`, without making one.
-  private static func isEarlier(
-    _ time: Timestamp?, _ source: String, _ line: Int, than known: Evidence
-  ) -> Bool {
-    if time != known.time { return MessageShape.isEarlier(time, known.time) }
-    if source != known.source { return source < known.source }
-    return line < known.line ?? .max
   }
 
   /// Drops the notes of shapes that the miner no longer keeps, and never will again.
@@ -63,17 +65,8 @@ package struct SampledShapes: Sendable {
     for id in notes.keys { notes[id]?.sample.line? += lines }
   }
 
-  /// Whether a record of one of some shapes was counted.
-  package func contains(anyOf shapes: [ShapeID]) -> Bool {
-    shapes.contains { notes[$0] != nil }
-  }
-
-  /// The highest severity and the earliest record of some shapes.
-  package func summary(of shapes: [ShapeID]) -> (severity: Severity, sample: Evidence)? {
-    let found = shapes.compactMap { notes[$0] }
-    guard let severity = found.map(\.severity).max(), let sample = found.map(\.sample).min() else {
-      return nil
-    }
-    return (severity, sample)
+  /// Nil if no record of these shapes was counted.
+  package func note(of shapes: [ShapeID]) -> Note? {
+    shapes.compactMap { notes[$0] }.reduce(nil) { sum, note in sum?.merged(with: note) ?? note }
   }
 }

@@ -106,7 +106,8 @@ struct ShapeSketch: Sendable {
     indices[id] = entries.count
     entries.append(Entry(id: id, shape: shape(), slots: open.count))
     for bucket in open {
-      insert(id, into: bucket)
+      buckets[bucket].insert(id, at: buckets[bucket].insertionIndex { $0 < id })
+      usedSlots += 1
       trim(bucket)
     }
     guard usedSlots > Self.maxSlots else { return }
@@ -118,17 +119,6 @@ struct ShapeSketch: Sendable {
   private func hasRoom(for id: ShapeID, in bucket: Int) -> Bool {
     guard buckets[bucket].count >= level, let largest = buckets[bucket].last else { return true }
     return id < largest
-  }
-
-  private mutating func insert(_ id: ShapeID, into bucket: Int) {
-    var low = 0
-    var high = buckets[bucket].count
-    while low < high {
-      let middle = (low + high) / 2
-      if buckets[bucket][middle] < id { low = middle + 1 } else { high = middle }
-    }
-    buckets[bucket].insert(id, at: low)
-    usedSlots += 1
   }
 
   private mutating func trim(_ bucket: Int) {

@@ -72,9 +72,11 @@ package struct LogNovelty {
   /// Whether some shapes have a warning or an error that no signature of its service explains.
   private static func isUnexplained(_ shapes: [ShapeID], _ pass: LogPass) -> Bool {
     pass.mined.contains { service, lines in
-      lines.hasUnmatchedError(of: shapes)
-        || lines.messages.summary(of: shapes)?.severity ?? .info >= .warning
-          && !pass.matcher.isExplained(by: lines.signatures(of: shapes), in: service)
+      guard let note = lines.messages.note(of: shapes), note.severity >= .warning else {
+        return false
+      }
+      return note.hasUnmatchedError
+        || !pass.matcher.isExplained(by: Array(note.signatures), in: service)
     }
   }
 
@@ -84,16 +86,16 @@ package struct LogNovelty {
   private static func ranked(
     _ change: TemplateNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
-    guard let (own, sample) = all.messages.summary(of: change.shapes) else { return nil }
-    let services = pass.mined.filter { $0.value.messages.contains(anyOf: change.shapes) }
+    guard let note = all.messages.note(of: change.shapes) else { return nil }
+    let services = pass.mined.compactMapValues { $0.messages.note(of: change.shapes) }
     let isUnexplained = isUnexplained(change.shapes, pass)
-    let known = services.compactMap { service, lines in
-      pass.matcher.severity(by: lines.signatures(of: change.shapes), in: service)
+    let known = services.compactMap { service, own in
+      pass.matcher.severity(by: Array(own.signatures), in: service)
     }
-    let severity = isUnexplained ? own : known.max() ?? own
+    let severity = isUnexplained ? note.severity : known.max() ?? note.severity
     let line = NovelLine(
       template: change.template, count: change.countNow, severity: severity,
-      services: services.keys.sorted(), sample: sample, isUnexplained: isUnexplained)
+      services: services.keys.sorted(), sample: note.sample, isUnexplained: isUnexplained)
     return (Rank(line), line)
   }
 
@@ -103,11 +105,11 @@ package struct LogNovelty {
   private static func ranked(
     _ change: ContentNovelty.Change, _ all: MinedLines, _ pass: LogPass
   ) -> Ranked? {
-    guard let (severity, sample) = all.contents.summary(of: change.rows) else { return nil }
-    let services = pass.mined.filter { $0.value.contents.contains(anyOf: change.rows) }.keys
+    guard let note = all.contents.note(of: change.rows) else { return nil }
+    let services = pass.mined.filter { $0.value.contents.note(of: change.rows) != nil }.keys
     let line = NovelLine(
-      template: change.template, count: change.count, severity: severity,
-      services: services.sorted(), sample: sample,
+      template: change.template, count: change.count, severity: note.severity,
+      services: services.sorted(), sample: note.sample,
       isUnexplained: change.hasNewError && isUnexplained([change.shape], pass),
       contents: change.fields.map {
         NovelLine.Content(field: $0.name, now: $0.now, before: $0.before)

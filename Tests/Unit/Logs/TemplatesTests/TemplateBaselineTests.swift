@@ -94,7 +94,8 @@ struct TemplateBaselineTests {
 
   @Test func anEarlierFormIsToBeMadeAgain() {
     #expect(
-      Self.error(reading: "logtriage-templates 1\n")?.description.hasSuffix("has to be made again")
+      Self.error(reading: "logtriage-templates 1\n")?.reason.rawValue.hasSuffix(
+        "has to be made again")
         == true)
   }
 
