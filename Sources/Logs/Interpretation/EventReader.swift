@@ -37,6 +37,7 @@ package struct EventReader: Sendable {
     event.mark =
       event.record.level ?? .info >= .warning
       ? .failure : matcher.mark(of: record, isMessageOnly: event.isNote && !record.message.isEmpty)
+    event.isFailureInMessage = event.mark == .failure && matcher.isFailureInMessage
     // The start of a request or a job is not that of the program.
     if event.mark == .activity, parts?.namesWork == true { event.mark = nil }
     let hasTrace = event.record.level == nil && TraceRules.hasTrace(record.text)

@@ -26,6 +26,8 @@ package struct LogEvent {
   package var reasons: [String] = []
   /// The strongest keyword; a record with the level of a warning or above counts as a failure.
   package var mark: Keywords.Mark?
+  /// Whether the message itself has a keyword of failure, and not only the header or a field.
+  package var isFailureInMessage: Bool = false
   package var role: Role = .ordinary
   /// The request or job whose end the record reports.
   package var work: Work?

@@ -50,7 +50,7 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Adds an error or a warning; `new` is called only for the first of its group.
   package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
   {
-    if errorGroups == nil { errorGroups = ErrorGroups() }
+    if case nil = errorGroups { errorGroups = ErrorGroups() }
     errorGroups?.add(key, at: place, new: new)
   }
 

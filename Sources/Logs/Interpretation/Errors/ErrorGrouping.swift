@@ -10,6 +10,10 @@ struct ErrorGrouping: Sendable {
   private var known: [UInt64: ErrorGroup.Key?] = [:]
 
   private static let maxKnown = 1024
+  /// How the names of the fields with a reason or a trace begin.
+  private static let errorFields: [StaticString] = [
+    "err", "exc", "Exc", "stack", "traceback", "@x", "reason", "cause", "attr", "details",
+  ]
 
   mutating func key(of event: LogEvent, rules: RuleIndex) -> ErrorGroup.Key? {
     let record = event.record
@@ -18,7 +22,7 @@ struct ErrorGrouping: Sendable {
       isLong || event.role != .suspicious || !event.isNote
     else { return nil }
     let role: UInt64 = event.role == .error ? 1 : event.role == .warning ? 2 : 3
-    let words = FNV.combine(Self.hashOfWords(record.text), role)
+    let words = FNV.combine(Self.hashOfError(in: event), role)
     if let key = known[words] { return key }
     if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
     let key = Self.level(of: event, rules).flatMap { level -> ErrorGroup.Key? in
@@ -48,6 +52,21 @@ struct ErrorGrouping: Sendable {
       $0.role == .failure || $0.role == .givenUp
     }
     return isKnown ? .error : nil
+  }
+
+  /// Hashes what the error is read from; the name of a user in another field must not make it new.
+  private static func hashOfError(in event: LogEvent) -> UInt64 {
+    let record = event.record
+    guard event.role != .suspicious, !record.message.isEmpty else {
+      return hashOfWords(record.text)
+    }
+    var hash = hashOfWords(record.message)
+    record.fields.forEachRaw { name, value in
+      if errorFields.contains(where: { name.hasPrefix($0) }) {
+        hash = FNV.combine(hash, hashOfWords(value))
+      }
+    }
+    return hash
   }
 
   /// Hashes the words without digits, and the numbers that may be a frame's line or a count of none.

@@ -45,6 +45,12 @@ struct RecordSearch: Sendable {
       : mark(of: record.text, at: 0..<record.text.count)
   }
 
+  /// Whether the start of the last record's message has a keyword of failure.
+  var isFailureInMessage: Bool {
+    let start = messageRange.prefix(Keywords.maxBytes)
+    return marks.contains { $0.isKeyword && $0.mark == .failure && start.overlaps($0.range) }
+  }
+
   private mutating func scan(_ text: ByteText, at base: Int) {
     let table = table
     text.withBytes { bytes in

@@ -94,6 +94,8 @@ package struct SignatureMatcher: Sendable {
     search?.mark(of: record, isMessageOnly: isMessageOnly)
   }
 
+  package var isFailureInMessage: Bool { search?.isFailureInMessage ?? false }
+
   /// The indices of the formats that may match the record that was matched last.
   package func formats(for record: Record) -> [Int] {
     let found = search?.formats ?? []

@@ -82,7 +82,7 @@ extension LineSample {
     // Some write the reason into a field of its own.
     let hasReason =
       !event.reasons.isEmpty || level == .quiet && !event.message.isEmpty
-      || Keywords.mark(in: event.message) == .failure
+      || event.isFailureInMessage
     excerpt.overwrite(
       line: event.firstLine, message: hasReason ? event.message : event.text,
       reasons: event.reasons, lineOffsets: event.record.lineOffsets, keepsCauses: keepsCauses)

@@ -112,6 +112,6 @@ import Testing
     let run = Self.mined(["plain text", line, line])
     let change = try #require(
       ContentNovelty(of: run, against: TemplateBaseline(Self.mined(Self.usual))).all.first)
-    #expect(run.contents.summary(of: change.rows)?.sample.line == 2)
+    #expect(run.contents.note(of: change.rows)?.sample.line == 2)
   }
 }
