@@ -3,49 +3,34 @@ import Matching
 import YAML
 
 /// The reason why the engine or compose could not start a container, classified by its error text.
-package enum StartFailure: String, Sendable {
-  case portTaken = "start-port-taken"
-  case mountNotDirectory = "start-mount-not-directory"
-  case mountNotShared = "start-mount-not-shared"
-  case mountPrivate = "start-mount-private"
-  case mountStale = "start-mount-stale"
-  case bindSourceMissing = "start-bind-source-missing"
-  case commandMissing = "start-command-missing"
-  case entrypointMissing = "start-entrypoint-missing"
-  case notExecutable = "start-not-executable"
-  case execFormat = "start-exec-format"
-  case networkMissing = "start-network-missing"
-  case volumeMissing = "start-volume-missing"
-  case imageMissing = "start-image-missing"
-  case platformMissing = "start-platform-missing"
-  case noSpace = "start-no-space"
-  case userUnknown = "start-user-unknown"
-  case nameTaken = "start-name-taken"
-  case environmentFileMissing = "start-env-file-missing"
-  case dependencyUnhealthy = "start-dependency-unhealthy"
-  case dependencyFailed = "start-dependency-failed"
-  case hookFailed = "start-hook-failed"
-  case secretUnset = "start-secret-unset"
-  case other = "start-failed"
+package struct StartFailure: Hashable, Sendable {
+  /// The id of its row in `Patterns/tables/start-failures.yaml`.
+  let name: String
+}
+
+extension StartFailure {
+  package static let portTaken = StartFailure(name: "start-port-taken")
+  package static let mountNotDirectory = StartFailure(name: "start-mount-not-directory")
+  package static let networkMissing = StartFailure(name: "start-network-missing")
+  package static let volumeMissing = StartFailure(name: "start-volume-missing")
+  package static let imageMissing = StartFailure(name: "start-image-missing")
+  package static let other = StartFailure(name: "start-failed")
 
   /// The id of its finding.
-  package var id: String { "container/" + rawValue }
+  package var id: String { "container/" + name }
 
   /// Classifies an error of the engine (20.10 to 28) or of compose (v1 and v2):
   /// `Bind for 0.0.0.0:80 failed: port is already allocated`.
   package init(_ text: String) {
     let row = Self.rows.first { row in row.match.contains { $0.captures(in: text) != nil } }
-    self = row.flatMap { StartFailure(rawValue: $0.id) } ?? .other
+    self = row.map { StartFailure(name: $0.id) } ?? .other
   }
 
-  private static let rows: [(id: String, title: String, match: [Template])] =
+  private static let rows: [(id: String, match: [Template])] =
     BuiltInPatterns.table("start-failures").map { row in
       let match = (row["match"]?.texts ?? []).compactMap { try? Template($0) }
-      return (row["id"]?.text ?? "", row["title"]?.text ?? "", match)
+      return (row["id"]?.text ?? "", match)
     }
-
-  /// The title of its finding.
-  var title: String { Self.rows.first { $0.id == rawValue }?.title ?? rawValue }
 
   /// The values of its finding: the host port that is taken.
   package func values(in text: String) -> [String: [String]] {

@@ -26,11 +26,11 @@ struct ContainerFindings {
       list.append(loop())
       if list.last?.id == "container/restart-loop" { list.append(crash()) }
     } else if state.isRunning && !state.isPaused && !state.isRestarting {
-      list.append(finding("running", .info, "The container runs", values: ["address": addresses]))
+      list.append(finding("running", values: ["address": addresses]))
       if container.restartCount > 0 || !crashes.isEmpty { list.append(restartedAndStays()) }
     }
     if state.isPaused {
-      list.append(finding("paused", .warning, "The container is paused: its processes are frozen"))
+      list.append(finding("paused"))
     }
     if isEnded { list += endings() }
     if state.status == "created" { list += neverStarted() }
@@ -50,8 +50,7 @@ struct ContainerFindings {
     let isClean = !codes.isEmpty && codes.allSatisfy { $0 == 0 }
     let times = max(container.restartCount, crashes.count)
     return finding(
-      isClean ? "restart-loop-exit-zero" : "restart-loop", .error,
-      isClean ? "It keeps exiting with code 0 and restarting" : "It keeps exiting and restarting",
+      isClean ? "restart-loop-exit-zero" : "restart-loop",
       values: ["code": codes.map(String.init), "restarts": [String(times)]],
       text: "RestartCount \(times), restart: \(policyText), exit code \(codeText(codes))",
       first: crashes.first?.end, last: crashes.last?.end)
@@ -60,15 +59,13 @@ struct ContainerFindings {
   /// The finding that it crashes, whether or not it is restarted.
   private func crash() -> Finding {
     finding(
-      "crashes", .error, "It crashes", text: "restart: \(policyText)",
-      first: crashes.first?.end, last: crashes.last?.end)
+      "crashes", text: "restart: \(policyText)", first: crashes.first?.end, last: crashes.last?.end)
   }
 
   private func restartedAndStays() -> Finding {
     let codes = Set(crashes.compactMap(\.exitCode))
     return finding(
-      "restarted-and-stays", .neutral, "It restarted and has stayed up since",
-      values: ["code": codes.map(String.init)],
+      "restarted-and-stays", values: ["code": codes.map(String.init)],
       text: "RestartCount \(container.restartCount), exit code \(codeText(codes))",
       first: crashes.first?.end, last: crashes.last?.end)
   }
@@ -82,25 +79,22 @@ struct ContainerFindings {
     let code = state.exitCode
     let text = "exited with \(code), restart: \(policyText)"
     if wasStopped {
-      list.append(finding("stopped", .neutral, "Somebody stopped it", text: text))
+      list.append(finding("stopped", text: text))
     } else if code == 0 {
-      list.append(finding("exited-zero", .info, "It exited with code 0", text: text))
+      list.append(finding("exited-zero", text: text))
     } else {
-      list.append(
-        finding(
-          "exited-nonzero", .error, "It exited with an error", values: ["code": [String(code)]],
-          text: text))
+      list.append(finding("exited-nonzero", values: ["code": [String(code)]], text: text))
       list.append(crash())
     }
     if wasStopped || code != 0 {
-      list.append(finding("not-running", .warning, "The container is not running", text: text))
+      list.append(finding("not-running", text: text))
     }
     return list
   }
 
   private func neverStarted() -> [Finding] {
     state.error.isEmpty
-      ? [finding("created-not-started", .info, "It was created and never started")]
+      ? [finding("created-not-started")]
       : failedStart()
   }
 
@@ -108,11 +102,9 @@ struct ContainerFindings {
   private func failedStart() -> [Finding] {
     let failure = StartFailure(state.error)
     return [
-      finding("not-started", .error, "The engine could not start it", text: state.error),
-      finding(
-        failure.rawValue, .error, failure.title, values: failure.values(in: state.error),
-        text: state.error),
-      finding("not-running", .warning, "The container is not running", text: state.error),
+      finding("not-started", text: state.error),
+      finding(failure.name, values: failure.values(in: state.error), text: state.error),
+      finding("not-running", text: state.error),
     ]
   }
 
@@ -134,51 +126,34 @@ struct ContainerFindings {
     if state.status == "running", !runs.contains(where: { $0.wasOutOfMemory && $0.end != nil }),
       let latest, let now, now.seconds(since: latest) > Self.recentKillSeconds
     {
-      let title = "The kernel has killed one of its processes for lack of memory, and it still runs"
-      return [finding("memory-limit-once-reached", .warning, title, values: values, text: text)]
+      return [finding("memory-limit-once-reached", values: values, text: text)]
     }
-    let (id, victim) = killed ? ("oom-killed", "it") : ("memory-limit-reached", "a process in it")
-    let title = "The kernel killed \(victim) for its memory limit"
-    return [finding(id, .error, title, values: values, text: text)]
+    return [finding(killed ? "oom-killed" : "memory-limit-reached", values: values, text: text)]
   }
 
   private func kills() -> [Finding] {
     var list: [Finding] = []
     for run in runs where run.exitCode == 137 && !run.wasOutOfMemory {
       if run.hitStopTimeout {
-        list.append(
-          event(
-            "stop-timeout", .warning,
-            "It did not end on SIGTERM and was killed after its grace time", run))
+        list.append(event("stop-timeout", run))
       } else if run.signals.contains(9) {
-        list.append(event("killed-by-hand", .neutral, "Somebody sent it SIGKILL", run))
+        list.append(event("killed-by-hand", run))
       }
     }
     guard isEnded || state.isRestarting, state.exitCode == 137, !state.wasOutOfMemory,
       !runs.contains(where: \.wasOutOfMemory)
     else { return list }
-    list.append(
-      finding(
-        "killed-137-not-oom", .warning, "It was killed (137), and not for its memory limit",
-        text: "ExitCode 137, OOMKilled false"))
+    list.append(finding("killed-137-not-oom", text: "ExitCode 137, OOMKilled false"))
     return list
   }
 
   /// The findings for exit codes with a known meaning.
   private func codes(whileLooping loops: Bool) -> [Finding] {
     guard !wasStopped else { return [] }
-    let meanings = [
-      126: "not executable", 127: "not found", 132: "illegal instruction", 134: "aborted",
-      135: "bus error", 139: "segmentation fault", 143: "terminated",
-    ]
     var seen = loops ? Set(crashes.compactMap(\.exitCode)) : []
     if isEnded || state.status == "restarting" { seen.insert(state.exitCode) }
-    return seen.sorted().compactMap { code in
-      meanings[code].map {
-        finding(
-          "exit-\(code)", .error, "It exited with code \(code): \($0)", text: "exit code \(code)")
-      }
-    }
+    return seen.sorted().filter { ContainerRule.named["exit-\($0)"] != nil }
+      .map { finding("exit-\($0)", text: "exit code \($0)") }
   }
 
   // MARK: Making findings
@@ -192,26 +167,21 @@ struct ContainerFindings {
   }
 
   private func finding(
-    _ id: String, _ severity: Severity, _ title: String, values: [String: [String]] = [:],
+    _ id: String, values: [String: [String]] = [:],
     text: String = "", first: Timestamp? = nil, last: Timestamp? = nil
   ) -> Finding {
     let sample = text.isEmpty ? "status \(state.status)" : text
     return Finding(
-      id: "container/" + id, kind: .container, severity: severity, title: title,
-      subject: .service(container.service), first: first, last: last,
+      container: id, subject: .service(container.service), first: first, last: last,
       samples: [
         Evidence(source: inspectSource, time: state.finished ?? state.started, text: sample)
-      ],
-      values: values.filter { !$0.value.isEmpty })
+      ], values: values.filter { !$0.value.isEmpty })
   }
 
-  private func event(
-    _ id: String, _ severity: Severity, _ title: String, _ run: ContainerRun
-  ) -> Finding {
+  private func event(_ id: String, _ run: ContainerRun) -> Finding {
     let signals = run.signals.map(String.init).joined(separator: ", ")
     return Finding(
-      id: "container/" + id, kind: .container, severity: severity, title: title,
-      subject: .service(container.service),
+      container: id, subject: .service(container.service),
       samples: [
         Evidence(
           source: eventSource, line: run.endLine, time: run.end,

@@ -7,21 +7,20 @@ extension EngineRecords {
     guard let health = container.state.health, container.state.isRunning else { return [] }
     let probe = health.probes.last { $0.exitCode != 0 } ?? health.probes.last
     let output = probe?.output.trimmingBlanks ?? ""
-    func finding(_ id: String, _ severity: Severity, _ title: String, _ text: String) -> Finding {
+    func finding(_ id: String, _ text: String) -> Finding {
       Finding(
-        id: "container/" + id, kind: .container, severity: severity, title: title,
-        subject: .service(container.service),
+        container: id, subject: .service(container.service),
         samples: [Evidence(source: inspections.source, time: probe?.end, text: text)])
     }
     switch health.status {
-    case "healthy": return [finding("running-healthy", .info, "Its health check passes", output)]
+    case "healthy": return [finding("running-healthy", output)]
     case "starting":
-      return [finding("health-starting", .info, "Its health check has not passed yet", output)]
+      return [finding("health-starting", output)]
     case "unhealthy":
       let text = "unhealthy, \(health.failingStreak) failures in a row: \(lastLine(output))"
-      var list = [finding("unhealthy", .error, "Its health check fails", text)]
+      var list = [finding("unhealthy", text)]
       if let failure = ProbeFailure(output: output, exitCode: probe?.exitCode ?? 0) {
-        list.append(finding(failure.rawValue, .warning, failure.title, lastLine(output)))
+        list.append(finding(failure.rawValue, lastLine(output)))
       }
       return list
     default: return []
@@ -71,15 +70,6 @@ enum ProbeFailure: String {
       self = .commandMissing
     } else {
       return nil
-    }
-  }
-
-  var title: String {
-    switch self {
-    case .commandMissing: "The health check's command does not exist in the container"
-    case .refused: "The health check cannot connect"
-    case .httpError: "The health check gets an error response"
-    case .timeout: "The health check takes too long"
     }
   }
 }

@@ -6,10 +6,7 @@ extension EngineRecords {
   func historyFindings(_ history: ContainerHistory) -> [Finding] {
     var list: [Finding] = []
     for (service, events) in history.restartedByHand {
-      list.append(
-        finding(
-          "restarted-by-hand", .neutral, "Somebody restarted it", service, events,
-          text: "\(events.count) × restart"))
+      list.append(finding("restarted-by-hand", service, events, text: "\(events.count) × restart"))
     }
     for (service, created) in history.created {
       let old = history.runs[service, default: []].filter {
@@ -33,22 +30,19 @@ extension EngineRecords {
   private func replacementFindings(
     _ service: String, oldImage: String, _ event: ContainerEvent
   ) -> [Finding] {
-    func change(_ id: String, _ severity: Severity, _ title: String, fixes: [SettingChange] = [])
-      -> Finding
-    {
+    func change(_ id: String, fixes: [SettingChange] = []) -> Finding {
       finding(
-        id, severity, title, service, [event],
-        values: ["before": [oldImage], "after": [event.image]],
+        id, service, [event], values: ["before": [oldImage], "after": [event.image]],
         text: "\(oldImage) → \(event.image)", fixes: fixes)
     }
-    var list = [change("recreated", .neutral, "Its container was replaced by a new one")]
+    var list = [change("recreated")]
     if oldImage != event.image {
-      list.append(change("image-changed", .info, "Its image was changed"))
+      list.append(change("image-changed"))
     }
     if ImageChange(from: oldImage, to: event.image) == .older {
       list.append(
         change(
-          "image-downgraded", .warning, "Its image was changed to an older version",
+          "image-downgraded",
           fixes: [SettingChange(service: service, path: "image", value: oldImage)]))
     }
     // RabbitMQ keeps its data under its host name.
@@ -58,9 +52,7 @@ extension EngineRecords {
     {
       list.append(
         finding(
-          "node-name-changed", .warning,
-          "Its node is named after the container, which is a new one",
-          service, [event], values: ["name": [current.hostname]],
+          "node-name-changed", service, [event], values: ["name": [current.hostname]],
           text: "host name \(current.hostname)"))
     }
     return list
@@ -90,8 +82,7 @@ extension EngineRecords {
         start < time
       else { return nil }
       return finding(
-        "peer-recreated", .neutral, "It kept running while another service was replaced", service,
-        [event], values: ["peer": [replaced]],
+        "peer-recreated", service, [event], values: ["peer": [replaced]],
         text: "\(replaced) was replaced while \(service) kept running")
     }
   }
@@ -119,9 +110,8 @@ extension EngineRecords {
       let names = lost.isEmpty ? [container.networkMode] : lost.map(\.network).sorted()
       list.append(
         Finding(
-          id: "container/network-disconnected", kind: .container, severity: .error,
-          title: "It runs without a network that it was made for",
-          subject: .service(container.service), first: lost.compactMap(\.time).min(),
+          container: "network-disconnected", subject: .service(container.service),
+          first: lost.compactMap(\.time).min(),
           samples: [
             Evidence(
               source: lost.first == nil ? inspections.source : events.source,
@@ -152,32 +142,31 @@ extension EngineRecords {
   func listingFindings() -> [Finding] {
     uninspectedRows.flatMap { row in
       let service = service(of: row)
-      func rowFinding(_ id: String, _ severity: Severity, _ title: String) -> Finding {
+      func rowFinding(_ id: String, title: String? = nil) -> Finding {
         Finding(
-          id: "container/" + id, kind: .container, severity: severity, title: title,
-          subject: .service(service),
+          container: id, title: title, subject: .service(service),
           samples: [Evidence(source: listed.source, line: row.line, text: row.text)],
           values: row.exitCode.map { ["code": [String($0)]] } ?? [:])
       }
       var list: [Finding] = []
       switch row.status {
-      case "running": list.append(rowFinding("running", .info, "The container runs"))
-      case "restarting": list.append(rowFinding("restart-loop", .error, "It is restarting"))
-      case "paused": list.append(rowFinding("paused", .warning, "The container is paused"))
+      case "running": list.append(rowFinding("running"))
+      case "restarting": list.append(rowFinding("restart-loop", title: "It is restarting"))
+      case "paused": list.append(rowFinding("paused", title: "The container is paused"))
       case "exited" where row.exitCode == 0:
-        list.append(rowFinding("exited-zero", .info, "It exited with code 0"))
+        list.append(rowFinding("exited-zero"))
       case "exited":
-        list.append(rowFinding("exited-nonzero", .error, "It exited with an error"))
-        list.append(rowFinding("not-running", .warning, "The container is not running"))
+        list.append(rowFinding("exited-nonzero"))
+        list.append(rowFinding("not-running"))
       case "created":
-        list.append(rowFinding("created-not-started", .info, "It was created and never started"))
+        list.append(rowFinding("created-not-started"))
       default: break
       }
       if row.health == "unhealthy" {
-        list.append(rowFinding("unhealthy", .error, "Its health check fails"))
+        list.append(rowFinding("unhealthy"))
       }
       if row.health == "healthy" {
-        list.append(rowFinding("running-healthy", .info, "Its health check passes"))
+        list.append(rowFinding("running-healthy"))
       }
       return list
     }
@@ -190,12 +179,10 @@ extension EngineRecords {
       switch message.meaning {
       case .variableNotSet(let variable):
         return Finding(
-          id: "container/variable-not-set", kind: .container, severity: .warning,
-          title: "A variable of the compose file has no value", samples: [evidence],
-          values: ["variable": [variable]])
+          container: "variable-not-set", samples: [evidence], values: ["variable": [variable]])
       case .failure(let failure):
         return Finding(
-          id: failure.id, kind: .container, severity: .error, title: failure.title,
+          container: failure.name,
           subject: message.name.isEmpty ? nil : .service(service(named: message.name)),
           samples: [evidence], values: failure.values(in: message.text))
       }
@@ -203,13 +190,12 @@ extension EngineRecords {
   }
 
   private func finding(
-    _ id: String, _ severity: Severity, _ title: String, _ service: String,
+    _ id: String, _ service: String,
     _ events: [ContainerEvent], values: [String: [String]] = [:], text: String,
     fixes: [SettingChange] = []
   ) -> Finding {
     Finding(
-      id: "container/" + id, kind: .container, severity: severity, title: title,
-      subject: .service(service), count: events.count,
+      container: id, subject: .service(service), count: events.count,
       samples: events.map {
         Evidence(source: self.events.source, line: $0.line, time: $0.time, text: text)
       }, values: values, fixes: fixes)

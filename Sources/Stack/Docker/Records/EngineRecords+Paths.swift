@@ -33,9 +33,8 @@ extension EngineRecords {
     if kind == .folderForFile {
       guard let mount, mount.type == "bind", mount.destination == whole else { return nil }
       return Finding(
-        id: "container/folder-is-mount", kind: .container, severity: .warning,
-        title: "A folder of the host is mounted where the program expects a file",
-        subject: finding.subject, first: finding.first, last: finding.last,
+        container: "folder-is-mount", subject: finding.subject, first: finding.first,
+        last: finding.last,
         samples: [Evidence(source: inspections.source, text: "\(whole) from \(mount.identity)")],
         values: ["path": [whole]])
     }
@@ -44,11 +43,7 @@ extension EngineRecords {
       mount.map { "\(whole) is in \($0.identity), which is mounted at \($0.destination)" }
       ?? "\(whole): no mount"
     return Finding(
-      id: "container/\(kind == .deniedPath ? "denied" : "missing")-\(side)", kind: .container,
-      severity: .warning,
-      title: kind == .deniedPath
-        ? "The denied path is \(mount == nil ? "in the image" : "on a mount")"
-        : "A missing file belongs \(mount == nil ? "in the image" : "on a mount")",
+      container: "\(kind == .deniedPath ? "denied" : "missing")-\(side)",
       subject: finding.subject, first: finding.first, last: finding.last,
       samples: [Evidence(source: inspections.source, text: location)],
       values: ["path": [whole], "mount": mount.map { [$0.destination] } ?? []]

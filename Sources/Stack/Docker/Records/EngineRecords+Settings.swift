@@ -6,48 +6,45 @@ extension EngineRecords {
   /// Limits and restrictions in force; none is a fault by itself.
   func settingFindings(_ container: ContainerInspection) -> [Finding] {
     var list: [Finding] = []
-    func add(_ id: String, _ title: String, _ value: String) {
+    func add(_ id: String, _ value: String) {
       list.append(
         Finding(
-          id: "container/" + id, kind: .container, severity: .neutral, title: title,
-          subject: .service(container.service),
+          container: id, subject: .service(container.service),
           samples: [Evidence(source: inspections.source, text: value)], values: ["value": [value]]))
     }
     let limits = container.limits
     if let memory = limits.memory {
-      add("memory-limit", "It has a memory limit", "\(memory >> 20)m")
+      add("memory-limit", "\(memory >> 20)m")
     }
     if let processors = limits.processors {
-      add("cpu-limit", "It has a CPU limit", "\(processors) cores")
+      add("cpu-limit", "\(processors) cores")
       // A busy service then runs for less than 30 ms of every 100 ms.
       if processors < 0.3 {
-        add("cpu-limit-low", "Its CPU limit is very low", "\(processors) cores")
+        add("cpu-limit-low", "\(processors) cores")
       }
     }
     if let processes = limits.processes {
-      add("pids-limit", "It has a process limit", "\(processes)")
+      add("pids-limit", "\(processes)")
     }
     if let nofile = limits.openFiles {
-      add("nofile-limit", "It has a limit of open files", "\(nofile)")
+      add("nofile-limit", "\(nofile)")
       // Standard streams, libraries and listeners of a bare server take a third of this.
-      if nofile <= 64 { add("nofile-limit-low", "It may open few files", "\(nofile)") }
+      if nofile <= 64 { add("nofile-limit-low", "\(nofile)") }
     }
     if let shared = limits.sharedMemory, shared < 64 << 20 {
-      add("shm-limit", "Its /dev/shm is smaller than the default of 64m", "\(shared >> 10)k")
+      add("shm-limit", "\(shared >> 10)k")
     }
     if !container.droppedCapabilities.isEmpty {
-      add(
-        "capabilities-dropped", "It runs without some capabilities",
-        container.droppedCapabilities.joined(separator: " "))
+      add("capabilities-dropped", container.droppedCapabilities.joined(separator: " "))
     }
     if !container.user.isEmpty {
-      add("user-set", "It runs as another user than the image's", container.user)
+      add("user-set", container.user)
     }
     if container.hasReadOnlyRoot {
-      add("read-only-rootfs", "Its root file system is read-only", "read_only")
+      add("read-only-rootfs", "read_only")
     }
     for mount in container.mounts where !mount.isWritable && mount.type != "tmpfs" {
-      add("read-only-mount", "A mount is read-only", mount.destination)
+      add("read-only-mount", mount.destination)
     }
     if let driver = container.unreadableLogDriver {
       list.append(
@@ -63,19 +60,16 @@ extension EngineRecords {
     where mount.type == "bind" && container.workingDirectory.utf8.count > 1
       && mount.destination == container.workingDirectory
     {
-      add(
-        "mount-over-workdir", "A folder of the host hides its working directory", mount.destination)
+      add("mount-over-workdir", mount.destination)
     }
     if container.networkMode.hasPrefix("container:") {
       let other = service(named: String(container.networkMode.dropFirst("container:".count)))
-      add("shares-network-namespace", "It shares the network of another container", other)
+      add("shares-network-namespace", other)
     }
     if let port = probedPort(container), !container.exposedPorts.isEmpty,
       !container.exposedPorts.contains(where: { $0.hasPrefix("\(port)/") })
     {
-      add(
-        "healthcheck-port-not-exposed", "Its health check uses a port that it does not expose", port
-      )
+      add("healthcheck-port-not-exposed", port)
     }
     return list
   }

@@ -70,9 +70,7 @@ struct ConnectionSurvey {
       else { return nil }
       let ports = Set(listeners.compactMap(\.port)).sorted().map(String.init)
       return Finding(
-        id: "container/healthcheck-asks-other-port", kind: .container, severity: .warning,
-        title: "Its health check uses a port on which it does not listen",
-        subject: .service(container.service),
+        container: "healthcheck-asks-other-port", subject: .service(container.service),
         samples: [
           Evidence(
             source: records.inspections.source,
@@ -95,9 +93,7 @@ struct ConnectionSurvey {
       }
       guard container.state.isRunning, let port = hidden.first else { return nil }
       return Finding(
-        id: "container/published-port-on-loopback", kind: .container, severity: .warning,
-        title: "It publishes a port but listens on localhost only",
-        subject: .service(container.service),
+        container: "published-port-on-loopback", subject: .service(container.service),
         samples: [
           Evidence(
             source: records.inspections.source, text: "\(port) is published, 127.0.0.1 listens")
@@ -127,19 +123,17 @@ struct ConnectionSurvey {
     if peer.host == "host.docker.internal" || peer.host == "gateway.docker.internal" {
       let isMapped = container(client)?.extraHosts.contains { $0.hasPrefix(peer.host) } ?? false
       if isMapped { return nil }
-      return makeFinding(
-        "peer-host-gateway", "It connects to the host by a name that this engine does not define",
-        peer, finding)
+      return makeFinding("peer-host-gateway", peer, finding)
     }
     guard let service = directory.service(at: peer) else {
       // Without any list of what exists, a name cannot be called unknown.
       guard isStackKnown, !peer.host.contains(".") else { return nil }
-      return makeFinding(
-        "peer-unknown-host", "It connects to a host that is not a service of this stack", peer,
-        finding)
+      return makeFinding("peer-unknown-host", peer, finding)
     }
-    if !directory.shareNetwork(client, service) { return noNetwork(peer, finding, service) }
-    if isDown(service) { return down(peer, finding, service) }
+    if !directory.shareNetwork(client, service) {
+      return makeFinding("peer-no-shared-network", peer, finding, service)
+    }
+    if isDown(service) { return makeFinding("peer-not-running", peer, finding, service) }
     return earlyOrRefused(peer, by: client, finding, service)
   }
 
@@ -156,17 +150,16 @@ struct ConnectionSurvey {
       guard !sharesNetwork, !listensItself else { return nil }
       if let server = configuredServer(of: client, onPort: peer.port) {
         return makeFinding(
-          "peer-not-as-set", "It connects to localhost, though its settings name \(server)", peer,
-          finding, server)
+          "peer-not-as-set", title: "It connects to localhost, though its settings name \(server)",
+          peer, finding, server)
       }
-      return makeFinding(
-        "peer-is-self", "It connects to its own container (localhost)", peer, finding)
+      return makeFinding("peer-is-self", peer, finding)
     }
     guard let service = directory.service(at: peer) else {
       return unassignedAddress(peer, by: client, finding)
     }
     guard service != client else { return nil }
-    if isDown(service) { return down(peer, finding, service) }
+    if isDown(service) { return makeFinding("peer-not-running", peer, finding, service) }
     let isReplaced = container(service)?.created.flatMap { time in finding.last.map { $0 < time } }
     // A container gets its address at each start, so an earlier error does not show a stale one.
     let isEarlier = container(service)?.state.started.flatMap { time in
@@ -177,32 +170,32 @@ struct ConnectionSurvey {
     if mayBeStale, let other = recreatedPeers[client], !other.contains(service),
       startedAfter(service, client)
     {
-      return makeFinding(
-        "peer-address-changed", "It connects to an address that has since gone to another service",
-        peer, finding, service)
+      return makeFinding("peer-address-changed", peer, finding, service)
     }
     // nginx resolves its upstreams when it starts; a container started later cannot have been meant.
     if mayBeStale, finding.family == "nginx", startedAfter(service, client) {
       return makeFinding(
         "peer-address-changed",
-        "It connects to an address that has since gone to another container",
-        peer, finding, service)
+        title: "It connects to an address that has since gone to another container", peer, finding,
+        service)
     }
-    if !directory.shareNetwork(client, service) { return noNetwork(peer, finding, service) }
+    if !directory.shareNetwork(client, service) {
+      return makeFinding("peer-no-shared-network", peer, finding, service)
+    }
     guard isRefused else { return nil }
     let listeners = listening[service] ?? []
     if let port = peer.port, listeners.contains(where: { $0.port != nil }),
       !listeners.contains(where: { $0.port == port }), !(isOfOther && isEarlier == true)
     {
       return makeFinding(
-        "peer-listens-elsewhere", "It connects to a port on which the service does not listen",
-        peer, finding, service, more: ["listening": listeners.compactMap(\.port).map(String.init)])
+        "peer-listens-elsewhere", peer, finding, service,
+        more: ["listening": listeners.compactMap(\.port).map(String.init)])
     }
-    if isOnLoopback(listeners, peer.port) { return onLoopback(peer, finding, service) }
+    if isOnLoopback(listeners, peer.port) {
+      return makeFinding("peer-listens-on-loopback", peer, finding, service)
+    }
     if isReplaced == true {
-      return makeFinding(
-        "peer-replaced-since", "It failed to connect to a service that was replaced afterwards",
-        peer, finding, service)
+      return makeFinding("peer-replaced-since", peer, finding, service)
     }
     return earlyOrRefused(peer, by: client, finding, service)
   }
@@ -244,15 +237,15 @@ struct ConnectionSurvey {
     if records.inspections.isEmpty { return loopbackOnly(peer, by: client, finding) }
     if recreatedPeers[client] != nil, hasMoved(peer, for: client) {
       return makeFinding(
-        "peer-address-changed", "It connects to an address that no container has any more", peer,
-        finding)
+        "peer-address-changed", title: "It connects to an address that no container has any more",
+        peer, finding)
     }
     if let named = directory.service(listeningAt: peer.host) {
-      return isDown(named) ? down(peer, finding, named) : nil
+      return isDown(named) ? makeFinding("peer-not-running", peer, finding, named) : nil
     }
     let ended = records.inspections.values.filter { !$0.state.isRunning && $0.service != client }
     guard ended.count == 1, let only = ended.first else { return nil }
-    return down(peer, finding, only.service)
+    return makeFinding("peer-not-running", peer, finding, only.service)
   }
 
   /// Without inspect data, blames the only service on the port if it binds to the loopback.
@@ -265,7 +258,7 @@ struct ConnectionSurvey {
     guard servers.count == 1, let (service, listeners) = servers.first,
       isOnLoopback(listeners, port)
     else { return nil }
-    return onLoopback(peer, finding, service)
+    return makeFinding("peer-listens-on-loopback", peer, finding, service)
   }
 
   /// Distinguishes a connection attempt before the peer was ready from a lasting refusal.
@@ -276,25 +269,18 @@ struct ConnectionSurvey {
     if let ready = listeningSince[service] {
       guard last.seconds(since: ready) < 2 else { return refusing(peer, finding, service) }
       if isEnded(client) {
-        return makeFinding(
-          "gave-up-before-peer",
-          "It gave up before its dependency was ready, and was not restarted", peer, finding,
-          service)
+        return makeFinding("gave-up-before-peer", peer, finding, service)
       }
     } else {
       // Without a ready line, the start time has to do.
       guard let start = container(service)?.state.started else { return nil }
       guard last.seconds(since: start) < 15 else { return refusing(peer, finding, service) }
       if isEnded(client) {
-        return makeFinding(
-          "gave-up-early", "It gave up soon after its dependency was started", peer, finding,
-          service)
+        return makeFinding("gave-up-early", peer, finding, service)
       }
       if last.seconds(since: start) > 2 { return nil }
     }
-    return makeFinding(
-      "peer-came-up", "It failed to connect only until the service was ready", peer, finding,
-      service)
+    return makeFinding("peer-came-up", peer, finding, service)
   }
 
   /// The finding for a peer that has long been running and refuses connections.
@@ -304,12 +290,9 @@ struct ConnectionSurvey {
       !exposed.contains(where: { $0.hasPrefix("\(port)/") })
     {
       return makeFinding(
-        "peer-port-not-exposed", "It connects to a port that the service does not expose", peer,
-        finding, service, more: ["exposed": exposed])
+        "peer-port-not-exposed", peer, finding, service, more: ["exposed": exposed])
     }
-    var result = makeFinding(
-      "peer-refuses", "It is refused by a service that has long been running", peer, finding,
-      service)
+    var result = makeFinding("peer-refuses", peer, finding, service)
     // It is still refused at the end of the logs.
     if let last = finding.last, let end = records.lastLogTime, end.seconds(since: last) < 5 {
       result.severity = .error
@@ -350,37 +333,21 @@ struct ConnectionSurvey {
 
   // MARK: Making findings
 
-  private func down(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
-    makeFinding(
-      "peer-not-running", "It connects to a service that does not run", peer, finding, service)
-  }
-
-  private func onLoopback(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
-    makeFinding(
-      "peer-listens-on-loopback", "The service listens on localhost only", peer, finding, service)
-  }
-
-  private func noNetwork(_ peer: PeerEndpoint, _ finding: Finding, _ service: String) -> Finding {
-    makeFinding(
-      "peer-no-shared-network", "It connects to a service that is on other networks", peer, finding,
-      service)
-  }
-
   private func makeFinding(
-    _ id: String, _ title: String, _ peer: PeerEndpoint, _ finding: Finding,
+    _ id: String, title: String? = nil, _ peer: PeerEndpoint, _ finding: Finding,
     _ service: String? = nil, more: [String: [String]] = [:]
   ) -> Finding {
     var values = more
     values["peer"] = [peer.port.map { "\(peer.host):\($0)" } ?? peer.host]
     if let service { values["service"] = [service] }
-    let isPassed = id == "peer-came-up" || id == "peer-replaced-since"
+    let rule = ContainerRule.named[id]
     let isProxy = ["nginx", "haproxy"].contains(finding.family)
     let name = (isProxy ? Self.namesForProxies[id] : nil) ?? id
     return Finding(
       // From logs alone it must not count as a second kind of evidence.
       id: "container/" + name, kind: isStackKnown ? .container : .log,
-      severity: isPassed ? .neutral : .warning,
-      title: title, subject: finding.subject, count: finding.count, first: finding.first,
+      severity: rule?.severity ?? .warning, title: title ?? rule?.title ?? id,
+      subject: finding.subject, count: finding.count, first: finding.first,
       last: finding.last, samples: finding.samples, values: values)
   }
 }

@@ -6,14 +6,23 @@ import Testing
 struct CurrentEngineTests {
   @Test(
     arguments: [
-      (#"service "migrate" didn't complete successfully: exit 1"#, .dependencyFailed, "migrate"),
+      (
+        #"service "migrate" didn't complete successfully: exit 1"#,
+        StartFailure(name: "start-dependency-failed"), "migrate"
+      ),
       (
         #" Container job-migrate-1 Error service "migrate" didn't complete successfully: exit 1"#,
-        .dependencyFailed, "migrate"
+        StartFailure(name: "start-dependency-failed"), "migrate"
       ),
-      (#"service "api" pre_start[0] exited with code 3"#, .hookFailed, "api"),
-      ("api hook exited with status 1", .hookFailed, "api"),
-      (#"environment variable "KEY" required by secret "shop_key" is not set"#, .secretUnset, ""),
+      (
+        #"service "api" pre_start[0] exited with code 3"#, StartFailure(name: "start-hook-failed"),
+        "api"
+      ),
+      ("api hook exited with status 1", StartFailure(name: "start-hook-failed"), "api"),
+      (
+        #"environment variable "KEY" required by secret "shop_key" is not set"#,
+        StartFailure(name: "start-secret-unset"), ""
+      ),
       (#"external volume "data" not found"#, .volumeMissing, ""),
       (
         #"Error response from daemon: failed to resolve reference "docker.io/library/nginx:x": "#
@@ -65,7 +74,9 @@ struct CurrentEngineTests {
   @Test func `Podman has its own words for a failed start`() {
     let taken = "pasta failed with exit code 1: Failed to bind port 8080 (Address already in use)"
     #expect(StartFailure(taken).values(in: taken) == ["port": ["8080"]])
-    #expect(StartFailure("crun: executable file `serve` not found in $PATH") == .commandMissing)
+    #expect(
+      StartFailure("crun: executable file `serve` not found in $PATH")
+        == StartFailure(name: "start-command-missing"))
   }
 
   @Test(arguments: [
@@ -84,7 +95,7 @@ struct CurrentEngineTests {
        {"Name":"/api","State":{"Status":"created"},"Config":{"Labels":{"com.docker.compose.service":"api"}}}]
       """
     let own = try ContainerInspection.list(json: Array(json.utf8)).filter { !$0.isOneOff }
-    #expect(own.map { StartFailure($0.state.error) } == [.hookFailed])
+    #expect(own.map { StartFailure($0.state.error) } == [StartFailure(name: "start-hook-failed")])
   }
 
   @Test(arguments: [("2026-01-01T00:05:00Z", true), ("2026-01-09T00:00:00Z", false)])

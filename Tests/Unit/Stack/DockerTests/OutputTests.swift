@@ -9,24 +9,30 @@ import Testing
     ),
     (
       "OCI runtime create failed: runc create failed: unable to start container process: exec: \"celery\": executable file not found in $PATH: unknown",
-      .commandMissing
+      StartFailure(name: "start-command-missing")
     ),
     (
       "OCI runtime create failed: container_linux.go:380: starting container process caused: exec: \"/e.sh\": stat /e.sh: no such file or directory: unknown",
-      .entrypointMissing
+      StartFailure(name: "start-entrypoint-missing")
     ),
     (
       "failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: \"/e.sh\": permission denied: unknown",
-      .notExecutable
+      StartFailure(name: "start-not-executable")
     ),
     (
       "unable to start container process: error during container init: error mounting \"/a\" to rootfs at \"/b\": not a directory: unknown: Are you trying to mount a directory onto a file (or vice-versa)?",
       .mountNotDirectory
     ),
-    ("exec /bin/app: exec format error", .execFormat),
+    ("exec /bin/app: exec format error", StartFailure(name: "start-exec-format")),
     ("network 5f3a not found", .networkMissing),
-    ("unable to find user app: no matching entries in passwd file", .userUnknown),
-    ("no matching manifest for linux/arm64/v8 in the manifest list entries", .platformMissing),
+    (
+      "unable to find user app: no matching entries in passwd file",
+      StartFailure(name: "start-user-unknown")
+    ),
+    (
+      "no matching manifest for linux/arm64/v8 in the manifest list entries",
+      StartFailure(name: "start-platform-missing")
+    ),
     (
       "pull access denied for shop/api, repository does not exist or may require 'docker login'",
       .imageMissing
@@ -52,7 +58,7 @@ import Testing
     #expect(
       messages.map(\.meaning) == [
         .failure(.portTaken), .variableNotSet("DB_PASSWORD"), .variableNotSet("API_KEY"),
-        .failure(.dependencyUnhealthy),
+        .failure(StartFailure(name: "start-dependency-unhealthy")),
       ])
   }
 
