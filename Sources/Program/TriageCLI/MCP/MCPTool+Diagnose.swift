@@ -11,14 +11,7 @@ import Viewing
 import WeaviateTriage
 
 extension MCPTool {
-  static let diagnose = MCPTool(
-    name: "diagnose",
-    description: "Says what is broken in a Docker stack, why, and what repairs it. The first word "
-      + "is FAULTY, RECOVERED, HEALTHY or UNKNOWN. It has the lines of the project's files that the "
-      + "error names, and what changed since the stack last worked. Where no cause is confirmed, it "
-      + "adds the failing run and the settings of the service and its peer. Call this first.",
-    parameters: [target]
-  ) { call in
+  static let diagnose = MCPTool("diagnose") { call in
     try ToolTarget(call["target"], call).read { reading in
       var answer = ToolAnswer(sections: [report(reading)], budget: 2800)
       answer.sections.append(fileLines(in: reading.report, missingFrom: answer.text))
@@ -40,14 +33,7 @@ extension MCPTool {
     }
   }
 
-  static let explain = MCPTool(
-    name: "explain",
-    description: "Explains an ID that diagnose shows in brackets: what it means, what counts as "
-      + "evidence, and what to be careful about. It reads no logs.",
-    parameters: [
-      Parameter(name: "id", isRequired: true, description: "Such as postgres/auth-failed.")
-    ]
-  ) { call in
+  static let explain = MCPTool("explain") { call in
     let patterns = call.options.all("--patterns").flatMap { ["--patterns", $0] }
     let words = try CommandWords(patterns + ["--", call["id"] ?? ""], of: ExplainCommand.syntax)
     let outcome = try ExplainCommand.run(words, call.commandContext)

@@ -4,19 +4,7 @@ import JSON
 import Redaction
 
 extension MCPTool {
-  static let file = MCPTool(
-    name: "file",
-    description: "Shows a file that the project mounts or names: its text without secrets, its "
-      + "owner and mode, and a certificate's dates. Of key files and data only owner and mode.",
-    parameters: [
-      target,
-      Parameter(
-        name: "path", isRequired: true,
-        description: "From the project's folder, or the absolute path in a container."),
-      Parameter(name: "service", description: "The service whose container has that path."),
-      Parameter(name: "line", kind: .integer, description: "The first line to show."),
-    ]
-  ) { call in
+  static let file = MCPTool("file") { call in
     try ToolTarget(call["target"], call).read { reading in
       let outline = StackOutline(reading.bundle.intake)
       let path = try MountedPath(call["path"] ?? "", of: call["service"], outline, reading)

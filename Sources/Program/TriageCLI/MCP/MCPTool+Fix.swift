@@ -8,12 +8,7 @@ import Redaction
 import Remedies
 
 extension MCPTool {
-  static let planFix = MCPTool(
-    name: "plan_fix",
-    description: "Shows the repair of the first fault: its edits, commands and dangers. It changes "
-      + "nothing. Read every DANGER before you repair anything yourself.",
-    parameters: [target]
-  ) { call in
+  static let planFix = MCPTool("plan_fix") { call in
     let target = try ToolTarget(call["target"], call)
     let source = try call.fixSource(target)
     let diagnosis = try source.diagnose(isReviewed: true)
@@ -54,15 +49,7 @@ extension MCPTool {
     return answer
   }
 
-  static let applyFix = MCPTool(
-    name: "apply_fix",
-    description: "Carries out the plan that plan_fix showed: edits files, recreates or restarts "
-      + "containers, and waits up to five minutes for the result. It refuses if the plan has "
-      + "changed since, if data would be lost, or if it is more than the correction of a mistake. "
-      + "An edit that does not help is rolled back. Show the plan to the user first.",
-    parameters: [Parameter(name: "plan", isRequired: true, description: "The id from plan_fix.")],
-    isReadOnly: false
-  ) { call in
+  static let applyFix = MCPTool("apply_fix", isReadOnly: false) { call in
     let plan = try ShownPlan.take(call["plan"] ?? "", for: call)
     let source = try call.fixSource(try ToolTarget(plan.target, call))
     let session = FixSession(source, call.commandContext)

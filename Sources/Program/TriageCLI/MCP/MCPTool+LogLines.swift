@@ -8,28 +8,7 @@ import Viewing
 import WeaviateTriage
 
 extension MCPTool {
-  static let logLines = MCPTool(
-    name: "log_lines",
-    description: "Shows the log of one service around a time, a line number or a text, and "
-      + "otherwise its end; in a crash loop, that of the last run that failed. "
-      + "Repeats are folded and secrets hidden. Use it instead of docker logs.",
-    parameters: [
-      target,
-      Parameter(name: "service", description: "The service; not needed where there is one log."),
-      Parameter(
-        name: "text",
-        description: "Lists the lines with this exact text, in any case, and shows the lines "
-          + "around the last one. With time or line, it looks only up to there."),
-      Parameter(
-        name: "time",
-        description: "In UTC: 14:30:05 or 2026-01-02T14:30:05Z; or 10m, counted back from the "
-          + "last line."),
-      Parameter(name: "line", kind: .integer, description: "A line number, as in logs/api.log:23."),
-      Parameter(
-        name: "fold", kind: .boolean,
-        description: "false also lists the lines that differ only in numbers."),
-    ]
-  ) { call in
+  static let logLines = MCPTool("log_lines") { call in
     var place = ServiceLines.Place()
     (place.text, place.line) = (call["text"], call.arguments["line"]?.integer)
     place.time = call["time"].flatMap(TimeBound.init)

@@ -6,15 +6,7 @@ import Redaction
 import ReportModel
 
 extension MCPTool {
-  static let stack = MCPTool(
-    name: "stack",
-    description: "Shows how the stack is set up: its services and their states, who connects to "
-      + "whom, the mounts, and settings that do not agree. Use it instead of docker inspect.",
-    parameters: [
-      target,
-      Parameter(name: "service", description: "Only this service, and with all its settings."),
-    ]
-  ) { call in
+  static let stack = MCPTool("stack") { call in
     try ToolTarget(call["target"], call).read { reading in
       let outline = StackOutline(reading.bundle.intake)
       let statuses = reading.bundle.outcome.report.assessment.services

@@ -1,3 +1,5 @@
+import YAML
+import BuiltInPatterns
 import JSON
 
 /// A tool of `logtriage mcp`; its listing and the check of its arguments are made from this.
@@ -8,8 +10,8 @@ struct MCPTool: Sendable {
     }
 
     let name: String
-    var kind = Kind.string
-    var isRequired = false
+    let kind: Kind
+    let isRequired: Bool
     let description: String
 
     func accepts(_ value: JSONValue) -> Bool {
@@ -24,18 +26,27 @@ struct MCPTool: Sendable {
   let name: String
   let description: String
   let parameters: [Parameter]
-  var isReadOnly = true
+  let isReadOnly: Bool
   let run: @Sendable (ToolCall) throws -> ToolAnswer
+
+  /// The tool that `Patterns/tables/mcp-tools.yaml` describes under a name.
+  init(
+    _ name: String, isReadOnly: Bool = true,
+    run: @escaping @Sendable (ToolCall) throws -> ToolAnswer
+  ) {
+    (self.name, self.isReadOnly, self.run) = (name, isReadOnly, run)
+    let row = BuiltInPatterns.table("mcp-tools").first { $0["name"]?.text == name }
+    description = row?["description"]?.text ?? ""
+    parameters = (row?["parameters"]?.items ?? []).map {
+      Parameter(
+        name: $0["name"]?.text ?? "", kind: .init(rawValue: $0["type"]?.text ?? "") ?? .string,
+        isRequired: $0["required"]?.text == "true", description: $0["description"]?.text ?? "")
+    }
+  }
 
   static func all(allowingFix: Bool) -> [MCPTool] {
     [diagnose, logLines, stack, file, explain, planFix] + (allowingFix ? [applyFix] : [])
   }
-
-  /// The parameter of all tools that read a stack.
-  static let target = Parameter(
-    name: "target",
-    description: "A folder, a log file or a bundle, or the name of a compose project, service or "
-      + "container. Default: the project in the server's folder.")
 
   /// The entry in `tools/list`.
   var listing: JSONOutput {

@@ -1,25 +1,14 @@
+import YAML
+import BuiltInPatterns
 import Analysis
 
 /// The manual page `logtriage(1)`, made from the commands' syntax; man(7) macros.
 struct ManualPage {
   var text: String {
-    var page = """
-      .TH LOGTRIAGE 1 "" "logtriage \(Release.version)" "User Commands"
-      .SH NAME
-      logtriage \\- find what is broken in a Docker stack, why, and how to fix it
-      .SH SYNOPSIS
-      .B logtriage
-      .I COMMAND
-      .RI [ options ]
-      .SH DESCRIPTION
-      Reads container logs, bundles, API responses and compose files. Reports what is broken, the
-      likely cause, its probability and any evidence against it. Also shows what to change in the
-      compose file, and how to apply the change without losing data.
-      .SH COMMANDS
-
-      """
-    for command in CommandRegistry.commands { page += Self.section(command.syntax) }
-    return page + Self.tail
+    let page = BuiltInPatterns.table("manual").first?.text ?? ""
+    let commands = CommandRegistry.commands.map { Self.section($0.syntax) }.joined()
+    return page.replacing("{version}", with: Release.version).replacing(
+      "{commands}\n", with: commands)
   }
 
   private static func section(_ syntax: CommandSyntax) -> String {
@@ -42,40 +31,6 @@ struct ManualPage {
     }
     return text
   }
-
-  private static let tail = """
-    .SH EXIT STATUS
-    .TP
-    0
-    nothing was found, or the command succeeded
-    .TP
-    1
-    something is broken or unexplained
-    .TP
-    2
-    usage error
-    .TP
-    3
-    input was missing, unreadable or damaged; the result may be incomplete
-    .SH ENVIRONMENT
-    .TP
-    LOGTRIAGE_PATTERNS
-    a folder of rules and causes that replace the built-in ones
-    .TP
-    WEAVIATE_API_KEY, WEAVIATE_TOKEN
-    the API key or token for Weaviate nodes
-    .TP
-    NO_COLOR, CLICOLOR_FORCE, TERM, COLUMNS
-    colour and width of the terminal report
-    .TP
-    SOURCE_DATE_EPOCH
-    the creation time to put in a report, in seconds since 1970
-    .SH FILES
-    .TP
-    Patterns/
-    rules and causes as YAML files; Patterns/README.md describes the format
-
-    """
 
   /// Escapes a line of text so that it cannot start a macro.
   private static func paragraph(_ text: some StringProtocol) -> String {

@@ -1,3 +1,5 @@
+import YAML
+import BuiltInPatterns
 import Remedies
 import ComposeChecks
 import Diagnosis
@@ -8,7 +10,7 @@ import WeaviateTriage
 /// The findings, causes and `{names}` that a cause file may refer to.
 ///
 /// Findings and names that the program's code provides have no file of their own. They are known by
-/// the built-in causes that use them, and by the two lists here where no built-in cause does.
+/// the built-in causes that use them, or else by `Patterns/tables/cause-vocabulary.yaml`.
 struct CauseVocabulary {
   private var findings: Set<String>
   private let causes: Set<String>
@@ -20,9 +22,10 @@ struct CauseVocabulary {
     findings = Set(
       (builtIn.ruleFiles.flatMap(\.rules) + library.signatures).map(\.id)
         + CheckRule.all.map(\.id))
-    findings.formUnion(FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.otherFindings)
+    findings.formUnion(
+      FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.listed("findings"))
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
-    names = Set(Self.otherNames + StepScope.products + ClusterCommands.names)
+    names = Set(Self.listed("names") + StepScope.products + ClusterCommands.names)
     for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
       switch reference.kind {
       case .name: names.insert(Self.withoutRole(reference.text))
@@ -66,38 +69,7 @@ struct CauseVocabulary {
   /// Names whose rest comes from the input or is the author's choice.
   private static let openPrefixes = ["found.", "env.", "run:", "root:"]
 
-  private static let otherFindings = words(
-    """
-    compose/container-not-recreated compose/data-path-not-on-volume container/log-unreadable
-    container/volume-handed-over weaviate/api/counts-equal weaviate/api/unauthorized
-    weaviate/other-cluster container/start-dependency-failed failure/unexplained
-    container/start-hook-failed container/start-secret-unset
-    """)
-
-  private static let otherNames =
-    words(
-      """
-      service services container image node port endpoint inner-port data-path user written-user volume
-      network network-key heap memory-setting memory-doubled pids-setting cpu-setting fetcher
-      taken-inner-port taken-port-moved old-image set-client-password mount-target mount-source
-      mount-read-only read-only-root closed-mounts writer changeable-path
-      mount-folder mount-data file-source exec logs all-logs start start-all stop restart up up-all recreate rebuild sql
-      redis-cli listeners compose compose-file define:ready define:back define:count define:old
-      define:adopt define:gather define:names
-      """)
-    + words(
-      """
-      curl version endpoints nodes services ports pairs together count named first.service first.port
-      free-port any.port data-path old-names with-damaged-store with-damaged-shards
-      with-damaged-counts read-only alone missing aside aside.services aside.pairs kept.service
-      kept.port majority.services sound.service sound.port sound.data-path single collections
-      replicated unequal filled damaged.replicated damaged.files lost-voters all-voters all-count
-      left.service left.node left.port left.volume left.image left.address addresses partial project
-      old-container
-      """
-    ).map { "weaviate.\($0)" }
-
-  private static func words(_ text: String) -> [String] {
-    text.split(whereSeparator: \.isWhitespace).map(String.init)
+  private static func listed(_ key: String) -> [String] {
+    BuiltInPatterns.table("cause-vocabulary").flatMap { $0[key]?.texts ?? [] }
   }
 }
