@@ -27,6 +27,8 @@ package struct ServiceStatus: Equatable, Sendable {
     case crashLoop = "crash-loop"
     case crashed
     case notRunning = "not-running"
+    /// Only the period of an incident shows its fault, and no error of its own.
+    case inOutage = "in-outage"
     case noSign = "no-sign"
     /// A cause proves a fault of which the service shows no symptom.
     case causeProven = "cause-proven"

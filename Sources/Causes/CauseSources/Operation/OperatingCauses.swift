@@ -126,7 +126,8 @@ struct MeasuredIncident {
 
   /// Whether its errors are those of a client that gets no answer in time.
   var waits: Bool {
-    stack.incidents.contains { $0.root == root && $0.outage?.isOfWaiting == true }
+    let outage = stack.incidents.first { $0.root == root }?.outage
+    return outage?.isOfWaiting == true && outage?.measure != .skipped
       || says(anyOf: ["timed out", "timeout", "timedout", "deadline exceeded", " 504 ", " 499 "])
       || stack.findings.finding("container/healthcheck-timeout", about: .service(root)) != nil
   }

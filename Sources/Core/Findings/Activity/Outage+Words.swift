@@ -27,7 +27,9 @@ extension Outage {
     let names = Phrase.list(collections, max: 3)
     return [
       replica.map { "Of the replicas of \(root), only \($0) shows it" },
-      collections.isEmpty ? nil : "\(root) logs slow queries of \(names)",
+      collections.isEmpty
+        ? nil
+        : "\(root) logs slow queries of the collection\(collections.count > 1 ? "s" : "") \(names)",
     ].compactMap { $0 }
   }
 

@@ -58,9 +58,13 @@ struct ErrorListing {
     entry.code = code.location(of: group.error, in: service.name)
     if !entry.isWarning { entry.work = service.activity.work(failedBy: group).map(\.text) }
     let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
+    let isOfOutage = health.past.contains { incident in
+      incident.outage?.countsRequests == true
+        && incident.outage?.overlaps(group.last.time, nil, within: HealthPolicy.sameEvent) == true
+    }
     if [.current, .unconfirmed, .awaitingRetry].contains(status) {
       entry.status = .current
-    } else if health.services[service.name]?.incident == nil,
+    } else if health.services[service.name]?.incident == nil, !isOfOutage,
       status == .startup || isUsualAtStart && Self.isOnlyAround(starts, group)
     {
       entry.status = .startup

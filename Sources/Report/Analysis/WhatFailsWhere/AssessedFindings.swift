@@ -136,6 +136,13 @@ struct AssessedFindings {
         service.status.state != .stopped, let log = timelines.logs[timeline.name]
       else { continue }
       let statuses = service.symptoms.map(\.status)
+      // A stray error does not explain why work waits.
+      if let outage = timeline.outage, outage.isOfWaiting, !service.isDown,
+        service.status.basis == .inOutage || !statuses.contains(.current)
+      {
+        if outage.line?.service == timeline.name { decisive[timeline.name] = outage.line }
+        continue
+      }
       let reason = RefusalReason(behind: timeline, timelines.logs)
       // The application's own reason outweighs a guess from the proxy's headers.
       for finding in log.findings(statuses: statuses)

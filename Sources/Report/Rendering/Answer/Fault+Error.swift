@@ -30,7 +30,7 @@ extension Fault {
   mutating func nameError(of status: ServiceStatus, raisedAt code: CodeLocation?) {
     let isOwnCode = code != nil && cause?.title == code?.error
     guard cause?.isLastResort ?? true || isOwnCode, status.faultTitle == nil,
-      status.state != .recovering
+      status.state != .recovering, status.basis != .inOutage
     else { return }
     let group = quotes.first?.group.flatMap {
       $0.service == status.name && !$0.isWarning ? $0 : nil

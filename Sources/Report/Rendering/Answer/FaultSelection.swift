@@ -246,8 +246,12 @@ struct FaultSelection {
       headline: status?.sentence ?? "\(incident.root) fails",
       services: [incident.root] + incident.affected)
     let lines = (decisive[incident.root] ?? []).prefix(1)
-    fault.quotes = lines.isEmpty ? firstError(of: incident.root) : quotes(of: Array(lines))
-    if let line = incident.outage?.line, line.service == incident.root { fault.quote(line) }
+    fault.quotes =
+      lines.isEmpty && status?.basis != .inOutage
+      ? firstError(of: incident.root) : quotes(of: Array(lines))
+    if let line = incident.outage?.line, line.service == incident.root || fault.quotes.isEmpty {
+      fault.quote(line)
+    }
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
     fault.facts = [facts.spread, facts.size].compactMap { $0 }
     return fault

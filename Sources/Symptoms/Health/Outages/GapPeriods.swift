@@ -57,7 +57,9 @@ struct GapPeriods {
 
   /// The series of runs that a scheduler skipped, while a line of its former runs stayed away.
   var skipped: [Outage] {
-    activity.kinds.compactMap { kind in
+    // Of replicas that share a lock, all but one skip each run.
+    guard log.service.replicas.isEmpty else { return [] }
+    return activity.kinds.compactMap { kind in
       guard kind.bursts.count >= OutagePolicy.minFailures, WorkSign.skip.isIn(kind.text),
         let latest = kind.bursts.kept.last, var series = Burst(joining: kind.bursts.kept)
       else { return nil }
@@ -75,9 +77,8 @@ struct GapPeriods {
       let isOver = hasResumed || log.end.seconds(since: series.last) ?? 0 > slack
       var outage = log.outage(.stalled, series, isOver: isOver)
       outage.measure = .skipped
-      outage.line = DecisiveLine(kind, at: series.first, of: outage.front)
-      // Of replicas that share a lock, all but one skip each run.
-      return log.service.replicas.isEmpty ? outage : nil
+      outage.line = log.service.line(kind, at: series.first)
+      return outage
     }
   }
 

@@ -95,10 +95,10 @@ struct OutageOnset {
     restarted = starts.sorted { $0.time < $1.time }.map(\.service)
     lines = newLines(among: all, rules).sorted { Self.rank($0) > Self.rank($1) }
     guard outage.isOfWaiting else { return }
-    waits = newKinds(among: all) { WorkSign.wait.isIn($0.text) }
+    waits = newKinds(among: all) { service, kind in WorkSign.wait.isIn(service.message(of: kind)) }
       .filter { $0.burst.count >= HealthPolicy.minRepeats }
       .sorted { $0.burst.first.record < $1.burst.first.record }
-      .map { service, kind, burst in DecisiveLine(kind, at: burst.first, of: service.name) }
+      .map { service, kind, burst in service.line(kind, at: burst.first) }
   }
 
   /// A reason of its own goes before an echo, a known message before an unknown one, and an error
@@ -146,13 +146,15 @@ struct OutageOnset {
 
   private typealias NewKind = (service: ServiceTimeline, kind: Activity.Kind, burst: Burst)
 
-  private func newKinds(among all: [Outage], where isWanted: (Activity.Kind) -> Bool) -> [NewKind] {
+  private func newKinds(
+    among all: [Outage], where isWanted: (ServiceTimeline, Activity.Kind) -> Bool
+  ) -> [NewKind] {
     var found: [NewKind] = []
     for service in services.prefix(OutagePolicy.maxServices) {
       for kind in service.activity.kinds {
         let bursts = kind.bursts.kept.filter(beganWithOutage)
         guard let burst = bursts.max(by: { $0.count < $1.count }),
-          isWanted(kind), isNew(kind, burst, in: service, among: all)
+          isWanted(service, kind), isNew(kind, burst, in: service, among: all)
         else { continue }
         found.append((service, kind, burst))
       }
@@ -161,7 +163,7 @@ struct OutageOnset {
   }
 
   private func newLines(among all: [Outage], _ rules: any LineInterpreter) -> [Line] {
-    let found = newKinds(among: all, where: \.role.isTrouble)
+    let found = newKinds(among: all) { _, kind in kind.role.isTrouble }
     let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
       guard let meaning = rules.meaning(of: kind, in: service.name) else { return nil }
@@ -231,16 +233,22 @@ extension ServiceTimeline {
     let lines = activity.kinds.filter { $0.role != .error }.flatMap { kind in
       kind.bursts.kept.map(\.first).filter { place in
         seconds.contains(place.seconds(since: moment) ?? .infinity) && WorkSign.stop.isIn(kind.text)
-      }.map { DecisiveLine(kind, at: $0, of: name) }
+      }.map { line(kind, at: $0) }
     }
     return lines.min { $0.evidence.line ?? 0 < $1.evidence.line ?? 0 }
   }
-}
 
-extension DecisiveLine {
-  init(_ kind: Activity.Kind, at place: Occurrence, of service: String) {
-    let text = String(kind.text.prefix { $0 != "\n" })
-    let evidence = Evidence(source: kind.source, line: place.line, time: place.time, text: text)
-    self.init(service: service, evidence: evidence)
+  /// A kind may keep all fields of a structured warning; its error group has the message alone.
+  func message(of kind: Activity.Kind) -> String {
+    let group = activity.errors.all.first {
+      $0.first.record == kind.bursts.kept.first?.first.record
+    }
+    return group?.sample.text ?? String(kind.text.prefix { $0 != "\n" })
+  }
+
+  func line(_ kind: Activity.Kind, at place: Occurrence) -> DecisiveLine {
+    let evidence = Evidence(
+      source: kind.source, line: place.line, time: place.time, text: message(of: kind))
+    return DecisiveLine(service: name, evidence: evidence)
   }
 }

@@ -48,8 +48,10 @@ struct OutagePeriods {
   /// The periods in which services logged errors that have ended, apart from the known outages.
   func ofErrors(_ isEnded: (ServiceTimeline, Burst) -> Bool, besides known: [Outage]) -> [Outage] {
     let all = services.flatMap { service in
-      service.activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
-        .filter { Self.isSeries($0) && isEnded(service, $0) }
+      // Some servers log each 404 as an error.
+      let refusals = service.activity.routes.flatMap(\.refusals.kept).map(\.first.record)
+      return service.activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
+        .filter { Self.isSeries($0) && !refusals.contains($0.first.record) && isEnded(service, $0) }
         .map { Outage(front: service.name, failures: $0, measure: .errorLines) }
     }
     let others = all.filter { outage in

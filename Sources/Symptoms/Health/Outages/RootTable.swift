@@ -53,7 +53,7 @@ enum RootTable {
     outage.affected = outage.affected.union(witnesses).subtracting([root])
     outage.replica = onset.onlyReplica(of: root)
     let error = onset.line(about: root).map { line in
-      var result = DecisiveLine(line.kind, at: line.burst.first, of: line.service.name)
+      var result = line.service.line(line.kind, at: line.burst.first)
       (result.evidence.text, result.failureClass) = (line.meaning.text, line.meaning.failureClass)
       return result
     }
@@ -95,9 +95,11 @@ extension OutageOnset {
       let hasWorked = !deployed.contains(line.service.name)
       return line.meaning.peers.filter { hasWorked || troubled.contains($0) }
     }.filter { $0 != outage.front && mayCause($0) }
-    // A service that names another one in turn only passes the failure on.
+    // A service that names another in turn passes the failure on, and one that refuses a login works.
     return named.first { name in
-      !naming.contains { $0.service.name == name && !$0.meaning.peers.isEmpty }
+      let own = lines.first { $0.service.name == name }
+      return !(own?.blamesClient == true && own?.meaning.failureClass == .wrongCredentials)
+        && !naming.contains { $0.service.name == name && !$0.meaning.peers.isEmpty }
     }
   }
 

@@ -28,10 +28,13 @@ enum ServiceTable {
     Row("health-check-fails", (.failing, Reason.probe)) { $0.container?.probe == .failing },
     // Weaviate's API reports read-only shards.
     Row("fault-reported", (.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
+    // Each checkout takes 18 s in place of half a second.
+    Row(.inOutage, (.failing, Reason.outage)) { facts in
+      facts.timeline.failsByOutage
+        && !(facts.failsAtWork && facts.symptoms(.current).contains { $0.level >= .error })
+    },
     // nginx has logged 36 failed requests, and no later success.
     Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
-    // Each checkout takes 18 s in place of half a second.
-    Row("in-outage", (.failing, Reason.outage)) { $0.timeline.failsByOutage },
     // An excerpt ends with `panic: runtime error: index out of range`.
     Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
     // The last error precedes a restart, and no request has come since.

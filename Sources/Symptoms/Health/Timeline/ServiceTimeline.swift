@@ -70,7 +70,7 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// The counts of each container, if it has several.
   package var replicas: [String: Activity] = [:]
   /// The open outage in which it takes part.
-  @Indirect var outage: Outage?
+  @Indirect package var outage: Outage?
   /// Whether it mostly passes requests on, so that its failures may be those of another service.
   package var isProxy = false
   package var symptoms: [Symptom] = []

@@ -157,6 +157,17 @@ import Testing
     #expect(try log.told() == [])
   }
 
+  @Test(arguments: [
+    ("nights-weaviate/weaviate-2", "FAULTY  weaviate is slow", "collection Article"),
+    ("nights-2/cron-1", "FAULTY  backup is stalled", "another run holds"),
+    ("nights-2/caddy-2", "HEALTHY", "An interruption"),
+  ])
+  func aRecordedNightIsToldByItsOwnFacts(night: String, start: String, fact: String) {
+    let bundle = Repository.recorded.appending(path: night + "/bundle.tar.gz").path
+    let report = AnalyzeCommand.run(arguments: [bundle, "--width", "200"]).output
+    #expect(report.hasPrefix(start) && report.contains(fact), "\(report)")
+  }
+
   private static let nights: [String] = [
     "nights/shop-1", "nights/shop-2", "nights/links-1", "nights/links-2", "nights-2/api-1",
     "nights-2/caddy-1", "nights-2/cron-1", "nights-2/queue-1", "nights-weaviate/weaviate-1",
