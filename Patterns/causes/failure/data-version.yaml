@@ -9,6 +9,7 @@ evidence:
   - failure/perhaps/data-version
 remedy:
   title: 'Run the version that wrote the data, or upgrade it step by step'
+  danger: 'An older version may damage data that a newer one has opened. Back up the data first.'
   steps:
     - do: 'Copy the data, then set the image''s tag back to the version that wrote it'
     - do: 'Recreate {service}'

@@ -7,6 +7,9 @@ last-resort: true
 evidence:
   - {finding: failure/out-of-memory, decisive: true}
   - failure/perhaps/out-of-memory
+next-check:
+  command: 'docker stats --no-stream'
+  why: 'this command shows whether memory is short, which is the usual reason of a kill'
 remedy:
   title: 'Give it more memory, or let it use less'
   steps:

@@ -14,22 +14,30 @@ struct MissingDependencies: CauseSource {
     incidents.compactMap { incident in
       guard let line = stack.decisive[incident.root], let failed = FailedImport(line.evidence.text),
         incident.classes.contains(.moduleMissing) || stack.failing.contains(incident.root),
-        let fault = fault(of: failed, line)
+        failed.member == nil || !stack.isOfPublishedImage(line)
       else { return nil }
-      let isPublished = stack.isOfPublishedImage(line)
-      let advice = DependencyAdvice(fault, module: failed.module, of: line.service, in: stack.known)
+      let folders = failed.isOfNode ? ["/node_modules"] : ["venv", "/site-packages"]
+      let mount = stack.project?[service: line.service]?.volumes.first { mount in
+        folders.contains(where: mount.target.hasSuffix)
+      }
+      guard let fault = fault(of: failed, line, isInMount: mount != nil) else { return nil }
+      let advice = DependencyAdvice(
+        fault, module: failed.module, mount: mount.map { ($0.target, $0.source) }, of: line.service,
+        in: stack.known)
       var candidate = Candidate(
         .dependency, link: .named, fault.causeID, advice.title, service: line.service,
         confidence: .likely, failureClass: .moduleMissing)
       candidate.cause.objects = [failed.module]
       candidate.quote(line.evidence)
       candidate.advise(advice.remedy)
-      return isPublished && failed.member != nil ? nil : candidate
+      return candidate
     }
   }
 
   /// Nil where the files decide nothing, or a cause file knows the fault.
-  private func fault(of failed: FailedImport, _ line: DecisiveLine) -> DependencyAdvice.Fault? {
+  private func fault(of failed: FailedImport, _ line: DecisiveLine, isInMount: Bool)
+    -> DependencyAdvice.Fault?
+  {
     let known = stack.workspace?.services[line.service]
     let all = (known?.manifests ?? []).filter { $0.isOfNode == failed.isOfNode }
     let manifests = all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
@@ -50,12 +58,11 @@ struct MissingDependencies: CauseSource {
     if let member = failed.member {
       return .otherVersion(lacking: member, place: place, range: entry.version)
     }
+    // A start command may install the packages itself.
+    guard !service.commandWords.joined().contains("install") else { return nil }
     guard manifest.isBuilt else { return .notInstalled(manifest: manifest.path) }
     if entry.isForDevelopment, manifest.omitsDevelopment { return .forDevelopment(place: place) }
-    let folders = failed.isOfNode ? ["/node_modules"] : ["venv", "/site-packages"]
-    if let mount = service.volumes.first(where: { folders.contains(where: $0.target.hasSuffix) }) {
-      return .oldMount(place: place, target: mount.target, source: mount.source)
-    }
+    if isInMount { return .oldMount(place: place) }
     let isCovered = service.volumes.compactMap(\.projectSource).contains(
       ProjectPath.folder(of: manifest.path))
     return failed.isOfNode && isCovered ? nil : .oldImage(place: place)

@@ -36,7 +36,7 @@ struct ImageVersions: CauseSource {
       !tagged.isEmpty || versions.isOfData && stack.model.service(named: name)?.build == nil
     let kind: FailureClass = versions.isOfData ? .dataVersion : .protocolMismatch
     let title =
-      "Version \(versions.running) runs, and "
+      "The version is \(versions.running), and "
       + (versions.isOfData ? "the data is of \(versions.needed)" : "\(versions.needed) is needed")
     var candidate = Candidate(
       .imageVersion, link: .named, FailureID.of(kind), title, service: name, confidence: .likely,

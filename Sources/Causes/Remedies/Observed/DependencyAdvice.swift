@@ -10,8 +10,7 @@ package struct DependencyAdvice {
     case notInstalled(manifest: String)
     case forDevelopment(place: String)
     case oldImage(place: String)
-    /// An anonymous volume has no source.
-    case oldMount(place: String, target: String, source: String?)
+    case oldMount(place: String)
     case otherVersion(lacking: String, place: String?, range: String)
 
     package var causeID: String {
@@ -26,13 +25,12 @@ package struct DependencyAdvice {
   package let title: String
   package let remedy: Remedy
 
-  package init(_ fault: Fault, module: String, of name: String, in stack: Deployment) {
-    let service = stack[name] ?? DeployedService(name)
-    var build = Remedy.Step(
-      "Build and recreate \(service.isNamed ? name : "the service")",
-      operations: [stack.operation(.recreate(.built), on: service)])
+  /// `mount` holds the installed packages, and has no source if it is an anonymous volume.
+  package init(
+    _ fault: Fault, module: String, mount: (target: String, source: String?)?, of name: String,
+    in stack: Deployment
+  ) {
     var task: String?
-    var danger: String?
     switch fault {
     case .ownModule(let folder):
       title = "Python does not find the project's own module \(module)"
@@ -49,23 +47,27 @@ package struct DependencyAdvice {
       task = "Move it to the dependencies"
     case .oldImage(let place):
       title = "The image lacks \(module), although \(place) lists it"
-    case .oldMount(let place, let target, let source):
-      title = "The mount at \(target) lacks \(module), although \(place) lists it"
-      let renewal = ["up", "-d", "--build", "--no-deps", "--renew-anon-volumes", name]
-      if let source {
-        task =
-          "Install the packages into \(source), or mount a new volume there; a build does not renew it"
-      } else {
-        build = Remedy.Step(
-          "Build \(name) and renew that volume",
-          command: stack.compose.isEmpty ? nil : ShellWord.line(stack.compose + renewal))
-        danger = "This replaces all anonymous volumes of \(name). Copy out any data in them first."
-      }
+    case .oldMount(let place):
+      title = "The mount at \(mount?.target ?? "") lacks \(module), although \(place) lists it"
     case .otherVersion(let member, let place, let range):
       title = "The installed version of \(module) has no \(member)"
       let pinned = place.map { " (\($0) has \(range.isEmpty ? "no version" : range))" } ?? ""
       task = "Pin a version of \(module) that has it\(pinned), or update the code that imports it"
     }
-    remedy = Remedy([task.map { Remedy.Step($0) }, build].compactMap { $0 }, danger: danger)
+    var steps = task.map { [Remedy.Step($0)] } ?? []
+    var danger: String?
+    if let source = mount?.source {
+      steps.append(Remedy.Step("Install the packages into \(source), which no build renews"))
+    }
+    if let mount, mount.source == nil {
+      let words = ["up", "-d", "--build", "--no-deps", "--renew-anon-volumes", name]
+      let command = stack.compose.isEmpty ? nil : ShellWord.line(stack.compose + words)
+      steps.append(Remedy.Step("Build \(name) and renew \(mount.target)", command: command))
+      danger = "This replaces all anonymous volumes of \(name). Copy out any data in them first."
+    } else {
+      let build = stack.operation(.recreate(.built), on: stack[name] ?? DeployedService(name))
+      steps.append(Remedy.Step("Build and recreate the service", operations: [build]))
+    }
+    remedy = Remedy(steps, danger: danger)
   }
 }

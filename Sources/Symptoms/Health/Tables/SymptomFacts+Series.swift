@@ -35,7 +35,12 @@ extension SymptomFacts {
     guard let sinceLast = seconds(from: symptom.last.time, to: stack.lastStart) else {
       return false
     }
-    return sinceLast > -HealthPolicy.repairDelay
+    // Once its servers are ready, a client that still fails has not been repaired by their start.
+    let isReady =
+      !service.dependencies.isEmpty
+      && service.dependencies.allSatisfy { stack.readyTimes[$0] != nil }
+    let isDue = isReady && symptom.isAboutPeer && service.cluster == nil && !isFollowedByWork
+    return sinceLast > -(isDue ? HealthPolicy.minQuiet : HealthPolicy.repairDelay)
       && seconds(from: symptom.first.time, to: stack.lastStart) ?? 0 > 0
   }
 

@@ -283,6 +283,10 @@ import Testing
       crashedLater.logs(.error, at: [40]).logs(.fatal, at: [51]), at: 60, .past,
       "not-of-crashed-run"),
     Case(
+      "refusals that outlast the start of their server are not ended by silence",
+      server.needs("db").logs(.refused(by: "db"), every: 1, 400...430), readyServer, at: 445,
+      .current, "repeats"),
+    Case(
       "a warning does not explain a kill",
       MadeTimeline.container("api", .exited) { $0.exitCode = 137 }.logs(warning, at: [9]), at: 10,
       .background, "warning-before-kill"),
