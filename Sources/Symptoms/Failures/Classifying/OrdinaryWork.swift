@@ -11,7 +11,7 @@ enum OrdinaryWork {
   private static let idleWords = [
     "wait", "retry", "retri", "trying", "attempt", "connecting", "reconnect", "sleep",
     "backing off",
-    "not ", "unavailable", "starting", "stop", "shut", "exit", "terminat", "kill",
+    "not ", "unavailable", "starting", "stop", "shut", "exit", "terminat", "kill", "npm ",
   ]
 
   /// The last record of such work, if the log ends with it.

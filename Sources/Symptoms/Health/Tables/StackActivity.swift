@@ -16,8 +16,8 @@ struct StackActivity {
   let lastSuccess: Timestamp?
   /// For each service, the successes since the last server error: its own and those of its clients.
   let served: [String: [Timestamp]]
-  /// When routes failed for the last time before they succeeded again.
-  let endsOfFailures: [Timestamp]
+  /// The failures of the routes that have succeeded since.
+  let pastFailures: [Burst]
   /// When the services that have not crashed were started, and got ready.
   let starts: [Timestamp]
   /// The times that the logs cover.
@@ -64,8 +64,8 @@ struct StackActivity {
         served[name, default: []] += times
       }
     }
-    endsOfFailures = working.flatMap(\.activity.routes).filter { $0.openFailures == nil }
-      .flatMap(\.failures.kept).compactMap(\.last.time)
+    pastFailures = working.flatMap(\.activity.routes).filter { $0.openFailures == nil }
+      .flatMap(\.failures.kept)
     starts = working.flatMap { [$0.container?.started, $0.log.ready?.time] }.compactMap { $0 }
     spans = timelines.map(\.log).compactMap { log in
       log.start.map { start in start...max(start, log.end.time ?? start) }

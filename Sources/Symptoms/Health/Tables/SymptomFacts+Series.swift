@@ -117,8 +117,10 @@ extension SymptomFacts {
 
   var isProbed: Bool { service.isAPIReady || service.container?.probe == .passing }
 
+  /// The request that raised an exception may itself get 200, as in JSON-RPC.
   var precedesAnySuccess: Bool {
-    seconds(from: symptom.last.time, to: stack.lastSuccess) ?? 0 > 0
+    seconds(from: symptom.last.time, to: stack.lastSuccess) ?? 0
+      > (symptom.isException ? HealthPolicy.sameEvent : 0)
   }
 
   /// Whether the service has written ordinary records or served requests since.

@@ -36,10 +36,9 @@ extension SymptomFacts {
     guard symptom.kind == .line, symptom.level < .fatal, isError || symptom.isAboutPeer,
       ![.dataDamaged, .dataVersion, .diskFull].contains(symptom.failureClass), !isBeforeReady,
       served.count >= HealthPolicy.minRepeats, let silence = served.max(),
-      silence >= HealthPolicy.minQuiet,
-      isNear(stack.starts, -HealthPolicy.startPeriod...HealthPolicy.repairDelay)
+      silence >= HealthPolicy.minQuiet, isAroundStart
     else { return false }
-    if endedWithFailures {
+    if cameWithPastFailures {
       return isError && served.count >= HealthPolicy.longSeries
     }
     // Without failed requests of its own, the successes may be those of other work.
@@ -50,15 +49,19 @@ extension SymptomFacts {
 
   /// Whether the service has served since, or the requests that failed with it succeed again.
   var isServedAgain: Bool {
-    endedWithFailures || seconds(from: symptom.last.time, to: log.successes.last?.time) ?? 0 > 0
+    cameWithPastFailures || seconds(from: symptom.last.time, to: log.successes.last?.time) ?? 0 > 0
   }
 
-  private var endedWithFailures: Bool {
-    isNear(stack.endsOfFailures, -HealthPolicy.sameEvent...HealthPolicy.sameEvent)
+  private var cameWithPastFailures: Bool {
+    stack.pastFailures.contains { burst in
+      symptom.last.seconds(since: Moment(burst.first)) ?? -.infinity >= -HealthPolicy.sameEvent
+        && symptom.last.seconds(since: Moment(burst.last)) ?? .infinity <= HealthPolicy.sameEvent
+    }
   }
 
-  private func isNear(_ times: [Timestamp], _ distances: ClosedRange<Double>) -> Bool {
-    times.contains { seconds(from: symptom.last.time, to: $0).map(distances.contains) ?? false }
+  private var isAroundStart: Bool {
+    stack.starts.compactMap { seconds(from: symptom.last.time, to: $0) }
+      .contains(where: (-HealthPolicy.startPeriod...HealthPolicy.repairDelay).contains)
   }
 
   /// Whether neither the service nor its clients show any work since.
@@ -113,7 +116,7 @@ extension SymptomFacts {
     guard log.ready != nil, cadence == nil, !symptom.isException, symptom.level < .fatal,
       !lastsForRun, let time = symptom.last.time
     else { return false }
-    return service.isLogOnly && !service.endsWithWork && isInLogTail
+    return !isEstablished
       && stack.spans.contains { span in
         span.contains(time) && span.upperBound.seconds(since: time) >= HealthPolicy.longTime
       }
