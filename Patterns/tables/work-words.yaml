@@ -25,7 +25,7 @@
 # A bare number under one of these has no known unit. With a unit at its end, the key gives it: duration_ms.
 - is: duration
   keys: [duration, dur, elapsed, elapsed_time, latency, took, time, time_taken, runtime, response_time, request_time,
-    request_duration, process_time, processing_time, total_time, rt]
+    request_duration, process_time, processing_time, total_time, rt, latency_human]
 - {is: unit, seconds: 1e-9, values: [ns, nanos, nanoseconds]}
 - {is: unit, seconds: 1e-6, values: [us, µs, μs, usec, micros, microseconds]}
 - {is: unit, seconds: 1e-3, values: [ms, msec, msecs, millis, milliseconds]}

@@ -10,6 +10,8 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The requests with any other status.
   package private(set) var answered: Int = 0
   package var lastRequests: LastRequests = LastRequests()
+  /// The durations of all work, whatever its route; nil if the log tells none.
+  package private(set) var timing: Timing?
   /// Nil without work, and in what earlier releases stored.
   package private(set) var gaps: WorkGaps?
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
@@ -64,6 +66,10 @@ package struct Activity: Equatable, Sendable, Codable {
       Request(kind: hash, status: status, record: place.record, time: place.time), line: sample)
     if case nil = gaps { gaps = WorkGaps(at: place) }
     gaps?.add(place)
+    if let seconds {
+      if case nil = timing { timing = Timing() }
+      timing?.add(seconds: seconds, at: place)
+    }
     var place = place
     place.successes = answered
     if status >= 500 {
@@ -85,6 +91,10 @@ package struct Activity: Equatable, Sendable, Codable {
     failures.append(
       later.failures, after: afterRequests, pause: .work, limit: Self.maxFailureBursts)
     answered += later.answered
+    if let more = later.timing {
+      timing = timing ?? Timing()
+      timing?.append(more, after: start)
+    }
     gaps = later.gaps?.appended(to: gaps, after: start) ?? gaps
     if let more = later.jobs { jobs = (jobs ?? 0) + more }
     lastRequests.append(later.lastRequests, after: start)
@@ -103,7 +113,8 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Whether the numbers of a stored activity are ones that a log can have.
   package var isPlausible: Bool {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
-      && gaps?.isPlausible != false && lastRequests.isPlausible && errors.isPlausible
+      && gaps?.isPlausible != false && timing?.isPlausible != false && lastRequests.isPlausible
+      && errors.isPlausible
       && lines.isPlausible && extent.isPlausible && routeTable.isPlausible
       && routes.allSatisfy(\.isPlausible)
   }

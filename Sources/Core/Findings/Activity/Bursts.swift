@@ -82,6 +82,8 @@ package struct Bursts: Equatable, Sendable, Codable {
     case silence
     /// For the failed requests of a service: ordinary work.
     case work
+    /// For slow work, which has more stray cases than failed work: also a few quick seconds.
+    case quickWork
     /// For the failed requests of one route: its next success.
     case success
     /// For redirects: the next page, or more time than a client needs to follow one.
@@ -95,6 +97,8 @@ package struct Bursts: Equatable, Sendable, Codable {
     private static let manySuccesses = 100
     /// After a silence, so many successes are enough; an idle site is not a repaired one.
     private static let fewSuccesses = 3
+    /// One slow replica of three leaves so much quick work in a row once in 3,000 times.
+    private static let quickRun = (count: 20, seconds: 3.0)
 
     func lies(between earlier: Occurrence, and later: Occurrence) -> Bool {
       let successes = later.successes - earlier.successes
@@ -104,6 +108,9 @@ package struct Bursts: Equatable, Sendable, Codable {
       switch self {
       case .silence: return isSilent
       case .work: return successes >= (isSilent ? Self.fewSuccesses : Self.manySuccesses)
+      case .quickWork:
+        return successes >= Self.quickRun.count && seconds ?? 0 > Self.quickRun.seconds
+          || Pause.work.lies(between: earlier, and: later)
       case .success: return successes > 0
       case .pageOrSecond: return successes > 0 || isSilent || seconds ?? 0 > 1
       }

@@ -11,7 +11,8 @@ extension Outage {
     case .abandoned: return "\(work) to \(front) got no answer before their clients gave up"
     case .skipped: return "\(front) skipped \(Phrase.count(failures.count, "run"))"
     case .gap:
-      return "\(replica ?? front) finished no \(unit) for \(Phrase.elapsed(failures.seconds ?? 0))"
+      let times = Phrase.list(gaps.map(Phrase.elapsed), max: 3)
+      return "\(front == root ? replica ?? front : front) finished no \(unit) for \(times)"
     case .work where kind == .slow: return "\(work) were slow in the log of \(front)"
     case .work:
       let share = requests.map { all in
@@ -62,7 +63,7 @@ extension Outage {
 extension Outage.SlowWork {
   /// `POST /checkout took 18 s, usually 0.45 s`.
   package func comparison(_ verb: String) -> String {
-    "\(route.isEmpty ? "Its work" : route) \(verb) \(Phrase.elapsed(seconds)), "
+    "\(route.isEmpty ? "the work" : route) \(verb) \(Phrase.elapsed(seconds)), "
       + "usually \(Phrase.elapsed(usual))"
   }
 }

@@ -56,6 +56,8 @@ package struct Outage: Equatable, Sendable {
   /// The first and the last failure in that log, and their number.
   package var failures: Burst
   package var measure: Measure
+  /// The seconds of each gap in the work; a program that is killed twice has two.
+  package var gaps: [Double] = []
   /// In all services, the longest total wait first.
   package var slowWork: [SlowWork] = []
   package var unit: WorkUnit = .request

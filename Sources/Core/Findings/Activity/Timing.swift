@@ -21,7 +21,7 @@ package struct Timing: Equatable, Sendable, Codable {
     while level < Self.maxLimits, seconds >= Double(1 << level) {
       let place = prepare(level, for: place)
       long[level].add(
-        place, spent: TimeSpent(seconds: seconds), pause: .work, limit: Self.maxBursts)
+        place, spent: TimeSpent(seconds: seconds), pause: .quickWork, limit: Self.maxBursts)
       level += 1
     }
     durations.add(seconds: seconds)
@@ -30,7 +30,7 @@ package struct Timing: Equatable, Sendable, Codable {
   mutating func append(_ later: Timing, after earlier: Occurrence) {
     for (level, bursts) in later.long.enumerated() {
       let earlier = prepare(level, for: earlier)
-      long[level].append(bursts, after: earlier, pause: .work, limit: Self.maxBursts)
+      long[level].append(bursts, after: earlier, pause: .quickWork, limit: Self.maxBursts)
     }
     durations.merge(later.durations)
   }

@@ -41,7 +41,7 @@ struct GapPeriods {
       guard gaps.compactMap(\.seconds).reduce(0, +) > OutagePolicy.maxInterruption else {
         return nil
       }
-      return Burst(joining: gaps).map { outage(.down, $0) }
+      return outage(.down, gaps)
     }
   }
 
@@ -52,7 +52,7 @@ struct GapPeriods {
     let longest = activity.routes.compactMap(\.timing?.durations.median).max() ?? 0
     let limit = max(OutagePolicy.minStall, 2 * longest)
     return gaps.filter { $0.seconds > limit }.compactMap(missedWork)
-      .filter { isSpannedByWork($0) || hasArrivals($0) }.map { outage(.stalled, $0) }
+      .filter { isSpannedByWork($0) || hasArrivals($0) }.compactMap { outage(.stalled, [$0]) }
   }
 
   /// The series of runs that a scheduler skipped, while a line of its former runs stayed away.
@@ -93,9 +93,10 @@ struct GapPeriods {
       && before.last.seconds(since: bursts[0].first) ?? 0 > OutagePolicy.lead
   }
 
-  private func outage(_ kind: Incident.Kind, _ gap: Burst) -> Outage {
+  private func outage(_ kind: Incident.Kind, _ gaps: [Burst]) -> Outage? {
+    guard let gap = Burst(joining: gaps) else { return nil }
     var outage = log.outage(kind, gap, isOver: gap.last != log.end)
-    outage.measure = .gap
+    (outage.measure, outage.gaps) = (.gap, gaps.compactMap(\.seconds))
     if kind == .down { outage.line = stopLine(in: gap) }
     return outage
   }

@@ -189,7 +189,7 @@ struct OutagePeriods {
     // The replicas of the front have bursts of their own.
     for other in own.dropFirst() {
       outage.failures.add(other.failures)
-      outage.requests = nil
+      (outage.requests, outage.gaps) = (nil, other.gaps)
       if other.route != outage.route { outage.route = nil }
       if other.status == .ongoing { outage.status = .ongoing }
     }

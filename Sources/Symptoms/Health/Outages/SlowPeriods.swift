@@ -18,24 +18,38 @@ struct SlowPeriods {
     var usual: Double = 0
   }
 
-  var slow: [Outage] { outages(.slow, of: log.activity.routes.flatMap(slowRuns)) }
+  var slow: [Outage] {
+    let (activity, routes) = (log.activity, log.activity.routes)
+    let found = outages(.slow, of: routes.flatMap(slowRuns))
+    // Where most paths are asked for only a few times, all work counts as one route.
+    let counts = routes.compactMap(\.timing?.durations.count)
+    let comparable = counts.filter { $0 >= 2 * OutagePolicy.minFailures }.reduce(0, +)
+    guard found.isEmpty, let all = activity.timing, 2 * comparable < all.durations.count
+    else { return found }
+    let runs = slowRuns(of: "", all, unserved: activity.failures.count)
+    return outages(.slow, of: runs.filter { $0.burst.count > $0.burst.successes })
+  }
 
   var abandoned: [Outage] {
     let all = log.activity.routes.flatMap { route in
-      route.abandoned.map { runs(of: route, $0, ordinary: route.successes) } ?? []
+      route.abandoned.map { runs(of: route.text, $0, ordinary: route.successes) } ?? []
     }
     return outages(.failed, of: all)
   }
 
-  /// The runs at the limit that best parts the slow work from the rest.
   private func slowRuns(of route: Activity.Route) -> [Run] {
     guard let timing = route.timing, !log.rules.isProbe(route) else { return [] }
     let unserved = route.responses.filter { $0.status >= 304 && ![499, 504].contains($0.status) }
+    return slowRuns(of: route.text, timing, unserved: unserved.map(\.count).reduce(0, +))
+  }
+
+  /// The runs at the limit that best parts the slow work from the rest.
+  private func slowRuns(of route: String, _ timing: Timing, unserved: Int) -> [Run] {
     let choices = timing.longWork.map { limit, bursts -> [Run] in
       let faster = timing.durations.below(limit)
       // A quick error or `Not Modified` does not show how long the work takes.
       guard let usual = faster.median, limit >= 2 * usual,
-        faster.count > unserved.map(\.count).reduce(0, +)
+        faster.count > unserved
       else { return [] }
       return runs(of: route, bursts, ordinary: faster.count, usual: usual).filter { run in
         run.burst.spent?.mean ?? 0 >= OutagePolicy.slowFactor * usual
@@ -46,7 +60,7 @@ struct SlowPeriods {
   }
 
   /// The bursts that follow ordinary work, and are too dense for chance.
-  private func runs(of route: Activity.Route, _ bursts: Bursts, ordinary: Int, usual: Double = 0)
+  private func runs(of route: String, _ bursts: Bursts, ordinary: Int, usual: Double = 0)
     -> [Run]
   {
     bursts.kept.compactMap { burst in
@@ -54,9 +68,9 @@ struct SlowPeriods {
         burst.successes <= burst.count * OutagePolicy.maxOrdinaryPerSlow
       else { return nil }
       let surprise = Self.surprise(of: burst, among: bursts.count, ordinary: ordinary)
-      guard surprise > 0, !WorkSign.heldOpen.isIn(route.text) else { return nil }
+      guard surprise > 0, !WorkSign.heldOpen.isIn(route) else { return nil }
       let later = ordinary - burst.last.successes
-      return Run(route: route.text, burst: burst, surprise: surprise, later: later, usual: usual)
+      return Run(route: route, burst: burst, surprise: surprise, later: later, usual: usual)
     }
   }
 

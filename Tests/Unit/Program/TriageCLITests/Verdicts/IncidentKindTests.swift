@@ -63,6 +63,15 @@ import Testing
     #expect(try log.told() == told)
   }
 
+  @Test(arguments: [true, false]) func pathsThatNeverRepeatCountAsOneRoute(isSlow: Bool) throws {
+    var (log, random) = (Log(), SeededGenerator(seed: 1))
+    for second in 0..<200 {
+      let isLong = isSlow ? second >= 150 : second % 4 == 0
+      log.request("/" + "ghijklmn".shuffled(using: &random), at: second, took: isLong ? 4 : 0.05)
+    }
+    #expect(try log.told() == (isSlow ? ["api is slow"] : []))
+  }
+
   @Test(arguments: [(17.0, "pricing"), (0.4, "api")])
   func theInnermostSlowServiceIsTheRoot(quote: Double, root: String) throws {
     var log = Log()
