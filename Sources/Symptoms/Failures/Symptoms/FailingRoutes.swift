@@ -34,7 +34,7 @@ struct FailingRoutes {
     let isOfGateway = RequestSymptoms.gatewayStatuses.contains(responses.status)
     let noun = activity.unit == .job ? "run" : "request"
     let share: String
-    if route.failsByTurns, !isOfGateway {
+    if route.failsByTurns {
       (burst.first, burst.count) = (route.failures.kept[0].first, route.failures.count)
       share = "\(burst.count) of \(burst.count + route.successes + route.refusals.count) \(noun)s"
     } else {
@@ -105,12 +105,15 @@ extension Activity.Route {
   package var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
 
   /// Whether it has failed again after a few successes, and has not had more of them since.
+  ///
+  /// The errors of a gateway come again with each restart of its server.
   fileprivate var failsByTurns: Bool {
     let ends = failures.kept.suffix(HealthPolicy.minRepeats).map(\.last.successes)
     guard let longest = zip(ends.dropFirst(), ends).map(-).max(), let last = ends.last
     else { return false }
     return longest < HealthPolicy.longSeries && successes - last <= longest
       && successes <= failures.count * HealthPolicy.longSeries
+      && !responses.contains { RequestSymptoms.gatewayStatuses.contains($0.status) }
   }
 
   fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }

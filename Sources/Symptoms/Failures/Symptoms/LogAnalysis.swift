@@ -64,7 +64,7 @@ package struct LogAnalysis: Sendable {
     log.starts = ready?.count ?? 0
     log.firstReady = ready.map { Moment(record: $0.first, time: $0.firstTime ?? $0.time) }
     (log.successes, log.probes) = (requests.successes, requests.probes)
-    log.lastServerError = requests.lastServerError
+    log.lastServerError = activity.lastRequests.all.last(where: \.isServerError)?.moment
     let lines = suspects.flatMap(classifier.lines)
     let known = Set(lines.filter { $0.quality >= .knownMessage }.map(\.last))
     // A line that each run writes once repeats too, but is no work.

@@ -7,8 +7,6 @@ struct RequestSymptoms {
   private(set) var symptoms: [(symptom: Symptom, line: Evidence?)] = []
   let successes: [Moment]
   let probes: [Moment]
-  /// The last request with a server error, whatever came after it.
-  private(set) var lastServerError: Symptom?
   /// The records of the answers that belong to a protocol, and after which the client succeeded.
   private(set) var protocolSteps: Set<Int> = []
 
@@ -26,10 +24,6 @@ struct RequestSymptoms {
     }
     successes = all.filter { $0.isSuccess && !probeKinds.contains($0.kind) }.map(\.moment)
     probes = all.filter { $0.isSuccess && probeKinds.contains($0.kind) }.map(\.moment)
-    if let request = all.last(where: \.isServerError), let line = last.lastFailure {
-      lastServerError = Symptom(.error, line.text, first: request.moment)
-      lastServerError?.kind = .failedRequests
-    }
     var unresolved: [UInt64: [Activity.Request]] = [:]
     for (index, request) in all.enumerated() {
       if request.isSuccess {

@@ -132,9 +132,6 @@ extension ServiceTimeline {
     for (index, symptom) in symptoms.enumerated() where hasEnded(symptom, with: outage) {
       symptoms[index].endedWithOutage = true
     }
-    if let request = log.lastServerError, isWithin(request.last, outage) {
-      log.lastServerError?.endedWithOutage = true
-    }
   }
 
   /// Whether a symptom ended with the outage.
@@ -180,7 +177,8 @@ extension ServiceTimeline {
   /// Adds the failed requests of a route that also succeeds, which no run of failures shows.
   fileprivate mutating func addIntermittentFailures(of outage: Outage) {
     guard OutagePeriods.isIntermittent(outage, in: activity),
-      outage.failures.count >= HealthPolicy.longSeries, let request = log.lastServerError
+      outage.failures.count >= HealthPolicy.longSeries,
+      let request = activity.lastRequests.lastFailure
     else { return }
     let failures = outage.failures
     var symptom = Symptom(

@@ -57,7 +57,7 @@ struct StackActivity {
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
     let nodes = timelines.filter { $0.cluster != nil }.map(\.name)
     served = working.reduce(into: [:]) { served, client in
-      let lastError = client.log.lastServerError?.last.record ?? 0
+      let lastError = client.log.lastServerError?.record ?? 0
       let times = client.log.successes.filter { $0.record > lastError }.compactMap(\.time)
       // Logs alone do not say who needs whom, but the applications beside a cluster use it.
       for name in client.dependencies.union(client.isLogOnly ? nodes : []).union([client.name]) {
@@ -85,7 +85,7 @@ struct StackActivity {
     let serving = servers.filter { $0.log.successes.count >= HealthPolicy.minRepeats }
     let isAnyFailing = servers.contains { $0.symptoms.contains { $0.kind == .failedRequests } }
     endOfFailedRequests =
-      isAnyFailing ? nil : serving.compactMap { $0.log.lastServerError?.last.time }.max()
+      isAnyFailing ? nil : serving.compactMap { $0.log.lastServerError?.time }.max()
     let firstStart = timelines.compactMap(\.log.start).min()
     servesAgain =
       !isAnyFailing

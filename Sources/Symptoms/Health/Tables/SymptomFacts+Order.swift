@@ -68,7 +68,7 @@ extension SymptomFacts {
   private var isSurvived: Bool {
     if symptom.isAboutClient { return log.ready != nil && !symptom.isException }
     return symptom.isAboutPeer
-      && (log.lastServerError?.last.record == symptom.last.record
+      && (log.lastServerError?.record == symptom.last.record
         || service.ordinaryRecords(after: log.end.record - 1) > 0
           && seconds(from: stack.lastStart, to: log.end.time) ?? -1 > -HealthPolicy.sameEvent)
   }

@@ -74,7 +74,9 @@ extension SymptomFacts {
   var endsLastWork: Bool {
     guard isError, !symptom.isRoutine, isWithoutWorkSince, !isBeforePeerReady else { return false }
     guard service.isLogOnly else {
-      return symptom.isException && secondsSince ?? 0 < HealthPolicy.longTime
+      // A running server may log no success, so one exception may be one mistyped address.
+      return symptom.isException && symptom.count > 1 && !precedesAnySuccess && !isBeforeLastStart
+        && secondsSince ?? 0 < HealthPolicy.longTime
     }
     return symptom.isException || isEstablished && !symptom.isAboutClient && !precedesAnySuccess
   }

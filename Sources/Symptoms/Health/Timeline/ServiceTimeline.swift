@@ -19,7 +19,7 @@ package struct ServiceTimeline: Equatable, Sendable {
     /// The last record, if the log ends with ordinary lines that repeat.
     package var work: Moment?
     /// The last request that got a server error, even if others have succeeded since.
-    package var lastServerError: Symptom?
+    package var lastServerError: Moment?
     /// The failing exit status that the log reports.
     package var exitCode: Int?
     /// Whether the log ends with an exit that is no crash.
