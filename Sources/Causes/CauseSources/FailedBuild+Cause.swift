@@ -20,6 +20,8 @@ extension FailedBuild {
     var candidate = Candidate(
       .buildFailed, "Build step \(position)\(ofService) failed: \(step)",
       failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
+    // The last line of make only says that a command failed.
+    let output = output.filter { !$0.text.contains(": *** [") }
     let error =
       output.first { $0.line == decisive?.evidence.line }
       ?? output.last { $0.text.lowercased().contains("error") } ?? output.last

@@ -21,6 +21,10 @@ package struct ErrorList: Equatable, Sendable {
     package var sample: Evidence
     /// Its count, and its first and last record.
     package var extent: Burst
+    /// Whether older lines of the log are lost, so that there may have been more.
+    package var isPartial: Bool = false
+    /// Whether compose or a build wrote it, whose lines `view` names and rates otherwise.
+    package var isOfCompose: Bool = false
     package var isWarning: Bool = false
     package var status: Status = .other
     /// Whether the log reaches back before the service's last start, and had no such error then.

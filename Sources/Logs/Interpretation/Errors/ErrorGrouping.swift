@@ -21,13 +21,22 @@ struct ErrorGrouping: Sendable {
     guard isLong || !event.continuesError,
       isLong || event.role != .suspicious || !event.isNote
     else { return nil }
+    // The line of a request has a level by its status, and is listed under its route.
+    if event.work?.status != nil, !isLong, event.reasons.isEmpty, !record.fields.isEmpty,
+      record.message.withBytes(Keywords.mark) != .failure
+    {
+      return nil
+    }
     let role: UInt64 = event.role == .error ? 1 : event.role == .warning ? 2 : 3
     let words = FNV.combine(Self.hashOfError(in: event), role)
     if let key = known[words] { return key }
     if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
     let key = Self.level(of: event, rules).flatMap { level -> ErrorGroup.Key? in
-      let error = ErrorReading(event).error
-      guard error.text.contains(where: \.isLetter) else { return nil }
+      let reading = ErrorReading(event)
+      let error = reading.error
+      guard error.text.contains(where: \.isLetter), !reading.isFragment(of: record) else {
+        return nil
+      }
       let place = FNV.hash((error.frame?.place ?? "").utf8)
       return ErrorGroup.Key(
         hash: FNV.combine(LineKind.of(error.text), place), isWarning: level == .warning)

@@ -44,16 +44,20 @@ struct ErrorReading {
     let trace = traces.first
     var (type, message) = Self.parts(
       of: chain.isEmpty ? trace?.error[...] ?? lines[0] : lines[index])
-    if message.isEmpty || message.last == ":" || type == nil && message.last == "]" {
-      // The line only announces the reason.
-      let rest = lines[(index + 1)...].prefix { !LineForm($0).isFrame }.map(\.trimmingBlanks)
-      message = ([message] + rest.prefix(8)).filter { !$0.isEmpty }.joined(separator: " ")
+    if message.isEmpty || message.last == ":" || type == nil && !message.contains(" ") {
+      // The line only announces the reason, which may follow an excerpt of the source.
+      let rest = lines[(index + 1)...].lazy.map(\.trimmingBlanks).filter { !$0.isEmpty }
+      let told = Array(rest.prefix { !$0.hasPrefix("at ") && !$0.hasPrefix("File \"") })
+      let shown = told.count > 3 ? [told[0], "…", told[told.count - 1]] : told
+      message = ([message] + shown).joined(separator: " ").trimmingBlanks
     }
     let isHeader = lines[0].holds("Traceback (most") || LineForm(lines[0]).isFrame
     let outer = (chain + (isHeader ? [] : [0])).distinct().filter { $0 != index }
     error = LoggedError(
       type: type, message: Self.bounded(message),
-      outer: outer.suffix(Self.maxOuter).map { Self.bounded(StackTrace.bare(lines[$0])) },
+      outer: outer.suffix(Self.maxOuter).map {
+        Self.bounded(StackTrace.bare(Self.withoutHeader(lines[$0])))
+      },
       frame: trace?.frames.first)
     line = (lines[index], index)
   }
@@ -82,7 +86,7 @@ struct ErrorReading {
 
   /// The first exception of any other runtime and its causes, the innermost first.
   private static func chain(_ lines: [Substring]) -> [Int] {
-    let first = lines.prefix(24).firstIndex { parts(of: $0).type != nil }
+    let first = lines.prefix(48).firstIndex { parts(of: $0).type != nil }
     let causes = lines.indices.filter { index in
       lines[index].hasPrefix("Caused by: ") || lines[index].hasPrefix(" ---> ")
         || lines[index].holds("  [cause]: ")
@@ -92,7 +96,7 @@ struct ErrorReading {
 
   /// Splits `KeyError: 'x'`; a line that does not begin with the name of an exception has no type.
   private static func parts(of line: Substring) -> (type: String?, message: String) {
-    let text = StackTrace.bare(line.prefix(4000).drop { $0 == " " || $0 == "|" })
+    let text = StackTrace.bare(withoutHeader(line))
     let name = text.prefix(120).prefix { $0.isLetter || $0.isNumber || "._$\\".contains($0) }
     var rest = text[name.endIndex...]
     // Node writes a code after the type: `Error [ERR_REQUIRE_ESM]: …`.
@@ -108,6 +112,33 @@ struct ErrorReading {
     guard isType, rest.isEmpty || rest.first == ":" else { return (nil, text) }
     let message = rest.dropFirst().trimmingBlanks
     return (String(type), message == "null" ? "" : message)
+  }
+
+  /// Drops what a logger wrote around a message, where the record's reader has left it.
+  private static func withoutHeader(_ line: Substring) -> Substring {
+    var text = line.prefix(4000)
+    let front = text.prefix(200)
+    if front.holds(" --- ["), let end = front.firstRange(of: " : ") {
+      // Spring names the process, the thread and the logger.
+      text = text[end.upperBound...]
+    } else if front.holds(" ERROR ["), let level = front.firstRange(of: " ERROR ["),
+      let end = front[level.upperBound...].firstRange(of: "] ")
+    {
+      text = text[end.upperBound...]
+    }
+    if text.holds(#""stack":"#), let fields = text.firstRange(of: #" {""#) {
+      text = text[..<fields.lowerBound]
+    }
+    return text.drop { $0 == " " || $0 == "|" }
+  }
+
+  /// Whether the record has only the frames of a trace whose error is in another record.
+  func isFragment(of record: Record) -> Bool {
+    guard error.type == nil, record.level == nil else { return false }
+    let hasFrames = TraceRules.hasTrace(record.text) || record.text.contains("  File \"")
+    return StackFrame(line.text) != nil && LineForm(line.text).isFrame
+      || TraceRules.isRestOfTrace(record.text)
+      || hasFrames && Complaints.level(of: error.message) == nil
   }
 
   private static func bounded(_ text: String) -> String { Evidence(source: "", text: text).text }

@@ -23,7 +23,7 @@ extension StackFrame {
     "org/springframework/", "org/apache/", "org/hibernate/", "org/eclipse/", "org/postgresql/",
     "org/flywaydb/", "org/jboss/", "com/zaxxer/", "com/mysql/", "com/fasterxml/", "com/google/",
     "io/netty/", "io/quarkus/", "io/vertx/", "io/micronaut/", "reactor/", "ch/qos/", "runtime/",
-    "net/http/", "library/", "internal/", "/_/src/",
+    "net/http/", "library/", "internal/", "/_/src/", "com/mongodb/", "com/rabbitmq/", "io/lettuce/",
   ]
 
   private static let maxLineLength = 2000

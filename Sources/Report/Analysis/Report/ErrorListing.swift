@@ -19,7 +19,8 @@ struct ErrorListing {
     let first = timelines.flatMap { [$0.container?.started, $0.log.ready?.time] }.compactMap { $0 }
     let starts = first + table.rows.flatMap(\.starts)
     for service in timelines {
-      let logged = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
+      let groups = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
+      let logged = Self.joiningHeaders(groups, service.activity)
       list.entries += logged + failedWork(of: service, besides: Set(logged.flatMap(\.work)))
       list.omitted += service.activity.errors.omitted
       list.records += service.log.end.record
@@ -55,6 +56,8 @@ struct ErrorListing {
     var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
     (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
     entry.isNew = Self.isAfterLastStart(group.first, of: service)
+    entry.isPartial = service.activity.lines.isCut
+    entry.isOfCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
     if !entry.isWarning { entry.work = service.activity.work(failedBy: group).map(\.text) }
     let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
@@ -65,11 +68,38 @@ struct ErrorListing {
     if [.current, .unconfirmed, .awaitingRetry].contains(status) {
       entry.status = .current
     } else if health.services[service.name]?.incident == nil, !isOfOutage,
+      health.services[service.name]?.status.state != .unknown || isUsualAtStart,
       status == .startup || isUsualAtStart && Self.isOnlyAround(starts, group)
     {
       entry.status = .startup
     }
     return entry
+  }
+
+  /// Joins an exception with the logger's line before it, where a blank line made them two records.
+  private static func joiningHeaders(_ groups: [ErrorList.Entry], _ activity: Activity)
+    -> [ErrorList.Entry]
+  {
+    var joined: [ErrorList.Entry] = []
+    for var entry in groups {
+      defer { joined.append(entry) }
+      let extent = entry.extent
+      guard entry.error.type != nil else { continue }
+      if let header = joined.last, header.error.type == nil, header.extent.count == extent.count,
+        header.extent.first.record + 1 == extent.first.record,
+        header.extent.last.record + 1 == extent.last.record
+      {
+        joined.removeLast()
+        entry.error.outer.append(header.error.text)
+        entry.extent = header.extent
+        if header.status == .current { entry.status = .current }
+      } else if let note = activity.kinds.first(where: {
+        $0.role == .suspicious && $0.bursts.kept.first?.first.record == extent.first.record - 1
+      }) {
+        entry.error.outer.append(Evidence(source: "", text: note.text).text)
+      }
+    }
+    return joined
   }
 
   private static func isOnlyAround(_ starts: [Timestamp], _ group: ErrorGroup) -> Bool {

@@ -58,12 +58,16 @@ enum DecidingWords {
       width: width)
   }
 
-  /// Returns the type of an error with the best part of its message.
-  static func of(_ error: LoggedError, objects: [String] = [], width: Int) -> String {
-    var short = error
-    let room = max(width / 2, width - (error.text.count - error.message.count))
-    short.message = of(error.message, keywords: [], objects: objects, width: room)
-    return short.text
+  /// Returns the start of an error; wrapped errors end with their reason, so they keep that too.
+  static func of(_ error: LoggedError, width: Int) -> String {
+    let text = SanitizedText.line(error.text)
+    guard DisplayWidth.of(text) > width else { return text }
+    let joint =
+      text.ranges(of: " … ").last
+      ?? (text.last?.isLetter == true ? text.ranges(of: ": ").last : nil)
+    let reason = joint.map { " " + text[$0.upperBound...] } ?? ""
+    let end = 4 * DisplayWidth.of(reason) <= 3 * width ? reason : ""
+    return Wrapping.cut(text, width: width - DisplayWidth.of(end)) + end
   }
 
   /// The consecutive clauses that fit and have the most weight; of equal ones, the first.

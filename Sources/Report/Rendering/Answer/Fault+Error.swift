@@ -5,8 +5,8 @@ import ReportModel
 
 /// Connects the quotes of a fault with their error groups, and makes the error its headline.
 extension Fault {
-  /// Two lines of a terminal; the quote below has the rest.
-  private static let maxHeadlineError = 110
+  /// About two lines of a terminal; the quote below has the rest.
+  private static let maxHeadlineError = 130
 
   /// The groups that the quotes show.
   var errors: [ErrorList.Entry] { quotes.compactMap(\.group) }
@@ -17,6 +17,11 @@ extension Fault {
     // The lines of one trace are one error.
     if quotes.count > 1, quotes[0].group != nil, quotes[0].group == quotes[1].group {
       quotes[1].group = nil
+    }
+    if quotes.count > 1, let first = quotes[0].group, let line = quotes[1].evidence.line,
+      first.extent.first.line < line, line < first.sample.line ?? 0, first.code != nil
+    {
+      quotes.remove(at: 1)
     }
     guard cause?.isLastResort ?? true, errors.allSatisfy(\.isWarning),
       let reason = entries.first(where: {
@@ -32,13 +37,18 @@ extension Fault {
     guard cause?.isLastResort ?? true || isOwnCode, status.faultTitle == nil,
       status.state != .recovering, status.basis != .inOutage
     else { return }
+    let own = quotes.indices.filter {
+      quotes[$0].group?.service == status.name && quotes[$0].group?.isWarning == false
+    }
+    if let best = own.first(where: { quotes[$0].group?.error.type != nil && cause == nil }) {
+      quotes.swapAt(0, best)
+    }
     let group = quotes.first?.group.flatMap {
       $0.service == status.name && !$0.isWarning ? $0 : nil
     }
     let logged = group.map { quotes[0].error(of: $0) }
     guard let error = logged ?? code.map({ LoggedError(message: $0.error) }) else { return }
-    let text = DecidingWords.of(
-      error, objects: quotes.first?.objects ?? [], width: Self.maxHeadlineError)
+    let text = DecidingWords.of(error, width: Self.maxHeadlineError)
     let work = group?.work.count == 1 ? group?.work.first ?? "" : ""
     headline =
       switch status.basis {
@@ -48,7 +58,13 @@ extension Fault {
       default:
         "\(status.name) \(status.state == .suspect && cause == nil ? "has logged" : "fails"): \(text)"
       }
-    if cause == nil { facts.insert(status.sentence, at: 0) }
+    if cause == nil, status.state != .suspect { facts.insert(status.sentence, at: 0) }
+    // Without a place in the code, only the message around the error says what was tried.
+    if code == nil, quotes.count == 1, let outer = error.outer.last,
+      !quotes[0].evidence.text.contains(outer)
+    {
+      facts.insert("Logged with: " + DecidingWords.of(outer, keywords: [], width: 210), at: 0)
+    }
     if code?.file != nil { quotes = Array(quotes.prefix(1)) }
     if let quote = quotes.first, quote.evidence.around == nil {
       quotes[0].isInHeadline = text == error.text && quote.evidence.text.hasSuffix(error.message)
@@ -57,15 +73,6 @@ extension Fault {
 }
 
 extension Fault.Quote {
-  /// The options of `view` for the records of its group; nil where an outage's period has more.
-  func viewOptions(_ assessment: Assessment) -> String? {
-    guard let group, let id = group.id, assessment.incidents.first?.outage == nil else {
-      return nil
-    }
-    let service = assessment.services.count > 1 ? ["--service", group.service] : []
-    return ShellWord.line(service + ["--where", "errorGroup=\(id)", "--context", "3"])
-  }
-
   /// The group's error with the values of this line, since the first of a group may name another port.
   fileprivate func error(of group: ErrorList.Entry) -> LoggedError {
     var error = group.error

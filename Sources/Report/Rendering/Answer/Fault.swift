@@ -22,7 +22,9 @@ struct Fault {
     var frequency: String? {
       guard let extent = group?.extent, extent.count > 1 else { return nil }
       let last = extent.last.time.map { "\(Phrase.clock($0).dropFirst(11)) UTC" }
-      return "\(Phrase.number(extent.count)) times, last at \(last ?? "line \(extent.last.line)")"
+      let count = (group?.isPartial == true ? "at least " : "") + Phrase.number(extent.count)
+      return
+        "\(count) times, last at \(last ?? "line \(max(extent.last.line, evidence.line ?? 0))")"
     }
 
     var citation: String { location ?? evidence.location }

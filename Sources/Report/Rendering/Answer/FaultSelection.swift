@@ -197,6 +197,7 @@ struct FaultSelection {
     }
     let warningsAndErrors = logs.filter { $0.severity >= .warning }
     var candidates = own.filter { proofs.contains($0.evidence.location) }.map(\.evidence)
+    if cause.isComposeState { candidates += warningsAndErrors.compactMap(\.quotable) }
     candidates += own.filter { $0.failureClass != nil && $0.failureClass == cause.failureClass }
       .map(\.evidence)
     candidates += warningsAndErrors.compactMap(\.quotable)

@@ -1,7 +1,6 @@
 import Basics
 import Diagnosis
 import Findings
-import Interpretation
 import ReportModel
 
 /// What happened, in the order of time: the past faults, the interruptions and the present outages.
@@ -45,8 +44,6 @@ struct Story {
 
   let events: [Event]
 
-  /// The seconds before and after a moment that the command for its lines covers.
-  private static let context: Int64 = 30
   private static let maxRoutes = 3
 
   init(_ assessment: Assessment) {
@@ -94,35 +91,5 @@ struct Story {
       return "lines \(failures.first.line) to \(failures.last.line)"
     }
     return event.kind == .present ? "since " + period : period
-  }
-
-  /// The options of `view` for the lines of the present fault, or of the largest past one.
-  static func viewOptions(_ assessment: Assessment, quoting quote: Evidence?) -> String? {
-    let largest = assessment.recovered.max {
-      $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
-    }
-    let (incident, past) = (assessment.incidents.first, assessment.isBroken ? nil : largest)
-    let line = quote ?? past?.outage?.line?.evidence
-    guard let start = incident?.since ?? past?.first, line?.line == nil || line?.time != nil else {
-      return assessment.isBroken || largest != nil ? filter(showing: line) : nil
-    }
-    func option(_ name: String, _ time: Timestamp?, _ seconds: Int64) -> String {
-      let limit = (time ?? start).adding(seconds: seconds)
-      return "\(name) \(Phrase.day(limit))T\(Phrase.timeOfDay(limit))Z"
-    }
-    let times = [start, line?.time, incident?.outage?.first, past?.last].compactMap { $0 }
-    let since = option("--since", times.min(), -context)
-    return incident == nil ? since + " " + option("--until", times.max(), context) : since
-  }
-
-  /// `--errors`, or else a search for the longest plain words of a line that is no error by itself.
-  private static func filter(showing line: Evidence?) -> String? {
-    guard let line, line.line != nil, !TextInterpreter().summary(of: line.text).isError,
-      let words = line.text.split(whereSeparator: { !$0.isLetter && $0 != " " }).max(by: {
-        $0.count < $1.count
-      })
-    else { return "--errors" }
-    let start = String(words.prefix(40))
-    return ShellWord.line(["--grep", start.trimmingBlanks, "--context", "5"])
   }
 }

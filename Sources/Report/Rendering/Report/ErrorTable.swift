@@ -24,7 +24,7 @@ package struct ErrorTable {
   func write(besides faults: [Fault], command: String, on page: inout TerminalPage) {
     let shown = faults.flatMap(\.errors)
     let others = list.entries.filter { !shown.contains($0) }
-    let all = Self.foldingStarts(others)
+    let all = Self.folded(others)
     // Beside a fault, a warning that has no part in it would only distract.
     let rows = all.filter { faults.isEmpty || !$0.isWarning || $0.status == .current }.prefix(
       Self.maxRows.short)
@@ -41,14 +41,14 @@ package struct ErrorTable {
   }
 
   func section(isWhole: Bool) -> Section {
-    let all = isWhole ? list.entries : Self.foldingStarts(list.entries)
+    let all = isWhole ? list.entries : Self.folded(list.entries)
     let rows = all.prefix(isWhole ? .max : Self.maxRows.ticket).map { entry -> [Inline] in
       let error = [
         Inline(Self.label(of: entry)), Inline(code: entry.error.text),
         Inline(code: entry.code?.location ?? ""),
       ]
       return [
-        Inline(entry.service), Inline(Phrase.number(entry.extent.count)), Inline(last(of: entry)),
+        Inline(entry.service), Inline(Self.count(of: entry)), Inline(last(of: entry)),
         Inline(error, separator: " "),
       ]
     }
@@ -83,17 +83,28 @@ package struct ErrorTable {
       ? "" : "\(Phrase.count(list.omitted, "older record")) of rare kinds are in no count."
   }
 
-  /// The entries, with one for all errors of starts.
-  private static func foldingStarts(_ entries: [ErrorList.Entry]) -> [ErrorList.Entry] {
-    let starts = entries.filter { $0.status == .startup }
-    guard starts.count > 1, var row = starts.first else { return entries }
-    for other in starts.dropFirst() { row.extent.add(other.extent) }
-    let services = Set(starts.map(\.service)).count
-    if services > 1 { row.service = "\(services) services" }
-    row.error = LoggedError(
-      message: "\(starts.count) kinds, such as \(Wrapping.cut(row.error.text, width: 48))")
-    (row.code, row.isNew) = (nil, false)
-    return entries.filter { $0.status != .startup } + [row]
+  /// One row for all errors of starts, for those of one type and place, and for those that services share.
+  private static func folded(_ entries: [ErrorList.Entry]) -> [ErrorList.Entry] {
+    func key(_ entry: ErrorList.Entry) -> [String?] {
+      guard entry.status != .startup else { return [] }
+      // Two services that log a failed request may have passed on the same one.
+      guard entry.id != nil else { return [entry.service, entry.error.message] }
+      return entry.code.map { [entry.error.type, $0.location] } ?? [entry.id]
+    }
+    let rows = Dictionary(grouping: entries, by: key)
+    return entries.distinct(by: key).map { first in
+      var row = first
+      let all = rows[key(first)] ?? []
+      for other in all.dropFirst() { row.extent.add(other.extent) }
+      let (services, kinds) = (Set(all.map(\.service)).count, Set(all.map(\.id)).count)
+      if services > 1 { row.service = "\(services) services" }
+      if kinds > 1 { row.error = LoggedError(message: "\(kinds) kinds, such as \(row.error.text)") }
+      return row
+    }
+  }
+
+  private static func count(of entry: ErrorList.Entry) -> String {
+    Phrase.number(entry.extent.count) + (entry.isPartial ? "+" : "")
   }
 
   private static func label(of entry: ErrorList.Entry) -> String {
@@ -123,7 +134,7 @@ package struct ErrorTable {
       + entries.map { entry in
         let name = entry.service == UnnamedLog.name ? "" : entry.service
         return [
-          "  " + Wrapping.cut(name, width: page.columns / 5), Phrase.number(entry.extent.count),
+          "  " + Wrapping.cut(name, width: page.columns / 5), Self.count(of: entry),
           last(of: entry),
         ]
       }

@@ -28,7 +28,7 @@ struct ReportPage {
   var document: Document {
     var sections =
       fixes + [
-        nextCheck, ErrorTable(report.errors).section(isWhole: isWhole), story, services, readings,
+        nextCheck, story, ErrorTable(report.errors).section(isWhole: isWhole), services, readings,
         cluster, effects, risks, causes, ruledOut,
       ]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }

@@ -1,4 +1,5 @@
 import Diagnosis
+import Findings
 package import ReportModel
 
 /// Writes a report for a terminal.
@@ -35,8 +36,8 @@ package struct TerminalRenderer: Sendable {
     self.detail = detail
   }
 
-  private func command(_ name: String) -> String {
-    ShellWord.line(["logtriage", name] + (source ?? [])) ?? "logtriage \(name)"
+  private func command(_ name: String, _ options: [String] = []) -> String {
+    ShellWord.line(["logtriage", name] + (source ?? []) + options) ?? "logtriage \(name)"
   }
 
   /// Returns the whole text, ending with a line break.
@@ -62,7 +63,10 @@ package struct TerminalRenderer: Sendable {
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }
-      if source != nil { story.writeCommand(command("view"), on: &page) }
+      if source != nil, let options = ViewOptions.of(report, quoting: faults.first?.quotes.first) {
+        page.line(
+          [("see: ", .note), (SanitizedText.line(command("view", options)), .plain)], indent: 0)
+      }
     case .verbose:
       return ReportPage(report).document.text(columns: columns, usesColor: usesColor)
     }

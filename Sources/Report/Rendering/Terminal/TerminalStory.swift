@@ -46,10 +46,10 @@ struct TerminalStory {
     event.kind == .interruption ? -1 : event.outage?.failures.count ?? 0
   }
 
-  /// Beside a known cause the rows would only distract; of one plain log they would say nothing.
+  /// Beside a cause or an error the rows would only distract; of one plain log they would say nothing.
   func writeActivity(on page: inout TerminalPage) {
     let rows = report.activity.rows
-    let isOpen = answer.faults.allSatisfy { $0.cause == nil }
+    let isOpen = answer.faults.allSatisfy { $0.cause == nil && $0.errors.isEmpty }
     let events = Story(report.assessment).events
     guard isOpen,
       rows.count > 1 || rows.contains(where: \.isNotable) && answer.faults.isEmpty
@@ -60,15 +60,5 @@ struct TerminalStory {
     for line in figure.lines(width: page.columns - 2) {
       page.line(line.spans.map { (text: $0.text, style: $0.style) }, indent: 2)
     }
-  }
-
-  /// The command that prints the lines behind the answer.
-  func writeCommand(_ view: String, on page: inout TerminalPage) {
-    let quote = answer.faults.first?.quotes.first
-    guard
-      let options = quote?.viewOptions(report.assessment)
-        ?? Story.viewOptions(report.assessment, quoting: quote?.evidence)
-    else { return }
-    page.line([("see: ", .note), (SanitizedText.line("\(view) \(options)"), .plain)], indent: 0)
   }
 }

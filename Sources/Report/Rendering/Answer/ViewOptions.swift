@@ -1,0 +1,47 @@
+import Basics
+import Diagnosis
+import Findings
+import ReportModel
+
+/// Chooses the options with which `view` prints the lines behind an answer.
+enum ViewOptions {
+  /// The seconds before and after a period that the command covers.
+  private static let context: Int64 = 30
+
+  /// The options for the present fault, the largest past one, or the errors; nil without any.
+  static func of(_ report: TriageReport, quoting quote: Fault.Quote?) -> [String]? {
+    let assessment = report.assessment
+    let largest = assessment.recovered.max {
+      $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
+    }
+    let (incident, past) = (assessment.incidents.first, assessment.isBroken ? nil : largest)
+    let (line, group) = (quote?.evidence ?? past?.outage?.line?.evidence, quote?.group)
+    let hasOutage = (incident?.outage ?? past?.outage) != nil
+    if !hasOutage, let group, let id = group.id, group.extent.count > 1, !group.isOfCompose {
+      let service = assessment.services.count > 1 ? ["--service", group.service] : []
+      return service + ["--where", "errorGroup=\(id)", "--context", "3"]
+    }
+    if let start = incident?.since ?? past?.first, line?.line == nil || line?.time != nil {
+      let times = [line?.time, group?.extent.first.time, incident?.outage?.first, past?.last]
+        .compactMap { $0 }
+      let since = ["--since", word(times.reduce(start, min).adding(seconds: -context))]
+      return incident != nil
+        ? since : since + ["--until", word(times.reduce(start, max).adding(seconds: context))]
+    }
+    if !hasOutage, let line, line.line != nil, let words = plainWords(of: line.text) {
+      return ["--grep", words, "--context", "5"]
+    }
+    let hasErrors = report.errors.entries.contains { !$0.isWarning && $0.status != .startup }
+    return assessment.isBroken || past != nil || hasErrors ? ["--errors"] : nil
+  }
+
+  private static func word(_ time: Timestamp) -> String {
+    "\(Phrase.day(time))T\(Phrase.timeOfDay(time))Z"
+  }
+
+  /// The start of the longest run of letters and blanks, which no redaction or escape has changed.
+  private static func plainWords(of line: String) -> String? {
+    let runs = line.split { !$0.isLetter && $0 != " " }.map(\.trimmingBlanks)
+    return runs.max { $0.count < $1.count }.map { $0.prefix(40).trimmingBlanks }
+  }
+}
