@@ -75,11 +75,12 @@ def replaced() -> None:
     with shop() as project, following(line=inside(project, 'docker compose logs -f | "$LOGTRIAGE"')) as terminal:
         terminal.expect("Used the files")
         project.run("sed -i s/PAGE_SIZE/ROWS/ compose.yaml && docker compose up -d")
-        terminal.expect("FAULTY.*PAGE_SIZE")
+        terminal.expect(r"FAULTY.*\n.*PAGE_SIZE.*\n(.*\n)?note: Used the files")
         project.run("sed -i 's/ROWS/PAGE_SIZE/; s/Kx93/Zq41/' compose.yaml && docker compose up -d")
         terminal.expect("RECOVERED")
         report = terminal.interrupt(status=0).split("UTC: the report")[-1]
         print(report)
+        assert "never started" not in terminal.text, "an analysis ran during the deployment"
         assert re.search(r"(?s)RECOVERED.*requests failed.*PAGE_SIZE", report), report
         assert "Shown at" in report and "Kx93" not in terminal.text, report
 
@@ -102,7 +103,7 @@ def notified() -> None:
     messages = Path("messages").absolute()
     messages.write_text("")
     watch = f'"$LOGTRIAGE" watch --plain --settle 3s --notify "tee -a {messages}" > /dev/null'
-    with shop() as project, following(line=inside(project, watch)):
+    with shop() as project, following(line=f"{watch} -p {project.name}"):
         for command, expected in (
             ("touch app/slow", "FAULTY.*web.*slow"),
             ("rm app/slow", "RECOVERED.*web"),

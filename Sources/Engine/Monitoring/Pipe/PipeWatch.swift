@@ -17,6 +17,7 @@ package final class PipeWatch: Sendable {
   private let environment: [String: String]
   private let origin: PipeOrigin?
   private let analyzeProject: @Sendable () -> BundleReading?
+  private let review: @Sendable (BundleReading) -> BundleReading
   private let show: @Sendable (BundleReading) -> Void
   private let announce: @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
   private let shown = Mutex(ShownFaults())
@@ -29,11 +30,12 @@ package final class PipeWatch: Sendable {
   package init(
     _ knowledge: Background<TriageKnowledge>, _ environment: [String: String], origin: PipeOrigin?,
     analyzeProject: @escaping @Sendable () -> BundleReading?,
+    review: @escaping @Sendable (BundleReading) -> BundleReading,
     show: @escaping @Sendable (BundleReading) -> Void,
     announce: @escaping @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
   ) {
     (self.knowledge, self.environment, self.origin) = (knowledge, environment, origin)
-    self.analyzeProject = analyzeProject
+    (self.analyzeProject, self.review) = (analyzeProject, review)
     (self.show, self.announce) = (show, announce)
   }
 
@@ -62,12 +64,12 @@ package final class PipeWatch: Sendable {
     let session = WatchSession(
       options, knowledge.value, source: LiveEvidence(environment: environment),
       display: SilentDisplay(), redactor: nil)
-    var (gate, project) = (AnswerGate(), ProjectAnswers(analyzeProject))
+    var (gate, project) = (AnswerGate(), ProjectAnswers(analyze: analyzeProject, review: review))
     _ = session.run(takeReportRequest: { false }) {
       if isStopped.load(ordering: .relaxed) { return true }
       guard let lines = session.present?.outcome, !lines.logs.isEmpty else { return false }
       let history = origin?.history
-      let analysis = history.flatMap { project.answer(beside: lines, changes: $0.changes) }
+      let analysis = history.flatMap { project.answer(beside: lines, $0) }
       let stops = session.pipedStops.merging(history?.stops ?? [:], uniquingKeysWith: max)
       let restarting = stops.filter { .now - $0.value < AnswerGate.restartTime }.keys.sorted()
       offer(analysis ?? reading(of: lines), restarting, to: &gate)
@@ -92,8 +94,10 @@ package final class PipeWatch: Sendable {
 
   private func offer(_ reading: BundleReading, _ restarting: [String], to gate: inout AnswerGate) {
     let isBroken = reading.outcome.report.assessment.isBroken
+    let dangers = reading.outcome.report.assessment.remedies.compactMap(\.danger)
     switch gate.take(
-      reading.outcome.gist, isBroken: isBroken, isRestarting: !restarting.isEmpty, at: .now)
+      reading.outcome.gist + dangers, isBroken: isBroken, isRestarting: !restarting.isEmpty,
+      at: .now)
     {
     case .show:
       shown.withLock { $0.take(reading, at: .systemTime) }

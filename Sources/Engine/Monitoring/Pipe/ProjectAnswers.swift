@@ -4,15 +4,20 @@ import ReportModel
 
 /// Analyses the project of a pipe in the background, so that no answer waits for the engine.
 struct ProjectAnswers {
-  /// The reading passes from one thread to the other, and is never used by both.
+  /// The threads only read it.
   private struct Result: @unchecked Sendable {
     let reading: BundleReading?
     let began: ContinuousClock.Instant
   }
 
   private let analyze: @Sendable () -> BundleReading?
+  /// Adds the dangers of repairs, for which the engine needs seconds to list a container's files.
+  private let review: @Sendable (BundleReading) -> BundleReading
+  private let reviewing = BackgroundReading<Result>()
+  private var reviewed: BundleReading?
   private let background = BackgroundReading<Result>()
   private var latest: Result?
+  private var discarded = 0
   private var due = ContinuousClock.now
   private var analysed: (gist: [String], changes: Int) = ([], 0)
   /// Whether the lines show a fault, and when that last changed.
@@ -20,29 +25,51 @@ struct ProjectAnswers {
 
   /// The shortest time between analyses of a stack in which nothing changes, broken or not.
   private static let pause: (broken: Duration, well: Duration) = (.seconds(4), .seconds(20))
+  /// A stack in which containers are made all the time still gets answers.
+  private static let maxDiscarded = 2
 
-  init(_ analyze: @escaping @Sendable () -> BundleReading?) { self.analyze = analyze }
+  init(
+    analyze: @escaping @Sendable () -> BundleReading?,
+    review: @escaping @Sendable (BundleReading) -> BundleReading
+  ) {
+    (self.analyze, self.review) = (analyze, review)
+  }
 
   /// The newest analysis, unless the lines have turned against it since it began.
-  ///
-  /// `changes` counts the engine's events; the next analysis begins if it or the lines' answer is new.
-  mutating func answer(beside outcome: TriageRun.Outcome, changes: Int) -> BundleReading? {
+  mutating func answer(beside outcome: TriageRun.Outcome, _ history: ProjectHistory)
+    -> BundleReading?
+  {
     let (now, isBroken) = (ContinuousClock.now, outcome.report.assessment.isBroken)
     if lines?.isBroken != isBroken { lines = (isBroken, now) }
-    if let result = background.take() {
-      latest = result
-      let isWell = !isBroken && result.reading?.outcome.report.assessment.isBroken != true
-      due = now + max(isWell ? Self.pause.well : Self.pause.broken, (now - result.began) * 5)
-    }
+    let lastStop = history.stops.values.max()
+    if let result = background.take() { take(result, lastStop: lastStop) }
     // A crash loop has events all the time.
     let isRested = now >= (latest?.began ?? now) + Self.pause.broken
-    if now >= due || analysed.gist != outcome.gist || analysed.changes != changes && isRested,
+    let isSettled = lastStop.map { now >= $0 + Self.pause.broken } ?? true
+    let isNew = analysed.gist != outcome.gist || analysed.changes != history.changes && isRested
+    if isSettled, now >= due || isNew,
       background.begin({ [analyze] in Result(reading: analyze(), began: now) })
     {
-      analysed = (outcome.gist, changes)
+      analysed = (outcome.gist, history.changes)
     }
     guard let latest, let reading = latest.reading else { return nil }
     let agrees = reading.outcome.report.assessment.isBroken == isBroken
-    return agrees || latest.began >= lines?.since ?? now ? reading : nil
+    guard agrees || latest.began >= lines?.since ?? now else { return nil }
+    reviewed = reviewing.take()?.reading ?? reviewed
+    if reviewed?.outcome.gist == reading.outcome.gist { return reviewed }
+    _ = reviewing.begin { [review] in Result(reading: latest.reading.map(review), began: now) }
+    return reading
+  }
+
+  /// An analysis that a deployment has overtaken has seen half of each state.
+  private mutating func take(_ result: Result, lastStop: ContinuousClock.Instant?) {
+    if let lastStop, lastStop > result.began, discarded < Self.maxDiscarded {
+      (discarded, due) = (discarded + 1, .now)
+      return
+    }
+    (latest, discarded) = (result, 0)
+    let isBroken =
+      lines?.isBroken == true || result.reading?.outcome.report.assessment.isBroken == true
+    due = .now + max(isBroken ? Self.pause.broken : Self.pause.well, (.now - result.began) * 5)
   }
 }

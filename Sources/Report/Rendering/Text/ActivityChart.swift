@@ -75,5 +75,5 @@ struct ActivityChart {
 
 extension IntervalCounts.Counts {
   /// A failed request mostly comes with an error line, so the two are not added.
-  var failures: Int { max(failed, errors) }
+  var failures: Int { failed > 0 ? failed : errors }
 }

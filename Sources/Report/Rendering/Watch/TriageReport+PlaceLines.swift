@@ -8,7 +8,7 @@ extension TriageReport {
     let faults = Answer(self).faults.prefix(3).map { fault in
       let line = fault.quotes.first.map { " (\($0.text(width: 140)))" } ?? ""
       let change = fault.changes.first.map { change in
-        "; changed: " + ([change.place] + change.rows.prefix(2).map(\.text)).joined(separator: " ")
+        "; changed: " + change.name + change.rows.prefix(2).map { ", line " + $0.text }.joined()
       }
       return fault.headline + line + (change ?? "")
     }
