@@ -592,6 +592,7 @@
       A row has the innermost message, and the last place in the program's own code. It is marked as
       new if the log has no such error before --since, or else before the service's last start.
       Times are in UTC.
+    - Where a file or a container is named errors, write logtriage --errors.
   options:
     --format: output format (default terminal)
   examples:

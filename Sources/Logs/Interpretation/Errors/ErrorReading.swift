@@ -129,6 +129,10 @@ struct ErrorReading {
     if text.holds(#""stack":"#), let fields = text.firstRange(of: #" {""#) {
       text = text[..<fields.lowerBound]
     }
+    // nginx ends each error with the values of its request.
+    if text.holds(", server: "), let values = text.firstRange(of: ", client: ") {
+      text = text[..<values.lowerBound]
+    }
     return text.drop { $0 == " " || $0 == "|" }
   }
 

@@ -90,7 +90,7 @@ extension Fault.Quote {
 
 extension [ErrorList.Entry] {
   /// The group that has a line in its first record, or else the words of its message.
-  fileprivate func stating(_ line: Evidence) -> ErrorList.Entry? {
+  func stating(_ line: Evidence) -> ErrorList.Entry? {
     guard let number = line.line else { return nil }
     let own = filter { $0.id != nil && $0.sample.source == line.source }
     if let exact = own.first(where: {

@@ -19,7 +19,10 @@ enum ViewOptions {
     let hasOutage = (incident?.outage ?? past?.outage) != nil
     if !hasOutage, let group, let id = group.id, group.extent.count > 1, !group.isOfCompose {
       let service = assessment.services.count > 1 ? ["--service", group.service] : []
-      return service + ["--where", "errorGroup=\(id)", "--context", "3"]
+      let words = ownWords(of: group, among: report.errors.entries)
+      return service + (words.map { ["--grep", $0] } ?? ["--where", "errorGroup=\(id)"]) + [
+        "--context", "3",
+      ]
     }
     if let start = incident?.since ?? past?.first, line?.line == nil || line?.time != nil {
       let times = [line?.time, group?.extent.first.time, incident?.outage?.first, past?.last]
@@ -37,6 +40,19 @@ enum ViewOptions {
 
   private static func word(_ time: Timestamp) -> String {
     "\(Phrase.day(time))T\(Phrase.timeOfDay(time))Z"
+  }
+
+  /// Words that all records of a group have, and no other error of its service.
+  private static func ownWords(of group: ErrorList.Entry, among all: [ErrorList.Entry]) -> String? {
+    let others = all.filter { $0.service == group.service && $0 != group }
+      .flatMap { [$0.error.text] + $0.error.outer }.joined(separator: "\n").lowercased()
+    let runs = group.error.text.split(separator: " ").prefix(16).split { word in
+      !word.allSatisfy { $0.isLetter || "_:".contains($0) }
+    }
+    return runs.map { $0.prefix(5).joined(separator: " ") }.first { words in
+      (words.count > 12 || group.error.type.map(words.hasPrefix) == true)
+        && group.sample.text.contains(words) && !others.contains(words.lowercased())
+    }
   }
 
   /// The start of the longest run of letters and blanks, which no redaction or escape has changed.

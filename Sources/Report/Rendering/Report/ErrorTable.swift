@@ -7,7 +7,7 @@ package struct ErrorTable {
   private let list: ErrorList
 
   /// The rows of a short report, and those of a ticket.
-  private static let maxRows = (short: 5, ticket: 30)
+  private static let maxRows = (short: 5, belowStory: 2, ticket: 30)
 
   package init(_ list: ErrorList) { self.list = list }
 
@@ -20,24 +20,25 @@ package struct ErrorTable {
     return page.text
   }
 
-  /// Writes the first rows that the faults do not show, and counts the rest.
-  func write(besides faults: [Fault], command: String, on page: inout TerminalPage) {
-    let shown = faults.flatMap(\.errors)
-    let others = list.entries.filter { !shown.contains($0) }
-    let all = Self.folded(others)
-    // Beside a fault, a warning that has no part in it would only distract.
-    let rows = all.filter { faults.isEmpty || !$0.isWarning || $0.status == .current }.prefix(
-      Self.maxRows.short)
+  /// Writes the first rows that neither a fault nor a past outage quotes, and counts the rest.
+  func write(
+    besides faults: [Fault], past: [Evidence], command: String, on page: inout TerminalPage
+  ) {
+    let shown = faults.flatMap(\.errors) + past.compactMap(list.entries.stating)
+    let all = Self.folded(list.entries.filter { !shown.contains($0) })
+    // Beside a fault or a story, the rows must not push the answer off the screen.
+    let isAlone = faults.isEmpty && past.isEmpty
+    let rows = all.filter { isAlone || !$0.isWarning || $0.status == .current }
+      .prefix(past.isEmpty ? Self.maxRows.short : Self.maxRows.belowStory)
     guard !rows.isEmpty else { return }
     page.blank()
-    let title =
-      rows.allSatisfy(\.isWarning) ? "Warnings" : shown.isEmpty ? "Errors" : "Other errors"
-    write(Array(rows), title: title, isWhole: false, on: &page)
-    if all.count > rows.count {
-      page.line(
-        [("\(all.count - rows.count) more: ", .faint), (SanitizedText.line(command), .plain)],
-        indent: 2)
-    }
+    write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
+    let rest = all.filter { !rows.contains($0) }
+    guard !rest.isEmpty else { return }
+    let more =
+      rest.allSatisfy(\.isWarning)
+      ? Phrase.count(rest.count, "other warning") : "\(rest.count) more"
+    page.line([(more + ": ", .faint), (SanitizedText.line(command), .plain)], indent: 2)
   }
 
   func section(isWhole: Bool) -> Section {
@@ -89,12 +90,13 @@ package struct ErrorTable {
       guard entry.status != .startup else { return [] }
       // Two services that log a failed request may have passed on the same one.
       guard entry.id != nil else { return [entry.service, entry.error.message] }
-      return entry.code.map { [entry.error.type, $0.location] } ?? [entry.id]
+      return entry.code.map { [entry.error.type, $0.location, entry.isWarning ? entry.id : nil] }
+        ?? [entry.id]
     }
     let rows = Dictionary(grouping: entries, by: key)
     return entries.distinct(by: key).map { first in
       var row = first
-      let all = rows[key(first)] ?? []
+      let all = (rows[key(first)] ?? []).filter { $0.isWarning == first.isWarning }
       for other in all.dropFirst() { row.extent.add(other.extent) }
       let (services, kinds) = (Set(all.map(\.service)).count, Set(all.map(\.id)).count)
       if services > 1 { row.service = "\(services) services" }
@@ -107,9 +109,9 @@ package struct ErrorTable {
     Phrase.number(entry.extent.count) + (entry.isPartial ? "+" : "")
   }
 
-  private static func label(of entry: ErrorList.Entry) -> String {
+  private static func label(of entry: ErrorList.Entry, namesLevel: Bool = true) -> String {
     let words = [
-      entry.isNew ? "new" : nil, entry.isWarning ? "warning" : nil,
+      entry.isNew ? "new" : nil, entry.isWarning && namesLevel ? "warning" : nil,
       entry.status == .startup ? "at start" : nil,
     ].compactMap { $0 }
     return words.isEmpty ? "" : "(\(words.joined(separator: " ")))"
@@ -129,8 +131,9 @@ package struct ErrorTable {
     _ entries: [ErrorList.Entry], title: String, isWhole: Bool, on page: inout TerminalPage
   ) {
     guard !entries.isEmpty else { return }
+    let hasErrors = !entries.allSatisfy(\.isWarning)
     let cells =
-      [[title, "count", "last"]]
+      [[hasErrors ? title : "Warnings", "count", "last"]]
       + entries.map { entry in
         let name = entry.service == UnnamedLog.name ? "" : entry.service
         return [
@@ -148,7 +151,7 @@ package struct ErrorTable {
     let hang = page.columns - column < 36 ? 4 : column
     page.line(fronts[0], .strong)
     for (entry, front) in zip(entries, fronts.dropFirst()) {
-      let (label, room) = (Self.label(of: entry), page.columns - hang)
+      let (label, room) = (Self.label(of: entry, namesLevel: hasErrors), page.columns - hang)
       let isBrief = entry.isWarning && entry.status == .other
       let width = isBrief ? room - label.count - 1 : 2 * room - 8
       let message = isWhole ? entry.error.text : DecidingWords.of(entry.error, width: width)

@@ -53,13 +53,13 @@ package struct TerminalRenderer: Sendable {
       ).write(on: &page, story: story)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
-      errors.write(besides: faults, command: command("errors"), on: &page)
+      let past = faults.isEmpty ? Story(report.assessment).events.compactMap(\.line?.evidence) : []
+      errors.write(besides: faults, past: past, command: command("errors"), on: &page)
       let end = page.lineCount
       story.writeActivity(on: &page)
-      if page.lineCount == end, let work = errors.work {
-        page.blank()
-        page.remark("read", .faint, work)
-      }
+      let hasRows = page.lineCount > end
+      page.blank()
+      if !hasRows, let work = errors.work { page.remark("read", .faint, work) }
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }
