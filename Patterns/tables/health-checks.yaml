@@ -12,4 +12,6 @@
 - lines:
     - "Access denied for user 'root'@'localhost' (using password: NO)"
     - "Access denied for user 'root'@'127.0.0.1' (using password: NO)"
+    - "Access denied for user 'mysql'@'localhost' (using password: NO)"
+    - "Access denied for user 'mysql'@'127.0.0.1' (using password: NO)"
   better: mysqladmin ping with a login

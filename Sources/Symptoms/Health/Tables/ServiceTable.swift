@@ -110,7 +110,7 @@ struct ServiceFacts {
         symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
         || symptom.rejectsSetting
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
-        || isCrash && facts.isError && facts.isWithoutWorkSince
+        || isCrash && facts.isError && facts.isWithoutWorkSince && !timeline.endsWithWork
     }
   }
 

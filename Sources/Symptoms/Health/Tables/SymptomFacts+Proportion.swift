@@ -43,7 +43,9 @@ extension SymptomFacts {
   /// A fatal or lasting error is never outweighed, and one that names a peer only by successes.
   var isOutweighed: Bool {
     guard symptom.level < .fatal, symptom.persistence == .attempt else { return false }
-    if successes >= HealthPolicy.workPerError * (occurrences - 1) { return true }
+    // Probes cause errors too, so they count in the proportion while real work succeeds.
+    let probes = successes < occurrences ? 0 : log.probes.count { $0.record > symptom.first.record }
+    if successes + probes >= HealthPolicy.workPerError * (occurrences - 1) { return true }
     let errors = log.end.record - (cadence?.from ?? symptom.first).record - ordinaryRecords
     return isAllAlong && (isEstablished || isSeenAtWork) && symptom.peers.isEmpty
       && ordinaryRecords >= HealthPolicy.workPerError * max(errors, occurrences - 1)

@@ -25,7 +25,10 @@ extension SymptomFacts {
 
   /// Whether a proxy did not reach its server, and has served requests since that was started.
   var isGatewayBack: Bool {
-    symptom.isOfGateway && isBeforeLastStart
+    guard symptom.isOfGateway else { return false }
+    // Caddy logs only the requests that fail.
+    if log.successes.isEmpty, cadence == nil { return precedesAnySuccess }
+    return isBeforeLastStart
       && log.successes.count { seconds(from: stack.lastStart, to: $0.time) ?? 0 > 0 }
         >= HealthPolicy.minRepeats
   }
