@@ -169,7 +169,8 @@ struct ChangeFacts {
   /// Whether the service has crashed, or its work or that of a client has failed, ever since.
   var hasFailedSince: Bool {
     let names = failure.clients.union([failure.root])
-    return !hasSucceeded && (failure.isFailing || names.contains { change.succeeded?[$0] == false })
+    if names.contains(where: { change.succeeded?[$0] == false }) { return !hasSucceeded }
+    return !hasSucceeded && failure.isFailing && (isNamed || !change.isProven)
   }
 
   /// Whether all conditions hold under which a change is more than a note.

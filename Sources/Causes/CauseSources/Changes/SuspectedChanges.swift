@@ -40,13 +40,17 @@ package struct SuspectedChanges: CauseSource {
         confidence: isConfirmed ? .confirmed : .likely, failureClass: symptoms.classes.first)
       let line = departure(of: root)?.line ?? stack.decisive[root]?.evidence
       candidate.cause.incident = root
+      // A count of changes says less than the error.
+      candidate.cause.isLastResort = first.link != .named && linked.count > 1
       candidate.cause.last = [line?.time, stack.lastError(of: root)].compactMap { $0 }.max()
       candidate.quote(line?.text.isEmpty == false ? line : nil)
       let reverts = Reverts(stack: stack, symptoms: symptoms)
       let (held, trials) = (reverts.hold(of: first), reverts.trials(of: linked))
       candidate.peer = first.change.shown.service
       if trials.isEmpty || held != nil && first.link == .named || held == .adoptedPassword {
-        candidate.advise(stack.advice.check(changeOf: first.change.shown.place))
+        let back = stack.advice.adapt(nil, orPin: nil, former: "the former one", mayHaveData: true)
+        candidate.advise(
+          first.shown.isOfImage ? back : stack.advice.check(changeOf: first.change.shown.place))
         candidate.cause.facts = [held?.reason].compactMap { $0 }
       } else {
         candidate.repair = .reversed(trials, forward: nil)

@@ -174,7 +174,7 @@ enum CauseTable {
     case .lastResort:
       CauseRow(
         yields: { $1.leads(to: $0) || $0.isMereCrash && !$1.isMereCrash },
-        replaces: { $0.accounts(for: $1) || $1.isMereCrash && !$0.isMereCrash })
+        replaces: { $0.accounts(for: $1) || $1.isMereCrash })
     case .possible: CauseRow(replaces: { _, _ in false })
     }
   }

@@ -81,6 +81,10 @@ import Testing
     #expect(!isBlamed { change, _ in change.failedBefore = ["api"] })
     #expect(!isBlamed { change, _ in change.shown.workedUntil = nil })
     #expect(!isBlamed { change, _ in change.succeeded = ["api": true] })
+    let afterWork = isBlamed { change, failure in
+      (change.isProven, failure.isDeviation) = (true, true)
+    }
+    #expect(afterWork == error.contains("backoff_time"))
     #expect(!isBlamed { _, failure in failure.hasWorked = false })
     #expect(!isBlamed { _, failure in failure.isFailing = false })
     #expect(!isBlamed { _, failure in failure.isErrorUsual = true })
