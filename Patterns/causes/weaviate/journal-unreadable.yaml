@@ -1,4 +1,4 @@
-title: The journal of a repair cannot be read
+title: A repair may be open; its journal is unreadable
 explanation: >-
   The repair may be open, with data set aside and clients stopped. Its journal belongs to the user who
   began it, or is damaged.
