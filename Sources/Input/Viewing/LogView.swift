@@ -1,3 +1,4 @@
+import Basics
 import Docker
 import Findings
 package import Intake
@@ -62,7 +63,7 @@ package struct LogView {
       merged.services.insert(service)
       guard isWanted(service) else { continue }
       let queue = merged.addQueue(
-        service: service, container: set.files.first?.container, paths: paths)
+        service: service, container: container(of: set, service), paths: paths)
       queue.isForeign = cursor.isForeign
       if !set.name.first.contains(Evidence.logFilesFolder) {
         cursor.container = containers.first { $0.service == service }
@@ -77,6 +78,14 @@ package struct LogView {
     }
     merged.start(events: withEvents ? events.filter { isWanted($0.service) } : [])
     return merged
+  }
+
+  /// The container of a log; one that its file is named after lacks the project, as in compose's lines.
+  private func container(of set: LogSet, _ service: String) -> String? {
+    if let stated = set.files.first?.container { return stated }
+    let name = LogChoice.stem(of: set.name.first.lastPathPart ?? "")
+    guard name != service, names[name] == service else { return nil }
+    return String(name[(name.ranges(of: service).last?.lowerBound ?? name.startIndex)...])
   }
 
   /// Gives each container of a combined log a queue: compose prints them in no order of time.

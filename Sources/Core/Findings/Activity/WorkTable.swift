@@ -26,7 +26,7 @@ package struct WorkTable {
         guard let usual = timing.durations.below(limit).median, limit >= 2 * usual else {
           return []
         }
-        return bursts.kept.filter { $0.count > 1 && $0.spent?.mean ?? 0 >= 10 * usual }
+        return bursts.kept.filter { $0.count > 2 && $0.spent?.mean ?? 0 >= 10 * usual }
       }
       return byLimit.first { !$0.isEmpty } ?? []
     }

@@ -111,7 +111,7 @@ package struct LogChoice {
   /// The file's name without the endings of logs, of the engine's own files and of rotation.
   ///
   /// A number at the end stays: `db-1.log` and `db-2.log` may be two services.
-  static func stem(of name: String) -> String {
+  package static func stem(of name: String) -> String {
     var stem = Substring(name)
     while let dot = stem.lastIndex(of: "."), dot > stem.startIndex {
       let ending = stem[stem.index(after: dot)...]

@@ -128,6 +128,14 @@ import Testing
     #expect(output == "api-1 | one\napi-2 | two\ndb    | three\n")
   }
 
+  @Test func replicasWithAFileEachKeepTheirNumbers() throws {
+    let files = [
+      "compose.yaml": "services:\n  api: {image: a}\n  db: {image: b}\n",
+      "shop-api-1.log": "one\n", "shop-api-2.log": "two\n", "shop-db-1.log": "three\n",
+    ]
+    #expect(try Self.run(files).output == "api-1 | one\napi-2 | two\ndb    | three\n")
+  }
+
   @Test func eachRecordIsOneObject() throws {
     var files = Self.shop
     files["odd.log"] = Self.stamped([(9, "a \"b\" \\ \u{7} \u{202e} ##[error]")])
