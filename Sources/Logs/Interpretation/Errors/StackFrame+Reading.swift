@@ -63,7 +63,8 @@ extension StackFrame {
 
   /// Reads `at f (/app/a.js:7:3)`, `at a.Shop.open(Shop.java:7)` and `at F() in /A.cs:line 7`.
   private static func afterAt(_ text: Substring) -> Place? {
-    guard text.hasPrefix("at ") else { return nil }
+    // Logback names the jar of a frame, and one within the program's own is a dependency.
+    guard text.hasPrefix("at "), !text.holds(".jar!/") else { return nil }
     if let (_, place) = split(text, at: ") in ") { return split(place, at: ":line ") }
     guard let open = text.lastIndex(of: "(") else {
       return text.split(separator: " ").last.flatMap {

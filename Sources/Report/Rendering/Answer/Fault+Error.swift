@@ -16,10 +16,12 @@ extension Fault {
     for index in quotes.indices { quotes[index].group = entries.stating(quotes[index].evidence) }
     // The lines of one trace are one error.
     if quotes.count > 1, quotes[0].group != nil, quotes[0].group == quotes[1].group {
+      let message = Prose.letters(quotes[0].group?.error.message ?? "").prefix(40)
+      if !Prose.letters(quotes[0].evidence.text).contains(message) { quotes.swapAt(0, 1) }
       quotes[1].group = nil
     }
     if quotes.count > 1, let first = quotes[0].group, let line = quotes[1].evidence.line,
-      first.extent.first.line < line, line < first.sample.line ?? 0, first.code != nil
+      first.extent.first.line <= line, line < first.sample.line ?? 0, first.code != nil
     {
       quotes.remove(at: 1)
     }
@@ -66,6 +68,11 @@ extension Fault {
       facts.insert("Logged with: " + DecidingWords.of(outer, keywords: [], width: 210), at: 0)
     }
     if code?.file != nil { quotes = Array(quotes.prefix(1)) }
+    // A long line is cut around a keyword, which may cost it the start of its message.
+    if logged != nil, text != error.text, quotes[0].evidence.text.count > 2 * Self.maxHeadlineError
+    {
+      quotes[0].error = error
+    }
     if let quote = quotes.first, quote.evidence.around == nil {
       quotes[0].isInHeadline = text == error.text && quote.evidence.text.hasSuffix(error.message)
     }

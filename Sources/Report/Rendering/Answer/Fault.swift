@@ -17,6 +17,8 @@ struct Fault {
     var group: ErrorList.Entry?
     /// Whether the headline has its whole message.
     var isInHeadline = false
+    /// What is shown in place of a long line.
+    var error: LoggedError?
 
     /// How often the log has it: `59 times, last at 01:58:30 UTC`; nil for a single line.
     var frequency: String? {
@@ -31,7 +33,8 @@ struct Fault {
 
     /// The most relevant part of the line, in at most `width` cells.
     func text(width: Int) -> String {
-      DecidingWords.of(evidence.text, keywords: keywords, objects: objects, width: width)
+      error.map { DecidingWords.of($0, width: width) }
+        ?? DecidingWords.of(evidence.text, keywords: keywords, objects: objects, width: width)
     }
   }
 
