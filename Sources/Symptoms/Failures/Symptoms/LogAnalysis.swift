@@ -164,6 +164,7 @@ package struct LogAnalysis: Sendable {
       line.candidate.messageText.contains($0)
     }
     symptom.isCountPartial = line.candidate.isCountPartial && line.count > 1
+    symptom.hasLevel = line.level > 0
     symptom.isPeriodic = line.candidate.isSteady
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom

@@ -3,6 +3,7 @@ import Findings
 /// The latest starts and successful requests in the whole stack.
 struct StackActivity {
   let now: Timestamp?
+  let isOneLog: Bool
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
   /// The latest start of a working container that its restart policy never restarted.
@@ -41,6 +42,7 @@ struct StackActivity {
 
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {
     self.now = now
+    isOneLog = timelines.count == 1
     let working = timelines.filter { !$0.hasCrashed(at: now) }
     crashedClientStarts = Dictionary(
       timelines.filter { $0.hasCrashed(at: now) }.flatMap { client in

@@ -39,8 +39,13 @@ struct SymptomFacts {
       || !isKnown && log.ready != nil && !isNearEnd
   }
 
-  /// Whether it is a warning, unless that names a known fault of a program which never got ready.
-  var isMereWarning: Bool { symptom.level == .warning && (!isKnown || service.hasServed) }
+  /// Whether it is a warning, unless it may say why a program never got ready.
+  ///
+  /// A complaint without a level may say so at the end of the one log that somebody chose.
+  var isMereWarning: Bool {
+    let mayBeReason = isKnown || !symptom.hasLevel && isNearEnd && stack.isOneLog
+    return symptom.level == .warning && (service.hasServed || !mayBeReason)
+  }
 
   /// Whether it is about a rejected client, in a service that calls no other.
   var isAboutUnknownClient: Bool {

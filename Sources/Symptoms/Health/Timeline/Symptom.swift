@@ -39,6 +39,8 @@ package struct Symptom: Equatable, Sendable {
 
   package var kind = Kind.line
   package var level: Level
+  /// Whether the line states its level; otherwise its words suggest it.
+  package var hasLevel = true
   /// The message, on one line.
   package var text: String
   /// The class, if a rule matches the message; it is never guessed.
