@@ -73,12 +73,15 @@ struct PeriodCauses {
     }
   }
 
-  /// A finding knows only its first and last time, so the period's own line must agree with it.
+  /// A finding knows only its first and last time, so the period must hold both, or its line agree.
   private static func isLinked(_ cause: FoundCause, to incident: Incident) -> Bool {
     let shown = incident.outage?.line?.failureClass
     guard cause.isEcho else {
-      return shown.map { $0 == cause.failureClass }
-        ?? cause.subjects.contains(.service(incident.root))
+      let isWithin = [cause.first, cause.last].allSatisfy { time in
+        incident.outage?.meets(time, nil, of: incident.root) == true
+      }
+      return shown != nil && shown == cause.failureClass
+        || cause.subjects.contains(.service(incident.root)) && (shown == nil || isWithin)
     }
     // An echo is the best that is known where nothing behind the front is.
     guard let outage = incident.outage, shown?.isAboutPeer != false else { return false }

@@ -40,15 +40,16 @@ extension Outage {
     let isRestarted = !isOpen && restarted.contains(service)
     switch (kind, service == root ? basis : .unknown) {
     case (.down, _):
-      return isOpen ? "is down: it was stopped amid its work" : "was down, and was started again"
+      return isOpen
+        ? "is down: it was stopped amid its work" : "was down until it was started again"
     case (.slow, _):
       let own = slowWork.first { $0.service == service }
       return "\(be) slow" + (isOpen ? own.map { ": " + $0.comparison("takes") } ?? "" : "")
     case (.stalled, _) where service != front: return "\(be) holding up the \(unit)s of \(front)"
     case (.stalled, _) where measure == .skipped: return "\(be) stalled: each run \(be) skipped"
     case (.stalled, _): return "\(be) stalled with unfinished \(unit)s"
-    case (_, .ended):
-      return "ended when the failures began" + (isRestarted ? ", and was started again" : "")
+    case (_, .ended) where isRestarted: return "was down until it was started again"
+    case (_, .ended): return "went down when the failures began"
     case (_, .named) where isRestarted: return "could not be reached until it was started again"
     case (_, .named) where line?.failureClass?.isAboutPeer == true: return "did not respond"
     case (_, .named): return "is named in the errors of its clients"

@@ -20,6 +20,8 @@ enum RootTable {
     RootRow(.ended) { $0.outage.kind == .down ? $0.outage.front : nil },
     // A scheduler logs `another run holds the lock, skipping`.
     RootRow(.logged) { $0.outage.line?.service },
+    // The application is deployed, and then raises `KeyError` at each request.
+    RootRow(.logged) { $0.endedServer.flatMap($0.raisingExceptions) },
     // Redis is killed for its memory again and again.
     RootRow(.ended) { $0.endedServer },
     // The application logs `cache:6379: OOM command not allowed`.
@@ -85,6 +87,13 @@ extension OutageOnset {
       mayCause(service.name)
         && !lines.contains { $0.service.name == service.name && !$0.meaning.peers.isEmpty }
     }?.name
+  }
+
+  fileprivate func raisingExceptions(_ name: String) -> String? {
+    lines.first { line in
+      line.service.name == name && line.meaning.isException
+        && line.burst.count >= HealthPolicy.minRepeats
+    }?.service.name
   }
 
   fileprivate func namedPeer(by isWitness: (Line) -> Bool) -> String? {
