@@ -63,6 +63,7 @@ package struct ErrorList: Equatable, Sendable {
   package var omitted: Int = 0
   /// The services that show work, the busiest first.
   package var work: [Work] = []
+  package var services: Int = 0
   /// The records of all logs, and the times of the first and the last.
   package var records: Int = 0
   package var first: Timestamp?

@@ -3,7 +3,7 @@
 
 usage: Tests/EndToEnd/reports/see.py LOGTRIAGE FOLDER...
 
-A FOLDER is a stack, or holds cases that each have a case.yaml.
+A FOLDER is a stack, or holds cases that each have a case.yaml or a truth.json.
 """
 
 import collections
@@ -25,7 +25,7 @@ def run(*words: str) -> str:
 
 
 def inputs(folder: pathlib.Path) -> Iterator[pathlib.Path]:
-    for case in sorted(path.parent for path in folder.rglob("case.yaml")) or [folder]:
+    for case in sorted({path.parent for name in ("case.yaml", "truth.json") for path in folder.rglob(name)}) or [folder]:
         yield case / "bundle.tar.gz" if (case / "bundle.tar.gz").exists() else case
 
 
@@ -82,7 +82,7 @@ def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
     if report["verdict"] == "recovered":
         quote = (fault.get("outage") or {}).get("line")
     else:
-        first = re.search(r"(?m)^  \S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
+        first = re.search(r"(?m)^  (?:Logged at )?\S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
         quote = first and (first[2] or error_in_headline(text))
         if first and first[1]:
             counted = int(first[1].replace(",", ""))

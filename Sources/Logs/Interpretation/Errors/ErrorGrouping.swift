@@ -56,6 +56,10 @@ struct ErrorGrouping: Sendable {
     if TraceRules.opening(record.message.firstLine) != .none { return .error }
     if event.namedLevel ?? .info >= .error { return .error }
     let text = record.text.string(limit: 2000)
+    // Python's warnings, and Django's line for a status 404, have no level.
+    if text.holds("Warning: ") && text.holds(".py:") || text.hasPrefix("Not Found: /") {
+      return .warning
+    }
     if let level = Complaints.level(of: text) { return level }
     let isKnown = rules.messageRules(matching: text).contains {
       $0.role == .failure || $0.role == .givenUp

@@ -14,6 +14,11 @@ struct ErrorReading {
     "err.stack", "error.stack", "error.stack_trace", "exception.stacktrace", "stack", "stack_trace",
     "exc_info", "traceback", "exception", "Exception", "@x", "err.message", "error.message",
   ]
+  /// The starts of lines that only go on with the error before them.
+  private static let trailers = [
+    "During handling of the above", "The above exception was", "(Background on this error",
+    "[SQL: ", "[parameters: ", "<html",
+  ]
   private static let maxBytes = 1 << 17
   private static let maxOuter = 4
 
@@ -28,7 +33,8 @@ struct ErrorReading {
     var text = message
     if let reason { text += (reason.utf8.contains(0x0A) ? "\n" : ": ") + reason }
     if text.holds(#"\n"#), text.beforeInlineStack != nil {
-      text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t")
+      text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t").replacing(
+        #"\""#, with: "\"")
     }
     self.init(
       lines: text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init))
@@ -136,9 +142,10 @@ struct ErrorReading {
     return text.drop { $0 == " " || $0 == "|" }
   }
 
-  /// Whether the record has only the frames of a trace whose error is in another record.
+  /// Whether the record only goes on with an error that another record states.
   func isFragment(of record: Record) -> Bool {
     guard error.type == nil, record.level == nil else { return false }
+    if Self.trailers.contains(where: error.message.hasPrefix) { return true }
     let hasFrames = TraceRules.hasTrace(record.text) || record.text.contains("  File \"")
     return StackFrame(line.text) != nil && LineForm(line.text).isFrame
       || TraceRules.isRestOfTrace(record.text)

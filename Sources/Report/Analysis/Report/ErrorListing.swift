@@ -27,6 +27,7 @@ struct ErrorListing {
       if service.activity.requests > 0 { list.work.append(.init(service.name, service.activity)) }
     }
     list.entries.sort { Self.rank($0) > Self.rank($1) }
+    list.services = timelines.count
     list.work.sort { $0.count > $1.count }
     list.first = timelines.compactMap(\.log.start).min()
     list.last = timelines.compactMap(\.log.end.time).max()

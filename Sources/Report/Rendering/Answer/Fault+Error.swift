@@ -42,9 +42,8 @@ extension Fault {
     let own = quotes.indices.filter {
       quotes[$0].group?.service == status.name && quotes[$0].group?.isWarning == false
     }
-    if let best = own.first(where: { quotes[$0].group?.error.type != nil && cause == nil }) {
-      quotes.swapAt(0, best)
-    }
+    let best = own.first { quotes[$0].group?.error.type != nil } ?? own.first
+    if let best, cause == nil { quotes.swapAt(0, best) }
     let group = quotes.first?.group.flatMap {
       $0.service == status.name && !$0.isWarning ? $0 : nil
     }
@@ -66,6 +65,9 @@ extension Fault {
       !quotes[0].evidence.text.contains(outer)
     {
       facts.insert("Logged with: " + DecidingWords.of(outer, keywords: [], width: 210), at: 0)
+    }
+    if code != nil {
+      quotes.removeAll { $0.group == nil && $0.evidence.text.contains("  File \"") }
     }
     if code?.file != nil { quotes = Array(quotes.prefix(1)) }
     // A long line is cut around a keyword, which may cost it the start of its message.

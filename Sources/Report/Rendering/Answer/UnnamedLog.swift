@@ -4,7 +4,7 @@ import Findings
 struct UnnamedLog {
   private let isPresent: Bool
 
-  static let name = "stdin"
+  private static let name = "stdin"
 
   init(among services: [ServiceStatus]) { isPresent = services.contains { $0.name == Self.name } }
 

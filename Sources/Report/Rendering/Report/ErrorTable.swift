@@ -68,7 +68,7 @@ package struct ErrorTable {
     guard list.records > 0 else { return nil }
     let period = Phrase.period(list.first, list.last).map { " (\($0))" } ?? ""
     var parts = list.work.prefix(3).map { work in
-      let name = work.service == UnnamedLog.name ? "" : " in \(work.service)"
+      let name = list.services == 1 ? "" : " in \(work.service)"
       return
         "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
     }
@@ -135,7 +135,7 @@ package struct ErrorTable {
     let cells =
       [[hasErrors ? title : "Warnings", "count", "last"]]
       + entries.map { entry in
-        let name = entry.service == UnnamedLog.name ? "" : entry.service
+        let name = list.services == 1 ? "" : entry.service
         return [
           "  " + Wrapping.cut(name, width: page.columns / 5), Self.count(of: entry),
           last(of: entry),

@@ -15,8 +15,8 @@ struct TerminalAnswer {
   static let maxFaults = 5
   private static let maxTableRows = 4
 
-  /// Writes the answer; `story` has the past outages, which stand before the remarks.
-  func write(on page: inout TerminalPage, story: TerminalStory) {
+  /// Writes the verdict and the faults.
+  func write(on page: inout TerminalPage) {
     headline(answer.headline, id: answer.faults.first?.cause?.id, on: &page)
     for caveat in answer.caveats { page.remark("note", .caution, caveat) }
     for (index, fault) in answer.faults.prefix(Self.maxFaults).enumerated() {
@@ -34,7 +34,9 @@ struct TerminalAnswer {
       let rest = answer.faults.dropFirst(Self.maxFaults).compactMap(\.services.first)
       page.remark("note", .note, "--verbose has more faults, of \(Phrase.list(rest, max: 8))")
     }
-    story.writeOutages(on: &page)
+  }
+
+  func writeRemarks(on page: inout TerminalPage) {
     for remark in answer.remarks {
       page.remark(remark.label.rawValue, remark.label == .risk ? .caution : .note, remark.text)
       page.verbatim(remark.command ?? "", indent: 7) { _ in .note }
@@ -52,7 +54,9 @@ struct TerminalAnswer {
     let width = (page.columns - 12) * (fault.cause?.confidence == .confirmed ? 2 : 5)
     for quote in fault.quotes {
       let frequency = quote.frequency.map { " (\($0))" } ?? ""
-      page.location(quote.citation + frequency, link: links[quote.evidence.source])
+      page.location(
+        (quote.isInHeadline ? "Logged at " : "") + quote.citation + frequency,
+        link: links[quote.evidence.source])
       guard !quote.isInHeadline else { continue }
       page.quote(quote.text(width: width), around: quote.evidence.around)
     }

@@ -48,9 +48,11 @@ package struct TerminalRenderer: Sendable {
       TerminalBrief(answer: Answer(report)).write(on: &page)
     case .normal:
       let story = TerminalStory(report: report, answer: Answer(report))
-      TerminalAnswer(
+      let answer = TerminalAnswer(
         answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links
-      ).write(on: &page, story: story)
+      )
+      answer.write(on: &page)
+      story.writeOutages(on: &page)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
       let past = faults.isEmpty ? Story(report.assessment).events.compactMap(\.line?.evidence) : []
@@ -59,6 +61,7 @@ package struct TerminalRenderer: Sendable {
       story.writeActivity(on: &page)
       let hasRows = page.lineCount > end
       page.blank()
+      answer.writeRemarks(on: &page)
       if !hasRows, let work = errors.work { page.remark("read", .faint, work) }
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))

@@ -47,6 +47,7 @@ import Testing
 
   @Test(arguments: [
     "2026-01-01 10:00:00 INFO the error page was built", "checked 7 carts, 0 failed",
+    "(Background on this error at: https://sqlalche.me/e/20/f405)",
     #"10.0.0.1 - - [01/Jan/2026:10:00:00 +0000] "GET /errors HTTP/1.1" 200 3"#,
   ])
   func aWordOfFailureAloneIsNoError(line: String) { #expect(error(line) == nil) }
