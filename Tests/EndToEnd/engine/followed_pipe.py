@@ -104,7 +104,7 @@ def start(image: str, port: int) -> None:
 
 def check_ticket(image: str) -> None:
     with following("-o ticket.md") as terminal:
-        terminal.expect("FAULTY.*8001")
+        terminal.expect(r"FAULTY[^\x1b]*8001")
         terminal.interrupt(status=1)
     ticket = Path("ticket.md").read_text()
     screen = "\n".join(ticket.splitlines()[:30])
@@ -116,7 +116,7 @@ def check_ticket(image: str) -> None:
 
 def check_other_readers() -> None:
     with following("--no-project") as terminal:
-        terminal.expect("FAULTY.*refused")
+        terminal.expect(r"FAULTY[^\x1b]*refused")
         terminal.interrupt(status=1)
         assert "compose.yaml:" not in terminal.text, terminal.text
     # The same names and words at other times are those of another stack.
@@ -146,7 +146,7 @@ def walk(image: str) -> None:
     with following() as terminal:
         terminal.expect("HEALTHY|RECOVERED")
         start(image, 8001)
-        terminal.expect("FAULTY.*8001")
+        terminal.expect(r"FAULTY[^\x1b]*8001")
         terminal.expect(r"worker +\| ERROR cannot connect to \S+8001/ with <password")
         check_ticket(image)
         check_other_readers()

@@ -61,10 +61,10 @@ def two_faults() -> None:
             terminal.expect("FAULTY +worker")
             project.run("mv app/gone app/url && docker compose start worker")
             # The verdict is drawn again below each new line, so only another fault would be wrong.
-            headlines = re.findall(r"FAULTY .*", terminal.expect("RECOVERED"))
+            headlines = re.findall(r"FAULTY [^\x1b]*", terminal.expect("RECOVERED"))
             assert all("/app/url" in headline for headline in headlines), headlines
             project.run("printf http://api:8001/ > new && docker compose restart worker && mv new app/url")
-            terminal.expect("FAULTY.*refused")
+            terminal.expect(r"FAULTY[^\x1b]*refused")
             report = terminal.interrupt(status=1)
             assert re.search(r"\bline \d+", report) and "8001" in report, report
             assert re.search(r"worker +\| order \d+ processed", terminal.text), terminal.text
