@@ -18,6 +18,10 @@ enum RestartLoop {
       guard !isEngineKnown, isBanner(line), line.count >= HealthPolicy.minLoopStarts,
         Double(line.gaps?.upperBound ?? 0) / 1e9 <= HealthPolicy.maxLoopRun
       else { return false }
+      // Starts without times may be days apart, so a run that answers to its end is no crash.
+      if line.gaps == nil, activity.lastRequests.all.last?.record == activity.records {
+        return false
+      }
       // The loop goes on if the present run is not much longer than the others.
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && activity.records - line.last <= 2 * run

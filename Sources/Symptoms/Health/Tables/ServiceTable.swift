@@ -103,14 +103,15 @@ struct ServiceFacts {
   /// Other lines prove nothing: many working programs log the same error for years.
   var failsAtWork: Bool {
     zip(symptomFacts, decisions).contains { facts, decision in
-      guard decision.status == .current else { return false }
       let symptom = facts.symptom
-      let isCrash = symptom.isException || symptom.level == .fatal && !symptom.isAboutClient
+      guard decision.status == .current else {
+        return decision.status == .unconfirmed && facts.looksLikeCrash && facts.isStuck
+      }
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
         || symptom.rejectsSetting
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
-        || isCrash && facts.isError && facts.isWithoutWorkSince && !timeline.endsWithWork
+        || facts.looksLikeCrash
     }
   }
 

@@ -134,7 +134,7 @@ extension SymptomFacts {
   /// Whether an excerpt shows failed attempts to reach a peer that do not go on.
   var isPassingPeerError: Bool {
     symptom.isAboutPeer && symptom.level < .fatal && !isEstablished && !goesOn
-      && secondsSince ?? 0 >= HealthPolicy.minQuiet
+      && secondsSince.map { $0 >= HealthPolicy.minQuiet } ?? (log.end.time != nil && !isNearEnd)
   }
 
   /// Whether a series of successes, or a long one of ordinary records, has come since.
@@ -148,7 +148,7 @@ extension SymptomFacts {
     service.symptoms.contains { other in
       other.level >= .error && !other.isRoutine
         && other.count(after: symptom.last.record) >= HealthPolicy.minRepeats
-        && other.last.seconds(since: symptom.last) ?? 0 >= HealthPolicy.minQuiet
+        && other.last.seconds(since: symptom.last) ?? .infinity >= HealthPolicy.minQuiet
     }
   }
 

@@ -73,6 +73,11 @@ extension SymptomFacts {
       && servedSince.allSatisfy { $0 <= HealthPolicy.sameEvent }
   }
 
+  var looksLikeCrash: Bool {
+    (symptom.isException || symptom.level == .fatal && !symptom.isAboutClient) && isError
+      && isWithoutWorkSince && !service.endsWithWork
+  }
+
   /// Whether the last thing that a server did ended in an error of its own.
   var endsLastWork: Bool {
     guard isError, !symptom.isRoutine, isWithoutWorkSince, !isBeforePeerReady else { return false }

@@ -64,6 +64,14 @@ extension SymptomTableTests {
     Case(
       "an exception, then probes", piped.logs(exception, at: [30]).logs(.probe, every: 1, 31...50),
       at: 50, .current, "no-work-since"),
+    Case(
+      "three failed requests, minutes apart",
+      busy.logs(.requests(.failedRequests), every: 900, 98_000...100_000), at: 100_000, .current,
+      "requests-fail"),
+    Case(
+      "some each day, from the start on",
+      busy.logs(.requests(.failedRequests), every: 3000, 9...99_500), at: 100_000, .background,
+      "rare"),
     Case("an exception, then work", thenWork(exception), at: 50, .background, "once-then-work"),
     Case(
       "a banner that the failed boot had too",
