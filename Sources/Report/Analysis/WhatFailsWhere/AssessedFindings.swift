@@ -93,7 +93,8 @@ struct AssessedFindings {
   var ignoredNote: String? {
     let lines = timelines.timelines.flatMap(\.symptoms).filter { $0.isIgnored && !$0.isSummary }
     return ignored.note(
-      findings: all.all.count(where: isIgnored), lines: lines.reduce(0) { $0 + $1.count })
+      findings: all.all.count(where: isIgnored) + (timelines.outages?.ignored ?? 0),
+      lines: lines.reduce(0) { $0 + $1.count })
   }
 
   /// Whether a finding is about an earlier run, such as an OOM kill of a container that runs again.

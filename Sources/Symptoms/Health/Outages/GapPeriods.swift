@@ -119,7 +119,13 @@ struct GapPeriods {
     let seconds = before.first.map { start.seconds(since: intervals.start(of: $0)) } ?? 0
     guard done >= OutagePolicy.minMissedWork, seconds >= OutagePolicy.minStall else { return nil }
     let missed = Int(min(1e9, Double(done) * gap.seconds / seconds))
-    guard missed >= OutagePolicy.minMissedWork else { return nil }
+    // One person's clicks come in bunches, with long pauses for most of the time.
+    let pauses = (activity.gaps?.kept ?? []).filter { pause in
+      pause.seconds > HealthPolicy.quietGaps * seconds / Double(done)
+        && (1...seconds).contains(gap.before.seconds(since: pause.before) ?? 0)
+    }
+    let isSteady = pauses.map(\.seconds).reduce(0, +) < seconds / 2
+    guard missed >= OutagePolicy.minMissedWork, isSteady else { return nil }
     return Burst(first: gap.before, last: gap.after, count: missed)
   }
 

@@ -3,6 +3,8 @@ package import Findings
 /// The outages of a stack, past and present, and what they say about the symptoms of its services.
 package struct StackOutages {
   private var all: [Outage] = []
+  /// How many the user accepts.
+  package private(set) var ignored: Int = 0
   private let rules: any LineInterpreter
 
   /// Finds and explains the outages of work, apart from those that the user accepts.
@@ -12,7 +14,8 @@ package struct StackOutages {
   ) {
     self.rules = rules
     all = explained(OutagePeriods(services: services).ofWork(rules, now: now), services)
-      .filter { !isIgnored($0) }
+    ignored = all.count(where: isIgnored)
+    all.removeAll(where: isIgnored)
   }
 
   private func explained(_ periods: [Outage], _ services: [ServiceTimeline]) -> [Outage] {

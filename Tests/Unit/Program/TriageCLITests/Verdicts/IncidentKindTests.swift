@@ -115,6 +115,16 @@ import Testing
     #expect(try log.told() == told)
   }
 
+  @Test(arguments: [true, false]) func aRestartEndsAnOutageOnlyAfterSteadyWork(isSteady: Bool)
+    throws
+  {
+    var log = Log()
+    for second in 0..<130 where isSteady || second % 60 < 10 { log.request(at: second) }
+    log.add("api-1", at: 800, "Server listening on 0.0.0.0:8000")
+    for second in 805..<815 { log.request(at: second) }
+    #expect(try log.told() == (isSteady ? ["api was down"] : []))
+  }
+
   @Test(arguments: [(160, ["api is down"]), (105, [])])
   func aStoppedServiceIsDownIfTheStackGoesOn(end: Int, told: [String]) throws {
     var log = Log()

@@ -109,10 +109,8 @@ import Testing
         outage: .init(requests: all, route: period.isWhole ? nil : "POST /orders"))
     }
     #expect(try night.json().recovered == expected)
-    let counted = try #require(try night.report().firstMatch(of: /since (\d\d):(\d\d):(\d\d) UTC/))
-    let since = [counted.1, counted.2, counted.3].reduce(0) { $0 * 60 + (Int($1) ?? 0) }
-    #expect(
-      try night.report().contains("\(requests.count { $0.second >= since }) requests, none failed"))
+    let failed = requests.count(where: \.isFailed)
+    #expect(try night.report().contains("1,700 requests, \(failed) failed"))
   }
 
   @Test(arguments: [(100, "RECOVERED"), (2, "HEALTHY")])
