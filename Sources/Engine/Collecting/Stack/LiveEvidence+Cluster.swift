@@ -43,11 +43,6 @@ extension LiveEvidence {
       query.indexTestSeconds = testSeconds
       if usesContainerKeys {
         query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }
-        // A node would log each request of a lesser key as a client's error.
-        let rooted = inspections.filter { ClusterKey.isRoot($0.variable) }.map(\.service)
-        if bearer != nil, !rooted.isEmpty {
-          query.acceptedKeys = query.ownKeys(nodes.filter { rooted.contains($0.service) })
-        }
       }
       return query
     }

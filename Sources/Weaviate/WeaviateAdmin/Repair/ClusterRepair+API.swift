@@ -1,6 +1,7 @@
 import Basics
 import WeaviateCopy
 import JSON
+import Synchronization
 import Weaviate
 
 /// The requests that repairs share.
@@ -16,7 +17,7 @@ extension ClusterRepair {
     var request = HTTPRequest(
       method, try base(of: node) + path, headers: headers, body: body, timeout: 60)
     var denial: HTTPResponse?
-    for key in keys(of: node).map(Optional.some) + [nil] {
+    for key in try keys(of: node).map(Optional.some) + [nil] {
       request.bearer = key
       let response = transport.response(to: request)
       guard response.isDenied, !response.isUnavailable else { return response }
@@ -28,10 +29,19 @@ extension ClusterRepair {
       next: "Put an administrator's key into WEAVIATE_API_KEY, or name its file with --key-file")
   }
 
-  /// The keys to try, that of a root user first: any other gets lists that silently omit things.
-  private func keys(of node: RepairNode) -> [String] {
-    let (all, roots) = (options.keys(node), node.rootUsers.flatMap(node.staticKeys))
-    return (all.filter { roots.contains($0[...]) } + all).distinct()
+  /// The keys to try, the user's first.
+  ///
+  /// One that may not see the cluster goes last, since its lists would silently omit things.
+  private func keys(of node: RepairNode) throws -> [String] {
+    let all: [String] = options.keys(node).distinct()
+    guard node.hasRBAC, all.count > 1 else { return all }
+    if let known = memory.keys.withLock({ $0[node.service] }) { return known }
+    let url: String = try base(of: node) + "/v1/cluster/statistics"
+    let response = transport.response(to: HTTPRequest(.get, url, bearer: all[0], timeout: 60))
+    guard !response.isUnavailable else { return all }
+    let ordered: [String] = response.isDenied ? all.dropFirst() + [all[0]] : all
+    memory.keys.withLock { $0[node.service] = ordered }
+    return ordered
   }
 
   /// The first key that may see the cluster; nil for a node that needs none, or else a refusal.
@@ -39,7 +49,7 @@ extension ClusterRepair {
     let path: String = node.hasRBAC ? "/v1/cluster/statistics" : "/v1/schema"
     _ = try send(node, path)
     let url: String = try base(of: node) + path
-    return keys(of: node).first { key in
+    return try keys(of: node).first { key in
       let response = transport.response(to: HTTPRequest(.get, url, bearer: key, timeout: 60))
       return !response.isDenied || response.isUnavailable
     }

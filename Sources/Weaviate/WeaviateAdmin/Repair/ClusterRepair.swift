@@ -30,6 +30,8 @@ package struct ClusterRepair: Sendable {
     let isConfirmed = Atomic<Bool>(false)
     /// The base URL of each service.
     let routes = Mutex<[String: String]>([:])
+    /// The keys of each service, in the order in which they are tried.
+    let keys = Mutex<[String: [String]]>([:])
   }
 
   let memory = Memory()

@@ -27,12 +27,6 @@ package enum ClusterKey {
     return String(keys[index])
   }
 
-  /// Whether that key belongs to a root user of RBAC.
-  package static func isRoot(_ setting: (String) -> String?) -> Bool {
-    list(setting("AUTHORIZATION_RBAC_ROOT_USERS")).contains(
-      where: list(setting("AUTHENTICATION_APIKEY_USERS")).contains)
-  }
-
   /// The index of the key of an administrator, else of a reader, else 0; nil if keys are off.
   ///
   /// The server pairs keys and users by position. A single user owns all keys.
