@@ -315,7 +315,8 @@ extension Remedy {
       ? "write ${NAME} at \(place) and for the server"
       : "pass ${NAME} to both services, in place of the value at \(place)"
     let task = "\(title): move it to a variable NAME in .env, outside of git, and \(way)"
-    let why = "No secret is copied into \(file), which others may read or commit."
+    let why =
+      "No secret is copied into \(file), which others may read or commit. A URL needs it percent-encoded."
     steps = steps.map { $0.kind == .edit ? Step(task, why: why) : $0 }
     title = task
     (changes, files, edits) = ([], [], [])

@@ -161,7 +161,7 @@ struct ChangeFacts {
   /// A file has only the time of its last edit, so an error that names the change may be older than that.
   var isErrorOlder: Bool {
     guard let first = [failure.onset, failure.refusedSince].compactMap({ $0 }).min(),
-      let limit = isNamed ? shown.workedUntil : shown.time
+      let limit = isNamed ? shown.workedUntil.map({ min($0, shown.time) }) : shown.time
     else { return failure.isErrorUsual }
     return failure.isErrorUsual || limit.seconds(since: first) > ChangePolicy.clockSlack
   }
