@@ -25,7 +25,9 @@ struct EditReach {
     let secrets = Self.secrets(in: before)
     filesWithNewSecret = files.filter { path, after in
       let former = text.bytes(path) ?? []
-      return secrets.contains { after.contains($0) && !former.contains($0) }
+      return secrets.contains { spellings in
+        spellings.contains { after.contains($0) } && !spellings.contains { former.contains($0) }
+      }
     }.keys.map(text.projectPath).sorted()
   }
 
@@ -60,7 +62,7 @@ struct EditReach {
   }
 
   /// The secrets of a stack in each of their spellings.
-  private static func secrets(in stack: Stack) -> [[UInt8]] {
+  private static func secrets(in stack: Stack) -> [[[UInt8]]] {
     var texts: [String] = []
     // A password such as `postgres` is also the name of a host or a user, which an edit may write.
     var names: [String] = [""]
@@ -70,7 +72,8 @@ struct EditReach {
       texts += stack.connections(of: service).compactMap(\.password?.text)
       texts += stack.accounts(of: service)?.users.compactMap(\.password?.text) ?? []
     }
-    let spellings = texts.flatMap { [$0, $0.percentEncoded, $0.replacing("$", with: "$$")] }
-    return Set(spellings).subtracting(names).map { Array($0.utf8) }
+    return Set(texts).subtracting(names).map { text in
+      [text, text.percentEncoded, text.replacing("$", with: "$$")].map { Array($0.utf8) }
+    }
   }
 }

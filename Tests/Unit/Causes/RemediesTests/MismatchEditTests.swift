@@ -34,6 +34,8 @@ import Testing
         let address = (good.files[".env"] ?? "").dropFirst("ADDRESS=".count).dropLast()
         wanted = broken.files.mapValues { $0.replacing("${ADDRESS}", with: String(address)) }
       }
+      // A mounted file cannot refer to the password, and gets no copy of it.
+      if [.yaml, .ini].contains(place), part == .password { wanted = broken.files }
       #expect(try Self.repaired(broken.files) == wanted, "\(part) is \(value)")
     }
   }

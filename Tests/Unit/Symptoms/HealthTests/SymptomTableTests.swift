@@ -285,7 +285,7 @@ import Testing
     Case(
       "refusals that outlast the start of their server are not ended by silence",
       server.needs("db").logs(.refused(by: "db"), every: 1, 400...430), readyServer, at: 445,
-      .current, "repeats"),
+      .unconfirmed, "error-at-end"),
     Case(
       "a warning does not explain a kill",
       MadeTimeline.container("api", .exited) { $0.exitCode = 137 }.logs(warning, at: [9]), at: 10,

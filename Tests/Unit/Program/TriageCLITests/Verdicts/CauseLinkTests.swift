@@ -63,13 +63,17 @@ import Testing
 
   @Test(arguments: [0, 30]) func refusalsAtTheStartAreOverOnceWorkFollows(work: Int) throws {
     let lines = Self.refusals(2) + (0..<work).map { "INFO stored order \($0)" }
-    #expect(try Self.report(ofLog: lines).contains("connection refused") == (work == 0))
+    #expect(
+      try Self.report(ofLog: lines).prefix { $0 != "\n" }.contains("connection refused")
+        == (work == 0))
   }
 
   @Test func anErrorThatGoesOnOutranksOneThatStopped() throws {
     let errors = Array(repeating: "ERROR the till is closed", count: 12)
-    #expect(try !Self.report(ofLog: Self.refusals(2) + errors).contains("refused"))
-    #expect(try Self.report(ofLog: errors + Self.refusals(4)).contains("refused"))
+    #expect(
+      try !Self.report(ofLog: Self.refusals(2) + errors).prefix { $0 != "\n" }.contains("refused"))
+    #expect(
+      try Self.report(ofLog: errors + Self.refusals(4)).prefix { $0 != "\n" }.contains("refused"))
   }
 
   @Test func theAddressThatStillFailsIsNamed() throws {

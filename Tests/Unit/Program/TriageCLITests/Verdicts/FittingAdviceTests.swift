@@ -116,7 +116,7 @@ private func crashed(_ lines: String..., image: String = "shop:1", keys: String 
 
   @Test func aPathIsNoHost() throws {
     let line = "FATAL GET /orders failed: getaddrinfo: nodename nor servname provided, or not known"
-    let report = try crashed(line).report()
+    let report = try crashed(line).report("--json")
     #expect(report.contains("does not resolve") && !report.contains("resolve: /orders"))
   }
 
