@@ -71,7 +71,11 @@ struct ExportedFields {
     for name in Self.textNames {
       let names = [name, "attributes." + name, "result." + name, "_source." + name]
       let found = values.first { names.contains($0.name) }
-      if let found { return found.value }
+      guard let value = found?.value else { continue }
+      // Azure leaves the runtime's mark of a full line before it.
+      let hasMark =
+        values.map(\.name) == ["timestamp", "log"] && (value == "F" || value.hasPrefix("F "))
+      return hasMark ? String(value.dropFirst(2)) : value
     }
     return nil
   }

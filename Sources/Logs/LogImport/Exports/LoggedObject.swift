@@ -40,6 +40,8 @@ struct LoggedObject {
         isPlain = isPlain && Self.plain.contains(name.string)
       }
     }
+    // Azure Container Apps has only these two, which a program may use among others.
+    if fields.map({ $0.name(in: object).string }) == ["TimeStamp", "Log"] { isMarked = true }
     self.isMarked = isMarked && !isWrapped && !(hasLevel && hasMessage)
     isEnvelope = self.isMarked || !isWrapped && !hasLevel && hasMessage && isPlain
     isRecord = isWrapped || hasMessage && (hasLevel || time != nil)

@@ -40,6 +40,9 @@ struct PowerShellWrap {
     guard Self.length(line) == edge, !next.starts(with: "  ".utf8), !Self.beginsRecord(next) else {
       return false
     }
+    // So may the source line that Python quotes above its exception.
+    let isException = next.withUnsafeBytes { TraceRules.opening(ByteText($0)) == .exception }
+    if isException, "()]^".utf8.contains(line.last ?? 0) { return false }
     let cutWord = line.reversed().prefix { !$0.isBlank }.count + Self.firstWordLength(next)
     return !wrapsBetweenWords || cutWord > edge
   }

@@ -53,6 +53,7 @@ package enum TraceRules {
     if record.level ?? .info >= .error, isPartOfError(line, record.firstLine) {
       return .continues(record.state)
     }
+    if !record.holdsText, isOfSQLAlchemy(line) { return .continues(record.state) }
     if line.hasPrefix("[stacktrace]") { return .continues(.php) }
     switch record.state {
     case .none: return classifyAfterPlain(line, after: record)
@@ -259,11 +260,15 @@ package enum TraceRules {
     record.state == .none && record.firstLine.hasPrefix("FATAL ERROR: ")
   }
 
-  /// Whether SQLAlchemy or psycopg added a line to an exception:
-  /// `(Background on this error at: …)`.
+  /// Whether SQLAlchemy added a line to an error's message, which a program may print without a trace.
+  private static func isOfSQLAlchemy(_ line: ByteText) -> Bool {
+    line.hasPrefix("[SQL:") || line.hasPrefix("[parameters: ")
+      || line.hasPrefix("(Background on this error at: ")
+  }
+
+  /// Whether psycopg added a line to an exception.
   private static func isPythonDetail(_ line: ByteText) -> Bool {
-    line.hasPrefix("[SQL: ") || line.hasPrefix("[parameters: ")
-      || line.hasPrefix("(Background on this error at: ") || line.hasPrefix("DETAIL:")
+    line.hasPrefix("DETAIL:")
       || line.hasPrefix("HINT:") || line.hasPrefix("LINE ") || line.hasPrefix("CONTEXT:")
   }
 

@@ -207,6 +207,11 @@ struct TraceTests {
     #expect(records(traces.joined(separator: "\n")).map(\.text) == traces)
   }
 
+  @Test func theNotesOfSQLAlchemyStayWithTheirMessage() {
+    let error = "no till\n[SQL: SELECT 1]\n(Background on this error at: https://a.example/e)"
+    #expect(records(error + "\n[till] opened\n").map(\.text) == [error, "[till] opened"])
+  }
+
   @Test("twice in a row, after a restart", arguments: TraceCase.all)
   func twice(_ sample: TraceCase) {
     let found = records(sample.trace + "\nstarting\n" + sample.trace + "\n")

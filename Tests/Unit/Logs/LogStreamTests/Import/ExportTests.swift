@@ -28,6 +28,12 @@ import Testing
     #expect(found.lines == [Self.stamped])
   }
 
+  @Test(arguments: ["", #","Till":7"#]) func onlyAzuresOwnEnvelopeIsOpened(more: String) throws {
+    let entry = #"{"TimeStamp": "2026-11-23T00:21:28.668Z", "Log": "F no till"\#(more)}"#
+    let lines = try SavedFormTests.read(entry + "\n" + entry + "\n").lines
+    #expect((lines.first?.hasSuffix("Z no till") == true) == more.isEmpty)
+  }
+
   @Test(arguments: [
     "\"Date\",\"Line\",\"tsNs\",\"container\"\n\"x\",LINE,\"1795393288668000000\",\"db\"\n",
     "Date,Host,Service,Content\r\n\"2026-11-23T00:21:28.668Z\",\"h\",\"db\",LINE\r\n",

@@ -1,4 +1,4 @@
-import LogImport
+@testable import LogImport
 import LogStream
 import TestSupport
 import Testing
@@ -48,6 +48,12 @@ import Testing
     }
     let text = try form.lines(of: MemorySource(bytes)).bytes(limit: .max)
     return String(decoding: text, as: UTF8.self).split(separator: "\n").map(String.init)
+  }
+
+  @Test(arguments: [("    raise KeyError(", false), ("shop.errors.Missing", true)])
+  func anExceptionBelowItsSourceLineIsNoRest(line: String, isRest: Bool) {
+    let wrap = PowerShellWrap(longestLine: line.count, isWrapped: true)
+    #expect(wrap.isContinued(Array(line.utf8), by: Array("KeyError: 7".utf8)) == isRest)
   }
 
   @Test(arguments: 0..<20) func linesThatWereWrappedBetweenWordsAreWhole(seed: Int) throws {
