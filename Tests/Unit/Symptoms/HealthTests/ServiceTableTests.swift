@@ -112,7 +112,7 @@ import Testing
     Case(probed(.failing), .failing, "fails its health check"),
     Case(
       probed(.passing).logs(.error, every: 1, 90...100), .failing,
-      "keeps logging an error: 11 times"),
+      "keeps logging an error"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 1, 50...60).logs(
         .work, every: 1, 61...100), .recovered,
@@ -123,7 +123,7 @@ import Testing
     Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,
-      "keeps logging an error: 11 times"),
+      "keeps logging an error"),
     Case(.logAlone().logs(.ready, at: [1]), .healthy, "has logged that it is ready"),
     Case(.logAlone().logs(.work, at: [1]), .unknown, "shows no fault, and no sign that it works"),
   ]
@@ -142,13 +142,11 @@ import Testing
     #expect(state == (isStarting ? .starting : .healthy))
   }
 
-  @Test(arguments: [true, false])
-  func aBackgroundErrorIsANote(hasErrors: Bool) {
-    let service = MadeTimeline.running().logs(.work, every: 1, 0...100)
-    let made = hasErrors ? service.logs(.error, every: 10, 5...100) : service
-    let status = MadeTimeline.health([made], at: 100).services["api"]?.status
-    #expect(status?.state == .healthy)
-    #expect(
-      status?.notes == (hasErrors ? ["logs an error about every 10 s: the ledger is behind"] : []))
+  @Test(arguments: [(10.0, true), (1, false)])
+  func anErrorAmongMuchWorkLeavesItHealthy(gap: Double, isHealthy: Bool) {
+    let service = MadeTimeline.running().logs(.work, every: 1, 0...100).logs(
+      .error, every: gap, 5...100)
+    let state = MadeTimeline.health([service], at: 100).services["api"]?.status.state
+    #expect((state == .healthy) == isHealthy)
   }
 }

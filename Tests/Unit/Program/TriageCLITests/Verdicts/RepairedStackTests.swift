@@ -46,12 +46,12 @@ import Testing
     #expect(try stack.verdict() == verdict)
   }
 
-  @Test(arguments: [(true, "HEALTHY"), (false, "FAULTY")])
-  func singleFailuresCountOnlyWhereNothingSucceeds(isServing: Bool, verdict: String) throws {
+  @Test(arguments: [(120, "HEALTHY"), (1, "FAULTY"), (0, "FAULTY")])
+  func singleFailuresCountUntilMuchElseHasSucceeded(served: Int, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")
     for path in ["/a", "/b", "/c"] { stack.log("api", at: 20, Self.request(path, 500)) }
-    if isServing { stack.log("api", at: 21, Self.request("/d", 200)) }
+    for _ in 0..<served { stack.log("api", at: 21, Self.request("/d", 200)) }
     #expect(try stack.verdict() == verdict)
   }
 

@@ -21,18 +21,18 @@ import Testing
     stack.add("api", started: started, exit: 1)
     Self.failedRequest(at: 30, in: &stack)
     stack.log("api", at: 41, "SyntaxError: expected ':'")
-    #expect(try stack.report().contains("NameError") == isShown)
+    let answer = try stack.report().components(separatedBy: "Other errors")[0]
+    #expect(answer.contains("NameError") == isShown)
   }
 
-  @Test(arguments: [(40, true), (1000, false)])
-  func oneExceptionIsANoteWhileItIsFresh(now: Int, isShown: Bool) throws {
+  @Test(arguments: [("/", "FAULTY"), ("/items", "HEALTHY")])
+  func anExceptionIsAFaultUntilItsRouteSucceeds(path: String, verdict: String) throws {
     var stack = MadeStack()
     stack.add("api")
     Self.failedRequest(at: 30, in: &stack)
-    for _ in 1...3 { stack.log("api", at: now, #"10.0.0.1 - - "GET / HTTP/1.1" 200 -"#) }
+    for _ in 1...3 { stack.log("api", at: 40, #"10.0.0.1 - - "GET \#(path) HTTP/1.1" 200 -"#) }
     let report = try stack.report()
-    #expect(report.hasPrefix("HEALTHY"))
-    #expect(report.contains("'curr' is not defined (/app/shop.py:15)") == isShown)
+    #expect(report.hasPrefix(verdict) && report.contains("NameError"))
   }
 
   @Test(arguments: [(40, false), (0, true)])

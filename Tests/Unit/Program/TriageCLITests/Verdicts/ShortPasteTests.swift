@@ -5,13 +5,17 @@ import Testing
 
 /// A few pasted lines, with nothing else known about the stack.
 @Suite struct ShortPasteTests {
-  private static func report(_ lines: String...) throws -> String { try report(lines) }
+  private static func report(_ lines: String..., format: String = "terminal") throws -> String {
+    try report(lines, format: format)
+  }
 
-  private static func report(_ lines: [String]) throws -> String {
+  private static func report(_ lines: [String], format: String = "terminal") throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("paste.log", lines.joined(separator: "\n") + "\n")
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path + "/paste.log", "--width", "1000"]).output
+      AnalyzeCommand.run(arguments: [
+        folder.path + "/paste.log", "--width", "1000", "--format", format,
+      ]).output
     }
   }
 
@@ -35,15 +39,16 @@ import Testing
 
   @Test(arguments: [("already exists", false), ("does not exist", true)])
   func whatExistsIsNotCalledMissing(ending: String, isMissing: Bool) throws {
-    let report = try Self.report(#"fatal: migration failed: pq: relation "coins" \#(ending)"#)
+    let report = try Self.report(
+      #"fatal: migration failed: pq: relation "coins" \#(ending)"#, format: "json")
     #expect(report.contains("is missing: coins") == isMissing)
     #expect(report.contains("already exists: coins") != isMissing)
   }
 
   @Test func aMissingBucketIsNotNamedAfterTheUploadedFile() throws {
     let report = try Self.report(
-      "fatal: cannot upload /tmp/coins.csv: The specified bucket does not exist")
-    #expect(report.contains("the bucket does not exist  "), "\(report)")
+      "fatal: cannot upload /tmp/coins.csv: The specified bucket does not exist", format: "json")
+    #expect(report.contains(#"he bucket does not exist""#), "\(report)")
   }
 
   @Test func aFixThatOnlyRepeatsTheHeadlineIsLeftOut() throws {
@@ -86,7 +91,7 @@ import Testing
     let report = try Self.report(
       "Starting till version 2", "error: open /var/till/day.db: permission denied", line,
       "error: the drawer is jammed")
-    #expect(report.contains("permission denied") == isBlamed)
+    #expect(report.prefix { $0 != "\n" }.contains("day.db") == isBlamed)
   }
 
   @Test func aBannerAloneRepairsNothing() throws {

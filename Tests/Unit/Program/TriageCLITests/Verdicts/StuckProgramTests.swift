@@ -69,11 +69,10 @@ import Testing
     #expect(report.hasPrefix("HEALTHY") == isHealthy)
   }
 
-  @Test(arguments: [([], true), (work, false)])
-  func aLastErrorIsMentioned(behind: [String], isMentioned: Bool) throws {
-    let report = try Self.report(
-      [Self.ready, #"{"level":"error","msg":"zork"}"#] + behind, format: "json")
-    #expect(report.contains("has logged an error lately") == isMentioned)
+  @Test(arguments: [("error", true), ("info", false)])
+  func anErrorIsListedUnderAGoodVerdict(level: String, isListed: Bool) throws {
+    let report = try Self.report([Self.ready, #"{"level":"\#(level)","msg":"zork"}"#] + Self.work)
+    #expect(report.hasPrefix("HEALTHY") && report.contains("zork") == isListed)
   }
 
   @Test(arguments: [("ENOTFOUND", true), ("PageNotFound", false)])
