@@ -57,6 +57,7 @@ extension Activity {
         (first, latest) = (later.first.following(start), later.latest?.following(start))
       } else if sort.isFailure {
         latest = (later.latest ?? later.first).following(start)
+        latest?.namedLevel = nil
       }
       addGap(until: later.bursts.kept.first?.first.time)
       if let more = later.gaps { addGaps(more) }

@@ -49,8 +49,11 @@ final class LineIntake {
     var edges = PartEdges()
     edges.starts = assembler.unsureStarts
     for container in directory.all {
-      if container.isInterrupted { assembler.finish(container, body) }
       let name = container.name ?? ""
+      edges.traces[name] = PartEdges.Traces(
+        resumed: container.resumedTraces, open: container.origin == nil ? [] : [container.trace],
+        mayInterrupt: container.linesThatMayResume > 0)
+      if container.isInterrupted { assembler.finish(container, body) }
       if container.hasBegun || container.hasPieces {
         edges.open[name] = .some(PartEdges.OpenRecord(container))
       } else if container.startsAfterBlank {

@@ -23,6 +23,15 @@ package struct PartEdges: Sendable {
     var isTorn: Bool
   }
 
+  /// A container's traces that may span a boundary with another stream's lines in their middle.
+  struct Traces: Sendable {
+    var resumed: Set<TraceState>
+    var open: Set<TraceState>
+    /// Whether its lines are so few that all may lie within an earlier trace.
+    var mayInterrupt: Bool
+  }
+
+  var traces: [String: Traces] = [:]
   /// The first lines that may continue a record, in input order.
   var starts: [Start] = []
   /// The open record of each container that wrote anything; nil if none was open.
@@ -45,9 +54,15 @@ package struct PartEdges: Sendable {
   ///
   /// - Returns: Whether all records of that part begin in it; if not, both must be read as one.
   package mutating func append(_ next: PartEdges) -> Bool {
-    let isSeparate =
+    var isSeparate =
       next.starts.count < Self.maxStarts && !next.starts.contains { mayContinue($0) }
       && !next.open.keys.contains { (open[$0] ?? nil)?.isTorn == true }
+    for (container, var later) in next.traces {
+      let earlier = traces[container]?.open ?? []
+      if !earlier.isDisjoint(with: later.resumed) { isSeparate = false }
+      if later.mayInterrupt { later.open.formUnion(earlier) }
+      traces[container] = later
+    }
     for container in next.blank {
       guard let before = open[container] ?? nil else { continue }
       // An empty line ends all but a trace, of which it may be part.

@@ -58,6 +58,9 @@ final class ContainerLines {
   @exclusivity(unchecked) var tail = RecordTail()
   /// Whether the container has had a line that is not blank.
   @exclusivity(unchecked) var hasBegun = false
+  /// In a later part: the traces that its first lines could resume, and how many more lines could.
+  @exclusivity(unchecked) var resumedTraces: Set<TraceState> = []
+  @exclusivity(unchecked) var linesThatMayResume = RecordAssembler.maxDeferred.inRow + 1
   /// Whether a blank line came before that one.
   @exclusivity(unchecked) var startsAfterBlank = false
 
@@ -90,6 +93,12 @@ final class ContainerLines {
   var hasPieces: Bool { outputPieces.origin != nil || errorPieces.origin != nil }
 
   var isInterrupted: Bool { deferredInRow > 0 }
+
+  func noteFirstLine(_ text: ByteText) {
+    guard trace == .none else { return linesThatMayResume = 0 }
+    if text.skippingBlanks(from: 0) < text.count { linesThatMayResume -= 1 }
+    resumedTraces.formUnion(TraceState.allCases.filter { TraceRules.resumes(text, $0) })
+  }
 
   var context: TraceContext {
     TraceContext(

@@ -9,7 +9,7 @@ final class RecordAssembler {
   static let lineLimit = 1000
   static let byteLimit = 1 << 18
   /// The limits on the lines of another stream or thread within one trace.
-  private static let maxDeferred = (inRow: 3, all: 32, length: 8192)
+  static let maxDeferred = (inRow: 3, all: 32, length: 8192)
   /// A program writes a trace within so many nanoseconds.
   private static let maxTraceTime: UInt64 = 1_000_000_000
 
@@ -38,6 +38,7 @@ final class RecordAssembler {
     _ text: ByteText, _ origin: LineOrigin, of container: ContainerLines,
     _ body: (Record) -> Void
   ) {
+    if keepsUnsureStarts, container.linesThatMayResume > 0 { container.noteFirstLine(text) }
     if container.trace != .none, defers(text, origin, container, body) { return }
     let first = text.byte(0)
     if first == UInt8(ascii: "{"), emitJSON(text, origin, container, body) {

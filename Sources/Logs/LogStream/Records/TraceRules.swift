@@ -1,7 +1,7 @@
 import Basics
 
 /// The kind of stack trace that a record is in.
-package enum TraceState {
+package enum TraceState: CaseIterable {
   case none
   /// Within a Python traceback; after its last line; after the sentence that joins two of them.
   case python, pythonEnd, pythonJoined

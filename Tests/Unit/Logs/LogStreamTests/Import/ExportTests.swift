@@ -28,10 +28,10 @@ import Testing
     #expect(found.lines == [Self.stamped])
   }
 
-  @Test(arguments: ["", #","Till":7"#]) func onlyAzuresOwnEnvelopeIsOpened(more: String) throws {
-    let entry = #"{"TimeStamp": "2026-11-23T00:21:28.668Z", "Log": "F no till"\#(more)}"#
-    let lines = try SavedFormTests.read(entry + "\n" + entry + "\n").lines
-    #expect((lines.first?.hasSuffix("Z no till") == true) == more.isEmpty)
+  @Test func onlyAzuresOwnEnvelopeIsOpened() throws {
+    let entry = #"{"TimeStamp": "2026-11-23T00:21:28.668Z", "Log": "F no till"}"# + "\n"
+    #expect(try SavedFormTests.read(entry).lines.first?.hasSuffix("Z no till") == true)
+    #expect(SavedFormTests.isPlain(entry.replacing("}", with: #","Till":7}"#)))
   }
 
   @Test(arguments: [

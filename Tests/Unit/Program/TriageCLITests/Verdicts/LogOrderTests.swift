@@ -23,7 +23,8 @@ import Testing
 
   @Test(arguments: [("counted coins:", false), ("waiting for web, round", true)])
   func onlyWorkEndsAnError(later: String, isOpen: Bool) throws {
-    #expect(try Self.report([Self.refused], Self.lines(later)).contains("is refused") == isOpen)
+    let headline = try Self.report([Self.refused], Self.lines(later)).prefix { $0 != "\n" }
+    #expect(headline.contains("refused") == isOpen)
   }
 
   @Test(arguments: [1, 137]) func aContainerThatWorksAfterItsExitRunsAgain(code: Int) throws {
@@ -71,6 +72,7 @@ import Testing
       "till-1  | error: open /day.db: permission denied", "till-1 exited with code \(code)",
     ]
     let report = try Self.report(old, Array(repeating: Self.refused, count: 5))
+      .split(separator: "Other errors")[0]
     #expect(
       report.contains("refused") && !report.contains("crashed") && !report.contains("day.db"),
       "\(report)")

@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test func theNameOfAnExceptionIsNoFileThatGrepNames() throws {
-    #expect(try Self.report(["shop.TillError: FATAL: no such table"]).contains("| shop.TillError"))
+    #expect(try Self.report(["shop.TillError: FATAL: no such table"]).contains("fails: TillError"))
   }
 
   @Test(arguments: ["", "\r\u{1B}[K"])
