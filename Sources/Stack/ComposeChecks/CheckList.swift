@@ -1,29 +1,42 @@
+import ComposeFile
 package import Findings
 package import StackModel
 
 /// Checks of compose files that run together.
 package struct CheckList: Sendable {
-  package let checks: [any ComposeCheck]
+  package let run: @Sendable (Stack) -> [Finding]
 
-  package init(_ checks: [any ComposeCheck]) { self.checks = checks }
+  package init(_ run: @escaping @Sendable (Stack) -> [Finding]) { self.run = run }
 
   /// The check that needs no written file.
-  package static let mismatches: CheckList = CheckList([MismatchCheck(skippedVariables: [])])
+  package static let mismatches: CheckList = CheckList { stack in
+    StackChecks(stack: stack).mismatches(skippingHostsIn: [])
+  }
 
   /// The checks that apply to any stack, without variables whose hosts a product's check reports.
   package static func general(skippingHostsIn variables: Set<String>) -> CheckList {
-    CheckList([
-      ParserWarnings(), UndeclaredNames(), SettingConflicts(),
-      MismatchCheck(skippedVariables: variables),
-      PostgresSettings(), ClusterMembers(), ProductSettings(),
-      SharedVolumes(), DataPersistence(), HostPorts(), Healthchecks(), StartOrder(),
-      ProjectVariables(), ProjectFilesPresent(), MemoryLimits(), ResourceLimits(), Privileges(),
-      AllowedHosts(), Proxies(), Hygiene(),
-    ])
+    CheckList { stack in StackChecks(stack: stack).all(skippingHostsIn: variables) }
   }
 
   /// Runs every check on the active services; gives one finding per id and service.
-  package func findings(in stack: Stack) -> FindingSet {
-    FindingSet(checks.flatMap { $0.findings(in: stack) })
+  package func findings(in stack: Stack) -> FindingSet { FindingSet(run(stack)) }
+}
+
+/// The checks that apply to any stack; each group of related rules is an extension.
+struct StackChecks {
+  let stack: Stack
+
+  fileprivate func all(skippingHostsIn variables: Set<String>) -> [Finding] {
+    [
+      parserWarnings, undeclaredNames, settingConflicts, mismatches(skippingHostsIn: variables),
+      postgresSettings, clusterMembers, productSettings, sharedVolumes, dataPersistence, hostPorts,
+      healthchecks, startOrder, projectVariables, projectFilesPresent, memoryLimits, resourceLimits,
+      privileges, allowedHosts, proxies, hygiene,
+    ].flatMap { $0 }
+  }
+
+  /// What these checks find in the active services.
+  func eachService(_ checks: ((ComposeService) -> Finding?)...) -> [Finding] {
+    checks.flatMap { check in stack.services.compactMap(check) }
   }
 }

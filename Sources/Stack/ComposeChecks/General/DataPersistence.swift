@@ -3,8 +3,8 @@ import Findings
 import StackModel
 
 /// Checks that the data of servers outlives their containers.
-struct DataPersistence: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  var dataPersistence: [Finding] {
     stack.services.compactMap { service in
       guard WeaviateNode(service) == nil, let product = service.officialProduct,
         let path = service.dataPath

@@ -4,11 +4,8 @@ package import Findings
 import StackModel
 
 /// Checks that health checks can succeed.
-struct Healthchecks: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { [command($0), port($0), form($0)].compactMap { $0 } }
-      + stack.services.flatMap { awaited($0, stack) }
-  }
+extension StackChecks {
+  var healthchecks: [Finding] { eachService(command, port, form) + stack.services.flatMap(awaited) }
 
   private func command(_ service: ComposeService) -> Finding? {
     guard let check = service.healthcheck,
@@ -82,7 +79,7 @@ struct Healthchecks: ComposeCheck {
       value: "[" + quoted.joined(separator: ", ") + "]")
   }
 
-  private func awaited(_ service: ComposeService, _ stack: Stack) -> [Finding] {
+  private func awaited(_ service: ComposeService) -> [Finding] {
     service.dependencies.filter { $0.condition == .healthy }.compactMap { dependency in
       guard let target = stack.service(named: dependency.service) else { return nil }
       let isOff = target.healthcheck?.test == .disabled

@@ -4,12 +4,8 @@ import Findings
 import StackModel
 
 /// Checks for settings that work, but make failures more likely or harder to diagnose.
-struct Hygiene: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [latest(service), secret(service), logs(service), published(service)].compactMap { $0 }
-    } + platforms(stack)
-  }
+extension StackChecks {
+  var hygiene: [Finding] { eachService(latest, secret, logs, published) + platforms }
 
   private func latest(_ service: ComposeService) -> Finding? {
     guard let image = service.imageReference, service.build == nil, !image.hasDigest,
@@ -45,7 +41,7 @@ struct Hygiene: ComposeCheck {
       at: [service.logging.map { $0.origin.evidence(text: "logging:") }])
   }
 
-  private func platforms(_ stack: Stack) -> [Finding] {
+  private var platforms: [Finding] {
     let set = stack.services.filter { $0.platform?.value.isEmpty == false }
     guard Set(set.compactMap(\.platform?.value)).count > 1, let first = set.first else { return [] }
     return set.dropFirst().filter { $0.platform?.value != first.platform?.value }.map { service in

@@ -3,13 +3,9 @@ import Findings
 import StackModel
 
 /// Compares container memory limits with the heap sizes and needs of their programs.
-struct MemoryLimits: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.mismatches.ofLimits.compactMap(\.writtenFinding)
-      + stack.services.flatMap { service in
-        [low(service), redis(service), order(service), small(service)]
-          .compactMap { $0 }
-      }
+extension StackChecks {
+  var memoryLimits: [Finding] {
+    stack.mismatches.ofLimits.compactMap(\.writtenFinding) + eachService(low, redis, order, small)
   }
 
   private func small(_ service: ComposeService) -> Finding? {

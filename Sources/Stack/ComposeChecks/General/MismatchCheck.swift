@@ -3,11 +3,9 @@ package import Findings
 import StackModel
 
 /// Lists the mismatches of the stack model that are worth a look before anything fails.
-struct MismatchCheck: ComposeCheck {
-  /// The variables whose unknown hosts another check reports.
-  let skippedVariables: Set<String>
-
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  /// Leaves out unknown hosts in the variables that the check of a product reports.
+  func mismatches(skippingHostsIn skippedVariables: Set<String>) -> [Finding] {
     stack.mismatches.ofSettings.filter {
       $0.certainty >= .possible
         && !($0.kind == .unknownHost && skippedVariables.contains($0.wrong.setting.name))

@@ -4,24 +4,13 @@ import Findings
 import StackModel
 
 /// Reports the parser's warnings: what compose rejects, and what was not read.
-struct ParserWarnings: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    var groups: [(id: String, warnings: [ComposeWarning])] = []
-    var indexByKey: [String: Int] = [:]
-    for warning in stack.project.warnings {
-      guard let id = Self.id(for: warning.kind) else { continue }
-      let key = "\(id) \(warning.service ?? "")"
-      if let index = indexByKey[key] {
+extension StackChecks {
+  var parserWarnings: [Finding] {
+    Dictionary(grouping: stack.project.warnings) { [Self.id(for: $0.kind), $0.service] }
+      .compactMap { key, warnings in
         // An anchor that several services use is written once.
-        if !groups[index].warnings.contains(where: { $0.hasSameLocation(as: warning) }) {
-          groups[index].warnings.append(warning)
-        }
-      } else {
-        indexByKey[key] = groups.count
-        groups.append((id, [warning]))
+        key[0].map { id in Self.finding(id, warnings.distinct(by: \.evidence)) }
       }
-    }
-    return groups.map { Self.finding($0.id, $0.warnings) }
   }
 
   /// Variables and missing env_files have checks of their own.
@@ -50,15 +39,12 @@ struct ParserWarnings: ComposeCheck {
       proves: ([isRefused ? "Compose refuses the whole file." : ""] + remedies)
         .filter { !$0.isEmpty }.joined(separator: " "),
       subject: first.service.map { .service($0) },
-      samples: warnings.map { warning in
-        Evidence(
-          source: warning.file, line: warning.line, column: warning.column, text: warning.message)
-      }, values: ["wanted": warnings.compactMap(\.wanted)])
+      samples: warnings.map(\.evidence), values: ["wanted": warnings.compactMap(\.wanted)])
   }
 }
 
 extension ComposeWarning {
-  fileprivate func hasSameLocation(as other: ComposeWarning) -> Bool {
-    file == other.file && line == other.line && column == other.column && message == other.message
+  fileprivate var evidence: Evidence {
+    Evidence(source: file, line: line, column: column, text: message)
   }
 }

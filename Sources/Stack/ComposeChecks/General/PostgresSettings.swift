@@ -3,13 +3,11 @@ import Findings
 import StackModel
 
 /// Compares the settings of database servers with those of their clients.
-struct PostgresSettings: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { server in
-      [pool(server, stack), password(server), shm(server)].compactMap { $0 }
-    }
+extension StackChecks {
+  var postgresSettings: [Finding] {
+    eachService(pool, password, shm)
       + stack.services.flatMap { client in
-        stack.connections(of: client).compactMap { tls($0, client, stack) }
+        stack.connections(of: client).compactMap { tls($0, client) }
       }
   }
 
@@ -20,7 +18,7 @@ struct PostgresSettings: ComposeCheck {
     "MAX_THREADS",
   ]
 
-  private func pool(_ server: ComposeService, _ stack: Stack) -> Finding? {
+  private func pool(_ server: ComposeService) -> Finding? {
     guard server.product?.kind == "postgres",
       let maximum = server.serverSetting("max_connections").flatMap({ Int($0) })
     else { return nil }
@@ -45,9 +43,7 @@ struct PostgresSettings: ComposeCheck {
 
   private static let requiringModes: Set<String> = ["require", "verify-ca", "verify-full"]
 
-  private func tls(
-    _ connection: Connection, _ client: ComposeService, _ stack: Stack
-  ) -> Finding? {
+  private func tls(_ connection: Connection, _ client: ComposeService) -> Finding? {
     guard let server = stack.service(called: connection.endpoint.host, by: client) else {
       return nil
     }

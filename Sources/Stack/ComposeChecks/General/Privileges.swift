@@ -3,13 +3,8 @@ import Findings
 import StackModel
 
 /// Checks for missing and excessive container privileges.
-struct Privileges: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [dropped(service), readOnlyRoot(service), privileged(service), socket(service)]
-        .compactMap { $0 }
-    }
-  }
+extension StackChecks {
+  var privileges: [Finding] { eachService(dropped, readOnlyRoot, privileged, socket) }
 
   private func dropped(_ service: ComposeService) -> Finding? {
     guard let product = service.officialProduct, !product.capabilities.isEmpty,

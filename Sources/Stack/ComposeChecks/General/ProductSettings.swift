@@ -4,14 +4,9 @@ import Findings
 import StackModel
 
 /// Settings of well-known servers that do not work in a stack.
-struct ProductSettings: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [
-        discovery(service), kafka(service, stack), mosquitto(service), eviction(service),
-        packet(service),
-      ].compactMap { $0 }
-    } + clusterIds(stack)
+extension StackChecks {
+  var productSettings: [Finding] {
+    eachService(discovery, kafka, mosquitto, eviction, packet) + clusterIds
   }
 
   private func discovery(_ service: ComposeService) -> Finding? {
@@ -33,7 +28,7 @@ struct ProductSettings: ComposeCheck {
       fixes: [.environment(service.name, "discovery.type", "single-node")])
   }
 
-  private func kafka(_ service: ComposeService, _ stack: Stack) -> Finding? {
+  private func kafka(_ service: ComposeService) -> Finding? {
     let name = "KAFKA_ADVERTISED_LISTENERS"
     guard service.networkMode == nil,
       let variable = service[environment: name]
@@ -49,7 +44,7 @@ struct ProductSettings: ComposeCheck {
       at: [variable.evidence, client.evidence], values: ["peer": [client.name]])
   }
 
-  private func clusterIds(_ stack: Stack) -> [Finding] {
+  private var clusterIds: [Finding] {
     let brokers = stack.services.compactMap { service in
       (service[environment: "CLUSTER_ID"] ?? service[environment: "KAFKA_KRAFT_CLUSTER_ID"])
         .flatMap { service.product?.kind == "kafka" ? (service, $0) : nil }

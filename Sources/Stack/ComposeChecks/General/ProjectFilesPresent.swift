@@ -3,8 +3,8 @@ import Findings
 import StackModel
 
 /// Checks the scripts, mount sources and env files that services need.
-struct ProjectFilesPresent: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  var projectFilesPresent: [Finding] {
     guard let readFile = stack.readFile else { return [] }
     let isComplete =
       stack.hasAllFiles
@@ -12,14 +12,14 @@ struct ProjectFilesPresent: ComposeCheck {
         service.expectedFiles.contains { readFile($0) != nil }
       }
     return stack.services.flatMap { service in
-      scripts(service, stack, readFile)
-        + (isComplete ? missing(service, readFile) + environment(service, stack) : [])
+      scripts(service, readFile)
+        + (isComplete ? missing(service, readFile) + environment(service) : [])
     }
   }
 
-  private func scripts(
-    _ service: ComposeService, _ stack: Stack, _ readFile: ComposeProject.FileReader
-  ) -> [Finding] {
+  private func scripts(_ service: ComposeService, _ readFile: ComposeProject.FileReader)
+    -> [Finding]
+  {
     let mounted = stack.mountedFiles(of: service).map { ($0.path, $0.bytes) }
     let built = service.builtScripts(readFile).compactMap { path in
       readFile(path).map { (path, $0) }
@@ -62,7 +62,7 @@ struct ProjectFilesPresent: ComposeCheck {
     return dot != last.startIndex && (1...5).contains(ending.count) && !last.hasSuffix(".d")
   }
 
-  private func environment(_ service: ComposeService, _ stack: Stack) -> [Finding] {
+  private func environment(_ service: ComposeService) -> [Finding] {
     func missing(_ files: [EnvironmentFile], _ key: String, _ remedy: String) -> [Finding] {
       files.filter { !$0.exists && $0.isRequired }.map { file in
         CheckRule("compose/env-file-missing").finding(

@@ -4,27 +4,24 @@ import Findings
 import StackModel
 
 /// Checks for unset variables and unescaped dollar signs.
-struct ProjectVariables: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      unset(service) + passThrough(service) + dollar(service)
-    } + required(stack) + elsewhere(stack.project)
+extension StackChecks {
+  var projectVariables: [Finding] {
+    eachService(unset, passThrough) + stack.services.flatMap(dollar) + required
+      + elsewhere(stack.project)
   }
 
-  private func unset(_ service: ComposeService) -> [Finding] {
+  private func unset(_ service: ComposeService) -> Finding? {
     let uses = service.settings.filter { !$0.unsetVariables.isEmpty }
-    guard !uses.isEmpty else { return [] }
+    guard !uses.isEmpty else { return nil }
     let names = uses.flatMap(\.unsetVariables)
     let settings = uses.map(\.shortName)
     let isEmpty = uses.contains { $0.value.isEmpty && SecretName.isSecret($0.shortName) }
-    return [
-      CheckRule("compose/variable-unset").finding(
-        isEmpty ? .warning : .info, service,
-        "\(Self.listed(names)) \(Set(names).count == 1 ? "is" : "are") not set; "
-          + "\(Self.listed(settings)) \(uses.count == 1 ? "gets" : "get") an empty string",
-        at: uses.map { $0.origin.evidence(text: "\($0.shortName): \($0.shownText)") },
-        values: ["variable": names, "setting": settings])
-    ]
+    return CheckRule("compose/variable-unset").finding(
+      isEmpty ? .warning : .info, service,
+      "\(Self.listed(names)) \(Set(names).count == 1 ? "is" : "are") not set; "
+        + "\(Self.listed(settings)) \(uses.count == 1 ? "gets" : "get") an empty string",
+      at: uses.map { $0.origin.evidence(text: "\($0.shortName): \($0.shownText)") },
+      values: ["variable": names, "setting": settings])
   }
 
   /// Detects a `$` inside a secret, where compose reads a variable: `PASSWORD: a$bc`.
@@ -64,17 +61,15 @@ struct ProjectVariables: ComposeCheck {
 
   private static func listed(_ names: [String]) -> String { names.distinct().listed(max: 3) }
 
-  private func passThrough(_ service: ComposeService) -> [Finding] {
-    guard let first = service.unsetPassThroughs.first else { return [] }
+  private func passThrough(_ service: ComposeService) -> Finding? {
+    guard let first = service.unsetPassThroughs.first else { return nil }
     let names = service.unsetPassThroughs.map(\.value)
-    return [
-      CheckRule("compose/variable-not-passed").finding(
-        .info, service, "\(Self.listed(names)) would come from the shell, which is not known here",
-        at: [first.origin.evidence(text: first.value)], values: ["variable": names])
-    ]
+    return CheckRule("compose/variable-not-passed").finding(
+      .info, service, "\(Self.listed(names)) would come from the shell, which is not known here",
+      at: [first.origin.evidence(text: first.value)], values: ["variable": names])
   }
 
-  private func required(_ stack: Stack) -> [Finding] {
+  private var required: [Finding] {
     let wanted = stack.project.variables.compactMap { use -> (VariableUse, String)? in
       guard case .required(let message) = use.outcome else { return nil }
       return (use, message)

@@ -3,13 +3,8 @@ import Findings
 import StackModel
 
 /// Limits of the container other than memory.
-struct ResourceLimits: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [files(service), cpu(service), processes(service), grace(service), signal(service)]
-        .compactMap { $0 }
-    }
-  }
+extension StackChecks {
+  var resourceLimits: [Finding] { eachService(files, cpu, processes, grace, signal) }
 
   private func files(_ service: ComposeService) -> Finding? {
     guard let limit = service.ulimits.first(where: { $0.name == "nofile" }),

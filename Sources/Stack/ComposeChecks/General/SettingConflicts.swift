@@ -3,11 +3,9 @@ import Findings
 import StackModel
 
 /// Checks for settings that contradict each other, and for required ones that are missing.
-struct SettingConflicts: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      [image(service), modes(service), restart(service)].compactMap { $0 } + limits(service)
-    } + sources(stack.project)
+extension StackChecks {
+  var settingConflicts: [Finding] {
+    eachService(image, modes, restart) + stack.services.flatMap(limits) + sources(stack.project)
   }
 
   private func image(_ service: ComposeService) -> Finding? {

@@ -3,15 +3,15 @@ import Findings
 import StackModel
 
 /// Volumes that two services use although only one may.
-struct SharedVolumes: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  var sharedVolumes: [Finding] {
     var firstUser: [String: (service: ComposeService, mount: VolumeMount)] = [:]
     var found: [Finding] = []
-    let spare = spare(stack)
+    let spare = spare
     for service in stack.services where !stack.awaitedToEnd.contains(service.name) {
       guard let mount = service.dataMount else { continue }
       if mount.isReadOnly { found.append(readOnly(service, mount)) }
-      if let finding = tiny(service, mount, stack) { found.append(finding) }
+      if let finding = tiny(service, mount) { found.append(finding) }
       guard let source = mount.source, [.volume, .bind].contains(mount.kind) else { continue }
       // Different subfolders of one mount do not conflict.
       let subfolder = (service.dataPath ?? "").dropFirst(mount.target.count)
@@ -29,7 +29,7 @@ struct SharedVolumes: ComposeCheck {
   }
 
   /// The only declared volume that is not mounted, which one of the two probably had before.
-  private func spare(_ stack: Stack) -> String? {
+  private var spare: String? {
     let used = Set(stack.project.services.flatMap(\.volumes).compactMap(\.source))
     let unused = stack.project.volumes.map(\.name).filter { !used.contains($0) }
     return unused.count == 1 ? unused[0] : nil
@@ -54,9 +54,7 @@ struct SharedVolumes: ComposeCheck {
       at: [mount.evidence], values: ["path": [mount.target]])
   }
 
-  private func tiny(
-    _ service: ComposeService, _ mount: VolumeMount, _ stack: Stack
-  ) -> Finding? {
+  private func tiny(_ service: ComposeService, _ mount: VolumeMount) -> Finding? {
     guard mount.kind == .volume, let name = mount.source,
       let volume = stack.project.volumes.first(where: { $0.name == name })
     else { return nil }

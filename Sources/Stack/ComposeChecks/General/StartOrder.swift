@@ -3,21 +3,17 @@ import Findings
 import StackModel
 
 /// Checks dependencies and restart policies.
-struct StartOrder: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    stack.services.flatMap { service in
-      waits(service, stack) + named(service, stack)
-        + [restart(service, stack), oneShot(service, stack)].compactMap { $0 }
-    } + cycles(stack)
+extension StackChecks {
+  var startOrder: [Finding] {
+    stack.services.flatMap { waits($0) + named($0) } + eachService(restart, oneShot) + cycles
   }
 
-  private func waits(_ service: ComposeService, _ stack: Stack) -> [Finding] {
+  private func waits(_ service: ComposeService) -> [Finding] {
     service.dependencies.compactMap { dependency in
       let evidence = dependency.origin.evidence(text: "depends_on: \(dependency.service)")
       guard let target = stack.service(named: dependency.service) else {
         guard dependency.isRequired else { return nil }
-        return unknown(
-          dependency.service, service, stack, named: "depends_on", at: dependency.origin)
+        return unknown(dependency.service, service, named: "depends_on", at: dependency.origin)
       }
       guard target.isActive else {
         guard dependency.isRequired else { return nil }
@@ -32,8 +28,7 @@ struct StartOrder: ComposeCheck {
   }
 
   private func unknown(
-    _ name: String, _ service: ComposeService, _ stack: Stack, named key: String,
-    at origin: SettingOrigin
+    _ name: String, _ service: ComposeService, named key: String, at origin: SettingOrigin
   ) -> Finding {
     let others = stack.project.services.map(\.name).filter { $0 != service.name }
     let near = Spelling.nearest(name, in: others)
@@ -49,7 +44,7 @@ struct StartOrder: ComposeCheck {
   }
 
   /// Findings for unknown services in `links`, `volumes_from` and `service:` references.
-  private func named(_ service: ComposeService, _ stack: Stack) -> [Finding] {
+  private func named(_ service: ComposeService) -> [Finding] {
     var names = service.links.map { (String($0.value.prefix { $0 != ":" }), "links", $0.origin) }
     for item in service.node["volumes_from"]?.texts ?? []
     where !item.value.hasPrefix("container:") {
@@ -62,7 +57,7 @@ struct StartOrder: ComposeCheck {
       names.append((String(text.dropFirst("service:".count)), key, node.origin))
     }
     return names.filter { stack.service(named: $0.0) == nil }.map { name, key, origin in
-      unknown(name, service, stack, named: key, at: origin)
+      unknown(name, service, named: key, at: origin)
     }
   }
 
@@ -83,7 +78,7 @@ struct StartOrder: ComposeCheck {
       at: [evidence], values: ["peer": [target.name]])
   }
 
-  private func restart(_ service: ComposeService, _ stack: Stack) -> Finding? {
+  private func restart(_ service: ComposeService) -> Finding? {
     guard service.restart == nil || service.restart?.value == "no",
       service.node["deploy"]?["restart_policy"] == nil, !stack.awaitedToEnd.contains(service.name),
       !service.looksOneShot
@@ -93,7 +88,7 @@ struct StartOrder: ComposeCheck {
       at: [service.restart.map { $0.origin.evidence(text: "restart: \($0.value)") }])
   }
 
-  private func oneShot(_ service: ComposeService, _ stack: Stack) -> Finding? {
+  private func oneShot(_ service: ComposeService) -> Finding? {
     guard let restart = service.restart, ["always", "unless-stopped"].contains(restart.value)
     else { return nil }
     let isAwaited = stack.awaitedToEnd.contains(service.name)
@@ -113,7 +108,7 @@ struct StartOrder: ComposeCheck {
   /// Reports each dependency cycle once, at the service by which it was entered.
   ///
   /// - Complexity: O(services + dependencies); walks without recursion, however long a chain is.
-  private func cycles(_ stack: Stack) -> [Finding] {
+  private var cycles: [Finding] {
     var found: [Finding] = []
     var isDone: Set<String> = []
     for start in stack.services where !isDone.contains(start.name) {

@@ -3,8 +3,8 @@ import Findings
 import StackModel
 
 /// Names that services use and that must be declared at the top level of the files.
-struct UndeclaredNames: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  var undeclaredNames: [Finding] {
     let project = stack.project
     let volumes = project.volumes.map(\.name)
     let networks = project.networks.map(\.name) + ["default"]
@@ -12,8 +12,7 @@ struct UndeclaredNames: ComposeCheck {
       service.volumes.compactMap { mount($0, service, volumes) }
         + service.networks.filter { !networks.contains($0.name) }.map { joined in
           missing(
-            CheckRule("compose/network-undeclared"), "network", joined.name, below: "networks",
-            networks, service,
+            CheckRule("compose/network-undeclared"), "network", joined.name, networks, service,
             joined.origin)
         }
         + grants(service, project)
@@ -36,7 +35,7 @@ struct UndeclaredNames: ComposeCheck {
       return nil
     }
     var finding = missing(
-      CheckRule("compose/volume-undeclared"), "volume", name, below: "volumes", declared, service,
+      CheckRule("compose/volume-undeclared"), "volume", name, declared, service,
       mount.origin)
     if let near = Spelling.nearest(name, in: declared) {
       let ending = mount.isReadOnly ? ":ro" : ""
@@ -50,33 +49,25 @@ struct UndeclaredNames: ComposeCheck {
 
   private func grants(_ service: ComposeService, _ project: ComposeProject) -> [Finding] {
     let models = project.root["models"]?.entries.map(\.key) ?? []
-    let used: [(String, String, [String], [(String, SettingOrigin)])] = [
-      (
-        "secret", "secrets", project.secrets.map(\.name),
-        service.secrets.map { ($0.source, $0.origin) }
-      ),
-      (
-        "config", "configs", project.configs.map(\.name),
-        service.configs.map { ($0.source, $0.origin) }
-      ),
-      (
-        "model", "models", models,
-        (service.node["models"]?.entries.map { ($0.key, $0.value.origin) } ?? [])
-          + (service.node["models"]?.texts.map { ($0.value, $0.origin) } ?? [])
-      ),
-    ]
-    return used.flatMap { kind, section, declared, names in
-      names.filter { !declared.contains($0.0) }.map { name, origin in
-        missing(
-          CheckRule("compose/secret-undeclared"), kind, name, below: section, declared, service,
-          origin)
+    func undeclared(_ kind: String, _ used: [(String, SettingOrigin)], _ declared: [String])
+      -> [Finding]
+    {
+      used.filter { name, _ in !declared.contains(name) }.map { name, origin in
+        missing(CheckRule("compose/secret-undeclared"), kind, name, declared, service, origin)
       }
     }
+    let secrets = service.secrets.map { ($0.source, $0.origin) }
+    let configs = service.configs.map { ($0.source, $0.origin) }
+    let keyed = service.node["models"]?.entries.map { ($0.key, $0.value.origin) } ?? []
+    let listed = service.node["models"]?.texts.map { ($0.value, $0.origin) } ?? []
+    return undeclared("secret", secrets, project.secrets.map(\.name))
+      + undeclared("config", configs, project.configs.map(\.name))
+      + undeclared("model", keyed + listed, models)
   }
 
   private func missing(
-    _ rule: CheckRule, _ kind: String, _ name: String, below section: String,
-    _ declared: [String], _ service: ComposeService, _ origin: SettingOrigin
+    _ rule: CheckRule, _ kind: String, _ name: String, _ declared: [String],
+    _ service: ComposeService, _ origin: SettingOrigin
   ) -> Finding {
     let near = Spelling.nearest(name, in: declared.filter { $0 != "default" })
     return rule.finding(
@@ -84,7 +75,7 @@ struct UndeclaredNames: ComposeCheck {
       "The \(kind) \(name) is not declared" + (near.map { "; did you mean \($0)?" } ?? ""),
       proves: "Compose refuses the whole file.",
       correction: (near.map { "Write \($0), or add" } ?? "Add")
-        + " `\(name):` below `\(section):` at the "
+        + " `\(name):` below `\(kind)s:` at the "
         + "left margin.",
       at: [origin.evidenceWithColumn(name)],
       values: [kind: [name], "wanted": near.map { [$0] } ?? []])

@@ -3,8 +3,8 @@ import Findings
 import StackModel
 
 /// Member lists and shared secrets of clustered servers other than Weaviate.
-struct ClusterMembers: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
+extension StackChecks {
+  var clusterMembers: [Finding] {
     let members = stack.services.filter { $0.product?.kind == "etcd" }
     let brokers = stack.services.filter { $0.product?.kind == "rabbitmq" }
     return members.flatMap { [etcd($0, members), quota($0)].compactMap { $0 } }

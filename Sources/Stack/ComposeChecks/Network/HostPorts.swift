@@ -3,13 +3,13 @@ package import Findings
 import StackModel
 
 /// Ports on the host and in shared network namespaces.
-struct HostPorts: ComposeCheck {
-  func findings(in stack: Stack) -> [Finding] {
-    published(stack) + stack.services.compactMap(replicas) + namespaces(stack)
-      + stack.services.flatMap(notListening) + names(stack)
+extension StackChecks {
+  var hostPorts: [Finding] {
+    published + stack.services.compactMap(replicas) + namespaces
+      + stack.services.flatMap(notListening) + names
   }
 
-  private func published(_ stack: Stack) -> [Finding] {
+  private var published: [Finding] {
     let all = stack.services.flatMap { service in
       service.ports.filter { $0.published != nil }.map { (service, $0) }
     }.prefix(512)
@@ -42,7 +42,7 @@ struct HostPorts: ComposeCheck {
   }
 
   /// Services on the host's network, and services on the network of another service.
-  private func namespaces(_ stack: Stack) -> [Finding] {
+  private var namespaces: [Finding] {
     var groups: [String: [ComposeService]] = [:]
     for service in stack.services {
       switch service.networkMode?.value {
@@ -99,7 +99,7 @@ struct HostPorts: ComposeCheck {
     }
   }
 
-  private func names(_ stack: Stack) -> [Finding] {
+  private var names: [Finding] {
     var first: [String: ComposeService] = [:]
     return stack.services.compactMap { service in
       guard let name = service.containerName else { return nil }

@@ -5,18 +5,16 @@ import StackModel
 import Weaviate
 
 /// Checks which node founds the gossip cluster, and whether all others reach it.
-struct GossipFounder: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
-      if cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) {
-        return cluster.nodes.dropFirst().map { unset($0, cluster, isEverywhere: true) }
-      }
-      return alone(cluster, stack) + founder(cluster)
+extension ClusterChecks {
+  var gossipFounder: [Finding] {
+    guard cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) else {
+      return alone + founder
     }
+    return cluster.nodes.dropFirst().map { unset($0, isEverywhere: true) }
   }
 
   /// Nodes outside the founder's gossip group although all their CLUSTER_JOIN entries are valid.
-  private func alone(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
+  private var alone: [Finding] {
     let nodes = cluster.nodes
     let byHost = WeaviateCluster.indexByHost(nodes)
     var groups = DisjointSets(count: nodes.count)
@@ -31,13 +29,11 @@ struct GossipFounder: WeaviateCheck {
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
     return apart.map { index in
       nodes[index].setting("CLUSTER_JOIN") == nil
-        ? unset(nodes[index], cluster, isEverywhere: false) : selfOnly(nodes[index], cluster)
+        ? unset(nodes[index], isEverywhere: false) : selfOnly(nodes[index])
     }
   }
 
-  private func unset(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, isEverywhere: Bool
-  ) -> Finding {
+  private func unset(_ node: WeaviateNode, isEverywhere: Bool) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
     let id = isEverywhere ? "compose/weaviate/join-unset-everywhere" : "compose/weaviate/join-unset"
     return CheckRule(id).finding(
@@ -49,7 +45,7 @@ struct GossipFounder: WeaviateCheck {
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
-  private func selfOnly(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding {
+  private func selfOnly(_ node: WeaviateNode) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
     return CheckRule("compose/weaviate/join-self").finding(
       .error, node.service, "CLUSTER_JOIN leads to no node of the rest of the cluster",
@@ -61,7 +57,7 @@ struct GossipFounder: WeaviateCheck {
   ///
   /// With CLUSTER_JOIN on every node, each exits while the one that it joins is not up yet, so all
   /// of them need a restart policy.
-  private func rejoin(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> [Finding] {
+  private func rejoin(_ node: WeaviateNode) -> [Finding] {
     let join = cluster.wantedJoin(of: node).flatMap { node.change("CLUSTER_JOIN", to: $0) }
     guard let join else { return [] }
     let policies = cluster.nodes.filter { peer in
@@ -74,13 +70,13 @@ struct GossipFounder: WeaviateCheck {
     ]
   }
 
-  private func founder(_ cluster: WeaviateCluster) -> [Finding] {
+  private var founder: [Finding] {
     let without = cluster.nodes.filter { $0.setting("CLUSTER_JOIN") == nil }
     guard without.count == 1, let node = without.first,
       cluster.nodes[cluster.founderIndex].service.name == node.service.name
     else { return [] }
     let rejoinsByItself = node.has(.periodicRejoin) ?? true
-    return rejoin(node, cluster) + [
+    return rejoin(node) + [
       CheckRule("compose/weaviate/join-unset-founder").finding(
         .info, node.service, "The founding node has no CLUSTER_JOIN",
         proves: rejoinsByItself

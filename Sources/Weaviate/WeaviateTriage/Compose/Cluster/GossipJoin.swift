@@ -5,21 +5,15 @@ import StackModel
 import Weaviate
 
 /// CLUSTER_JOIN against the services and the gossip ports that it names.
-struct GossipJoin: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      cluster.nodes.flatMap { findings($0, cluster, stack) }
-    }
-  }
+extension ClusterChecks {
+  var gossipJoin: [Finding] { cluster.nodes.flatMap(findings) }
 
-  private func findings(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
-  ) -> [Finding] {
+  private func findings(_ node: WeaviateNode) -> [Finding] {
     guard let setting = node.setting("CLUSTER_JOIN") else { return [] }
     if let bad = setting.list.first(where: Self.isMalformed) {
-      return [malformed(node, cluster, bad)]
+      return [malformed(node, bad)]
     }
-    let problems = node.joinEntries.map { problem($0, node, cluster, stack) }
+    let problems = node.joinEntries.map { problem($0, node) }
     let found = problems.compactMap { $0 }
     // One reachable entry is enough, but only the first is resolved, and its failure fails all.
     guard found.count < problems.count, problems[0]?.id != "compose/weaviate/join-host-unknown"
@@ -39,9 +33,7 @@ struct GossipJoin: WeaviateCheck {
       })
   }
 
-  private func malformed(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ entry: String
-  ) -> Finding {
+  private func malformed(_ node: WeaviateNode, _ entry: String) -> Finding {
     let wanted = cluster.wantedJoin(of: node)
     return CheckRule("compose/weaviate/join-malformed").finding(
       .error, node.service, "CLUSTER_JOIN has an entry that is not host:port: \"\(entry)\"",
@@ -49,14 +41,12 @@ struct GossipJoin: WeaviateCheck {
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
-  private func problem(
-    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
-  ) -> Finding? {
+  private func problem(_ entry: GossipEntry, _ node: WeaviateNode) -> Finding? {
     guard let target = stack.service(called: entry.host, by: node.service) else {
-      return unknownHost(entry, node, cluster, stack)
+      return unknownHost(entry, node)
     }
     guard let peer = cluster.node(of: target) else {
-      return WeaviateNode(target) == nil ? otherProduct(entry, node, cluster, target) : nil
+      return WeaviateNode(target) == nil ? otherProduct(entry, node, target) : nil
     }
     guard let gossip = peer.gossipPort, let used = entry.port ?? node.gossipPort, used != gossip
     else { return nil }
@@ -75,9 +65,7 @@ struct GossipJoin: WeaviateCheck {
       fixes: replacing(entry, with: "\(entry.host):\(gossip)", node))
   }
 
-  private func unknownHost(
-    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ stack: Stack
-  ) -> Finding? {
+  private func unknownHost(_ entry: GossipEntry, _ node: WeaviateNode) -> Finding? {
     let isPlainName = Endpoint(host: entry.host).isPlainName
     guard isPlainName, !stack.mayResolve(entry.host, node.service) else { return nil }
     let intended = cluster.nodeMeant(by: entry.host, from: node)
@@ -89,9 +77,9 @@ struct GossipJoin: WeaviateCheck {
       fixes: wanted.map { replacing(entry, with: $0, node) } ?? [])
   }
 
-  private func otherProduct(
-    _ entry: GossipEntry, _ node: WeaviateNode, _ cluster: WeaviateCluster, _ target: ComposeService
-  ) -> Finding {
+  private func otherProduct(_ entry: GossipEntry, _ node: WeaviateNode, _ target: ComposeService)
+    -> Finding
+  {
     let wanted = cluster.wantedJoin(of: node)
     return CheckRule("compose/weaviate/join-host-other-product").finding(
       .error, node.service, "CLUSTER_JOIN names \(entry.host), which runs no Weaviate",

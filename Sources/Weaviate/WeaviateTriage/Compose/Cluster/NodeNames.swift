@@ -4,19 +4,14 @@ import Findings
 import StackModel
 
 /// CLUSTER_HOSTNAME: fixed, and one per node.
-struct NodeNames: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      let wanted = cluster.wanted.hostnames
-      return zip(cluster.nodes, wanted).flatMap { node, name -> [Finding] in
-        [unset(node, cluster, name), duplicate(node, cluster, name), shared(node)].compactMap { $0 }
-      }
+extension ClusterChecks {
+  var nodeNames: [Finding] {
+    zip(cluster.nodes, cluster.wanted.hostnames).flatMap { node, name in
+      [unset(node, name), duplicate(node, name), shared(node)].compactMap { $0 }
     }
   }
 
-  private func unset(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ wanted: String
-  ) -> Finding? {
+  private func unset(_ node: WeaviateNode, _ wanted: String) -> Finding? {
     guard node.hostname == nil else { return nil }
     return CheckRule("compose/weaviate/hostname-unset").finding(
       // RAFT_JOIN can only list names that are fixed.
@@ -26,9 +21,7 @@ struct NodeNames: WeaviateCheck {
       fixes: [node.change("CLUSTER_HOSTNAME", to: wanted)])
   }
 
-  private func duplicate(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ wanted: String
-  ) -> Finding? {
+  private func duplicate(_ node: WeaviateNode, _ wanted: String) -> Finding? {
     guard let name = node.hostname, name != wanted else { return nil }
     let other = cluster.nodes.first {
       $0.hostname == name && $0.service.name != node.service.name

@@ -7,13 +7,12 @@ import StackModel
 ///
 /// A node advertises the address of its first interface. With a network that the peers lack, that
 /// may be an address which none of them can reach.
-struct NodeNetworks: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).compactMap { publicSubnet($0, stack) }
-      + clusters.filter(\.isMultiNode).flatMap { unshared($0) + unreachable($0, stack) }
+extension ClusterChecks {
+  var nodeNetworks: [Finding] {
+    eachNode(publicSubnet) + (cluster.isMultiNode ? unshared + unreachable : [])
   }
 
-  private func publicSubnet(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
+  private func publicSubnet(_ node: WeaviateNode) -> Finding? {
     let subnets = node.service.networks.map { attachment in
       stack.project.networks.first { $0.name == attachment.name }?
         .node[path: ["ipam", "config"]]?.items.first?["subnet"]
@@ -38,14 +37,14 @@ struct NodeNetworks: WeaviateCheck {
   }
 
   /// Nodes that share no network with the founder.
-  private func unreachable(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
+  private var unreachable: [Finding] {
     let founder = cluster.nodes[cluster.founderIndex].service
     return cluster.nodes.map(\.service)
       .filter { $0.name != founder.name && !stack.canReach($0, founder) }
       .map { $0.noSharedNetwork(with: founder, at: $0.evidence(of: "networks")) }
   }
 
-  private func unshared(_ cluster: WeaviateCluster) -> [Finding] {
+  private var unshared: [Finding] {
     let services = cluster.nodes.map(\.service)
     guard services.allSatisfy({ $0.networkMode == nil }) else { return [] }
     let names = services.map { Set($0.networks.map(\.name)) }

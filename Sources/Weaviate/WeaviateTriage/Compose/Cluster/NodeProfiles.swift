@@ -4,8 +4,8 @@ import Findings
 import StackModel
 
 /// Weaviate services that clients name and that compose does not start by default.
-struct NodeProfiles: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
+extension ClusterChecks {
+  static func nodeProfiles(in stack: Stack) -> [Finding] {
     stack.project.services.compactMap { service in
       guard !service.isActive, WeaviateNode(service) != nil, let profile = service.profiles.first,
         !stack.clients(of: service).isEmpty

@@ -4,16 +4,12 @@ import Findings
 import StackModel
 
 /// Replication settings of the nodes of a cluster.
-struct NodeReplication: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      cluster.nodes.flatMap { node in
-        [aboveNodes(node, cluster), aboveMaximum(node)].compactMap { $0 }
-      } + (cluster.isMultiNode ? auth(cluster) + shared(cluster) : [])
-    }
+extension ClusterChecks {
+  var nodeReplication: [Finding] {
+    eachNode(aboveNodes, aboveMaximum) + (cluster.isMultiNode ? auth + shared : [])
   }
 
-  private func aboveNodes(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func aboveNodes(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.setting("REPLICATION_MINIMUM_FACTOR"), let factor = Int(setting.text),
       factor > cluster.nodes.count, factor > (node.raftJoin?.count ?? 1)
     else { return nil }
@@ -39,7 +35,7 @@ struct NodeReplication: WeaviateCheck {
   }
 
   /// The nodes whose credentials differ from the majority's; in a tie the first node's are right.
-  private func auth(_ cluster: WeaviateCluster) -> [Finding] {
+  private var auth: [Finding] {
     let names = ["CLUSTER_BASIC_AUTH_USERNAME", "CLUSTER_BASIC_AUTH_PASSWORD"]
     func credentials(_ node: WeaviateNode) -> [String?] { names.map { node.setting($0)?.text } }
     func agreeing(_ node: WeaviateNode) -> Int {
@@ -59,7 +55,7 @@ struct NodeReplication: WeaviateCheck {
 
   private static let sharedNames = WeaviateVariables.all.filter(\.isShared).flatMap(\.names)
 
-  private func shared(_ cluster: WeaviateCluster) -> [Finding] {
+  private var shared: [Finding] {
     let first = cluster.nodes[0]
     return cluster.nodes.dropFirst().compactMap { node in
       let unequal = Self.sharedNames.filter { node.setting($0)?.text != first.setting($0)?.text }

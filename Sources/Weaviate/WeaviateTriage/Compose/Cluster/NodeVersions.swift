@@ -4,12 +4,8 @@ import Findings
 import StackModel
 
 /// The releases that the nodes of a cluster run.
-struct NodeVersions: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.filter(\.isMultiNode).flatMap { cluster in
-      mixed(cluster) + cluster.nodes.compactMap(knownBad)
-    } + clusters.filter { !$0.isMultiNode }.flatMap(\.nodes).compactMap(wipes)
-  }
+extension ClusterChecks {
+  var nodeVersions: [Finding] { cluster.isMultiNode ? mixed + eachNode(knownBad) : eachNode(wipes) }
 
   /// Detects releases that can delete data on a single node (weaviate/weaviate #5971).
   private func wipes(_ node: WeaviateNode) -> Finding? {
@@ -35,7 +31,7 @@ struct NodeVersions: WeaviateCheck {
       ])
   }
 
-  private func mixed(_ cluster: WeaviateCluster) -> [Finding] {
+  private var mixed: [Finding] {
     let versions = cluster.nodes.compactMap(\.version)
     guard Set(versions).count > 1, let newest = versions.max(),
       let newestNode = cluster.nodes.first(where: { $0.version == newest }),

@@ -4,16 +4,12 @@ import Findings
 import StackModel
 
 /// Checks RAFT_BOOTSTRAP_EXPECT against RAFT_JOIN.
-struct RaftBootstrapExpect: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      let nodes = cluster.nodes.filter(\.usesRaft)
-      return nodes.compactMap { invalid($0, cluster) ?? size($0, cluster) }
-        + differing(nodes, cluster) + evenVoters(nodes, cluster)
-    }
+extension ClusterChecks {
+  var raftBootstrapExpect: [Finding] {
+    raftNodes.compactMap { invalid($0) ?? size($0) } + differing(raftNodes) + evenVoters(raftNodes)
   }
 
-  private func invalid(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func invalid(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.setting("RAFT_BOOTSTRAP_EXPECT"), node.expect == nil else {
       return nil
     }
@@ -23,20 +19,18 @@ struct RaftBootstrapExpect: WeaviateCheck {
       fixes: [node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect)])
   }
 
-  private func size(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func size(_ node: WeaviateNode) -> Finding? {
     guard let expect = node.expect else { return nil }
     let listed = node.raftJoin?.count ?? 1
-    if expect > listed { return aboveList(node, cluster, expect, listed) }
+    if expect > listed { return aboveList(node, expect, listed) }
     if let names = node.raftJoinNames, expect > cluster.nodes.count {
-      return aboveNodes(node, cluster, expect, names)
+      return aboveNodes(node, expect, names)
     }
     guard expect < listed, cluster.isMultiNode else { return nil }
-    return low(node, cluster, expect, listed)
+    return low(node, expect, listed)
   }
 
-  private func aboveList(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ listed: Int
-  ) -> Finding {
+  private func aboveList(_ node: WeaviateNode, _ expect: Int, _ listed: Int) -> Finding {
     let fixes =
       cluster.isMultiNode
       ? [
@@ -51,9 +45,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
   }
 
   /// A warning and not an error, since nodes on other hosts may make up the number.
-  private func aboveNodes(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ names: [String]
-  ) -> Finding {
+  private func aboveNodes(_ node: WeaviateNode, _ expect: Int, _ names: [String]) -> Finding {
     let known = Set(cluster.nodes.compactMap(\.hostname))
     let elsewhere = names.filter { !known.contains($0) }
     return CheckRule("compose/weaviate/raft-expect-above-nodes").finding(
@@ -65,9 +57,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
       values: ["expect": ["\(expect)"], "elsewhere": elsewhere])
   }
 
-  private func low(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, _ expect: Int, _ listed: Int
-  ) -> Finding {
+  private func low(_ node: WeaviateNode, _ expect: Int, _ listed: Int) -> Finding {
     // An odd number of three or more voters is a deliberate choice.
     let isIntended = expect >= 3 && expect % 2 == 1
     let isSet = node.setting("RAFT_BOOTSTRAP_EXPECT") != nil
@@ -82,7 +72,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
         ? [] : [node.change("RAFT_BOOTSTRAP_EXPECT", to: "\(listed)")])
   }
 
-  private func differing(_ nodes: [WeaviateNode], _ cluster: WeaviateCluster) -> [Finding] {
+  private func differing(_ nodes: [WeaviateNode]) -> [Finding] {
     let lists = Set(nodes.map { $0.raftJoinNames ?? [] })
     guard cluster.isMultiNode, Set(nodes.compactMap(\.expect)).count > 1, lists.count == 1,
       lists != [[]]
@@ -100,7 +90,7 @@ struct RaftBootstrapExpect: WeaviateCheck {
     }
   }
 
-  private func evenVoters(_ nodes: [WeaviateNode], _ cluster: WeaviateCluster) -> [Finding] {
+  private func evenVoters(_ nodes: [WeaviateNode]) -> [Finding] {
     guard cluster.isMultiNode, let first = nodes.first, let names = first.raftJoinNames,
       let expect = first.expect, nodes.allSatisfy({ $0.raftJoinNames == names })
     else { return [] }

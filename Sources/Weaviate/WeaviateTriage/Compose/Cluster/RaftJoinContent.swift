@@ -5,21 +5,18 @@ import Findings
 import StackModel
 
 /// Checks the RAFT_JOIN lists against the node names and against each other.
-struct RaftJoinContent: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster -> [Finding] in
-      let nodes = cluster.nodes.filter(\.usesRaft)
-      let invalid = nodes.compactMap { malformed($0, cluster) ?? repeated($0, cluster) }
-      return invalid.isEmpty ? names(cluster, nodes) + differs(cluster, nodes) : invalid
-    }
+extension ClusterChecks {
+  var raftJoinContent: [Finding] {
+    let invalid = raftNodes.compactMap { malformed($0) ?? repeated($0) }
+    return invalid.isEmpty ? names(raftNodes) + differs(raftNodes) : invalid
   }
 
-  private func malformed(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func malformed(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.setting("RAFT_JOIN"), let entries = node.raftJoin else { return nil }
     guard let bad = entries.first(where: Self.isMalformed) else { return nil }
     return CheckRule("compose/weaviate/raft-join-malformed").finding(
       .error, node.service, "RAFT_JOIN has an entry that is not a node name: \"\(bad)\"",
-      at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node, cluster))
+      at: [setting.evidence], values: ["entry": [bad]], fixes: fix(node))
   }
 
   /// Whether an entry is not `name` or `name:port`, such as the second of `n1, n2,n3`.
@@ -30,7 +27,7 @@ struct RaftJoinContent: WeaviateCheck {
     return name.contains { $0.isWhitespace || "\"'".contains($0) }
   }
 
-  private func repeated(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func repeated(_ node: WeaviateNode) -> Finding? {
     guard let setting = node.setting("RAFT_JOIN"), let names = node.raftJoinNames else {
       return nil
     }
@@ -38,13 +35,13 @@ struct RaftJoinContent: WeaviateCheck {
     guard !twice.isEmpty else { return nil }
     return CheckRule("compose/weaviate/raft-join-repeats").finding(
       .error, node.service, "RAFT_JOIN lists \(twice.keys.sorted().joined(separator: ", ")) twice",
-      at: [setting.evidence], values: ["name": Array(twice.keys)], fixes: fix(node, cluster))
+      at: [setting.evidence], values: ["name": Array(twice.keys)], fixes: fix(node))
   }
 
   /// Detects a list that has an unknown name and also lacks a node.
   ///
   /// A list that only adds nodes of other hosts is right.
-  private func names(_ cluster: WeaviateCluster, _ nodes: [WeaviateNode]) -> [Finding] {
+  private func names(_ nodes: [WeaviateNode]) -> [Finding] {
     let hostnames = Set(cluster.nodes.compactMap(\.hostname))
     guard cluster.nodes.allSatisfy({ $0.hostname != nil }),
       hostnames.count == cluster.nodes.count
@@ -63,16 +60,16 @@ struct RaftJoinContent: WeaviateCheck {
           + "are called \(hostnames.sorted().joined(separator: ", ")), so no leader is elected.",
         at: [setting.evidence, node.hostnameEvidence],
         values: ["listed": listed, "names": Array(hostnames), "wanted": [cluster.wanted.raftJoin]],
-        fixes: fix(node, cluster))
+        fixes: fix(node))
     }
   }
 
-  private func differs(_ cluster: WeaviateCluster, _ nodes: [WeaviateNode]) -> [Finding] {
+  private func differs(_ nodes: [WeaviateNode]) -> [Finding] {
     let lists = Set(nodes.compactMap(\.raftJoinNames))
     let isUnsetSomewhere = nodes.contains { $0.raftJoin == nil }
     if lists.count > 1 || (isUnsetSomewhere && !lists.isEmpty && cluster.isMultiNode) {
       return nodes.filter { $0.setting("RAFT_JOIN")?.text != cluster.wanted.raftJoin }.enumerated()
-        .map { deviating($1, cluster, isFirst: $0 == 0) }
+        .map { deviating($1, isFirst: $0 == 0) }
     }
     guard let listed = lists.first else { return [] }
     let listedSet = Set(listed)
@@ -91,13 +88,11 @@ struct RaftJoinContent: WeaviateCheck {
         values: ["missing": [node.hostname ?? ""], "wanted": [cluster.wanted.raftJoin]],
         // All lists have to change; the first finding carries all the changes.
         fixes: isIntended || index > 0
-          ? [] : cluster.nodes.flatMap { fix($0, cluster, withExpect: true) })
+          ? [] : cluster.nodes.flatMap { fix($0, withExpect: true) })
     }
   }
 
-  private func deviating(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, isFirst: Bool
-  ) -> Finding {
+  private func deviating(_ node: WeaviateNode, isFirst: Bool) -> Finding {
     let setting = node.setting("RAFT_JOIN")
     // Releases that also try gossip peers may still form one cluster.
     return CheckRule("compose/weaviate/raft-join-differs").finding(
@@ -105,22 +100,20 @@ struct RaftJoinContent: WeaviateCheck {
       "RAFT_JOIN is \(setting?.text ?? "unset") here and another list elsewhere",
       proves: "Nodes with different lists bootstrap different RAFT clusters; content and order "
         + "must be equal, because the first RAFT_BOOTSTRAP_EXPECT entries are the voters. "
-        + RaftJoinUnset.stateOnDisk,
+        + Self.stateOnDisk,
       at: [setting?.evidence ?? node.hostnameEvidence],
       values: ["listed": [setting?.text ?? ""], "wanted": [cluster.wanted.raftJoin]],
-      fixes: fix(node, cluster, withExpect: true)
-        + (isFirst ? expectOfOthers(cluster) : []))
+      fixes: fix(node, withExpect: true)
+        + (isFirst ? expectOfOthers : []))
   }
 
   /// Nodes whose list is right are not reported, but must count the same voters.
-  private func expectOfOthers(_ cluster: WeaviateCluster) -> [SettingChange] {
+  private var expectOfOthers: [SettingChange] {
     cluster.nodes.filter { $0.setting("RAFT_JOIN")?.text == cluster.wanted.raftJoin }
       .compactMap { $0.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect) }
   }
 
-  private func fix(
-    _ node: WeaviateNode, _ cluster: WeaviateCluster, withExpect: Bool = false
-  ) -> [SettingChange] {
+  private func fix(_ node: WeaviateNode, withExpect: Bool = false) -> [SettingChange] {
     let expect = withExpect ? node.change("RAFT_BOOTSTRAP_EXPECT", to: cluster.wanted.expect) : nil
     return [node.change("RAFT_JOIN", to: cluster.wanted.raftJoin), expect].compactMap { $0 }
   }

@@ -3,21 +3,16 @@ import Findings
 import StackModel
 
 /// Detects cluster nodes without RAFT_JOIN.
-struct RaftJoinUnset: WeaviateCheck {
+extension ClusterChecks {
   /// Why a change of membership settings is not the whole repair.
   static let stateOnDisk = """
     Volumes that hold data keep the membership they were made with: adding the setting and \
     restarting can merge separate histories and lose schema silently.
     """
 
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.filter(\.isMultiNode).flatMap { cluster in
-      cluster.nodes.filter { $0.usesRaft && $0.setting("RAFT_JOIN") == nil }
-        .map { finding($0, cluster) }
-    }
-  }
+  var raftJoinUnset: [Finding] { raftNodes.filter { $0.setting("RAFT_JOIN") == nil }.map(finding) }
 
-  private func finding(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding {
+  private func finding(_ node: WeaviateNode) -> Finding {
     let join = cluster.wanted.raftJoin
     let isCertain = node.has(.gossipFallback) == false
     let release = node.version.map { "\($0)" } ?? "this release"

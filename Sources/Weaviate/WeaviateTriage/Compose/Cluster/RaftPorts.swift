@@ -3,15 +3,13 @@ import Findings
 import StackModel
 
 /// RAFT ports that are not the same on all nodes.
-struct RaftPorts: WeaviateCheck {
+extension ClusterChecks {
   private static let ports = [("RAFT_PORT", 8300), ("RAFT_INTERNAL_RPC_PORT", 8301)]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.filter(\.isMultiNode).flatMap { cluster -> [Finding] in
-      let nodes = cluster.nodes.filter(\.usesRaft)
-      guard !nodes.contains(where: { $0.isOn("CLUSTER_IN_LOCALHOST") }) else { return [] }
-      return nodes.compactMap { deviating($0, nodes) }
-    }
+  var raftPorts: [Finding] {
+    let nodes = raftNodes
+    guard !nodes.contains(where: { $0.isOn("CLUSTER_IN_LOCALHOST") }) else { return [] }
+    return nodes.compactMap { deviating($0, nodes) }
   }
 
   private func deviating(_ node: WeaviateNode, _ nodes: [WeaviateNode]) -> Finding? {

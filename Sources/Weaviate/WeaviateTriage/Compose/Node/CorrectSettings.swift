@@ -6,49 +6,36 @@ import Weaviate
 /// Reports correct settings as neutral findings, which rule out causes.
 ///
 /// A diagnosis must not advise what is already set; these findings show it with the file and line.
-struct CorrectSettings: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    // Of several independent nodes, one with a name proves nothing about the others.
-    let single = clusters.flatMap(\.nodes).count == 1 ? clusters.flatMap(names) : []
-    return single
-      + clusters.filter(\.isMultiNode).flatMap { cluster in
-        raft(cluster) + names(cluster) + hosts(cluster, stack) + ports(cluster)
-      }
-  }
+extension ClusterChecks {
+  var correctSettings: [Finding] { [raft, fixedNames, hosts, ports].compactMap { $0 } }
 
-  private func raft(_ cluster: WeaviateCluster) -> [Finding] {
-    guard let first = cluster.nodes.first else { return [] }
+  private var raft: Finding? {
+    guard let first = cluster.nodes.first else { return nil }
     let lists = cluster.nodes.map(\.raftJoinNames)
     if lists.allSatisfy({ $0 == nil }) {
-      return [
-        CheckRule("compose/weaviate/raft-join-unset-everywhere").finding(
-          .neutral, first.service, "RAFT_JOIN is set on no node")
-      ]
+      return CheckRule("compose/weaviate/raft-join-unset-everywhere").finding(
+        .neutral, first.service, "RAFT_JOIN is set on no node")
     }
     let names = Set(cluster.nodes.compactMap(\.hostname))
     guard Set(lists).count == 1, let list = lists[0], names.count == cluster.nodes.count,
       Set(list) == names, cluster.nodes.allSatisfy({ $0.expect == first.expect })
-    else { return [] }
-    return [
-      CheckRule("compose/weaviate/raft-join-complete").finding(
-        .neutral, first.service, "RAFT_JOIN is the same on all nodes and names all of them",
-        at: [first.setting("RAFT_JOIN")?.evidence],
-        values: ["names": list])
-    ]
+    else { return nil }
+    return CheckRule("compose/weaviate/raft-join-complete").finding(
+      .neutral, first.service, "RAFT_JOIN is the same on all nodes and names all of them",
+      at: [first.setting("RAFT_JOIN")?.evidence],
+      values: ["names": list])
   }
 
-  private func names(_ cluster: WeaviateCluster) -> [Finding] {
+  var fixedNames: Finding? {
     guard let first = cluster.nodes.first, cluster.nodes.allSatisfy({ $0.hostname != nil }) else {
-      return []
+      return nil
     }
-    return [
-      CheckRule("compose/weaviate/hostname-set-everywhere").finding(
-        .neutral, first.service, "Every node has a fixed name",
-        at: [first.hostnameEvidence])
-    ]
+    return CheckRule("compose/weaviate/hostname-set-everywhere").finding(
+      .neutral, first.service, "Every node has a fixed name",
+      at: [first.hostnameEvidence])
   }
 
-  private func ports(_ cluster: WeaviateCluster) -> [Finding] {
+  private var ports: Finding? {
     let byHost = WeaviateCluster.indexByHost(cluster.nodes)
     let joining = cluster.nodes.filter { !$0.joinEntries.isEmpty }
     let areRight = joining.allSatisfy { node in
@@ -57,15 +44,13 @@ struct CorrectSettings: WeaviateCheck {
         return (entry.port ?? node.gossipPort) == cluster.nodes[index].gossipPort
       }
     }
-    guard let first = joining.first, areRight else { return [] }
-    return [
-      CheckRule("compose/weaviate/join-ports-right").finding(
-        .neutral, first.service, "CLUSTER_JOIN has the gossip ports of the nodes that it names",
-        at: [first.setting("CLUSTER_JOIN")?.evidence])
-    ]
+    guard let first = joining.first, areRight else { return nil }
+    return CheckRule("compose/weaviate/join-ports-right").finding(
+      .neutral, first.service, "CLUSTER_JOIN has the gossip ports of the nodes that it names",
+      at: [first.setting("CLUSTER_JOIN")?.evidence])
   }
 
-  private func hosts(_ cluster: WeaviateCluster, _ stack: Stack) -> [Finding] {
+  private var hosts: Finding? {
     let joining = cluster.nodes.filter { !$0.joinEntries.isEmpty }
     let areKnown = joining.allSatisfy { node in
       node.joinEntries.allSatisfy { entry in
@@ -75,11 +60,9 @@ struct CorrectSettings: WeaviateCheck {
         return stack.canReach(node.service, service)
       }
     }
-    guard let first = joining.first, areKnown else { return [] }
-    return [
-      CheckRule("compose/weaviate/join-hosts-known").finding(
-        .neutral, first.service, "Every host in CLUSTER_JOIN is a service of the stack",
-        at: [first.setting("CLUSTER_JOIN")?.evidence])
-    ]
+    guard let first = joining.first, areKnown else { return nil }
+    return CheckRule("compose/weaviate/join-hosts-known").finding(
+      .neutral, first.service, "Every host in CLUSTER_JOIN is a service of the stack",
+      at: [first.setting("CLUSTER_JOIN")?.evidence])
   }
 }

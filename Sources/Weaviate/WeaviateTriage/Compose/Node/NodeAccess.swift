@@ -4,12 +4,8 @@ import Findings
 import StackModel
 
 /// Checks a node's command, its published REST port and its lists of API keys.
-struct NodeAccess: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
-      [command(node), open(node), keys(node)].compactMap { $0 }
-    }
-  }
+extension ClusterChecks {
+  var nodeAccess: [Finding] { eachNode(command, open, keys) }
 
   private func command(_ node: WeaviateNode) -> Finding? {
     guard let words = node.service.command?.value, !words.isEmpty else { return nil }

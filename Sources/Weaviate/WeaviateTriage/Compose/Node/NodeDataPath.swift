@@ -4,12 +4,8 @@ import Findings
 import StackModel
 
 /// Whether a node's data lies on a volume that survives its container.
-struct NodeDataPath: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
-      [notOnVolume(node), network(node, stack)].compactMap { $0 }
-    }
-  }
+extension ClusterChecks {
+  var nodeDataPath: [Finding] { eachNode(notOnVolume, network) }
 
   private func notOnVolume(_ node: WeaviateNode) -> Finding? {
     let mount = node.service.mount(holding: node.dataPath)
@@ -42,7 +38,7 @@ struct NodeDataPath: WeaviateCheck {
     target.split(separator: "/").last?.contains(".") ?? false
   }
 
-  private func network(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
+  private func network(_ node: WeaviateNode) -> Finding? {
     guard let mount = node.service.mount(holding: node.dataPath), let name = mount.source,
       let volume = stack.project.volumes.first(where: { $0.name == name }),
       let type = volume.driverOptions["type"], ["nfs", "nfs4", "cifs", "smb3"].contains(type)

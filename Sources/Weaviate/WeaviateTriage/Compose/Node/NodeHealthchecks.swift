@@ -4,15 +4,11 @@ import Findings
 import StackModel
 
 /// Health checks of nodes that can never pass.
-struct NodeHealthchecks: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      cluster.nodes.flatMap { [deadlock($0, cluster), needsKey($0)].compactMap { $0 } }
-    }
-  }
+extension ClusterChecks {
+  var nodeHealthchecks: [Finding] { eachNode(deadlock, needsKey) }
 
   /// Detects a voter that waits for a peer whose health check requests `/v1/.well-known/ready`.
-  private func deadlock(_ node: WeaviateNode, _ cluster: WeaviateCluster) -> Finding? {
+  private func deadlock(_ node: WeaviateNode) -> Finding? {
     guard cluster.isMultiNode, node.usesRaft else { return nil }
     for dependency in node.service.dependencies where dependency.condition == .healthy {
       guard let peer = cluster.nodes.first(where: { $0.service.name == dependency.service }),

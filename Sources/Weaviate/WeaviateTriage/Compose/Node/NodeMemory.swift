@@ -4,12 +4,8 @@ import Findings
 import StackModel
 
 /// Memory and disk settings of a node.
-struct NodeMemory: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
-      [unlimited(node), invalid(node), disk(node), mapCount(node)].compactMap { $0 }
-    }
-  }
+extension ClusterChecks {
+  var nodeMemory: [Finding] { eachNode(unlimited, invalid, disk, mapCount) }
 
   private func unlimited(_ node: WeaviateNode) -> Finding? {
     guard let limit = node.service.memoryLimit, limit.value > 0,

@@ -4,12 +4,10 @@ import Findings
 import StackModel
 
 /// Modules, and where their services are.
-struct NodeModules: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { modules($0, stack) + [notEnabled($0)].compactMap { $0 } }
-  }
+extension ClusterChecks {
+  var nodeModules: [Finding] { cluster.nodes.flatMap(modules) + eachNode(notEnabled) }
 
-  private func modules(_ node: WeaviateNode, _ stack: Stack) -> [Finding] {
+  private func modules(_ node: WeaviateNode) -> [Finding] {
     let enabled = Set(node.enabledModules)
     return WeaviateModule.all.flatMap { module -> [Finding] in
       let settings = module.variables.compactMap(node.setting)
@@ -18,7 +16,7 @@ struct NodeModules: WeaviateCheck {
         return [unused(node, module, setting)]
       }
       guard !settings.isEmpty else { return [unset(node, module)] }
-      return module.isService ? settings.compactMap { service(node, module, $0, stack) } : []
+      return module.isService ? settings.compactMap { service(node, module, $0) } : []
     }
   }
 
@@ -33,8 +31,7 @@ struct NodeModules: WeaviateCheck {
 
   /// The services that may be a module's: not those that run, or are named for, another module.
   private func candidates(
-    _ module: WeaviateModule, _ setting: WeaviateSetting, _ node: WeaviateNode,
-    _ stack: Stack
+    _ module: WeaviateModule, _ setting: WeaviateSetting, _ node: WeaviateNode
   ) -> [String] {
     let taken = WeaviateModule.all.filter(\.isService).flatMap(\.variables)
       .filter { $0 != setting.variable }.compactMap(node.setting)
@@ -55,10 +52,9 @@ struct NodeModules: WeaviateCheck {
       values: ["module": [module.name]])
   }
 
-  private func service(
-    _ node: WeaviateNode, _ module: WeaviateModule, _ setting: WeaviateSetting,
-    _ stack: Stack
-  ) -> Finding? {
+  private func service(_ node: WeaviateNode, _ module: WeaviateModule, _ setting: WeaviateSetting)
+    -> Finding?
+  {
     guard let end = Endpoint.all(in: setting.text, allowsBareHost: true).first else { return nil }
     let values = ["module": [module.name], "host": [end.host]]
     if end.isLoopback, node.service.networkMode == nil {
@@ -68,7 +64,7 @@ struct NodeModules: WeaviateCheck {
     }
     guard let target = stack.service(called: end.host, by: node.service) else {
       guard end.isPlainName, !stack.mayResolve(end.host, node.service) else { return nil }
-      let near = Spelling.nearest(end.host, in: candidates(module, setting, node, stack))
+      let near = Spelling.nearest(end.host, in: candidates(module, setting, node))
       let fixes = near.flatMap { name in
         setting.text.split(separator: end.host, maxSplits: 1).isEmpty
           ? nil

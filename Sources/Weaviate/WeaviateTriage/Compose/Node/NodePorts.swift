@@ -4,12 +4,9 @@ import Findings
 import StackModel
 
 /// The ports on which one node listens, against each other.
-struct NodePorts: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
-      [dataPort(node)].compactMap { $0 } + clashes(node)
-        + [advertised(node), published(node)].compactMap { $0 }
-    }
+extension ClusterChecks {
+  var nodePorts: [Finding] {
+    eachNode(dataPort, advertised, published) + cluster.nodes.flatMap(clashes)
   }
 
   private func dataPort(_ node: WeaviateNode) -> Finding? {

@@ -6,17 +6,17 @@ import StackModel
 /// Proxy variables that also catch the traffic inside the stack.
 ///
 /// The findings are no faults by themselves: a proxy may forward such requests.
-struct NodeProxies: WeaviateCheck {
+extension ClusterChecks {
   private static let privateRanges = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"]
 
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
-      [own(node, stack)].compactMap { $0 }
-        + stack.clients(of: node.service).compactMap { client($0, of: node, stack) }
+  var nodeProxies: [Finding] {
+    cluster.nodes.flatMap { node in
+      [own(node)].compactMap { $0 }
+        + stack.clients(of: node.service).compactMap { client($0, of: node) }
     }
   }
 
-  private func own(_ node: WeaviateNode, _ stack: Stack) -> Finding? {
+  private func own(_ node: WeaviateNode) -> Finding? {
     guard let proxy = ProxySettings(node.service) else { return nil }
     let modules = stack.connections(of: node.service).map(\.endpoint.host).filter { host in
       host != proxy.host && stack.service(called: host, by: node.service) != nil
@@ -29,9 +29,7 @@ struct NodeProxies: WeaviateCheck {
     return proxy.finding(CheckRule("compose/weaviate/node-proxied"), missing: missing)
   }
 
-  private func client(
-    _ service: ComposeService, of node: WeaviateNode, _ stack: Stack
-  ) -> Finding? {
+  private func client(_ service: ComposeService, of node: WeaviateNode) -> Finding? {
     guard WeaviateNode(service) == nil, let proxy = ProxySettings(service) else { return nil }
     let hosts = stack.connections(of: service).map(\.endpoint.host)
       .filter { node.service.hasHostName($0) && !proxy.exempts($0) }

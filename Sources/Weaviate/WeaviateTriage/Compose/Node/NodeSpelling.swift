@@ -5,9 +5,9 @@ import Findings
 import StackModel
 
 /// Detects variables that the server ignores because of a slightly wrong name: `COHERE_API_KEY`.
-struct NodeSpelling: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
+extension ClusterChecks {
+  var nodeSpelling: [Finding] {
+    cluster.nodes.flatMap { node in
       node.misspellings.map { variable, intended in
         // An env_file is often shared with the application, which has its own names.
         CheckRule("compose/weaviate/variable-misspelled").finding(

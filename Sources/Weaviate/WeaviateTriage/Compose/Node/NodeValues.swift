@@ -4,9 +4,9 @@ import Findings
 import StackModel
 
 /// Detects values that the server cannot parse, or interprets unexpectedly.
-struct NodeValues: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap(\.nodes).flatMap { node in
+extension ClusterChecks {
+  var nodeValues: [Finding] {
+    cluster.nodes.flatMap { node in
       WeaviateVariables.all.flatMap { row -> [Finding] in
         guard let kind = row.kind else { return [] }
         return row.names.compactMap { invalid($0, kind, node) ?? misread($0, kind, node) }

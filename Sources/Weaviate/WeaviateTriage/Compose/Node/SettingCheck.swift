@@ -4,11 +4,9 @@ import StackModel
 import YAML
 
 /// Runs the checks of `weaviate-checks.yaml` on every node.
-struct SettingChecks: WeaviateCheck {
-  func findings(in clusters: [WeaviateCluster], _ stack: Stack) -> [Finding] {
-    clusters.flatMap { cluster in
-      cluster.nodes.flatMap { node in SettingCheck.all.flatMap { $0.findings(node, cluster) } }
-    }
+extension ClusterChecks {
+  var settingChecks: [Finding] {
+    cluster.nodes.flatMap { node in SettingCheck.all.flatMap { $0.findings(node, cluster) } }
   }
 }
 

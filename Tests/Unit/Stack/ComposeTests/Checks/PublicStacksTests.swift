@@ -30,7 +30,10 @@ struct PublicStacksTests {
   /// that wants variables from the shell.
   @Test func onlyWhatComposeRefusesIsCalledRefused() throws {
     let rows = try PublicFile.all()
-    let checks = CheckList([ParserWarnings(), UndeclaredNames(), SettingConflicts()])
+    let checks = CheckList { stack in
+      let all = StackChecks(stack: stack)
+      return all.parserWarnings + all.undeclaredNames + all.settingConflicts
+    }
     var refused: Set<String> = []
     for row in rows {
       let project = ComposeProject(files: ["c.yaml"]) {
