@@ -16,7 +16,9 @@ import Testing
   private static let work = "sold a loaf of bread " + String(repeating: "z", count: 500) + "\n"
 
   /// The report of a log in which other lines stand before and behind one line.
-  private static func report(_ line: String, behind lines: Int = 0) throws -> String {
+  private static func report(_ line: String, behind lines: Int = 0, as format: String = "json")
+    throws -> String
+  {
     let folder = try TemporaryFolder()
     try folder.write("patterns/products/shop.yaml", product)
     try folder.write(
@@ -24,7 +26,7 @@ import Testing
       String(repeating: work, count: lines) + line + "\n" + String(repeating: work, count: 8))
     return withExtendedLifetime(folder) {
       AnalyzeCommand.run(arguments: [
-        folder.path + "/shop.log", "--patterns", folder.path + "/patterns",
+        folder.path + "/shop.log", "--patterns", folder.path + "/patterns", "--format", format,
       ]).output
     }
   }
@@ -40,12 +42,12 @@ import Testing
 
   @Test(arguments: ["The doors are open", "Waiting for customers"])
   func aReadyLineNeedsNoCommonWord(line: String) throws {
-    #expect(try Self.report(line).hasPrefix("HEALTHY"))
+    #expect(try Self.report(line, as: "terminal").hasPrefix("HEALTHY"))
   }
 
   @Test(arguments: ["The doors are green", "Timed out waiting for customers"])
   func aSimilarLineIsNotReady(line: String) throws {
-    #expect(try !Self.report(line).hasPrefix("HEALTHY"))
+    #expect(try !Self.report(line, as: "terminal").hasPrefix("HEALTHY"))
   }
 
   @Test(arguments: [("bread", true), ("/mnt/cellar", false)])
