@@ -5,6 +5,7 @@ rules:
       - 'terminate called after throwing'
       - 'Crash dump is being written to'
       - 'Worker failed to boot'
+      - 'Application run failed' # Spring Boot
       - 'app crashed' # nodemon
       - 'entered FATAL state' # supervisord
       - 'too many unstable restarts' # pm2

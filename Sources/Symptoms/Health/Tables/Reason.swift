@@ -98,7 +98,7 @@ struct Reason {
       case .refusedRequests:
         symptom.route?.phrase ?? "logs \(symptom.counting("refused request"))"
       case .departure: symptom.text
-      case .gaveUp: "is not started again by its supervisor"
+      case .gaveUp: "has logged that its program died"
       case .line where symptom.count >= HealthPolicy.minRepeats:
         facts.hasStopped(symptom)
           ? "logged \(what) repeatedly"

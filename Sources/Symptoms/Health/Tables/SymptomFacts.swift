@@ -41,9 +41,9 @@ struct SymptomFacts {
 
   /// Whether it is a warning, unless it may say why a program never got ready.
   ///
-  /// A complaint without a level may say so at the end of the one log that somebody chose.
+  /// A complaint without a level may say so in the one log that somebody chose.
   var isMereWarning: Bool {
-    let mayBeReason = isKnown || !symptom.hasLevel && isNearEnd && stack.isOneLog
+    let mayBeReason = isKnown || !symptom.hasLevel && !isFarBack && stack.isOneLog
     return symptom.level == .warning && (service.hasServed || !mayBeReason)
   }
 
