@@ -32,11 +32,11 @@ extension FixJournal {
     guard !edits.isEmpty, !isFinal else {
       var reason = "the last repair, \(last.name), "
       reason += isFinal ? "changed a cluster and cannot be undone" : "has left no edit to undo"
-      reason += try savedTexts(of: edits)
       if isFinal {
         reason +=
-          "\nKeep its edits. If it has not finished, `logtriage fix --apply` goes on with it."
+          ". Keep its edits. If it has not finished, `logtriage fix --apply` goes on with it"
       }
+      reason += try savedTexts(of: edits)
       forget()
       if let earlier = records(of: target).first {
         reason += "\nThe same command now takes the repair before it, \(earlier.name)."

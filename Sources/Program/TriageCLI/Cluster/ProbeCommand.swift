@@ -75,14 +75,13 @@ enum ProbeCommand: Command {
     }
   }
 
-  /// The collections that any node has.
+  /// The collections of the first node that responds; empty if none does.
   private static func collections(
     _ arguments: ClusterArguments, _ commandContext: CommandContext
   ) -> [String] {
-    guard var source = ClusterSource(live: arguments, commandContext) else { return [] }
+    let endpoints = ClusterSource(live: arguments, commandContext)?.endpoints ?? []
     let key = try? commandContext.apiKey(file: arguments.keyFile)
-    source.query(arguments.transport(commandContext), key: key, timeout: 5)
-    let names: [String] = Placement(source.cluster).collections.map(\.name)
+    let names = CollectionNames.fetch(endpoints, arguments.transport(commandContext), bearer: key)
     return names.prefix(20).map(SanitizedText.line) + (names.count > 20 ? ["…"] : [])
   }
 

@@ -76,7 +76,7 @@ extension ClusterRepair {
 
   /// Tests all indexes; it starts the nodes of an open rebuild, and stops clients that hide a gap.
   private func testBeforeRebuild() throws -> [OpenIndex] {
-    if try !nodes.allSatisfy({ try isReady($0, "live") || isRunning($0) }) {
+    if try !nodes.allSatisfy({ try isReady($0) || isRunning($0) }) {
       guard try !journal().rebuilding.isEmpty else {
         throw try refusal(needing: nodes, "not all nodes run")
       }

@@ -123,6 +123,6 @@ import Testing
     stack.keepLogging(
       "a", #"{"action":"hnsw_load_commit_log_corruption","msg":"write-ahead-log ended abruptly"}"#)
     if isTested { stack.respond("a", "index-test", 200, #"{"indexes":[]}"#) }
-    #expect(try stack.report().contains("search may miss objects") == !isTested)
+    #expect(try stack.report().contains("Search may miss objects") == !isTested)
   }
 }

@@ -62,7 +62,7 @@ private final class LargeNode: NodeTransport {
 }
 
 @Suite struct SliceTestTests {
-  @Test(arguments: ["", "00000000-0000-4"])
+  @Test(arguments: ["", "00000000-0000-4000-8000-0"])
   func oneMissingObjectInAMillionIsFoundBesideAWriter(start: String) {
     let node = LargeNode(start: start, unindexed: ["c7e31"], hasWriter: true)
     let (reading, requests) = (node.test(), node.requests.load(ordering: .relaxed))

@@ -76,7 +76,7 @@ private typealias Replica = SimulatedCluster.Replica
   }
 
   @Test(arguments: [true, false]) func aTestWithoutAnAnswerDoesNotEndAKill(wasKilled: Bool) throws {
-    let nodes = SimulatedCluster([Replica()], bodies: [Self.listingWithVectors: "null?"])
+    let nodes = SimulatedCluster([Replica(unindexed: 1)], bodies: [Self.unfoundObject: "null?"])
     if wasKilled { _ = nodes.damage(of: "weaviate-1", in: nil) { $0.noteKill(before: 1) } }
     #expect(try nodes.verify().isWhole == !wasKilled)
   }
@@ -91,8 +91,7 @@ private typealias Replica = SimulatedCluster.Replica
     #expect(try nodes.verify().closingWords.contains("Activate the tenant") == isOpen)
   }
 
-  private static let listingWithVectors =
-    "/v1/objects?class=Article&limit=1&after=&include=vector"
+  private static let unfoundObject = "/v1/objects/Article/10000?include=vector"
 
   @Test(arguments: [(["a"], true), (["a", "b"], false)])
   func onlyAShardThatHadObjectsIsLost(listed: [String], isWhole: Bool) throws {
