@@ -33,12 +33,12 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case dependency
   /// A rule or a cause file has enough evidence.
   case causeFile = "cause-file"
-  /// An error states the version that it needs, or lies in the code of a published image.
-  case imageVersion = "image-version"
   /// An init script of a database failed.
   case initScript = "init-script"
   /// A job that others wait for failed.
   case failedJob = "failed-job"
+  /// An error states the version that it needs, or lies in the code of a published image.
+  case imageVersion = "image-version"
   /// A stack trace ends in the user's code.
   case ownCode = "own-code"
   /// Only the class of the failure is known.
@@ -203,7 +203,8 @@ extension Candidate {
 
   /// Whether it says no more than that the program raised an error.
   fileprivate var isMereCrash: Bool {
-    ground == .ownCode || ground == .lastResort && cause.failureClass == .programBug
+    ground == .ownCode
+      || [.lastResort, .imageVersion].contains(ground) && cause.failureClass == .programBug
   }
 
   /// Whether clients fail in this way when their server is stuck, or out of something.
@@ -238,6 +239,7 @@ extension Candidate {
     (cause.title, cause.facts, cause.explanation) = (own.title, own.facts, own.explanation)
     (cause.confidence, cause.service) = (own.confidence, own.service)
     cause.failureClass = own.failureClass
+    if ground == .initScript { cause.isLastResort = false }
     remedy?.cause = other.cause.id
   }
 }

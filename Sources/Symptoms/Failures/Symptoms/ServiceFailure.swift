@@ -151,9 +151,9 @@ package struct ServiceFailure: Sendable {
 
   /// Whether the class is known well enough to act on.
   private var isCertain: Bool {
-    // A routine line that dominates a log is no longer routine.
+    // A routine line that dominates a log, or that its product knows and dies of, is no longer routine.
     let isClear =
-      line.isClear
+      line.isClear || line.quality == .knownError && analysis.hasEnded
       || line.candidate.isHarmless && line.weights.count == 1
         && line.count >= HealthPolicy.minRepeats
     return line.quality >= .knownMessage && isClear && line.recordLevel != .quiet

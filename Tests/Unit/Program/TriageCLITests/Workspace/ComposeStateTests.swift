@@ -261,7 +261,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("init: true", "Use a variant of shop:1 that has yaml"), ("build: .", "Add yaml to"),
+    ("init: true", "Use a variant of shop:1 that has yaml"),
+    ("build: .", "Install the package of yaml in"),
   ])
   func aModuleIsAddedOnlyToAnImageThatIsBuiltHere(setting: String, step: String) throws {
     let project = try Self.project(setting)
