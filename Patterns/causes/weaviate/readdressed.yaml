@@ -7,5 +7,6 @@ applies-to: weaviate
 evidence:
   - {finding: weaviate/readdressed, decisive: true, expected: true}
 requires: [weaviate/readdressed]
+explains: [container/crashes]
 over-when: [weaviate/api/whole]
 source: the engine's events of `logtriage cluster readdress` on three live nodes

@@ -18,7 +18,9 @@ struct PeriodCauses {
     let incidents = health.past.filter { incident in
       incident.outage != nil || incident.kind == .down || ended.allSatisfy(\.isAboutStop)
     }
-    let told = incidents.map(base.withCollections).map(episode)
+    let told = incidents.map(base.withCollections).map(episode).filter { episode in
+      !ended.contains { explains($0, episode) }
+    }
     let others = ended.withStopsLast.map(RecoveredEpisode.init).filter { other in
       let isEcho = ended.contains { $0.id == other.id && $0.isEcho }
       return !told.contains { $0.id == other.id }
@@ -28,6 +30,15 @@ struct PeriodCauses {
     // The errors of clients outlast the crash of their server, which stays first.
     guard told.contains(where: { $0.outage != nil }) else { return told + others }
     return (told + others).sorted { $0.last?.nanoseconds ?? .max > $1.last?.nanoseconds ?? .max }
+  }
+
+  /// Whether a cause of the whole stack, such as a planned restart, accounts for an episode of its time.
+  private func explains(_ cause: FoundCause, _ episode: RecoveredEpisode) -> Bool {
+    guard cause.subjects.isEmpty, episode.outage == nil, let end = cause.last,
+      let last = episode.last
+    else { return false }
+    return abs(last.seconds(since: end)) <= HealthPolicy.repairDelay
+      && library.cause(cause.id)?.explains.contains(episode.id) == true
   }
 
   private func episode(of incident: Incident) -> RecoveredEpisode {
