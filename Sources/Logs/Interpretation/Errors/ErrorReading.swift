@@ -31,7 +31,9 @@ struct ErrorReading {
     let field = fields.first { $0.count > 4 && !$0.hasPrefix("{") }?.string(limit: Self.maxBytes)
     let reason = (field ?? event.reasons.first).flatMap { message.contains($0) ? nil : $0 }
     var text = message
-    if let reason { text += (reason.utf8.contains(0x0A) ? "\n" : ": ") + reason }
+    if let reason {
+      text += (reason.utf8.contains(0x0A) || reason.beforeInlineStack != nil ? "\n" : ": ") + reason
+    }
     if text.holds(#"\n"#), text.beforeInlineStack != nil {
       text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t").replacing(
         #"\""#, with: "\"")

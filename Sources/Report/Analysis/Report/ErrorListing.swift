@@ -112,9 +112,13 @@ struct ErrorListing {
   private static func isAfterLastStart(_ first: Occurrence, of service: ServiceTimeline) -> Bool {
     let log = service.log
     if let started = service.container?.started, let begin = log.start, let time = first.time {
-      return begin < started && started <= time
+      // A program may log whole seconds, so its first line can seem older than its start.
+      return started.seconds(since: begin) > 1 && started <= time
     }
-    let starts = [log.earlierRunEnd, log.lastBanner, log.starts > 1 ? log.ready?.record : nil]
+    let starts = [
+      log.earlierRunEnd, log.lastBanner,
+      log.starts > 1 && service.cluster == nil ? log.ready?.record : nil,
+    ]
     return first.record > starts.compactMap { $0 }.max() ?? .max
   }
 

@@ -7,7 +7,9 @@ package struct ErrorTable {
   private let list: ErrorList
 
   /// The rows of a short report, and those of a ticket.
-  private static let maxRows = (short: 5, belowStory: 2, ticket: 30)
+  private static let maxRows = (short: 5, ticket: 30)
+  /// The lines of a screen that the answer and the rows share; a row takes about two.
+  private static let screenLines = 20
 
   package init(_ list: ErrorList) { self.list = list }
 
@@ -28,8 +30,9 @@ package struct ErrorTable {
     let all = Self.folded(list.entries.filter { !shown.contains($0) })
     // Beside a fault or a story, the rows must not push the answer off the screen.
     let isAlone = faults.isEmpty && past.isEmpty
-    let rows = all.filter { isAlone || !$0.isWarning || $0.status == .current }
-      .prefix(past.isEmpty ? Self.maxRows.short : Self.maxRows.belowStory)
+    let room = (Self.screenLines - page.lineCount) / 2
+    let rows = all.filter { isAlone || !$0.isWarning }
+      .prefix(min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
     guard !rows.isEmpty else { return }
     page.blank()
     write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
@@ -41,9 +44,12 @@ package struct ErrorTable {
     page.line([(more + ": ", .faint), (SanitizedText.line(command), .plain)], indent: 2)
   }
 
-  func section(isWhole: Bool) -> Section {
+  func section(isWhole: Bool, isBroken: Bool) -> Section {
     let all = isWhole ? list.entries : Self.folded(list.entries)
-    let rows = all.prefix(isWhole ? .max : Self.maxRows.ticket).map { entry -> [Inline] in
+    // Beside a fault, warnings are only counted.
+    let rows = all.filter { isWhole || !isBroken || !$0.isWarning }.prefix(
+      isWhole ? .max : Self.maxRows.ticket
+    ).map { entry -> [Inline] in
       let error = [
         Inline(Self.label(of: entry)), Inline(code: entry.error.text),
         Inline(code: entry.code?.location ?? ""),
@@ -53,21 +59,21 @@ package struct ErrorTable {
         Inline(error, separator: " "),
       ]
     }
-    let more = all.count > rows.count ? "--verbose has \(all.count - rows.count) more. " : ""
+    let more =
+      all.count > rows.count
+      ? "--verbose lists \(all.count - rows.count) more errors or warnings." : ""
+    let facts = [work.map { $0 + "." } ?? "", more, omission].filter { !$0.isEmpty }
+    let table = Block.table(columns: ["service", "count", "last", "error"], rows: rows)
     return Section(
       "Work and errors", anchor: "errors",
-      [
-        .paragraph(Inline(work ?? "")),
-        .table(columns: ["service", "count", "last", "error"], rows: rows),
-        .paragraph(Inline(more + omission)),
-      ])
+      Block.paragraphs(facts.joined(separator: " ")) + (rows.isEmpty ? [] : [table]))
   }
 
   /// One sentence on the requests and jobs of the whole logs; nil without a log.
   var work: String? {
     guard list.records > 0 else { return nil }
     let period = Phrase.period(list.first, list.last).map { " (\($0))" } ?? ""
-    var parts = list.work.prefix(3).map { work in
+    var parts = list.work.prefix(2).map { work in
       let name = list.services == 1 ? "" : " in \(work.service)"
       return
         "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
@@ -76,7 +82,7 @@ package struct ErrorTable {
       parts.append(Phrase.count(list.work.count - parts.count, "more service"))
     }
     let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
-    return (parts.isEmpty ? idle : parts.joined(separator: "; ")) + period
+    return parts.count > 1 ? parts.joined(separator: "; ") : (parts.first ?? idle) + period
   }
 
   private var omission: String {

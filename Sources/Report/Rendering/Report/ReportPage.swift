@@ -28,7 +28,9 @@ struct ReportPage {
   var document: Document {
     var sections =
       fixes + [
-        nextCheck, story, ErrorTable(report.errors).section(isWhole: isWhole), services, readings,
+        nextCheck, story,
+        ErrorTable(report.errors).section(isWhole: isWhole, isBroken: assessment.isBroken),
+        services, readings,
         cluster, effects, risks, causes, ruledOut,
       ]
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }

@@ -161,7 +161,7 @@ extension TriageReport {
   }
 
   @Test func theRestOfTheSummaryStandsBesideTheVerdict() {
-    let text = Self.text { $0.assessment.summary += " The API of db refused access." }
+    let text = Self.text { $0.assessment.caveats = ["The API of db refused access."] }
     #expect(text.split(separator: "\n")[1] == "note: The API of db refused access.")
     #expect(!Self.text().contains("note: "))
   }

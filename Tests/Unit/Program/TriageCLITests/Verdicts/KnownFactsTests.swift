@@ -20,8 +20,7 @@ import Testing
       .filter { $0["confidence"] as? String != "possible" }.compactMap { $0["id"] as? String }
   }
 
-  @Test(arguments: [(60, true), (1000, false)])
-  func oneServerErrorAmongSuccessesIsANoteWhileItIsFresh(now: Int, isShown: Bool) throws {
+  @Test(arguments: [60, 900]) func oneServerErrorAmongSuccessesIsListed(now: Int) throws {
     var stack = MadeStack()
     stack.add("api")
     stack.log("api", at: 1, " * Running on http://0.0.0.0:8000")
@@ -30,7 +29,7 @@ import Testing
     for _ in 1...3 { stack.log("api", at: now, #"10.0.0.1 - - "GET /items HTTP/1.1" 200 -"#) }
     let report = try stack.report()
     #expect(report.hasPrefix("HEALTHY"))
-    #expect(report.contains(#"GET /items HTTP/1.1" 500"#) == isShown)
+    #expect(report.contains("1  10:00:50  500 for GET /items"))
   }
 
   @Test(arguments: [nil, "done", "Server listening on 0.0.0.0:80"], [1, 2, 255])
@@ -51,19 +50,17 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func aRepairedFaultOfTheDatabaseIsCalledOver(wasRefused: Bool) throws {
+  func aRepairedFaultOfTheDatabaseIsListedWithItsLastTime(wasRefused: Bool) throws {
     var stack = Self.shop
     stack.add("db", image: "postgres:15")
     stack.add("api", created: 60, started: 60, restart: "always", restartingSince: 61)
     if wasRefused { for second in 30...35 { stack.log("db", at: second, Self.denied) } }
     stack.log("api", at: 61, "SyntaxError: expected ':'")
-    #expect(try stack.report().contains("an earlier fault is over") == wasRefused)
+    #expect(try stack.report().contains(" 6  10:00:35") == wasRefused)
   }
 
-  @Test(arguments: [
-    (700, "logged an error 6 times, and no longer logs it"), (1300, "logs an error"),
-  ])
-  func aSeriesThatHasStoppedIsToldInThePastTense(end: Int, words: String) throws {
+  @Test(arguments: [(700, " 6  10:11:40"), (1300, " 11  10:21:40")])
+  func aSeriesIsListedWithItsCountAndLastTime(end: Int, words: String) throws {
     var stack = MadeStack()
     stack.add("api")
     for second in stride(from: 0, through: 1300, by: 10) {
@@ -72,7 +69,7 @@ import Testing
         stack.log("api", at: second, "ERROR the drawer is jammed")
       }
     }
-    #expect(try stack.report().contains("api \(words)"))
+    #expect(try stack.report().contains(words))
   }
 
   @Test func earlierNamesTheServerThatCrashedAndNotItsClient() throws {

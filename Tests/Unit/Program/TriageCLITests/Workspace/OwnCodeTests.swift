@@ -138,7 +138,7 @@ import Testing
     #expect(report.contains("Correct api/shop.py:2") == isMistake, "\(report)")
   }
 
-  @Test func eachNoteOfAWorkingServiceHasThePathInTheProject() throws {
+  @Test func eachErrorOfAWorkingServiceHasThePathInTheProject() throws {
     let project = try MadeProject("services: {api: {image: 'shop:1', volumes: ['./api:/app']}}")
     try project.save("api/shop.js", "const cart = {}\ncart.open()\n")
     let work = String(repeating: "INFO a cart was saved\n", count: 30)
@@ -147,8 +147,8 @@ import Testing
     ]
     let log = (["listening on :8000"] + errors).map { $0 + "\n" + work }.joined()
     try project.add("api", log: log)
-    let notes = try project.json("services").first?["notes"] as? [String]
-    #expect(notes?.map { $0.hasSuffix("(api/shop.js:2)") } == [true, true], "\(notes ?? [])")
+    let places = try project.json("errors").map { $0["place"] as? String }
+    #expect(places == ["api/shop.js:2", "api/shop.js:2"])
   }
 
   @Test func codeOfAForeignImageIsNoProjectFile() throws {
