@@ -166,8 +166,23 @@ extension TriageReport {
       inputs: [
         InputSummary(
           path: name, format: name, bytes: 1, lines: 1, records: 1, used: false, note: text)
-      ])
+      ]
+    ).listing(text, of: name)
   }()
+
+  /// The report with one error that has a text in every place.
+  func listing(_ text: String, of service: String) -> TriageReport {
+    let place = Occurrence(record: 2, line: 2, time: nil)
+    var entry = ErrorList.Entry(
+      service, LoggedError(message: text, outer: [text]),
+      sample: Evidence(source: service, line: 2, text: text),
+      extent: Burst(first: place, last: place, count: 1))
+    entry.work = [text]
+    entry.code = CodeLocation(service: service, error: text, path: text, line: 1)
+    var report = self
+    report.errors.entries = [entry]
+    return report
+  }
 
   private static let splitFindings: [Finding] =
     (1...3).flatMap { node -> [Finding] in

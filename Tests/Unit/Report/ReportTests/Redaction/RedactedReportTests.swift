@@ -58,7 +58,8 @@ import Testing
       coverage: [Coverage("x", .notObservable(why: text))],
       inputs: [
         InputSummary(path: "a.log", format: "plain", bytes: 1, used: false, note: text)
-      ])
+      ]
+    ).listing(text, of: "api")
   }
 
   /// A home folder stays, because a command of this report needs it.
