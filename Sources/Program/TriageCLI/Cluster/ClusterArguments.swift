@@ -18,25 +18,6 @@ struct ClusterArguments {
   var usesContainerKeys: Bool
   var authorityFile: String?
 
-  /// The options that `cluster` and `probe` have in common.
-  static let options: [OptionSyntax] =
-    [
-      OptionSyntax(
-        "--node", .text("URL"), isRepeatable: true,
-        summary: "a node's address: http://HOST:PORT or NAME=http://HOST:PORT"),
-      OptionSyntax(
-        "--compose", .file, isRepeatable: true, summary: "the compose file of the cluster"),
-      ClusterKeyOptions.keyFile,
-      OptionSyntax("--ca-file", .file, summary: "CA certificates to trust for HTTPS"),
-      OptionSyntax("--timeout", .seconds(0.1...120), summary: "time limit for each response"),
-      OptionSyntax(
-        "--format", .choice("FORMAT", ["terminal", "markdown", "json"]), summary: "output format"
-      ),
-      OptionSyntax(
-        "--width", .integer("COLUMNS", 40...1000),
-        summary: "output width (default: terminal width, or 80)"),
-    ] + ProjectChoice.Options.syntax
-
   /// Rejected options: a key on the command line is visible in the process list.
   static let refused: [String: String] = {
     let reason =

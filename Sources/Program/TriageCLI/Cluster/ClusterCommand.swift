@@ -5,13 +5,7 @@ import WeaviateTriage
 
 /// `logtriage cluster`: compares the API responses of the nodes of a Weaviate cluster.
 enum ClusterCommand: Command {
-  static let syntax = CommandSyntax(
-    "cluster",
-    options: [
-      OptionSyntax("--saved", .folder, isRepeatable: true),
-      OptionSyntax("--threshold", .choice("LEVEL", ["warning", "error"])),
-      ClusterKeyOptions.noContainerKey,
-    ] + ClusterArguments.options, refused: ClusterArguments.refused)
+  static let syntax = CommandSyntax("cluster", refused: ClusterArguments.refused)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments

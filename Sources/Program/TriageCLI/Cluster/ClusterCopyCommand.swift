@@ -5,18 +5,7 @@ import WeaviateTriage
 
 /// `logtriage cluster copy`: copies what some nodes hold into a cluster, and compares both sides.
 enum ClusterCopyCommand: Command {
-  static let syntax = CommandSyntax(
-    "cluster", "copy",
-    options: [
-      OptionSyntax("--from", .text("URL"), isRepeatable: true),
-      OptionSyntax("--to", .text("URL"), isRepeatable: true),
-      OptionSyntax("--collection", .text("NAME"), isRepeatable: true),
-      OptionSyntax("--yes"),
-      OptionSyntax("--source-key-file", .file),
-    ] + ClusterArguments.options.filter { sharedOptions.contains($0.name) },
-    refused: ClusterArguments.refused)
-
-  private static let sharedOptions = ["--key-file", "--ca-file", "--timeout", "--width"]
+  static let syntax = CommandSyntax("cluster", "copy", refused: ClusterArguments.refused)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))

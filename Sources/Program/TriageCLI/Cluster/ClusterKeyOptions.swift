@@ -7,13 +7,6 @@ struct ClusterKeyOptions {
   /// Whether a node that refuses a request gets the key from its own container.
   var usesContainerKeys = true
 
-  static let noContainerKey: OptionSyntax = OptionSyntax(
-    "--no-container-key", summary: "do not take the API key of a Weaviate node from its container")
-  static let keyFile: OptionSyntax = OptionSyntax(
-    "--key-file", .file,
-    summary: "read the API key or OIDC token from FILE (default: use $WEAVIATE_API_KEY)")
-  static let syntax: [OptionSyntax] = [keyFile, noContainerKey]
-
   init(_ words: CommandWords, _ commandContext: CommandContext) throws(UsageError) {
     do {
       key = try commandContext.apiKey(file: words["--key-file"])

@@ -7,18 +7,7 @@ import WeaviateTriage
 
 /// `logtriage probe`: writes, checks and deletes one test record.
 enum ProbeCommand: Command {
-  static let syntax = CommandSyntax(
-    "probe",
-    options: [
-      OptionSyntax("--collection", .text("NAME")),
-      OptionSyntax("--yes"),
-      OptionSyntax("--consistency", .choice("LEVEL", ["ONE", "QUORUM", "ALL"])),
-      OptionSyntax("--tenant", .text("NAME")),
-      OptionSyntax("--allow-vectorizer"),
-      OptionSyntax("--force"),
-      OptionSyntax("--via", .text("NAME")),
-      OptionSyntax("--wait", .seconds(0...600)),
-    ] + ClusterArguments.options, refused: ClusterArguments.refused)
+  static let syntax = CommandSyntax("probe", refused: ClusterArguments.refused)
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var arguments: ClusterArguments

@@ -7,33 +7,28 @@ package struct CommandSyntax: Sendable {
   var operands: OperandSyntax
   /// The expected operands, for the error when none is given: `a folder or a file`.
   var wanted: String
-  var options: [OptionSyntax]
+  var options: [OptionSyntax] = []
   /// Options that are rejected on purpose, with the reason.
   var refused: [String: String] = [:]
 
   init(
     _ name: String..., operands: OperandSyntax = .none, wanted: String = "",
-    options: [OptionSyntax] = [], refused: [String: String] = [:]
+    refused: [String: String] = [:]
   ) {
     self.name = name
     self.operands = operands
     self.wanted = wanted
-    self.options = options
     self.refused = refused
+    options = OptionSyntax.all(in: row)
   }
 
   /// The option that every command has.
-  static let help = OptionSyntax("--help", short: "h", summary: "show this help")
+  static let help = OptionSyntax(name: "--help", short: "h", summary: "show this help")
 
   /// The default options, which a command may override.
-  private static let common = [
-    OptionSyntax("--output", short: "o", .file, summary: "write the output to FILE"),
-    OptionSyntax("--quiet", short: "q", summary: "print no report, only errors of the run"),
-    OptionSyntax(
-      "--color", .choice("WHEN", ["auto", "always", "never"]), summary: "when to use colour"),
-  ]
+  private static let common = OptionSyntax.group("common")
 
-  private static let json = OptionSyntax("--json", summary: "the same as --format json")
+  private static let json = OptionSyntax(name: "--json", summary: "the same as --format json")
 
   /// The command's options, those that all have, and `--help`.
   var allOptions: [OptionSyntax] {
@@ -92,41 +87,13 @@ struct OptionSyntax: Sendable {
   var short: Character?
   /// What its value is; nil for an option that takes none.
   var value: ValueSyntax?
-  /// Empty for an option of one command, which `Patterns/tables/help.yaml` describes.
-  var summary: String
+  var summary: String = ""
   /// Whether it may be given several times; otherwise the last one counts.
-  var isRepeatable: Bool
+  var isRepeatable: Bool = false
   /// The value of a number option that is given without one; nil where the value is required.
   var impliedValue: String?
   /// The name that other commands have for it, which is accepted too.
   var otherName: String?
-
-  init(
-    _ name: String, short: Character? = nil, _ value: ValueSyntax? = nil,
-    isRepeatable: Bool = false, impliedValue: String? = nil, otherName: String? = nil,
-    summary: String = ""
-  ) {
-    self.name = name
-    self.short = short
-    self.value = value
-    self.summary = summary
-    self.isRepeatable = isRepeatable
-    self.impliedValue = impliedValue
-    self.otherName = otherName
-  }
-}
-
-extension OptionSyntax {
-  /// The option of every command that checks a running stack.
-  static let exec: OptionSyntax = OptionSyntax(
-    "--exec",
-    summary: "let checks run read-only commands in containers, and ask databases about locks")
-  static let ignore: OptionSyntax = OptionSyntax(
-    "--ignore", .text("ID[@SERVICE]"), isRepeatable: true,
-    summary: "accept a known finding or cause, in all services or in one")
-  static let patterns: OptionSyntax = OptionSyntax(
-    "--patterns", .folder, isRepeatable: true,
-    summary: "add signatures and causes; later folders override earlier ones")
 }
 
 /// What an option's value may be, and how a shell can complete it.

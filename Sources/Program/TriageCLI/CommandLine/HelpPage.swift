@@ -11,7 +11,7 @@ struct HelpPage {
 
   var text: String {
     var parts = [usage, syntax.discussion.map { wrapped($0) }.joined(separator: "\n")]
-    parts.append(syntax.describedOptions.map(row).joined())
+    parts.append(syntax.allOptions.map(row).joined())
     if !syntax.examples.isEmpty {
       parts.append("Examples:\n" + syntax.examples.map { "  \($0)\n" }.joined())
     }

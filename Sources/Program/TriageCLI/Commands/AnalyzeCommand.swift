@@ -14,21 +14,7 @@ import Templates
 struct AnalyzeCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "analyze", operands: .paths("PATH", 0...Int.max),
-    options: LineSelection.syntax + [
-      OptionSyntax("--context", .integer("N", 0...SurroundingLines.maxCount))
-    ] + ReportOptions.syntax + [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--patterns", .folder, isRepeatable: true),
-      OptionSyntax("--baseline", .file),
-      OptionSyntax("--threads", .integer("N", 1...LogReading.maxThreads)),
-      OptionSyntax.exec, OptionSyntax.noRemember,
-      OptionSyntax("--no-project"),
-      OptionSyntax("--wait", .text("TIME"), impliedValue: "2m"),
-      OptionSyntax.ignore,
-      OptionSyntax("--explain", .text("NAME")),
-    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax)
+  static let syntax = CommandSyntax("analyze", operands: .paths("PATH", 0...Int.max))
 
   private let paths: [String]
   var options: ReportOptions

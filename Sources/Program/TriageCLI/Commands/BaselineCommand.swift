@@ -8,11 +8,7 @@ enum BaselineCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "baseline", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
-    options: [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--with", .file, isRepeatable: true),
-    ])
+    "baseline", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     // Each path is a run of its own: services of the same names are in each.

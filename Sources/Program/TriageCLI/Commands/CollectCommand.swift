@@ -13,18 +13,7 @@ import Platform
 enum CollectCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "collect", operands: .words("CONTAINER", 0...200),
-    options: [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--all"),
-      OptionSyntax("--label", .text("KEY=VALUE"), isRepeatable: true),
-      OptionSyntax("--compose", .file, isRepeatable: true),
-      OptionSyntax("--since", .text("TIME")),
-      OptionSyntax("--log-size", .integer("MB", 1...2000)),
-      OptionSyntax.exec,
-      OptionSyntax("--no-redact"),
-    ] + ProjectChoice.Options.syntax + ClusterKeyOptions.syntax)
+  static let syntax = CommandSyntax("collect", operands: .words("CONTAINER", 0...200))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (options, environment) = (ProjectChoice.Options(words), commandContext.environment)

@@ -6,19 +6,10 @@ import Rules
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.
 struct CompareCommand: Command {
-  private static let kept: Set<String> = [
-    "--brief", "--verbose", "--width", "--no-redact", "--redaction-map", "--redact-addresses",
-  ]
-
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "compare", operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs",
-    options: [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "markdown", "json"])),
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax.patterns,
-    ] + ReportOptions.syntax.filter { kept.contains($0.name) })
+    "compare", operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let inputs = try words.sources.map { source -> Input in

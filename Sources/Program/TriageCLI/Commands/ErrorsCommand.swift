@@ -12,12 +12,7 @@ import Viewing
 enum ErrorsCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "errors", operands: .paths("SOURCE", 0...Int.max),
-    options: RecordSource.syntax + [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]))
-    ]
-      + ProjectChoice.Options.syntax)
+  static let syntax = CommandSyntax("errors", operands: .paths("SOURCE", 0...Int.max))
 
   static func run(_ words: CommandWords, _ context: CommandContext) throws -> Outcome {
     var source = try RecordSource(words, context)

@@ -10,11 +10,7 @@ import LogStream
 struct InspectInputCommand: Command {
   static let syntax = CommandSyntax(
     "inspect-input", operands: .paths("PATH", 1...Int.max),
-    wanted: "a folder, a file, an archive, or -",
-    options: [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
-      OptionSyntax("--lines"),
-    ])
+    wanted: "a folder, a file, an archive, or -")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let linesOnly = words.has("--lines")

@@ -5,8 +5,7 @@ import ReportModel
 
 /// `logtriage memory`: lists and forgets the good states.
 enum MemoryCommand: Command {
-  static let syntax = CommandSyntax(
-    "memory", operands: .paths("PROJECT", 0...1), options: [OptionSyntax("--forget")])
+  static let syntax = CommandSyntax("memory", operands: .paths("PROJECT", 0...1))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)
@@ -43,9 +42,4 @@ enum MemoryCommand: Command {
   private static func undeletable(_ path: String) -> Outcome {
     ExitStatus.incomplete.error("\(path) cannot be deleted; check its owner")
   }
-}
-
-extension OptionSyntax {
-  static let noRemember: OptionSyntax = OptionSyntax(
-    "--no-remember", summary: "neither keep nor use the last good state")
 }

@@ -11,14 +11,7 @@ struct MergeCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "merge", operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan",
-    options: ReportOptions.syntax + [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--compose", .file),
-      OptionSyntax("--saved", .folder),
-      OptionSyntax("--partial", .file),
-      OptionSyntax.patterns,
-    ])
+    "merge", operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))

@@ -13,16 +13,6 @@ import WeaviateTriage
 
 /// The logs that a command line names, with its filters, for the commands that read single records.
 struct RecordSource {
-  static let syntax: [OptionSyntax] =
-    LineSelection.syntax + [
-      OptionSyntax(
-        "--where", .text("CONDITION"), isRepeatable: true,
-        summary: "only records with status>=500, duration>1s, route~cart or the like; all must hold"
-      ),
-      PatternFolders.option,
-      OptionSyntax("--no-redact", summary: "do not hide passwords and keys"),
-    ]
-
   let input: AnalyzeInput
   private(set) var selection: LineSelection
   /// What was lost of the input, and warnings that leave the exit status as it is.

@@ -10,12 +10,7 @@ enum RedactCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input",
-    options: [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--redact-addresses"),
-      OptionSyntax("--redaction-map", .file),
-    ])
+    "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input")
 
   /// Why nothing, or not all, was written.
   private struct Failure: Error {

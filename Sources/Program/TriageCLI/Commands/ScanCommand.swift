@@ -9,15 +9,7 @@ enum ScanCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "scan", operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs",
-    options: [
-      OptionSyntax("--output", short: "o", .file),
-      OptionSyntax("--partial", .file),
-      OptionSyntax("--root", .folder),
-      OptionSyntax("--range", .text("START-END")),
-      OptionSyntax.patterns,
-      OptionSyntax("--no-redact"),
-    ])
+    "scan", operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {

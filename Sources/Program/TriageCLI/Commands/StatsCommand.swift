@@ -7,14 +7,7 @@ import Viewing
 struct StatsCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "stats", operands: .paths("SOURCE", 0...Int.max),
-    options: [
-      OptionSyntax("--by", .text("FIELD")),
-      OptionSyntax("--top", .integer("N", 1...WorkTable.maxRows)),
-      OptionSyntax("--errors"),
-    ] + RecordSource.syntax + [OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"]))]
-      + ProjectChoice.Options.syntax)
+  static let syntax = CommandSyntax("stats", operands: .paths("SOURCE", 0...Int.max))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let field = words["--by"] ?? "route"

@@ -8,11 +8,7 @@ enum TemplatesCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "templates", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
-    options: [
-      OptionSyntax("--limit", .integer("N", 1...Int.max)),
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
-    ] + LineSelection.syntax)
+    "templates", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var mined = MinedLogs(words.sources, selection: try LineSelection(words))

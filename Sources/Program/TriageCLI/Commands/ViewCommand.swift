@@ -12,28 +12,7 @@ import Viewing
 struct ViewCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "view", operands: .paths("SOURCE", 0...Int.max),
-    options: RecordSource.syntax + [
-      OptionSyntax("--errors"),
-      OptionSyntax("--context", .integer("N", 0...1000)),
-      OptionSyntax("--tail", short: "n", .integer("N", 0...100_000)),
-      OptionSyntax("--follow", short: "f"),
-      OptionSyntax("--raw"),
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
-      OptionSyntax("--no-fold"),
-      OptionSyntax("--no-pager"),
-      OptionSyntax("--output", short: "o", .file),
-    ] + projectOptions)
-
-  /// As in `docker compose logs`, `-f` means `--follow`.
-  private static var projectOptions: [OptionSyntax] {
-    ProjectChoice.Options.syntax.map { option in
-      var option = option
-      if option.short == "f" { option.short = nil }
-      return option
-    }
-  }
+  static let syntax = CommandSyntax("view", operands: .paths("SOURCE", 0...Int.max))
 
   let words: CommandWords
   let context: CommandContext

@@ -2,12 +2,7 @@ import YAML
 
 /// `logtriage yaml FILE [--events]`: shows how a YAML file is read.
 enum YAMLCommand: Command {
-  static let syntax = CommandSyntax(
-    "yaml", operands: .paths("FILE", 1...1),
-    options: [
-      OptionSyntax("--events"),
-      OptionSyntax("--no-redact"),
-    ])
+  static let syntax = CommandSyntax("yaml", operands: .paths("FILE", 1...1))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let file = words.operands[0]

@@ -9,21 +9,7 @@ import ReportModel
 struct FixCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "fix", operands: .paths("INPUT", 0...Int.max),
-    options: [
-      OptionSyntax("--apply"),
-      OptionSyntax("--yes"),
-      OptionSyntax("--revert"),
-      OptionSyntax("--repair-cluster"),
-      OptionSyntax("--with-other-changes"),
-      OptionSyntax("--discard-unsaved"),
-      OptionSyntax("--undo"),
-      OptionSyntax("--timeout", .seconds(1...3600)),
-      OptionSyntax.exec, OptionSyntax.noRemember,
-      OptionSyntax("--no-redact"),
-      OptionSyntax.patterns, OptionSyntax.ignore,
-    ] + ProjectChoice.Options.syntax)
+  static let syntax = CommandSyntax("fix", operands: .paths("INPUT", 0...Int.max))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal

@@ -9,10 +9,6 @@ enum MCPCommand: Command {
 
   static let syntax = CommandSyntax(
     "mcp", operands: .paths("FOLDER", 0...100),
-    options: [
-      OptionSyntax("--allow-fix"),
-      OptionSyntax.exec, OptionSyntax.noRemember, OptionSyntax.patterns,
-    ],
     refused: ["--no-redact": "an assistant passes on what it reads, so secrets are always hidden"])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {

@@ -8,28 +8,6 @@ struct ReportOptions: Sendable {
     case terminal, markdown, json, html, sarif, junit, github
   }
 
-  static let syntax: [OptionSyntax] = [
-    OptionSyntax(
-      "--format", .choice("FORMAT", Format.allCases.map(\.rawValue)),
-      summary: "report format (default terminal)"),
-    OptionSyntax(
-      "--budget", .integer("BYTES", 2000...Int.max),
-      summary: "maximum size of a Markdown report (default \(MarkdownRenderer.defaultBudget))"),
-    OptionSyntax("--brief", summary: "show three lines for each fault"),
-    OptionSyntax("--verbose", summary: "show all evidence, every step of a fix, and the inputs"),
-    OptionSyntax(
-      "--width", .integer("COLUMNS", 40...1000),
-      summary: "width of the terminal report (default: terminal width, or 80)"),
-    OptionSyntax("--no-redact", summary: "do not hide passwords and keys in the report"),
-    OptionSyntax("--redact-addresses", summary: "hide public IP addresses too"),
-    OptionSyntax(
-      "--redaction-map", .file,
-      summary: "save each placeholder and its real value in a new file only you can read"),
-    OptionSyntax(
-      "--reproducible",
-      summary: "omit the creation time, so the same input gives an identical report"),
-  ]
-
   var format = Format.terminal
   var budget = MarkdownRenderer.defaultBudget
   var detail = TerminalRenderer.Detail.normal

@@ -5,8 +5,7 @@ import WeaviateTriage
 /// `logtriage cluster save`.
 enum ClusterSaveCommand: RepairCommand {
   static let needsOneCluster: Bool = false
-  static let syntax = step(
-    "save", operands: .words("SERVICE", 0...100), options: [OptionSyntax("--from-container")])
+  static let syntax = step("save", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.save(repair.nodes(words.operands), fromContainer: words.has("--from-container"))
@@ -16,8 +15,7 @@ enum ClusterSaveCommand: RepairCommand {
 /// `logtriage cluster load`.
 enum ClusterLoadCommand: RepairCommand {
   static let needsOneCluster: Bool = false
-  static let syntax = step(
-    "load", operands: .words("SERVICE", 1...1), options: [OptionSyntax("--into", .text("PATH"))])
+  static let syntax = step("load", operands: .words("SERVICE", 1...1))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.load(repair.node(words.operands[0]), into: words.required("--into"))
@@ -26,9 +24,7 @@ enum ClusterLoadCommand: RepairCommand {
 
 /// `logtriage cluster set-aside`.
 enum ClusterSetAsideCommand: RepairCommand {
-  static let syntax = step(
-    "set-aside", operands: .words("SERVICE", 1...100),
-    options: [OptionSyntax("--leave", .text("COLLECTION"), isRepeatable: true)])
+  static let syntax = step("set-aside", operands: .words("SERVICE", 1...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.setAside(repair.nodes(words.operands), leaving: words.all("--leave"))
@@ -41,15 +37,7 @@ enum ClusterSetAsideCommand: RepairCommand {
 
 /// `logtriage cluster recover`.
 enum ClusterRecoverCommand: RepairCommand {
-  static let syntax = step(
-    "recover", operands: .words("SERVICE", 1...100),
-    options: [
-      OptionSyntax("--to", .text("SERVICE")),
-      OptionSyntax("--shared"),
-      OptionSyntax("--orphans"),
-      OptionSyntax("--into-existing", .text("COLLECTION"), isRepeatable: true),
-      OptionSyntax("--port", .integer("PORT", 1...65_000)),
-    ])
+  static let syntax = step("recover", operands: .words("SERVICE", 1...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     var recovery = ClusterRepair.Recovery()
@@ -79,9 +67,7 @@ enum ClusterServeOldCommand: RepairCommand {
 
 /// `logtriage cluster rebuild-index`.
 enum ClusterRebuildIndexCommand: RepairCommand {
-  static let syntax = step(
-    "rebuild-index", operands: .words("SERVICE", 0...100),
-    options: [OptionSyntax("--collection", .text("NAME"), isRepeatable: true)])
+  static let syntax = step("rebuild-index", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.rebuildIndexes(
@@ -96,9 +82,7 @@ enum ClusterRebuildIndexCommand: RepairCommand {
 
 /// `logtriage cluster copy-raft`.
 enum ClusterCopyRaftCommand: RepairCommand {
-  static let syntax = step(
-    "copy-raft", operands: .words("SERVICE", 1...1),
-    options: [OptionSyntax("--from", .text("SERVICE"))])
+  static let syntax = step("copy-raft", operands: .words("SERVICE", 1...1))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.copyRaft(
@@ -108,14 +92,7 @@ enum ClusterCopyRaftCommand: RepairCommand {
 
 /// `logtriage cluster repair-shards`.
 enum ClusterRepairShardsCommand: RepairCommand {
-  static let syntax = step(
-    "repair-shards", operands: .words("SERVICE", 0...100),
-    options: [
-      OptionSyntax("--segment", .text("PATH"), isRepeatable: true),
-      OptionSyntax("--whole-collection"),
-      OptionSyntax("--lengths"),
-      OptionSyntax("--collection", .text("NAME")),
-    ])
+  static let syntax = step("repair-shards", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     let (nodes, files) = (try repair.nodes(words.operands), words.all("--segment"))

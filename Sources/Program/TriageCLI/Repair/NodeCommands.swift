@@ -3,9 +3,7 @@ import WeaviateAdmin
 /// `logtriage cluster wait`.
 enum ClusterWaitCommand: RepairCommand {
   static let needsOneCluster: Bool = false
-  static let syntax = step(
-    "wait", operands: .words("SERVICE", 0...100), options: [OptionSyntax("--writable")],
-    changes: false)
+  static let syntax = step("wait", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.wait(for: repair.nodes(words.operands))
@@ -16,14 +14,7 @@ enum ClusterWaitCommand: RepairCommand {
 
 /// `logtriage cluster verify`.
 enum ClusterVerifyCommand: RepairCommand {
-  static let syntax = step(
-    "verify",
-    options: [
-      OptionSyntax("--orphans"),
-      OptionSyntax("--lost", .text("PART"), isRepeatable: true),
-      OptionSyntax("--no-split"),
-      OptionSyntax("--names"),
-    ], changes: false)
+  static let syntax = step("verify")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     if words.has("--no-split") {
@@ -39,15 +30,7 @@ enum ClusterVerifyCommand: RepairCommand {
 /// `logtriage cluster up`.
 enum ClusterUpCommand: RepairCommand {
   static let needsOneCluster: Bool = false
-  static let syntax = step(
-    "up", operands: .words("SERVICE", 0...100),
-    options: [
-      OptionSyntax("--no-recreate"),
-      OptionSyntax("--restart", .text("A,B")),
-      OptionSyntax("--force-recreate"),
-      OptionSyntax("--build"),
-      OptionSyntax("--pull"),
-    ])
+  static let syntax = step("up", operands: .words("SERVICE", 0...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     var start = ClusterRepair.PartialStart()
@@ -65,12 +48,7 @@ enum ClusterUpCommand: RepairCommand {
 
 /// `logtriage cluster start`.
 enum ClusterStartCommand: RepairCommand {
-  static let syntax = step(
-    "start", operands: .words("SERVICE", 1...100),
-    options: [
-      OptionSyntax("--first", .text("SERVICE")),
-      OptionSyntax("--kept", .text("SERVICE")),
-    ])
+  static let syntax = step("start", operands: .words("SERVICE", 1...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.start(
@@ -100,7 +78,7 @@ enum ClusterRejoinCommand: RepairCommand {
 
 /// `logtriage cluster readdress`.
 enum ClusterReaddressCommand: RepairCommand {
-  static let syntax = step("readdress", options: [OptionSyntax("--now")])
+  static let syntax = step("readdress")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try repair.readdress(isCertain: words.has("--now"))
@@ -109,7 +87,7 @@ enum ClusterReaddressCommand: RepairCommand {
 
 /// `logtriage cluster fill`.
 enum ClusterFillCommand: RepairCommand {
-  static let syntax = step("fill", options: [OptionSyntax("--read")])
+  static let syntax = step("fill")
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     try words.has("--read") ? repair.readRepair() : repair.fill()

@@ -29,16 +29,9 @@ extension RepairCommand {
 
   static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] { [] }
 
-  /// The syntax of a step, with the options that all steps have.
-  static func step(
-    _ verb: String, operands: OperandSyntax = .none,
-    options: [OptionSyntax] = [], changes: Bool = true
-  ) -> CommandSyntax {
-    let yes = OptionSyntax("--yes", summary: "do it (default: only say what would be done)")
-    return CommandSyntax(
-      "cluster", verb, operands: operands,
-      options: options + (changes ? [yes] : []) + RepairOptions.syntax,
-      refused: ClusterArguments.refused)
+  /// The syntax of a step.
+  static func step(_ verb: String, operands: OperandSyntax = .none) -> CommandSyntax {
+    CommandSyntax("cluster", verb, operands: operands, refused: ClusterArguments.refused)
   }
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
@@ -65,26 +58,6 @@ extension RepairCommand {
 
 /// The options that select the stack to repair.
 enum RepairOptions {
-  static let syntax: [OptionSyntax] =
-    [
-      OptionSyntax("--project-name", short: "p", .text("NAME"), summary: "the compose project"),
-      OptionSyntax("--file", short: "f", .file, isRepeatable: true, summary: "a compose file"),
-      ComposeFiles.environmentOption,
-      OptionSyntax("--project-directory", .text("FOLDER"), summary: "the folder of the project"),
-      OptionSyntax("--profile", .text("NAME"), isRepeatable: true, summary: "a compose profile"),
-      OptionSyntax("--compatibility", summary: "name containers as compose 1 does"),
-      OptionSyntax(
-        "--services", .text("A,B"), isRepeatable: true, otherName: "--service",
-        summary:
-          "the services of the cluster, also as --service (default: all with an image named weaviate)"
-      ),
-      OptionSyntax(
-        "--containers", .text("A,B"), summary: "the containers of a cluster without compose"),
-      OptionSyntax(
-        "--timeout", .seconds(1...86_400),
-        summary: "the longest wait (default: 600 s without progress)"),
-    ] + ClusterKeyOptions.syntax
-
   static func read(_ words: CommandWords, _ commandContext: CommandContext) throws
     -> ClusterRepair.Options
   {

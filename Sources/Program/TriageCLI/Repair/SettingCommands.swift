@@ -12,12 +12,7 @@ enum ClusterRestoreNamesCommand: RepairCommand {
 
 /// `logtriage cluster restore-voters`.
 enum ClusterRestoreVotersCommand: RepairCommand {
-  static let syntax = step(
-    "restore-voters", operands: .words("NAME", 1...100),
-    options: [
-      OptionSyntax("--into", .file),
-      OptionSyntax("--port", .integer("PORT", 1...65_000)),
-    ])
+  static let syntax = step("restore-voters", operands: .words("NAME", 1...100))
 
   static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout Output) throws {
     let port = words["--port"].flatMap { Int($0) } ?? 18_080

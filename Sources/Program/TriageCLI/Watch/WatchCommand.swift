@@ -14,11 +14,7 @@ import Rules
 enum WatchCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "watch", operands: .words("CONTAINER", 0...200),
-    options: ProjectChoice.Options.syntax + WatchOptions.syntax + ClusterKeyOptions.syntax + [
-      .noRemember
-    ])
+  static let syntax = CommandSyntax("watch", operands: .words("CONTAINER", 0...200))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let environment = commandContext.environment

@@ -73,26 +73,4 @@ extension WatchOptions {
     }
     settleTime = seconds
   }
-
-  static let syntax: [OptionSyntax] = [
-    OptionSyntax("--label", .text("KEY=VALUE"), isRepeatable: true),
-    OptionSyntax("--compose", .file, isRepeatable: true),
-    OptionSyntax("--tail", .text("LINES")),
-    OptionSyntax("--since", .text("TIME")),
-    OptionSyntax("--for", .text("TIME")),
-    OptionSyntax("--until", .text("TIME")),
-    OptionSyntax("--exit-on", .choice("CONFIDENCE", ["possible", "likely", "confirmed"])),
-    OptionSyntax("--report", short: "o", .file, otherName: "--output"),
-    OptionSyntax("--format", .choice("FORM", ["terminal", "jsonl"])),
-    OptionSyntax("--plain"),
-    OptionSyntax("--on-finding", .text("COMMAND")),
-    OptionSyntax("--notify", .text("COMMAND")),
-    OptionSyntax("--notify-test"),
-    OptionSyntax("--settle", .text("TIME")),
-    OptionSyntax("--verbose"),
-    OptionSyntax("--no-api"),
-    OptionSyntax("--patterns", .folder, isRepeatable: true),
-    OptionSyntax.ignore,
-    OptionSyntax("--no-redact"),
-  ]
 }

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import Intake
 import LogStream
@@ -11,8 +12,6 @@ package struct SurroundingLines {
   /// The number of lines before a quote, and after it.
   let count: Int
 
-  /// The maximum of `count`.
-  package static let maxCount = 50
   /// The limit for all quotes together; failing services come first, then findings.
   private static let maxLines = 3000
 
@@ -21,8 +20,7 @@ package struct SurroundingLines {
     let quotes =
       report.decisive.map(\.evidence) + findings.flatMap(\.samples)
       + report.unexplained.map(\.sample)
-    var seen: Set<Location> = []
-    let locations = quotes.compactMap(Self.location).filter { seen.insert($0).inserted }
+    let locations = quotes.compactMap(Self.location).distinct()
     var found: [Location: LinesAround] = [:]
     for (source, locations) in Dictionary(
       grouping: locations.prefix(Self.maxLines / (2 * count)), by: \.source)

@@ -1,3 +1,7 @@
+import Rendering
+import Findings
+import Intake
+import YAML
 @testable import TriageCLI
 import Foundation
 import TestSupport
@@ -30,7 +34,7 @@ import Testing
     let syntax = try Self.syntax(title)
     #expect(syntax.allOptions.allSatisfy { outcome.output.contains($0.name) })
     #expect(!syntax.summary.isEmpty && !syntax.statuses.isEmpty)
-    #expect(syntax.describedOptions.allSatisfy { !$0.summary.isEmpty })
+    #expect(syntax.allOptions.allSatisfy { !$0.summary.isEmpty })
     #expect(!syntax.examples.isEmpty && outcome.output.contains("Examples:"))
   }
 
@@ -64,18 +68,48 @@ import Testing
     #expect(outcome.errors.hasPrefix("error: unknown option `--no-such-option`\n"))
   }
 
+  @Test(arguments: titles)
+  func optionsHaveOnlyKnownKeysAndGroups(title: String) throws {
+    let keys: Set<String?> = [
+      "name", "summary", "short", "also", "path", "seconds", "value", "choice", "integer",
+      "implied", "repeatable", "group", "only",
+    ]
+    for item in try Self.syntax(title).row?["options"]?.items ?? [] {
+      #expect(keys.isSuperset(of: item.entries.map(\.key.text)))
+      if let group = item["group"]?.text { #expect(!OptionSyntax.group(group).isEmpty) }
+    }
+  }
+
+  @Test(arguments: [
+    ("analyze", "--threads", LogReading.maxThreads), ("stats", "--top", WorkTable.maxRows),
+  ])
+  func aNumberEndsAtTheLimitOfTheCode(title: String, option: String, limit: Int) throws {
+    let syntax = try Self.syntax(title)
+    #expect(try CommandWords([option, "\(limit)"], of: syntax)[option] == "\(limit)")
+    #expect(throws: UsageError.self) { try CommandWords([option, "\(limit + 1)"], of: syntax) }
+  }
+
+  @Test func theReportOptionsNameTheFormatsAndTheBudgetOfTheCode() {
+    #expect(AnalyzeCommand.syntax.formats == ReportOptions.Format.allCases.map(\.rawValue))
+    let budget = AnalyzeCommand.syntax.options.first { $0.name == "--budget" }
+    #expect(budget?.summary.contains("\(MarkdownRenderer.defaultBudget)") == true)
+  }
+
   // MARK: The parser
 
-  private static let sample = CommandSyntax(
-    "sample", operands: .paths("PATH", 1...2),
-    options: [
-      OptionSyntax("--format", short: "f", .choice("FORMAT", ["text", "json"])),
-      OptionSyntax("--level", .choice("LEVEL", ["ONE", "ALL"])),
-      OptionSyntax("--set", .text("X"), isRepeatable: true),
-      OptionSyntax("--count", .integer("N", 1...9)),
-      OptionSyntax("--wait", .seconds(0.5...60)),
-      OptionSyntax("--all"),
-    ], refused: ["--token": "no"])
+  private static let sample: CommandSyntax = {
+    var syntax = CommandSyntax(
+      "sample", operands: .paths("PATH", 1...2), refused: ["--token": "no"])
+    syntax.options = [
+      OptionSyntax(name: "--format", short: "f", value: .choice("FORMAT", ["text", "json"])),
+      OptionSyntax(name: "--level", value: .choice("LEVEL", ["ONE", "ALL"])),
+      OptionSyntax(name: "--set", value: .text("X"), isRepeatable: true),
+      OptionSyntax(name: "--count", value: .integer("N", 1...9)),
+      OptionSyntax(name: "--wait", value: .seconds(0.5...60)),
+      OptionSyntax(name: "--all"),
+    ]
+    return syntax
+  }()
 
   @Test(
     arguments: [

@@ -43,7 +43,7 @@ struct FishCompletion {
 
   private static func arguments(_ syntax: CommandSyntax, _ condition: String) -> [String] {
     let start = "complete -c logtriage -n \(quoted(condition))"
-    var lines = syntax.describedOptions.map { option in
+    var lines = syntax.allOptions.map { option in
       var line = "\(start) -l \(option.name.dropFirst(2)) -d \(quoted(option.summary))"
       if let short = option.short { line += " -s \(short)" }
       switch option.value {

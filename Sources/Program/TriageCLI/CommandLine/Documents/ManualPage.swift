@@ -15,7 +15,7 @@ struct ManualPage {
     var text = ".SS \"logtriage \(escaped(syntax.title)) \(escaped(syntax.operands.usage))\"\n"
     text += paragraph(syntax.summary.prefix(1).uppercased() + syntax.summary.dropFirst() + ".")
     for part in syntax.discussion { text += ".PP\n" + paragraph(part) }
-    for option in syntax.describedOptions {
+    for option in syntax.allOptions {
       let short = option.short.map { "\\fB\\-\($0)\\fR, " } ?? ""
       let value = option.value.map { " \\fI\(escaped($0.label))\\fR" } ?? ""
       text += ".TP\n\(short)\\fB\(escaped(option.name))\\fR\(value)\n"

@@ -70,7 +70,7 @@ struct ZshCompletion {
   }
 
   private static func arguments(_ syntax: CommandSyntax) -> String {
-    var specifications = syntax.describedOptions.map(option)
+    var specifications = syntax.allOptions.map(option)
     switch syntax.operands {
     case .paths(let label, _): specifications.append("*:\(label.lowercased()):_files")
     case .choice(let label, let known):

@@ -8,15 +8,7 @@ import WeaviateTriage
 
 /// `logtriage compose check`: what is wrong or fragile in a compose file.
 struct ComposeCheckCommand: Command {
-  static let syntax = CommandSyntax(
-    "compose", "check", operands: .paths("FILE", 0...1),
-    options: [
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
-      OptionSyntax("--file", short: "f", .file, isRepeatable: true),
-      ComposeFiles.environmentOption,
-      OptionSyntax("--all"),
-      OptionSyntax("--no-redact"),
-    ])
+  static let syntax = CommandSyntax("compose", "check", operands: .paths("FILE", 0...1))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var files = words.operands + words.all("--file")

@@ -6,11 +6,6 @@ import EvidenceFiles
 
 /// The compose files of a command line, relative to the folder of the first one.
 struct ComposeFiles {
-  /// The same option as in compose.
-  static let environmentOption = OptionSyntax(
-    "--env-file", .file, isRepeatable: true,
-    summary: "read the project's variables from FILE instead of .env")
-
   let files: [String]
 
   init(_ files: [String]) {

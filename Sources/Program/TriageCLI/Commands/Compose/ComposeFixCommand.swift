@@ -12,13 +12,7 @@ import ReportModel
 struct ComposeFixCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "compose", "fix", operands: .paths("FILE", 1...Int.max),
-    options: [
-      OptionSyntax("--set", .text("SERVICE.KEY=VALUE"), isRepeatable: true),
-      OptionSyntax("--unset", .text("SERVICE.KEY"), isRepeatable: true),
-      OptionSyntax("--no-redact"),
-    ])
+  static let syntax = CommandSyntax("compose", "fix", operands: .paths("FILE", 1...Int.max))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }

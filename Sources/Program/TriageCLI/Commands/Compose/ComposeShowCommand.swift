@@ -6,14 +6,7 @@ import ReportModel
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 struct ComposeShowCommand: Command {
-  static let syntax = CommandSyntax(
-    "compose", "show", operands: .paths("FILE", 1...Int.max),
-    options: [
-      OptionSyntax("--service", .text("NAME"), isRepeatable: true),
-      ComposeFiles.environmentOption,
-      OptionSyntax("--format", .choice("FORMAT", ["terminal", "json"])),
-      OptionSyntax("--no-redact"),
-    ])
+  static let syntax = CommandSyntax("compose", "show", operands: .paths("FILE", 1...Int.max))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let parsed = ComposeFiles(words.operands)

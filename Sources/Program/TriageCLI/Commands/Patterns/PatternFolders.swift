@@ -7,10 +7,6 @@ import Rules
 struct PatternFolders {
   let sources: PatternSources
 
-  static let option = OptionSyntax(
-    "--patterns", .folder, isRepeatable: true,
-    summary: "add a folder of patterns; they replace patterns with the same ID")
-
   init(_ words: CommandWords, _ commandContext: CommandContext) throws {
     var sources = try PatternSources(
       named: commandContext.environment["LOGTRIAGE_PATTERNS"], adding: words.all("--patterns"))

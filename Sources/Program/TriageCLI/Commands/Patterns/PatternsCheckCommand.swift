@@ -4,8 +4,7 @@ import Rules
 enum PatternsCheckCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "patterns", "check", operands: .paths("PATH", 0...1), options: [PatternFolders.option])
+  static let syntax = CommandSyntax("patterns", "check", operands: .paths("PATH", 0...1))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let sources = try PatternFolders(words, commandContext).sources

@@ -7,8 +7,7 @@ import Rules
 enum PatternsCountCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax(
-    "patterns", "count", operands: .words("FILE", 0...Int.max), options: [PatternFolders.option])
+  static let syntax = CommandSyntax("patterns", "count", operands: .words("FILE", 0...Int.max))
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { library in
