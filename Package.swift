@@ -158,7 +158,9 @@ let package = Package(
         "Platform", "Redaction", "Rules",
       ]),
 
-    module("Causes/Diagnosis", ["Basics", "Findings", "Health", "Platform", "StackModel", "YAML"]),
+    module(
+      "Causes/Diagnosis",
+      ["Basics", "BuiltInPatterns", "Findings", "Health", "Platform", "StackModel", "YAML"]),
     module(
       "Causes/Remedies",
       [

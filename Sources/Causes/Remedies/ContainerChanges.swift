@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Basics
 
 /// The files that a container has written outside of its mounts, from `docker diff`.
@@ -8,35 +9,18 @@ package struct ContainerChanges {
   private let added: Set<Substring>
 
   /// What the engine, an entrypoint or a runtime writes again at each start.
-  private static let disposablePaths = [
-    "/run", "/dev", "/var/run", "/var/lock", "/var/cache", "/var/log", "/sbin/docker-init",
-    "/usr/sbin/docker-init", "/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/etc/mtab",
-    "/etc/ld.so.cache", "/etc/localtime", "/etc/timezone", "/etc/ssl/certs",
-    "/etc/nginx/conf.d/default.conf",
-  ]
+  private static let disposablePaths = BuiltInPatterns.words("files/disposable-paths")
   /// The account files that an entrypoint rewrites for PUID, with their backups such as `passwd-`.
-  private static let disposablePrefixes = [
-    "/etc/passwd", "/etc/group", "/etc/shadow", "/etc/gshadow", "/etc/subuid", "/etc/subgid",
-    "/tmp/hsperfdata_", "/tmp/node-compile-cache", "/tmp/v8-compile-cache", "/tmp/tomcat.",
-  ]
-  private static let disposableFolders: Set<Substring> = [
-    "__pycache__", ".cache", ".npm", "node_modules",
-  ]
-  private static let disposableEndings = [
-    ".pid", ".pyc", ".class", "_jsp.java", ".sock", ".lock", "/autosave.json", "/orbstack-root.crt",
-  ]
+  private static let disposablePrefixes = BuiltInPatterns.words("files/disposable-prefixes")
+  private static let disposableFolders = Set(
+    BuiltInPatterns.words("files/disposable-folders").map { $0[...] })
+  private static let disposableEndings = BuiltInPatterns.words("files/disposable-endings")
 
   /// The endings of settings and code, which start scripts generate.
-  private static let generatedEndings: Set<Substring> = [
-    "conf", "cfg", "cnf", "ini", "toml", "yaml", "yml", "properties", "env", "sh", "py", "php",
-    "js",
-    "css", "html",
-  ]
+  private static let generatedEndings = Set(
+    BuiltInPatterns.words("files/generated-endings").map { $0[...] })
   /// Words in the path of what users store, or of what a new container would generate differently.
-  private static let dataWords: Set<Substring> = [
-    "upload", "uploads", "data", "media", "db", "sqlite", "sqlite3", "key", "keys", "pem", "secret",
-    "secrets",
-  ]
+  private static let dataWords = Set(BuiltInPatterns.words("files/data-words").map { $0[...] })
 
   package init(_ text: String) {
     added = Set(text.split(separator: "\n").filter { $0.hasPrefix("A /") }.map { $0.dropFirst(2) })

@@ -23,6 +23,15 @@ package enum BuiltInPatterns {
     files.last { $0.id == "tables/" + name }?.document.node.items ?? []
   }
 
+  /// A list of `Patterns/tables/words.yaml`.
+  package static func words(_ name: String) -> [String] {
+    let row = wordLists.first { $0["name"]?.text == name }
+    assert(row != nil, "\(name) is not in words.yaml")
+    return row?["words"]?.texts ?? []
+  }
+
+  private static let wordLists = table("words")
+
   /// All files, sorted by id.
   package static let files: [File] = PackedYAML(packedDocuments).members.enumerated().map {
     File(id: $1.key, index: $0, document: $1.value)

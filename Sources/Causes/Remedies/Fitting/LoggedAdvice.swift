@@ -1,18 +1,11 @@
+import BuiltInPatterns
 import Basics
 
 /// Finds the sentence in which a program's error says what to do.
 enum LoggedAdvice {
-  private static let openings = [
-    "please ", "try ", "you can ", "you must ", "you need ", "you should ", "make sure ",
-    "consider ",
-  ]
+  private static let openings = BuiltInPatterns.words("advice/openings")
   /// The starts of words of advice that repairs nothing, or that may cost data or protection.
-  private static let unwanted = [
-    "again", "help", "report", "contact", "see", "refer", "read", "wait", "log", "ignor",
-    "delet", "remov", "rm", "drop", "reset", "wip", "clear", "purg", "prun", "reinit", "recreat",
-    "force", "disabl", "off", "skip", "insecure", "trust", "allow", "chmod", "root", "privileged",
-    "sudo", "curl", "wget", "http",
-  ]
+  private static let unwanted = BuiltInPatterns.words("advice/unwanted")
 
   static func sentence(in error: String) -> String? {
     let starts = [". ", ", ", "; ", " - ", ": ", "! "].flatMap { error.ranges(of: $0) }

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Basics
 import LogStream
 
@@ -6,16 +7,9 @@ enum Letter {
   static let reason = "a note that a person wrote, not a log"
 
   /// Words of a file's name that announce a text for people.
-  private static let titles: Set<String> = [
-    "readme", "liesmich", "lisezmoi", "leeme", "note", "notes", "letter", "description", "question",
-    "instructions", "todo", "changelog", "steps",
-  ]
+  private static let titles = Set(BuiltInPatterns.words("letter/titles"))
   /// Words by which people greet, ask and speak of themselves; programs use one of them at most.
-  private static let personalWords: Set<String> = [
-    "hi", "hello", "dear", "thanks", "thank", "regards", "cheers", "please", "attached", "i", "we",
-    "my", "our", "us", "me", "hallo", "danke", "bitte", "ich", "wir", "bonjour", "merci", "nous",
-    "hola", "gracias", "saludos",
-  ]
+  private static let personalWords = Set(BuiltInPatterns.words("letter/personal-words"))
   private static let minPersonalWords = 2
   /// Nobody writes a longer one, in bytes.
   static let maxBytes = 16 << 10

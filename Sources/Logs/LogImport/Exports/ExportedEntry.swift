@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import LogStream
 
 /// One entry of an export: the log line and the log server's metadata.
@@ -53,18 +54,9 @@ struct ExportedFields {
   }
 
   /// The field names that log servers use for the log line.
-  static let textNames = [
-    "line", "@message", "textpayload", "_raw", "logmessage", "logentry", "content", "message",
-    "log", "msg", "body",
-  ]
-  static let timeNames = [
-    "tsns", "timestamp", "@timestamp", "_time", "timegenerated", "timegenerated [utc]", "date",
-    "time", "datetime", "ts",
-  ]
-  private static let containerNames = [
-    "compose_service", "container_name", "kubernetes.container.name", "container.name",
-    "containername", "container", "service_name", "service", "pod",
-  ]
+  static let textNames: [String] = BuiltInPatterns.words("export/text-names")
+  static let timeNames: [String] = BuiltInPatterns.words("export/time-names")
+  private static let containerNames = BuiltInPatterns.words("export/container-names")
 
   /// The log line; more deeply nested fields belong to the program's own record.
   var text: String? {

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Basics
 import LogStream
 
@@ -11,11 +12,7 @@ struct MarkdownFence: Equatable, Sendable {
   let textStart: Int?
   private let isTildes: Bool
 
-  private static let languages: Set<String> = [
-    "c", "cpp", "cs", "csharp", "diff", "docker", "dockerfile", "dotenv", "env", "go", "hcl",
-    "html", "ini", "java", "javascript", "js", "jsx", "kotlin", "nginx", "php", "py", "python",
-    "rb", "ruby", "rust", "sql", "swift", "toml", "ts", "tsx", "typescript", "xml", "yaml", "yml",
-  ]
+  private static let languages = Set(BuiltInPatterns.words("fence/languages"))
 
   /// Parses a line; nil for one that is no fence.
   init?(_ line: ByteText) {

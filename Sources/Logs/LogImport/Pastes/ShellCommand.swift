@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Basics
 import LogStream
 
@@ -16,29 +17,13 @@ struct ShellCommand {
   private typealias Words = ArraySlice<Substring>
 
   /// Programs that show the state of the host or change it, and print no log.
-  private static let tools: Set<Substring> = [
-    "apt", "apt-get", "cd", "chmod", "chown", "clear", "cp", "curl", "date", "df", "dig", "du",
-    "echo", "env", "exit", "export", "find", "free", "git", "history", "id", "ip", "ll", "ls",
-    "lsof", "mkdir", "mount", "mv", "nano", "nc", "netstat", "nslookup", "ping", "printenv", "ps",
-    "pwd", "rm", "sleep", "ss", "ssh", "stat", "top", "tree", "uname", "vi", "vim", "wget",
-    "which", "whoami",
-  ]
+  private static let tools = Set(BuiltInPatterns.words("shell/tools").map { $0[...] })
   private static let viewers: Set<Substring> = ["cat", "grep", "head", "less", "more", "tail"]
-  private static let lifecycle: Set<Substring> = [
-    "build", "buildx", "create", "down", "pull", "restart", "start", "stop", "up",
-  ]
-  private static let queries: Set<Substring> = [
-    "config", "cp", "describe", "events", "get", "image", "images", "info", "inspect", "kill",
-    "login", "ls", "network", "port", "ps", "push", "rm", "rmi", "stats", "system", "tag", "top",
-    "version", "volume",
-  ]
+  private static let lifecycle = Set(BuiltInPatterns.words("shell/lifecycle").map { $0[...] })
+  private static let queries = Set(BuiltInPatterns.words("shell/queries").map { $0[...] })
   /// Options that take the next word as their value; `-f` and `-p` do only before the subcommand.
-  private static let valueOptions: Set<Substring> = [
-    "--container", "--context", "--entrypoint", "--env", "--env-file", "--file", "--host",
-    "--index", "--namespace", "--profile", "--project-directory", "--project-name", "--selector",
-    "--since", "--tail", "--until", "--user", "--workdir", "-H", "-c", "-e", "-l", "-n", "-u", "-v",
-    "-w",
-  ]
+  private static let valueOptions = Set(
+    BuiltInPatterns.words("shell/value-options").map { $0[...] })
 
   /// Whether a word is the name or the path of a container engine's program.
   static func isEngine(_ word: Substring) -> Bool {

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 package import LogStream
 
 /// A line that compose or the engine's client prints between the lines of containers.
@@ -11,35 +12,14 @@ package enum StatusLine {
 
   private static let maxLineBytes = 4000
 
-  private static let objects: Set<Substring> = [
-    "Container", "Image", "Network", "Service", "Volume",
-  ]
-  private static let states: Set<Substring> = [
-    "Building", "Built", "Created", "Creating", "Exited", "Healthy", "Interrupted", "Killed",
-    "Killing", "Pulled", "Pulling", "Recreate", "Recreated", "Removed", "Removing", "Restarting",
-    "Running", "Skipped", "Started", "Starting", "Stopped", "Stopping", "Waiting",
-  ]
-  private static let progressStarts: [String] = [
-    "Attaching to ", "Aborting on container exit", "Gracefully stopping", "Gracefully Stopping",
-    "Creating network \"", "Creating volume \"", "Unable to find image '", "Digest: sha256:",
-    "Status: Downloaded newer image", "Status: Image is up to date",
-  ]
-  private static let harmlessWarnings: [String] = [
-    "`version` is obsolete", "Found orphan containers", " Enable Watch",
-  ]
-  private static let messageStarts: [String] = [
-    "Error response from daemon", "docker: Error response from daemon", "failed to solve",
-    "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
-    "external volume \"", "failed to resolve reference \"",
-  ]
+  private static let objects = Set(BuiltInPatterns.words("status/objects").map { $0[...] })
+  private static let states = Set(BuiltInPatterns.words("status/states").map { $0[...] })
+  private static let progressStarts = BuiltInPatterns.words("status/progress-starts")
+  private static let harmlessWarnings = BuiltInPatterns.words("status/harmless-warnings")
+  private static let messageStarts = BuiltInPatterns.words("status/message-starts")
   /// Parts of the further lines of an engine's message.
-  private static let continuations: [String] = [
-    " not known to Docker.", "You can configure shared paths", "See https://docs.docker.com/",
-  ]
-  private static let layerStates: [String] = [
-    "Already exists", "Download", "Extracting", "Pull complete", "Pulling fs layer",
-    "Verifying Checksum", "Waiting",
-  ]
+  private static let continuations = BuiltInPatterns.words("status/continuations")
+  private static let layerStates = BuiltInPatterns.words("status/layer-states")
 
   /// Classifies a line without a prefix.
   ///

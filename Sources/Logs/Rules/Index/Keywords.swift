@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import LogStream
 import Matching
 
@@ -7,30 +8,13 @@ import Matching
 /// lines are classified later.
 package enum Keywords {
   /// In lines that report a failure: `dial tcp 172.18.0.2:5432: connect: connection refused`.
-  package static let failure = [
-    "fail", "error", "cannot", "can't", "could not", "couldn't", "can not", "unable", "refus",
-    "denied", "invalid", "missing", "not found", "no such", "unknown", "unexpected", "exception",
-    "abort", "fatal", "panic", "illegal", "not allowed", "not permitted", "unsupported",
-    "not supported", "must ", "required", "not exist", "n't exist", "timed out", "timeout",
-    "corrupt", "incompatible", "crash", "killed", "too ", "is not", "was not", "not a ", "signal",
-    "sigill", "sigsegv", "exited", "unhealthy", "unreachable", "no space", "in use", "pending",
-    "expired", "mismatch", "not set", "not ready", "should", "please", "incorrect",
-    "no valid", "exceed", "different", "no longer", "need", "does not", "doesn't", "defined",
-    "no config", "waiting for", "lacks", "wrong", "undefined", "greater than", "less than",
-    "cannot be", "eaddrinuse", "econnrefused", "readonly", "read-only", "usage:", "unrecogni",
-    "already", "mandatory", "unavailable", "existent",
-  ]
+  package static let failure: [String] = BuiltInPatterns.words("keywords/failure")
 
   /// In lines of a program that serves: `database system is ready to accept connections`.
-  private static let ready = [
-    "ready", "listen", "serving", "accept", "startup", "running on", "running at",
-    "launched",
-  ]
+  private static let ready = BuiltInPatterns.words("keywords/ready")
 
   /// In lines that say that a program starts or where it serves, but also in many others.
-  private static let activity = [
-    "start", "boot", "initiali", "running", "available", "port", "http:", "https:",
-  ]
+  private static let activity = BuiltInPatterns.words("keywords/activity")
 
   /// What a text may report, the most important last.
   package enum Mark: Comparable {

@@ -1,24 +1,14 @@
+import BuiltInPatterns
+
 /// Recognizes settings that hold a service's own address, or one that only browsers use.
 enum OwnAddress {
   /// Whole keys, as in `APP_URL: 'http://localhost:5432'`.
-  private static let ownNames: Set<String> = [
-    "HOST", "HOSTNAME", "SERVER", "SERVER_NAME", "ADDRESS", "ADDR", "IP", "SERVER_HOST",
-    "SERVER_ADDRESS", "APP_HOST", "HTTP_HOST", "BASE_URL", "APP_URL", "APP_BASE_URL", "SITE_URL",
-    "ROOT_URL", "SERVER_URL", "SERVERURL", "WEBHOOK_URL",
-  ]
+  private static let ownNames = Set(BuiltInPatterns.words("address/own-names"))
   /// Parts of keys, as in `KAFKA_ADVERTISED_LISTENERS`.
-  private static let ownWords = [
-    "ADVERTISE", "LISTEN", "BIND", "PUBLIC", "EXTERNAL", "ORIGIN", "CORS", "CALLBACK", "REDIR",
-    "RETURN", "REWRITE",
-    "VIRTUAL_HOST", "LETSENCRYPT", "ALLOWED", "DOMAIN", "NO_PROXY", "FRONTEND", "CSRF", "TRUSTED",
-    "JMX_HOSTNAME", "CLUSTER_HOSTNAME", "NODE_HOSTNAME", "ASPNETCORE", "HEALTHCHECK", "WHITELIST",
-  ]
+  private static let ownWords = BuiltInPatterns.words("address/own-words")
   /// Prefixes of addresses that a browser uses, as in `VITE_BACKEND_URL`.
   private static let browserPrefixes = ["VITE_", "REACT_APP_", "VUE_APP_", "NUXT_"]
-  private static let peerWords = [
-    "URL", "URI", "DSN", "BROKER", "ENDPOINT", "SERVERS", "UPSTREAM", "BACKEND", "_API", "ADDRESS",
-    "ADDR", "CONNECT", "HOSTS", "PEERS", "SEEDS", "NODES", "TARGET",
-  ]
+  private static let peerWords = BuiltInPatterns.words("address/peer-words")
 
   /// Whether a key never holds the address of a peer.
   static func isOwn(_ words: [String]) -> Bool {

@@ -1,11 +1,8 @@
+import BuiltInPatterns
 import ComposeFile
 
 extension ComposeService {
-  private static let taskWords: Set<String> = [
-    "migrate", "migration", "migrations", "db:migrate", "seed", "db:seed", "createsuperuser",
-    "initdb", "collectstatic", "createbuckets", "pg_dump", "mysqldump", "alembic", "flyway",
-    "liquibase",
-  ]
+  private static let taskWords = Set(BuiltInPatterns.words("command/task-words"))
 
   /// Whether the command is a one-off task and starts no server: `python manage.py migrate`.
   package var looksOneShot: Bool {
@@ -14,10 +11,7 @@ extension ComposeService {
     }
     guard let first = all.first else { return false }
     if ["true", "echo", "date", "ls"].contains(first) { return true }
-    let serverWords: Set<String> = [
-      "serve", "server", "runserver", "start", "gunicorn", "uvicorn", "exec", "daemon", "worker",
-      "run", "start:prod",
-    ]
+    let serverWords: Set<String> = Set(BuiltInPatterns.words("command/server-words"))
     return all.contains(where: Self.taskWords.contains) && serverWords.isDisjoint(with: all)
   }
 
@@ -30,10 +24,7 @@ extension ComposeService {
       && words.dropFirst().allSatisfy { ["-l", "-i", "-li", "-il", "--login"].contains($0) }
   }
 
-  private static let waitCommands = [
-    "wait-for", "wait_for", "waitfor", "dockerize", "wait4x", "wait-on", "pg_isready", "nc -z",
-    "mysqladmin ping", "/dev/tcp/", "until ",
-  ]
+  private static let waitCommands = BuiltInPatterns.words("command/wait-commands")
 
   /// Whether the program waits for its peers: `./wait-for-it.sh db:5432 -- serve`.
   package var waitsItself: Bool {

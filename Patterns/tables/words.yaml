@@ -1,0 +1,146 @@
+# Lists of words that other programs and people write, and of findings; `BuiltInPatterns.words` reads
+# them by name. A heading names the Swift file that says what its lists decide.
+
+# StatusLine
+- name: status/objects
+  words: [Container, Image, Network, Service, Volume]
+- name: status/states
+  words: [Building, Built, Created, Creating, Exited, Healthy, Interrupted, Killed, Killing, Pulled,
+    Pulling, Recreate, Recreated, Removed, Removing, Restarting, Running, Skipped, Started,
+    Starting, Stopped, Stopping, Waiting]
+- name: status/progress-starts
+  words: ["Attaching to ", "Aborting on container exit", "Gracefully stopping",
+    "Gracefully Stopping", "Creating network \"", "Creating volume \"", "Unable to find image '",
+    "Digest: sha256:", "Status: Downloaded newer image", "Status: Image is up to date"]
+- name: status/harmless-warnings
+  words: ["`version` is obsolete", "Found orphan containers", " Enable Watch"]
+- name: status/message-starts
+  words: ["Error response from daemon", "docker: Error response from daemon", "failed to solve",
+    "dependency failed to start", "ERROR: for ", "ERROR: failed to solve", "no matching manifest",
+    "external volume \"", "failed to resolve reference \""]
+- name: status/continuations
+  words: [" not known to Docker.", "You can configure shared paths", "See https://docs.docker.com/"]
+- name: status/layer-states
+  words: ["Already exists", Download, Extracting, "Pull complete", "Pulling fs layer",
+    "Verifying Checksum", Waiting]
+
+# ShellCommand
+- name: shell/tools
+  words: [apt, apt-get, cd, chmod, chown, clear, cp, curl, date, df, dig, du, echo, env, exit,
+    export, find, free, git, history, id, ip, ll, ls, lsof, mkdir, mount, mv, nano, nc, netstat,
+    nslookup, ping, printenv, ps, pwd, rm, sleep, ss, ssh, stat, top, tree, uname, vi, vim, wget,
+    which, whoami]
+- name: shell/lifecycle
+  words: [build, buildx, create, down, pull, restart, start, stop, up]
+- name: shell/queries
+  words: [config, cp, describe, events, get, image, images, info, inspect, kill, login, ls, network,
+    port, ps, push, rm, rmi, stats, system, tag, top, version, volume]
+- name: shell/value-options
+  words: ["--container", "--context", "--entrypoint", "--env", "--env-file", "--file", "--host",
+    "--index", "--namespace", "--profile", "--project-directory", "--project-name", "--selector",
+    "--since", "--tail", "--until", "--user", "--workdir", "-H", "-c", "-e", "-l", "-n", "-u", "-v",
+    "-w"]
+
+# ExportedEntry
+- name: export/text-names
+  words: [line, "@message", textpayload, _raw, logmessage, logentry, content, message, log, msg,
+    body]
+- name: export/time-names
+  words: [tsns, timestamp, "@timestamp", _time, timegenerated, "timegenerated [utc]", date, time,
+    datetime, ts]
+- name: export/container-names
+  words: [compose_service, container_name, kubernetes.container.name, container.name, containername,
+    container, service_name, service, pod]
+
+# MarkdownFence
+- name: fence/languages
+  words: [c, cpp, cs, csharp, diff, docker, dockerfile, dotenv, env, go, hcl, html, ini, java,
+    javascript, js, jsx, kotlin, nginx, php, py, python, rb, ruby, rust, sql, swift, toml, ts, tsx,
+    typescript, xml, yaml, yml]
+
+# Keywords
+- name: keywords/failure
+  words: [fail, error, cannot, "can't", "could not", "couldn't", "can not", unable, refus, denied,
+    invalid, missing, "not found", "no such", unknown, unexpected, exception, abort, fatal, panic,
+    illegal, "not allowed", "not permitted", unsupported, "not supported", "must ", required,
+    "not exist", "n't exist", "timed out", timeout, corrupt, incompatible, crash, killed, "too ",
+    "is not", "was not", "not a ", signal, sigill, sigsegv, exited, unhealthy, unreachable,
+    "no space", "in use", pending, expired, mismatch, "not set", "not ready", should, please,
+    incorrect, "no valid", exceed, different, "no longer", need, "does not", "doesn't", defined,
+    "no config", "waiting for", lacks, wrong, undefined, "greater than", "less than", "cannot be",
+    eaddrinuse, econnrefused, readonly, read-only, "usage:", unrecogni, already, mandatory,
+    unavailable, existent]
+- name: keywords/ready
+  words: [ready, listen, serving, accept, startup, "running on", "running at", launched]
+- name: keywords/activity
+  words: [start, boot, initiali, running, available, port, "http:", "https:"]
+
+# LoggedAdvice
+- name: advice/openings
+  words: ["please ", "try ", "you can ", "you must ", "you need ", "you should ", "make sure ",
+    "consider "]
+- name: advice/unwanted
+  words: [again, help, report, contact, see, refer, read, wait, log, ignor, delet, remov, rm, drop,
+    reset, wip, clear, purg, prun, reinit, recreat, force, disabl, "off", skip, insecure, trust,
+    allow, chmod, root, privileged, sudo, curl, wget, http]
+
+# ContainerChanges
+- name: files/disposable-paths
+  words: [/run, /dev, /var/run, /var/lock, /var/cache, /var/log, /sbin/docker-init,
+    /usr/sbin/docker-init, /etc/hosts, /etc/hostname, /etc/resolv.conf, /etc/mtab, /etc/ld.so.cache,
+    /etc/localtime, /etc/timezone, /etc/ssl/certs, /etc/nginx/conf.d/default.conf]
+- name: files/disposable-prefixes
+  words: [/etc/passwd, /etc/group, /etc/shadow, /etc/gshadow, /etc/subuid, /etc/subgid,
+    /tmp/hsperfdata_, /tmp/node-compile-cache, /tmp/v8-compile-cache, /tmp/tomcat.]
+- name: files/disposable-folders
+  words: [__pycache__, ".cache", ".npm", node_modules]
+- name: files/disposable-endings
+  words: [".pid", ".pyc", ".class", _jsp.java, ".sock", ".lock", /autosave.json, /orbstack-root.crt]
+- name: files/generated-endings
+  words: [conf, cfg, cnf, ini, toml, yaml, yml, properties, env, sh, py, php, js, css, html]
+- name: files/data-words
+  words: [upload, uploads, data, media, db, sqlite, sqlite3, key, keys, pem, secret, secrets]
+
+# CommandPurpose
+- name: command/task-words
+  words: [migrate, migration, migrations, "db:migrate", seed, "db:seed", createsuperuser, initdb,
+    collectstatic, createbuckets, pg_dump, mysqldump, alembic, flyway, liquibase]
+- name: command/server-words
+  words: [serve, server, runserver, start, gunicorn, uvicorn, exec, daemon, worker, run,
+    "start:prod"]
+- name: command/wait-commands
+  words: [wait-for, wait_for, waitfor, dockerize, wait4x, wait-on, pg_isready, "nc -z",
+    "mysqladmin ping", /dev/tcp/, "until "]
+
+# OwnAddress
+- name: address/own-names
+  words: [HOST, HOSTNAME, SERVER, SERVER_NAME, ADDRESS, ADDR, IP, SERVER_HOST, SERVER_ADDRESS,
+    APP_HOST, HTTP_HOST, BASE_URL, APP_URL, APP_BASE_URL, SITE_URL, ROOT_URL, SERVER_URL, SERVERURL,
+    WEBHOOK_URL]
+- name: address/own-words
+  words: [ADVERTISE, LISTEN, BIND, PUBLIC, EXTERNAL, ORIGIN, CORS, CALLBACK, REDIR, RETURN, REWRITE,
+    VIRTUAL_HOST, LETSENCRYPT, ALLOWED, DOMAIN, NO_PROXY, FRONTEND, CSRF, TRUSTED, JMX_HOSTNAME,
+    CLUSTER_HOSTNAME, NODE_HOSTNAME, ASPNETCORE, HEALTHCHECK, WHITELIST]
+- name: address/peer-words
+  words: [URL, URI, DSN, BROKER, ENDPOINT, SERVERS, UPSTREAM, BACKEND, _API, ADDRESS, ADDR, CONNECT,
+    HOSTS, PEERS, SEEDS, NODES, TARGET]
+
+# Letter
+- name: letter/titles
+  words: [readme, liesmich, lisezmoi, leeme, note, notes, letter, description, question,
+    instructions, todo, changelog, steps]
+- name: letter/personal-words
+  words: [hi, hello, dear, thanks, thank, regards, cheers, please, attached, i, we, my, our, us, me,
+    hallo, danke, bitte, ich, wir, bonjour, merci, nous, hola, gracias, saludos]
+
+# OutageSymptoms
+- name: outage/findings
+  words: [app/refused, app/reset, app/unreachable, app/unresolved, container/exited-nonzero,
+    container/not-running, container/peer-not-running, container/restart-loop,
+    container/service-down, container/service-removed, container/start-dependency-unhealthy,
+    container/start-dependency-failed, container/unhealthy, dotnet/uncaught, go/panic, "haproxy/*",
+    "http/*", java/application-failed, java/link-failure, java/pool-exhausted, java/uncaught,
+    mariadb/gone-away, mongodb/server-selection, nginx/could-not-resolve, nginx/host-not-found,
+    nginx/no-live-upstreams, nginx/upstream-closed, nginx/upstream-refused,
+    nginx/upstream-unreachable, node/fetch-failed, node/unhandled-rejection,
+    postgres/connection-lost, python/celery-broker, python/traceback, redis/connection-lost]
