@@ -12,7 +12,7 @@ extension FixDiagnosis {
     assessment.services.first { $0.name == service }
   }
 
-  private func services(where holds: (ServiceStatus) -> Bool) -> Set<String> {
+  func services(where holds: (ServiceStatus) -> Bool) -> Set<String> {
     Set(assessment.services.filter(holds).map(\.name))
   }
 

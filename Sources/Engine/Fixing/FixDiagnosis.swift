@@ -92,9 +92,7 @@ package struct FixDiagnosis {
 
   /// The services that fail, or wait for one that does.
   package var troubled: Set<String> {
-    Set(
-      assessment.services.filter { ![.healthy, .recovered, .completed].contains($0.state) }.map(
-        \.name))
+    services { ![.healthy, .recovered, .completed].contains($0.state) }
   }
 
   /// A sentence on how a service without a fault shows that it works; nil if it is merely silent.
@@ -121,10 +119,7 @@ package struct FixDiagnosis {
   ///
   /// A further cause may be a symptom of the first, so only a fresh diagnosis can tell.
   package var leadingRemedies: [Int] {
-    var incidents: Set<String?> = []
-    return assessment.remedies.indices.filter {
-      incidents.insert(assessment.remedies[$0].incident).inserted
-    }
+    assessment.remedies.indices.distinct { assessment.remedies[$0].incident }
   }
 
   /// The obstacles to a remedy that the user has not accepted, without secrets.

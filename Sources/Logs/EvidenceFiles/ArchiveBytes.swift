@@ -30,7 +30,8 @@ final class ArchiveBytes {
     }
     guard let source else { return [] }
     stream = source
-    guard try skip(source, to: offset) else { return [] }
+    position += try source.skip(offset - position)
+    guard position == offset else { return [] }
     let found = try source.bytes(limit: max(0, count))
     position += found.count
     return found
@@ -52,15 +53,6 @@ final class ArchiveBytes {
       kept += chunk
       if kept.count > count { kept.removeFirst(kept.count - count) }
     }
-  }
-
-  private func skip(_ source: any ByteSource, to offset: Int) throws(LogStreamError) -> Bool {
-    while position < offset {
-      let chunk = try source.bytes(limit: min(1 << 16, offset - position))
-      guard !chunk.isEmpty else { return false }
-      position += chunk.count
-    }
-    return true
   }
 }
 

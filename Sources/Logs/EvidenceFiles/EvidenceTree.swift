@@ -26,7 +26,7 @@ package struct EvidenceTree: Sendable {
   package private(set) var entries: [EvidenceEntry] = []
   /// What was not listed, sorted by path.
   package private(set) var skipped: [SkippedEntry] = []
-  private let limits: Limits
+  private var limits = Limits()
 
   /// Lists what is at `path`; `-` is standard input, which can be opened once.
   package init(path: String, limits: Limits = Limits()) throws(LogStreamError) {
@@ -71,19 +71,16 @@ package struct EvidenceTree: Sendable {
 
   /// Standard input that is not read yet.
   package init(standardInput pipe: PipeSource) {
-    limits = Limits()
     entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(pipe))]
   }
 
   /// Standard input that was read already, and can be read again.
   package init(standardInput bytes: [UInt8]) {
-    limits = Limits()
     entries = [EvidenceEntry(path: "-", size: bytes.count, location: .memory(bytes))]
   }
 
   /// Standard input that was written to a file.
   package init(standardInput file: UnnamedFile) {
-    limits = Limits()
     entries = [EvidenceEntry(path: "-", size: file.size, location: .copy(file))]
   }
 

@@ -16,12 +16,8 @@ final class PartSource: ByteSource {
   }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    while skip > 0 {
-      let part = UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(skip))
-      let count = try base.read(into: part)
-      guard count > 0 else { throw .unreadable(path: path, reason: "the archive is cut off") }
-      skip -= count
-    }
+    skip -= try base.skip(skip)
+    guard skip <= 0 else { throw .unreadable(path: path, reason: "the archive is cut off") }
     guard rest > 0 else { return 0 }
     let count = try base.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(rest)))
     guard count > 0 else { throw .unreadable(path: path, reason: "the archive is cut off") }
@@ -49,5 +45,22 @@ final class JoinedSource: ByteSource {
       self.open = nil
     }
     return try rest?.read(into: buffer) ?? 0
+  }
+}
+
+extension ByteSource {
+  /// Reads past some bytes, and returns how many there were.
+  func skip(_ count: Int) throws(LogStreamError) -> Int {
+    guard count > 0 else { return 0 }
+    let chunk = UnsafeMutableRawBufferPointer.allocate(
+      byteCount: min(count, 1 << 18), alignment: 16)
+    defer { chunk.deallocate() }
+    var rest = count
+    while rest > 0 {
+      let length = try read(into: UnsafeMutableRawBufferPointer(rebasing: chunk.prefix(rest)))
+      guard length > 0 else { break }
+      rest -= length
+    }
+    return count - rest
   }
 }

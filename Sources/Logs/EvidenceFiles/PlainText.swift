@@ -1,4 +1,4 @@
-package import LogStream
+import LogStream
 
 /// Converts small UTF-16 files to UTF-8.
 package enum PlainText {
@@ -8,10 +8,5 @@ package enum PlainText {
     let source = UTF16Source(MemorySource(bytes), isBigEndian: bytes[0] == 0xFE)
     // Reading from memory cannot fail.
     return (try? source.bytes(limit: .max)) ?? []
-  }
-
-  /// A stream of UTF-16 text as UTF-8, without its byte order mark.
-  package static func utf8(fromUTF16 source: any ByteSource, isBigEndian: Bool) -> any ByteSource {
-    UTF16Source(source, isBigEndian: isBigEndian)
   }
 }

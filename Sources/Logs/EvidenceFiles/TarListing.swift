@@ -85,7 +85,7 @@ struct TarListing {
         longSize = nil
       }
       guard members.count < limit else { return "more than \(limit) members" }
-      guard try Self.skip(source, padded - done) else { return "the archive is cut off" }
+      guard try source.skip(padded - done) >= padded - done else { return "the archive is cut off" }
       position += padded
     }
   }
@@ -121,20 +121,6 @@ struct TarListing {
           isLost: isFile))
     }
     return members.count > count
-  }
-
-  private static func skip(_ source: any ByteSource, _ count: Int) throws(LogStreamError) -> Bool {
-    guard count > 0 else { return true }
-    let chunk = UnsafeMutableRawBufferPointer.allocate(
-      byteCount: min(count, 1 << 18), alignment: 16)
-    defer { chunk.deallocate() }
-    var rest = count
-    while rest > 0 {
-      let read = try source.read(into: UnsafeMutableRawBufferPointer(rebasing: chunk.prefix(rest)))
-      guard read > 0 else { return false }
-      rest -= read
-    }
-    return true
   }
 
   /// The path and size in a pax header, whose fields are `LENGTH KEY=VALUE\n`.

@@ -1,9 +1,9 @@
-import LogStream
+package import LogStream
 
 /// Converts UTF-16 text, such as the output of PowerShell's `>`, to UTF-8.
 ///
 /// Lone surrogates become U+FFFD; the byte order mark is left out.
-final class UTF16Source: ByteSource {
+package final class UTF16Source: ByteSource {
   private let base: any ByteSource
   private let isBigEndian: Bool
   private let input = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 14, alignment: 16)
@@ -15,16 +15,16 @@ final class UTF16Source: ByteSource {
   private var isFirst = true
   private var taken = 0
 
-  var fileBytes: Int? { base.fileBytes ?? taken }
+  package var fileBytes: Int? { base.fileBytes ?? taken }
 
-  init(_ base: any ByteSource, isBigEndian: Bool) {
+  package init(_ base: any ByteSource, isBigEndian: Bool) {
     self.base = base
     self.isBigEndian = isBigEndian
   }
 
   deinit { input.deallocate() }
 
-  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     while position == output.count {
       output.removeAll(keepingCapacity: true)
       position = 0

@@ -17,10 +17,6 @@ package struct TemplateMiner: Sendable {
 
   package init() {}
 
-  init(sketch: ShapeSketch) {
-    self.sketch = sketch
-  }
-
   /// Counts the message of one record.
   ///
   /// Cost: linear in the first 4096 bytes; allocates only when the shape is new. The id leads to the

@@ -32,12 +32,7 @@ package struct FindingGroup: Equatable, Sendable {
 extension TriageReport {
   /// The findings per id, in the order in which the ids first appear.
   package var groups: [FindingGroup] {
-    var order: [String] = []
-    var byID: [String: [Finding]] = [:]
-    for finding in findings {
-      if byID[finding.id] == nil { order.append(finding.id) }
-      byID[finding.id, default: []].append(finding)
-    }
-    return order.map { FindingGroup(id: $0, findings: byID[$0] ?? []) }
+    let byID = Dictionary(grouping: findings, by: \.id)
+    return findings.map(\.id).distinct().map { FindingGroup(id: $0, findings: byID[$0] ?? []) }
   }
 }

@@ -7,12 +7,7 @@ final class BackgroundReading<Value: Sendable>: Sendable {
 
   /// Starts a read, unless one is running.
   func begin(_ read: @escaping @Sendable () -> Value) -> Bool {
-    let isFree = state.withLock { state in
-      guard !state.isBusy else { return false }
-      state.isBusy = true
-      return true
-    }
-    guard isFree else { return false }
+    guard state.withLock({ !exchange(&$0.isBusy, with: true) }) else { return false }
     Threads.detach { [self] in
       let value = read()
       state.withLock { $0 = (false, value) }
@@ -21,10 +16,5 @@ final class BackgroundReading<Value: Sendable>: Sendable {
   }
 
   /// Removes and returns the last result.
-  func take() -> Value? {
-    state.withLock { state in
-      defer { state.result = nil }
-      return state.result
-    }
-  }
+  func take() -> Value? { state.withLock { $0.result.take() } }
 }

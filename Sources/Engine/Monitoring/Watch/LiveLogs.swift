@@ -189,10 +189,7 @@ struct LiveLogs {
   }
 
   /// Removes and returns the exits that compose reported.
-  mutating func takeEnds() -> [(service: String, status: Int)] {
-    defer { ends = [] }
-    return ends
-  }
+  mutating func takeEnds() -> [(service: String, status: Int)] { exchange(&ends, with: []) }
 
   private static func options(_ service: String?) -> LogReader.Options {
     var options = LogReader.Options(container: service)

@@ -34,6 +34,6 @@ package struct DecodedText {
         program: compression.rawValue, arguments: ["-dc"], source: source,
         limit: max(limits.unpackedFloor, scaled))
     }
-    return isBigEndian.map { PlainText.utf8(fromUTF16: source, isBigEndian: $0) } ?? source
+    return isBigEndian.map { UTF16Source(source, isBigEndian: $0) } ?? source
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Matching
 
 /// A non-cryptographic hash of pattern files that identifies a library.
@@ -18,10 +19,7 @@ struct ContentHash {
   }
 
   /// 16 hexadecimal digits.
-  var digits: String {
-    let digits = String(state, radix: 16)
-    return String(repeating: "0", count: 16 - digits.count) + digits
-  }
+  var digits: String { state.zeroPadded(to: 16, radix: 16) }
 
   private mutating func add(_ word: UInt64) {
     state = (state ^ word) &* 0x9e37_79b9_7f4a_7c15

@@ -2,7 +2,6 @@ import Basics
 import Diagnosis
 import Findings
 import JSON
-import Redaction
 package import ReportModel
 
 /// Writes causes and risks as SARIF 2.1.0, for code scanning.
@@ -99,16 +98,7 @@ package struct SARIFRenderer: Sendable {
 
   /// A relative reference with forward slashes; other bytes than unreserved ones are encoded.
   private static func uri(_ path: String) -> String {
-    let digits = Array("0123456789ABCDEF")
-    var result = ""
-    for byte in path.utf8 {
-      switch byte {
-      case UInt8(ascii: "\\"): result += "/"
-      case let byte where byte.isTokenByte || "/.~".utf8.contains(byte):
-        result.unicodeScalars.append(Unicode.Scalar(byte))
-      default: result += "%\(digits[Int(byte >> 4)])\(digits[Int(byte & 15)])"
-      }
-    }
-    return result
+    path.unicodeScalars.split(omittingEmptySubsequences: false) { $0 == "/" || $0 == "\\" }
+      .map { part in String(part).percentEncoded }.joined(separator: "/")
   }
 }

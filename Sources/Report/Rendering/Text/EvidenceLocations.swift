@@ -9,12 +9,8 @@ enum EvidenceLocations {
   /// Returns the locations of some samples for one line, the first one in full.
   static func abbreviated(_ samples: [Evidence]) -> [String] {
     let sources = sources(of: samples)
-    var lines: [String: [Int]] = [:]
-    for sample in samples {
-      if let line = sample.line, lines[sample.source]?.contains(line) != true {
-        lines[sample.source, default: []].append(line)
-      }
-    }
+    let lines = Dictionary(grouping: samples.filter { $0.line != nil }, by: \.source)
+      .mapValues { own in own.compactMap(\.line).distinct() }
     guard let first = sources.first else { return [] }
     if sources.count == 1 { return [location(first, lines[first] ?? [])] }
     let shown = Array(sources.prefix(maxSources))

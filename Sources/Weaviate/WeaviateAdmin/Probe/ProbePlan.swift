@@ -11,29 +11,31 @@ package enum ProbePlan: Equatable, Sendable {
     _ settings: ProbeSettings
   ) {
     do throws(PlanError) {
-      self = try Self.plan(collection, cluster, endpoints, settings)
+      self = try Planner(cluster: cluster, settings: settings).plan(collection, endpoints)
     } catch {
       self = .refused(error.reason)
     }
   }
+}
 
-  private struct PlanError: Error {
-    var reason: String
-  }
+private struct PlanError: Error {
+  var reason: String
+}
 
-  private static func plan(
-    _ collection: String, _ cluster: ClusterView, _ endpoints: [NodeEndpoint],
-    _ settings: ProbeSettings
-  ) throws(PlanError) -> ProbePlan {
+private struct Planner {
+  let cluster: ClusterView
+  let settings: ProbeSettings
+
+  func plan(_ collection: String, _ endpoints: [NodeEndpoint]) throws(PlanError) -> ProbePlan {
     func view(_ endpoint: NodeEndpoint) -> NodeView? { cluster.view(ofService: endpoint.service) }
     let ready = endpoints.first { view($0)?.ready == 200 }
     guard let through = ready ?? endpoints.first(where: { view($0)?.isReachable == true }) else {
       throw PlanError(reason: "no node can be reached")
     }
-    try requireOneCluster(cluster, settings)
-    let schema = try schema(collection, view(through), cluster, settings)
-    try requireNoVectorizer(schema, settings)
-    let tenant = try tenant(schema, cluster, settings)
+    try requireOneCluster()
+    let schema = try schema(collection, view(through))
+    try requireNoVectorizer(schema)
+    let tenant = try tenant(schema)
     // A stopped node is missing from the lists of nodes, but stays a member of RAFT.
     let members = cluster.members.values.flatMap(\.members)
     let nodes = cluster.listedNames.union(members + cluster.expectedNames).sorted()
@@ -43,7 +45,7 @@ package enum ProbePlan: Equatable, Sendable {
     let record = ProbeRecord(
       collection: collection, tenant: tenant,
       property: schema.textProperties.first(where: NodeQuery.isPlain))
-    let holders = holders(schema, tenant, cluster) ?? nodes
+    let holders = holders(schema, tenant) ?? nodes
     // At factor 1 a server ignores `node_name` and shows the record for any name. No response says
     // which of several shards gets an id.
     let watched = schema.factor == 1 && holders.count != 1 ? [ProbeRecord.unknownHolder] : holders
@@ -51,9 +53,7 @@ package enum ProbePlan: Equatable, Sendable {
   }
 
   /// The nodes that hold the record's shards; nil unless all replicas are listed.
-  private static func holders(_ schema: CollectionSchema, _ tenant: String?, _ cluster: ClusterView)
-    -> [String]?
-  {
+  private func holders(_ schema: CollectionSchema, _ tenant: String?) -> [String]? {
     let shards = (Placement(cluster).collections.first { $0.name == schema.name }?.shards ?? [])
       .filter { tenant == nil || $0.name == tenant }
     guard shards.count >= max(1, tenant == nil ? schema.desiredShards ?? 1 : 1),
@@ -62,9 +62,7 @@ package enum ProbePlan: Equatable, Sendable {
     return Set(shards.flatMap(\.nodes)).sorted()
   }
 
-  private static func requireOneCluster(_ cluster: ClusterView, _ settings: ProbeSettings)
-    throws(PlanError)
-  {
+  private func requireOneCluster() throws(PlanError) {
     guard !settings.isForced else { return }
     let survey = ClusterSurvey(cluster)
     guard [.split, .leaderless, .diverged].contains(survey.state) else { return }
@@ -76,9 +74,8 @@ package enum ProbePlan: Equatable, Sendable {
   /// The collection in the schema of the node that is written through.
   ///
   /// A write to an unknown collection would create it, because auto-schema is on by default.
-  private static func schema(
-    _ collection: String, _ view: NodeView?, _ cluster: ClusterView, _ settings: ProbeSettings
-  ) throws(PlanError) -> CollectionSchema {
+  private func schema(_ collection: String, _ view: NodeView?) throws(PlanError) -> CollectionSchema
+  {
     guard NodeQuery.isPlain(collection) else {
       throw PlanError(reason: "`\(collection)` is not a valid collection name")
     }
@@ -105,9 +102,7 @@ package enum ProbePlan: Equatable, Sendable {
     return schema
   }
 
-  private static func requireNoVectorizer(
-    _ schema: CollectionSchema, _ settings: ProbeSettings
-  ) throws(PlanError) {
+  private func requireNoVectorizer(_ schema: CollectionSchema) throws(PlanError) {
     guard !schema.vectorizers.isEmpty, !settings.allowsVectorizer else { return }
     throw PlanError(
       reason: "`\(schema.name)` makes vectors with \(schema.vectorizers.joined(separator: ", ")), "
@@ -115,9 +110,7 @@ package enum ProbePlan: Equatable, Sendable {
         + "collection")
   }
 
-  private static func tenant(
-    _ schema: CollectionSchema, _ cluster: ClusterView, _ settings: ProbeSettings
-  ) throws(PlanError) -> String? {
+  private func tenant(_ schema: CollectionSchema) throws(PlanError) -> String? {
     guard schema.hasTenants else {
       if settings.tenant == nil { return nil }
       throw PlanError(reason: "`\(schema.name)` has no tenants")

@@ -16,9 +16,7 @@ struct WeaviateCluster {
   init(_ nodes: [WeaviateNode]) {
     self.nodes = nodes
     wanted = WantedMembership(nodes)
-    indexByService = Dictionary(nodes.enumerated().map { ($1.service.name, $0) }) { first, _ in
-      first
-    }
+    indexByService = Dictionary(zip(nodes.map(\.service.name), 0...), uniquingKeysWith: min)
     founderIndex = Self.founder(among: nodes)
   }
 
@@ -66,11 +64,7 @@ extension WeaviateCluster {
   ///
   /// For the founder itself it is the next node's; nil in a cluster of one.
   func wantedJoin(of node: WeaviateNode) -> String? {
-    let founder = nodes[founderIndex]
-    let peer =
-      founder.service.name == node.service.name
-      ? nodes.first { $0.service.name != node.service.name } : founder
-    return peer.map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
+    peer(toJoinBy: node).map { "\($0.service.name):\($0.gossipPort ?? 7946)" }
   }
 
   /// The node that a wrong host name was probably meant for: `node1` for the service
@@ -82,7 +76,10 @@ extension WeaviateCluster {
     if let near = Spelling.nearest(host, in: names) {
       return others.first { $0.service.name == near }
     }
-    let founder = nodes[founderIndex]
-    return founder.service.name == node.service.name ? others.first : founder
+    return peer(toJoinBy: node)
+  }
+
+  private func peer(toJoinBy node: WeaviateNode) -> WeaviateNode? {
+    ([nodes[founderIndex]] + nodes).first { $0.service.name != node.service.name }
   }
 }
