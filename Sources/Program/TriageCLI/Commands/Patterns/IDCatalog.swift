@@ -26,6 +26,11 @@ struct IDCatalog {
     ("compose/other-account-refused", "A server refuses a user that its variables do not set up"),
     ("failure/perhaps/", "A log line that only resembles a known kind of error"),
     ("failure/unexplained", "A log ends with an error that logtriage does not know"),
+    ("http/requests-failing", "Requests get server errors, or their clients give up waiting"),
+    ("http/requests-refused", "A route refuses its requests"),
+    ("work/slow", "Requests or jobs take many times their usual duration"),
+    ("work/stalled", "Work arrives, and is not finished"),
+    ("work/down", "A service with steady work does not run"),
   ]
 
   init(_ environment: [String: String], adding added: [String]) throws(PatternSources.Missing) {

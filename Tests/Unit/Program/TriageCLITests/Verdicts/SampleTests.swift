@@ -8,7 +8,7 @@ import Testing
   static let names = [
     "async-replication-disabled", "connection-leak", "healthy-cluster", "naive-repair-lost-schema",
     "nginx-upstream-timeout", "postgres-wrong-password", "quorum-lost",
-    "same-compose-file-newer-version", "three-outages",
+    "same-compose-file-newer-version", "slow-night", "three-outages",
   ]
 
   private static func run(_ name: String, _ options: [String] = []) -> CommandLineProgram.Outcome {
@@ -48,6 +48,7 @@ import Testing
       ("postgres-wrong-password", "faulty", ["postgres/auth-failed"]),
       ("quorum-lost", "faulty", ["weaviate/raft-quorum-lost"]),
       ("same-compose-file-newer-version", "healthy", []),
+      ("slow-night", "recovered", []),
       ("three-outages", "recovered", []),
     ])
   func theDiagnosisIsTheKnownCause(name: String, verdict: String, causes: [String]) throws {
