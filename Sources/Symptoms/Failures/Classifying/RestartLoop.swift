@@ -65,7 +65,9 @@ enum RestartLoop {
 
   /// Whether a line announces a start, as `Starting shop version 1` does, and not a request.
   private static func isStartLine(_ text: String) -> Bool {
-    let text = text.lowercased()
+    // A name such as `started_at` announces nothing.
+    let text = text.lowercased().split(separator: " ").filter { !$0.contains("_") }.joined(
+      separator: " ")
     return ["starting", "started", "version", "boot", "initiali", "launch"].contains {
       text.contains($0)
     } && !["request", " get ", " post ", "http/1"].contains { text.contains($0) }

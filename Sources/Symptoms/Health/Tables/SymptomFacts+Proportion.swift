@@ -85,7 +85,9 @@ extension SymptomFacts {
     // Only the last successes are known, so they are compared with the last refusals.
     guard symptom.route == nil, let first = symptom.recent.first else { return false }
     let refusals = symptom.recent.count
+    // A refusal is no failure that needs clearing, so any answer counts against it.
+    let answered = (log.successes + log.probes).count { $0.record > first.record }
     return refusals >= HealthPolicy.minRefusals && !hasStopped
-      && refusals >= HealthPolicy.workPerError * service.successes(after: first.record)
+      && refusals >= HealthPolicy.workPerError * answered
   }
 }

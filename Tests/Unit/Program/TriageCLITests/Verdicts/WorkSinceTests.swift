@@ -44,6 +44,11 @@ import Testing
       try Self.isFaulty(lines + ["api-1 exited with code 137", "api-1  | hello"]) != isRecreated)
   }
 
+  @Test(arguments: [("shop started", true), ("SELECT started_at FROM jobs", false)])
+  func onlyAStartThatRepeatsIsALoop(line: String, isLoop: Bool) throws {
+    #expect(try Self.isFaulty((1...6).flatMap { _ in [line, "reading the shelf"] }) == isLoop)
+  }
+
   @Test(arguments: [("db", false), ("web", true)])
   func onlyItsOwnStartEndsAFailedStart(started: String, isFault: Bool) throws {
     let lines = [
