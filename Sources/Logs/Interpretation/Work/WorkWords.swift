@@ -107,13 +107,29 @@ extension ByteText {
   }
 
   /// The offset of the first word that is an HTTP method in capitals.
+  ///
+  /// Every record is searched, and the compiler makes slow code of a range test on vectors.
   var startOfMethod: Int? {
-    firstIndex(reach: 2) { bytes in
-      (bytes.vector() &- 0x41 .< 26) .& (bytes.vector(at: 2) &- 0x41 .< 26)
-    } passes: { start in
-      guard !byte(start - 1).isAlphanumeric else { return false }
-      let end = end(from: start, while: \.isUpper)
-      return !byte(end).isAlphanumeric && self[start..<end].isMethod
+    var start = 0
+    while start < count {
+      if let word = word(start) {
+        // A capital has the bit 0x40, and not 0x20. Three in a row can begin at six of eight bytes.
+        let capitals = word & ~(word &<< 1) & 0x4040_4040_4040_4040
+        let runs = capitals & (capitals &>> 8) & (capitals &>> 16)
+        guard runs != 0 else {
+          start &+= 6
+          continue
+        }
+        start &+= runs.trailingZeroBitCount / 8
+      }
+      let end = end(from: start) { $0.isUpper }
+      if end > start, !byte(start - 1).isAlphanumeric, !byte(end).isAlphanumeric,
+        self[start..<end].isMethod
+      {
+        return start
+      }
+      start = end + 1
     }
+    return nil
   }
 }
