@@ -85,8 +85,12 @@ struct Answer {
 
   private static func beside(_ faults: [Fault], _ report: TriageReport) -> [Remark] {
     let named = Set(faults.flatMap(\.services))
-    let others = report.assessment.services.filter {
-      [.failing, .suspect, .stopped].contains($0.state) && !named.contains($0.name)
+    let services = report.assessment.services
+    let needed = Set(services.filter { named.contains($0.name) }.flatMap(\.dependsOn))
+    let others = services.filter { service in
+      let isAwaited = service.state == .starting && needed.contains(service.name)
+      return (isAwaited || [.failing, .suspect, .stopped].contains(service.state))
+        && !named.contains(service.name)
     }
     let pending = report.assessment.risks.filter { $0.isPending || $0.id == Place.riskID }.map(
       remark)
