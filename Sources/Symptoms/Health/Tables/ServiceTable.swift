@@ -105,7 +105,8 @@ struct ServiceFacts {
     zip(symptomFacts, decisions).contains { facts, decision in
       let symptom = facts.symptom
       guard decision.status == .current else {
-        return decision.status == .unconfirmed && facts.looksLikeCrash && facts.isStuck
+        let hasDied = symptom.kind == .gaveUp && !timeline.hasServed
+        return decision.status == .unconfirmed && (hasDied || facts.looksLikeCrash && facts.isStuck)
       }
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
