@@ -66,6 +66,8 @@ package struct RemedyPlanner {
       notice = "no diff for \(remedy.cause): \(error)"
     }
     if let file = EditReach(files, in: text).filesWithNewSecret.first {
+      // Made by hand, the edit still undoes a new secret, so the advice keeps that warning.
+      evidence.userChanges.judge(&remedy, for: fault, isCorrection: isCorrection)
       remedy.replaceEdit(
         copyingSecretInto: file,
         isComposeFile: text.project.files.map(text.projectPath).contains(file))

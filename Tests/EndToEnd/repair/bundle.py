@@ -58,12 +58,15 @@ class Case:
     right: str
     wrong: str
     change: str  # the one list of the comparison that has entries
-    start: str  # how the customer runs the script
+    start: str  # how the customer runs the script; empty if the repair is left to a person
     is_from_windows: bool = False
+    has_password_in_command: bool = False
 
 
 CASES = [
-    Case("password", "compose.yaml", "right%40Pw81", "wrongPw92", "secrets", f"echo y | {TERMINAL} sh -c 'cat fix.sh | sh'"),
+    Case("password", "compose.yaml", "right%40Pw81", "wrongPw92", "secrets", f"echo y | {TERMINAL} sh -c 'cat fix.sh | sh'",
+         has_password_in_command=True),
+    Case("copy", "compose.yaml", "right%40Pw81", "wrongPw92", "secrets", ""),
     Case("host", "compose.yaml", "@cache", "@cahce", "settings", "sh fix.sh", True),
     Case("mounted", "redis.conf", "everysec", "evrysec", "files", "cat fix.sh | bash"),
 ]
@@ -99,6 +102,9 @@ class Machine:
 
 def walk(case: Case, home: Machine, support: Machine) -> None:
     for name, text in FILES.items():
+        if case.has_password_in_command:
+            text = text.replace("requirepass Zq7right@Pw81\n", "")
+            text = text.replace("redis-server /etc/redis.conf", "redis-server /etc/redis.conf --requirepass Zq7right@Pw81")
         if case.is_from_windows and name == case.file:
             text = "\ufeff" + text.replace("\n", "\r\n")
         (home.folder / name).write_bytes(text.encode())
@@ -115,6 +121,10 @@ def walk(case: Case, home: Machine, support: Machine) -> None:
         # Beside a good state, the new password counts as meant, and the former one is not restored.
         home.run("logtriage fix | grep 'undoes your new secret'", patience=90)
         home.run("logtriage memory --forget .")
+    if not case.start:
+        script = home.run("logtriage fix || true")
+        assert "No secret is copied" in script and "logtriage edit" not in script, script
+        return
     home.run("logtriage fix | grep '^logtriage edit'", patience=90)
     home.collect(support.folder / "broken.tar.gz")
 
