@@ -79,7 +79,18 @@ extension OutageOnset {
   }
 
   /// Whether failures of the front can come from a service.
-  private func mayCause(_ name: String) -> Bool { reach?.contains(name) ?? true }
+  private func mayCause(_ name: String) -> Bool { reach?.contains(name) ?? !callsFront(name) }
+
+  /// Whether a service logs failed requests to the front's URL, and so is its client.
+  private func callsFront(_ name: String) -> Bool {
+    guard name != outage.front, let service = services.first(where: { $0.name == name }) else {
+      return false
+    }
+    let urls = ["://\(outage.front)/", "://\(outage.front):"]
+    return service.activity.routes.contains { route in
+      route.failures.count > 0 && urls.contains { route.text.contains($0) }
+    }
+  }
 
   /// A program that ends because its own server is gone is no root.
   fileprivate var endedServer: String? {

@@ -67,6 +67,15 @@ import Testing
     }
   }
 
+  @Test(arguments: [("http://proxy/items", "proxy"), ("/items", "other")])
+  func aClientOfTheProxyIsNotBehindIt(target: String, root: String) throws {
+    let night = Night(failing: 100..<160) { night, second in
+      guard second.isMultiple(of: 2) else { return }
+      night.log("other", at: second, "GET \(target) 500")
+    }
+    #expect(try night.json().recovered.map(\.root) == [root])
+  }
+
   @Test(arguments: [(500, "FAULTY"), (200, "RECOVERED")])
   func aRouteStaysBrokenUntilItSucceeds(lastStatus: Int, verdict: String) throws {
     var night = Night(seconds: 0)
