@@ -142,7 +142,9 @@ def ended_by(number: signal.Signals) -> None:
 
 def question() -> None:
     """On a terminal, a line is removed only after a yes to a question that says so."""
-    with Project("question", {"compose.yaml": QUEUE, "redis.conf": "appendonly no\n"}) as project:
+    # An edit is a cause only if the service has answered with the former text.
+    compose = QUEUE + "    healthcheck: {test: [CMD, redis-cli, ping], interval: 2s, retries: 30}\n"
+    with Project("question", {"compose.yaml": compose, "redis.conf": "appendonly no\n"}) as project:
         start(project)
         broken = edit(project, "redis.conf", "\n", "\nshelves 4\n")
         project.run("docker compose restart")
