@@ -24,7 +24,7 @@ rules:
     object: '{client}'
     meaning: Two clients with one id keep pushing each other off the broker; a single line is a client that reconnects.
     fix: Give each client, and each replica of a service, a client id of its own.
-    source: eclipse-mosquitto/mosquitto src/handle_connect.c
+    source: seen in public reports
   - match: 'Unable to open config file {file}'
     class: file-missing
     object: '{file}'
