@@ -104,13 +104,12 @@ def notified() -> None:
     messages.write_text("")
     watch = f'"$LOGTRIAGE" watch --plain --settle 3s --notify "tee -a {messages}" > /dev/null'
     with shop() as project, following(line=f"{watch} -p {project.name}"):
-        for command, expected in (
-            ("touch app/slow", "FAULTY.*web.*slow"),
-            ("rm app/slow", "RECOVERED.*web"),
-            ("touch app/stall", "FAULTY.*worker"),
-        ):
-            project.run(command)
-            until(lambda wanted=expected: re.search(wanted, messages.read_text()), messages.read_text)
+        project.run("touch app/slow")
+        until(lambda: re.search("FAULTY.*web.*slow", messages.read_text()), messages.read_text)
+        project.run("rm app/slow")
+        until(lambda: re.search("RECOVERED.*web", messages.read_text()), messages.read_text)
+        project.run("touch app/stall")
+        until(lambda: re.search("FAULTY.*worker", messages.read_text()), messages.read_text)
         print(messages.read_text())
 
 
