@@ -36,11 +36,15 @@ def has_quote(quote: str, shown: str) -> bool:
     return any(all(word in "".join(records[at : at + 3]) for word in words) for at in range(len(records)))
 
 
-def counted_fault(report: Any) -> Any:
-    """The fault that `see:` is about: the first present one, or else the largest past one."""
+def counted_fault(report: Any, see: list[str]) -> Any:
+    """The fault that `see:` is about: the first present one, or else the largest past one in its period."""
     if report["verdict"] != "recovered":
         return next(iter(report["incidents"]), None)
-    return max(report["recovered"], key=size, default=None)
+    past = report["recovered"]
+    if "--until" in see:
+        since, until = (see[see.index(option) + 1] for option in ("--since", "--until"))
+        past = [fault for fault in past if since <= (fault.get("first") or "") and (fault.get("last") or "") <= until] or past
+    return max(past, key=size, default=None)
 
 
 def size(fault: Any) -> int:
@@ -78,11 +82,12 @@ def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
     if not command:
         return
     see, report = shlex.split(command[1]), json.loads(run(str(path), "--json"))
-    fault = counted_fault(report)
+    fault = counted_fault(report, see)
     if report["verdict"] == "recovered":
         quote = (fault.get("outage") or {}).get("line")
     else:
-        first = re.search(r"(?m)^  (?:Logged at )?\S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
+        # An event of the engine is no log line, and `view` has its own words for it.
+        first = re.search(r"(?m)^  (?:Logged at )?(?!events\.jsonl)\S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
         quote = first and (first[2] or error_in_headline(text))
         if first and first[1]:
             counted = int(first[1].replace(",", ""))

@@ -46,9 +46,9 @@ enum ViewOptions {
   private static func ownWords(of group: ErrorList.Entry, among all: [ErrorList.Entry]) -> String? {
     let others = all.filter { $0.service == group.service && $0 != group }
       .flatMap { [$0.error.text] + $0.error.outer }.joined(separator: "\n").lowercased()
-    let runs = group.error.text.split(separator: " ").prefix(16).split { word in
-      !word.allSatisfy { $0.isLetter || "_:".contains($0) }
-    }
+    // A colon may join a message and a field that stand apart in the record.
+    let runs = group.error.text.replacing(": ", with: " : ").split(separator: " ").prefix(16)
+      .split { word in !word.allSatisfy { $0.isLetter || $0 == "_" } }
     return runs.map { $0.prefix(5).joined(separator: " ") }.first { words in
       (words.count > 12 || group.error.type.map(words.hasPrefix) == true)
         && group.sample.text.contains(words) && !others.contains(words.lowercased())

@@ -66,7 +66,9 @@ package struct TerminalRenderer: Sendable {
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }
-      if source != nil, let options = ViewOptions.of(report, quoting: faults.first?.quotes.first) {
+      let quotes = faults.first?.quotes ?? []
+      let quote = quotes.first { $0.evidence.line != nil } ?? quotes.first
+      if source != nil, let options = ViewOptions.of(report, quoting: quote) {
         page.line(
           [("see: ", .note), (SanitizedText.line(command("view", options)), .plain)], indent: 0)
       }

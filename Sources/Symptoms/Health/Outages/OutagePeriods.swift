@@ -63,7 +63,14 @@ struct OutagePeriods {
       }
       // The size is that of all kinds of errors in the log that has the largest one.
       let bursts = group.filter { $0.front == outage.front }.map(\.failures)
-      outage.failures = Burst(joining: bursts) ?? outage.failures
+      let period = Burst(joining: bursts) ?? outage.failures
+      // Single errors make no outage, but they count within one.
+      let kinds = services.first { $0.name == outage.front }?.activity.kinds ?? []
+      let within = kinds.filter { $0.role == .error }.flatMap(\.bursts.kept).filter { burst in
+        bursts.contains(burst)
+          || period.first.record <= burst.first.record && burst.last.record <= period.last.record
+      }
+      outage.failures = Burst(joining: within) ?? period
       outage.status = .over
       return outage
     }
