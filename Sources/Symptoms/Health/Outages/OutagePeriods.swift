@@ -64,15 +64,24 @@ struct OutagePeriods {
       // The size is that of all kinds of errors in the log that has the largest one.
       let bursts = group.filter { $0.front == outage.front }.map(\.failures)
       let period = Burst(joining: bursts) ?? outage.failures
-      // Single errors make no outage, but they count within one.
-      let kinds = services.first { $0.name == outage.front }?.activity.kinds ?? []
-      let within = kinds.filter { $0.role == .error }.flatMap(\.bursts.kept).filter { burst in
-        bursts.contains(burst)
-          || period.first.record <= burst.first.record && burst.last.record <= period.last.record
-      }
-      outage.failures = Burst(joining: within) ?? period
+      let activity = services.first { $0.name == outage.front }?.activity ?? Activity()
+      let count = max(period.count, Self.errors(of: activity, within: period))
+      outage.failures = Burst(first: period.first, last: period.last, count: count)
       outage.status = .over
       return outage
+    }
+  }
+
+  /// Counts the errors of a period, also the single ones that make no outage by themselves.
+  ///
+  /// Of a burst that reaches beyond the period, only the first and the last line have a known place.
+  private static func errors(of activity: Activity, within period: Burst) -> Int {
+    let bursts = activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
+    return bursts.reduce(0) { sum, burst in
+      let endsInside = [burst.first, burst.last].count { end in
+        period.first.record <= end.record && end.record <= period.last.record
+      }
+      return sum + (endsInside == 2 ? burst.count : endsInside)
     }
   }
 
