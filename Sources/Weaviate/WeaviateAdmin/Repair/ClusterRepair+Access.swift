@@ -71,8 +71,8 @@ extension ClusterRepair {
         _ = try send(target, "/v1/authz/roles", .post, body: body, isOptional: true)
       }
       // The alias of a collection that was left would lead to other objects than before.
-      for alias in old.aliases
-      where !present.aliases.contains(alias) && !journal.isLeft(alias["class"]?.string ?? "") {
+      for alias in old.aliases where !journal.isLeft(alias["class"]?.string ?? "") {
+        guard present.aliasTargets[alias["alias"]?.string ?? ""] == nil else { continue }
         _ = try send(target, "/v1/aliases", .post, body: alias.line, isOptional: true)
       }
     }
