@@ -38,7 +38,9 @@ import Testing
   func aFirstWordWithASlashIsAPath(word: String, status: Int32, message: String) {
     let outcome = CommandLineProgram.dispatch([word], terminal: Self.terminal)
     #expect(outcome.status == status)
-    #expect(outcome.errors.contains(message), "\(outcome.errors)")
+    // A user who may not ask the engine about a name is told that instead.
+    let isDenied = status == 2 && outcome.errors.contains("join the group docker")
+    #expect(outcome.errors.contains(message) || isDenied, "\(outcome.errors)")
   }
 
   @Test func theRestIsAnalysedBesideAMissingPath() throws {
