@@ -165,7 +165,7 @@ let package = Package(
       "Causes/Remedies",
       [
         "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
-        "Docker", "Findings", "Health", "Interpretation", "LogStream", "StackModel",
+        "Docker", "Findings", "Health", "StackModel",
       ]),
     module(
       "Causes/CauseSources",

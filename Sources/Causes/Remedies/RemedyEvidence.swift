@@ -14,6 +14,7 @@ package struct RemedyEvidence {
   /// The line of the files that the error of each service is about.
   package var places: [String: Place] = [:]
   package var health: [String: ServiceHealth] = [:]
+  package var activities: [String: Activity] = [:]
   package var clusterNodes: Set<String> = []
   package var userChanges: UserChanges = UserChanges()
   /// Files of the project that a log may name, relative to its folder.

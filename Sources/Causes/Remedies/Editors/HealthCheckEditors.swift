@@ -3,8 +3,6 @@ import ComposeFile
 import Diagnosis
 import Docker
 import Findings
-import Interpretation
-import LogStream
 import StackModel
 
 /// Corrects the program, the port or the path of a service's health check.
@@ -102,8 +100,7 @@ enum HealthCheckEditor: Editor {
   ) -> Proposal? {
     guard let address = url(in: words)?.dropFirst("http://".count),
       let slash = address.firstIndex(of: "/"),
-      let right = AccessLog(fault.evidence.logTail(service.name)).path(
-        for: String(address[slash...]))
+      let right = fault.evidence.servedPath(for: String(address[slash...]), by: [service.name])
     else { return nil }
     let changed = lines.compactMap {
       $0.replacing(String(address), with: address[..<slash] + right)
@@ -123,11 +120,11 @@ enum BalancerCheckEditor: Editor {
     for service in fault.services {
       let lines = fault.text.lines(of: service)
       let servers = fault.evidence.model.servers(of: service.name).sorted()
-      let log = AccessLog(servers.flatMap(fault.evidence.logTail))
       for line in lines where line.mentions("httpchk", "http-check", "health_uri") {
         let words = line.text.split(whereSeparator: \.isWhitespace).map(String.init)
         guard let wrong = words.first(where: { $0.hasPrefix("/") }),
-          let right = log.path(for: wrong), let changed = line.replacing(wrong, with: right)
+          let right = fault.evidence.servedPath(for: wrong, by: servers),
+          let changed = line.replacing(wrong, with: right)
         else { continue }
         return Proposal(
           kind: .keepsTarget,
@@ -139,28 +136,21 @@ enum BalancerCheckEditor: Editor {
   }
 }
 
-/// The paths for which a server's log shows a success or a 404: `"GET /health HTTP/1.0" 404 -`.
-struct AccessLog {
-  private var succeeded: Set<String> = []
-  private var missing: Set<String> = []
-
-  init(_ lines: [String]) {
-    let interpreter = TextInterpreter()
-    for line in lines {
-      let request = line.withByteText { interpreter.event(of: $0).work?.map(\.string) }
-      guard ["GET", "HEAD", "OPTIONS"].contains(request?.method), let status = request?.status,
-        let path = request?.target, path.hasPrefix("/"), path.count < 64,
-        path.allSatisfy({ $0.isAlphanumeric(or: "/_-.") })
-      else { continue }
-      if status == 200 || status == 204 { succeeded.insert(path) }
-      if status == 404 { missing.insert(path) }
-    }
-  }
-
+extension RemedyEvidence {
   /// The path to check instead of one that got 404: a similar one, a health path, or the root.
-  func path(for wrong: String) -> String? {
+  fileprivate func servedPath(for wrong: String, by servers: [String]) -> String? {
+    func answered(_ statuses: Int...) -> Set<String> {
+      let routes = servers.flatMap { activities[$0]?.routes ?? [] }.filter { route in
+        ["GET /", "HEAD /", "OPTIONS /"].contains(where: route.text.hasPrefix)
+          && route.responses.contains { statuses.contains($0.status) }
+      }
+      return Set(routes.map { route in String(route.text.drop { $0 != "/" }) })
+    }
+    let missing = answered(404)
     guard missing.contains(wrong) else { return nil }
-    let paths = succeeded.subtracting(missing).sorted()
+    let paths = answered(200, 204).subtracting(missing).sorted().filter { path in
+      path.count < 64 && path.allSatisfy { $0.isAlphanumeric(or: "/_-.") }
+    }
     let isHealth = { (path: String) in
       ["health", "ready", "live", "ping"].contains { path.contains($0) }
     }

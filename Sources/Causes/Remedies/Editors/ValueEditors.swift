@@ -172,7 +172,7 @@ enum SpellingEditor: Editor {
     let images = Set(fault.services.compactMap(\.image?.value))
     let members = fault.project.services.filter { images.contains($0.image?.value ?? "") }
     for service in fault.isOf(.clusterMembership) ? members : fault.services {
-      let log = Array(fault.evidence.logTail(service.name).suffix(40))
+      let log = fault.evidence.logTail(service.name)
       guard
         let index = log.lastIndex(where: { line in
           markers.contains { line.lowercased().contains($0) }

@@ -8,7 +8,7 @@ import Remedies
 import StackModel
 
 extension TriageConclusion {
-  private static let logTailLines = 50_000
+  private static let logTailLines = 40
 
   /// Decides what repairs the causes of a diagnosis.
   func remedies(for explained: ExplainedStack, of stack: ExaminedStack) -> Advice {
@@ -39,6 +39,7 @@ extension TriageConclusion {
       return (source.flatMap(evidence.readFile) ?? []).split(separator: 0x0a)
         .suffix(Self.logTailLines).map { String(decoding: $0.prefix(2000), as: UTF8.self) }
     }
+    known.activities = stack.pass.activities
     known.model = stack.model
     known.health = base.health.services
     known.clusterNodes = base.clusterNodes

@@ -12,6 +12,7 @@ struct PlannedStack {
   var files: [String: String]
   var findings: [Finding] = []
   var logs: [String: [String]] = [:]
+  var activities: [String: Activity] = [:]
   var containers: [ContainerInspection] = []
   /// The one port on which a service is seen to listen.
   var listening: [String: Int] = [:]
@@ -27,6 +28,15 @@ struct PlannedStack {
   init(_ services: String, files: [String: String] = [:]) {
     let indented = services.split(separator: "\n").map { "  \($0)\n" }.joined()
     self.files = files.merging(["compose.yaml": "services:\n" + indented]) { $1 }
+  }
+
+  mutating func answered(_ service: String, _ statuses: [String: Int]) {
+    for (route, status) in statuses {
+      activities[service, default: Activity()].addRequest(
+        status: status, hash: UInt64(status), segments: 1,
+        at: Occurrence(record: 0, line: 0, time: nil), route: { route },
+        sample: { Evidence(source: "") })
+    }
   }
 
   mutating func found(_ id: String, _ service: String, _ values: [String: [String]] = [:]) {
@@ -109,6 +119,7 @@ struct PlannedStack {
     var evidence = RemedyEvidence(
       stack: stack, findings: FindingSet(findings), containers: containers
     ) { [logs] in logs[$0] ?? [] }
+    evidence.activities = activities
     evidence.model = model
     evidence.health = health
     evidence.mountedFiles = mountedFiles

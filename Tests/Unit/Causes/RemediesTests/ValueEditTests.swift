@@ -99,10 +99,10 @@ import Testing
     #expect(remedy.after.contains("urlopen('http://localhost:80/up')") == isEdited)
   }
 
-  @Test(arguments: [("200", true), ("500", false)])
-  func aHealthCheckRequestsAPathThatSucceeded(status: String, isEdited: Bool) {
+  @Test(arguments: [(200, true), (500, false)])
+  func aHealthCheckRequestsAPathThatSucceeded(status: Int, isEdited: Bool) {
     var stack = PlannedStack("app: {image: app, healthcheck: {test: curl -f localhost:80/health}}")
-    stack.logs["app"] = ["\"GET /healthz HTTP/1.1\" \(status)", "\"GET /health HTTP/1.1\" 404"]
+    stack.answered("app", ["GET /healthz": status, "GET /health": 404])
     let remedy = stack.remedy("docker/healthcheck-broken", .settingInvalid, of: "app")
     #expect(remedy.after.contains("/healthz") == isEdited)
   }
@@ -140,12 +140,12 @@ import Testing
       stack.remedy("docker/healthcheck-broken", .settingInvalid, of: "app").changed == changed)
   }
 
-  @Test(arguments: [("200", true), ("500", false)])
-  func aBalancerChecksAPathThatSucceeded(status: String, isEdited: Bool) {
+  @Test(arguments: [(200, true), (500, false)])
+  func aBalancerChecksAPathThatSucceeded(status: Int, isEdited: Bool) {
     var stack = PlannedStack(
       "lb: {image: haproxy, volumes: ['./a.cfg:/a.cfg']}\nweb: {image: web}",
       files: ["a.cfg": "option httpchk GET /health\nserver a web:80 check\n"])
-    stack.logs["web"] = ["\"GET /ready HTTP/1.1\" \(status)", "\"GET /health HTTP/1.1\" 404"]
+    stack.answered("web", ["GET /ready": status, "GET /health": 404])
     let remedy = stack.remedy("haproxy/check-path-wrong", .settingInvalid, of: "lb")
     #expect(remedy.after.contains("GET /ready") == isEdited)
   }
