@@ -39,15 +39,20 @@ package struct Outage: Equatable, Sendable {
   package struct SlowWork: Equatable, Sendable {
     package var service: String
     package var route: String
-    package var count: Int
-    /// The median of the route's other work, and the mean of this, in seconds.
+    package var bursts: [Burst]
+    /// The median of the route's other work, in seconds.
     package var usual: Double
-    package var seconds: Double
 
-    package init(service: String, route: String, count: Int, usual: Double, seconds: Double) {
-      (self.service, self.route, self.count) = (service, route, count)
-      (self.usual, self.seconds) = (usual, seconds)
+    package init(service: String, route: String, bursts: [Burst], usual: Double) {
+      (self.service, self.route, self.bursts, self.usual) = (service, route, bursts, usual)
     }
+
+    package var count: Int { bursts.map(\.count).reduce(0, +) }
+    /// The sum of its durations, and their mean.
+    package var wait: Double {
+      bursts.map { ($0.spent?.mean ?? 0) * Double($0.count) }.reduce(0, +)
+    }
+    package var seconds: Double { wait / Double(count) }
   }
 
   package var kind: Incident.Kind = .failed

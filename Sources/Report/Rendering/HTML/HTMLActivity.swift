@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import ReportModel
 
@@ -10,6 +11,7 @@ struct HTMLActivity {
 
   /// The height of the highest bar in SVG units; a column is 10 wide.
   private static let height = 40
+  private static let maxRoutes = 3
 
   var html: String {
     let ticks = (0...Int64(2)).map { half in
@@ -18,10 +20,10 @@ struct HTMLActivity {
     }
     let legend =
       "Grey bars are requests and jobs, or else lines; red ones are failures. Below them is the mean "
-      + "duration. Each row has its own scale. Outages are shaded, and a dashed line is a start. "
+      + "duration, and when each slow route was slow. Each row has its own scale. Outages are shaded, and a dashed line is a start. "
       + "Times are in UTC, and the numbers cover the whole chart."
       + (folded.map { " Not shown: \($0)." } ?? "")
-    return chart.lanes.map { traffic(of: $0) + durations(of: $0) }.joined()
+    return chart.lanes.map { traffic(of: $0) + durations(of: $0) + slowRoutes(of: $0) }.joined()
       + "<div class=\"lane\"><div>\(ticks.joined())</div></div>\n"
       + "<p class=\"faint\">\(HTMLText.escaped(legend))</p>\n"
   }
@@ -52,6 +54,23 @@ struct HTMLActivity {
     let shapes = Self.bars(means, upTo: max(peak, 10 * median, 0.5), "warning")
     return strip(
       "lane durations", "duration", shapes, "\(lane.row.service): \(numbers)", beside: numbers)
+  }
+
+  private func slowRoutes(of lane: ActivityChart.Lane) -> String {
+    let all = events.flatMap { $0.outage?.slowWork ?? [] }.filter { $0.service == lane.row.service }
+    return all.distinct(by: \.route).prefix(Self.maxRoutes).map { first in
+      var (work, means) = (first, [Double](repeating: 0, count: chart.count))
+      work.bursts = all.filter { $0.route == first.route }.flatMap(\.bursts)
+      for burst in work.bursts {
+        guard let start = burst.first.time, let end = burst.last.time else { continue }
+        for index in chart.column(of: start)...chart.column(of: max(start, end)) {
+          means[index] = max(means[index], burst.spent?.mean ?? 0)
+        }
+      }
+      let numbers = work.comparison("took") + " (\(Phrase.count(work.count, "time")))"
+      let shapes = Self.bars(means, upTo: means.max() ?? 0, "warning")
+      return strip("lane durations", "slow", shapes, numbers, beside: numbers)
+    }.joined()
   }
 
   private func strip(

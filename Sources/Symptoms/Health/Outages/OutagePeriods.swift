@@ -216,14 +216,12 @@ struct OutagePeriods {
 
   /// One entry for each route of a service, the longest total wait first.
   private static func joined(_ work: [Outage.SlowWork]) -> [Outage.SlowWork] {
-    func wait(_ work: Outage.SlowWork) -> Double { work.seconds * Double(work.count) }
-    return work.distinct { [$0.service, $0.route] }.map { first in
+    work.distinct { [$0.service, $0.route] }.map { first in
       let same = work.filter { $0.service == first.service && $0.route == first.route }
       var sum = first
-      sum.count = same.map(\.count).reduce(0, +)
-      sum.seconds = same.map(wait).reduce(0, +) / Double(sum.count)
+      sum.bursts = same.flatMap(\.bursts)
       return sum
-    }.sorted { wait($0) > wait($1) }
+    }.sorted { $0.wait > $1.wait }
   }
 }
 

@@ -95,12 +95,9 @@ struct SlowPeriods {
       else { return nil }
       var outage = log.outage(kind, whole, isOver: isOver(runs, at: whole.last))
       outage.measure = kind == .slow ? .work : .abandoned
-      outage.slowWork = runs.compactMap { run in
-        run.burst.spent?.mean.map { mean in
-          Outage.SlowWork(
-            service: outage.front, route: run.route, count: run.burst.count, usual: run.usual,
-            seconds: mean)
-        }
+      outage.slowWork = runs.filter { $0.burst.spent?.mean != nil }.map { run in
+        Outage.SlowWork(
+          service: outage.front, route: run.route, bursts: [run.burst], usual: run.usual)
       }
       return outage
     }
