@@ -35,6 +35,9 @@ package struct EvidenceEntry: Sendable, Equatable {
   /// Whether the bytes come from a pipe, which gives each of them once.
   package var isPipe: Bool { location.isPipe }
 
+  /// Whether each opening starts a program.
+  package var isStream: Bool { if case .stream = location { true } else { false } }
+
   /// Whether it can be opened again; a pipe may also lie behind a decoder.
   package var isRereadable: Bool { location.isRereadable }
 

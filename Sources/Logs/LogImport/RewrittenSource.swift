@@ -1,4 +1,4 @@
-import LogStream
+package import LogStream
 
 /// Transforms the lines of a file one at a time.
 protocol LineRewriter {
@@ -18,6 +18,8 @@ final class RewrittenLines {
   private(set) var numbers = LineNumbers()
   /// How many of the bytes were read.
   private var position = 0
+  fileprivate var remarks: [ShellRemark] = []
+  private var roomForRemarks = 4 << 20
 
   var isDrained: Bool { position == bytes.count }
 
@@ -31,6 +33,12 @@ final class RewrittenLines {
   func add(_ line: ByteText, from number: Int) {
     bytes.append(line)
     endLine(from: number)
+  }
+
+  /// Keeps a text that is no part of the log for a reader of the file.
+  func setAside(_ remark: ShellRemark) {
+    roomForRemarks -= remark.text.count
+    if roomForRemarks >= 0 { remarks.append(remark) }
   }
 
   /// Copies the next bytes, and returns their number.
@@ -48,12 +56,26 @@ final class RewrittenLines {
   }
 }
 
+/// What a shell has added to a line of a saved log.
+package struct ShellRemark {
+  package let line: Int
+  package let text: [UInt8]
+}
+
+extension ByteSource {
+  /// Removes and returns the remarks among the lines that were read so far.
+  package func takeRemarks() -> [ShellRemark] {
+    guard let source = rewritten as? RewrittenSource else { return [] }
+    return exchange(&source.output.remarks, with: []) + source.base.takeRemarks()
+  }
+}
+
 /// A source that passes each line through a rewriter.
 final class RewrittenSource: ByteSource, RewrittenText {
-  private let base: any ByteSource
+  fileprivate let base: any ByteSource
   private var rewriter: any LineRewriter
   private var framer = LineFramer(lineLimit: 2 * LineFramer.lineLimit)
-  private let output = RewrittenLines()
+  fileprivate let output = RewrittenLines()
   private var isAtEnd = false
   private var taken = 0
   /// The error of the base source; thrown after the preceding lines are read.

@@ -47,6 +47,7 @@ package final class LogReader {
   /// The number of consecutive lines with a compose prefix, while the source is not known to have
   /// any.
   @exclusivity(unchecked) private var composeStreak = 0
+  private var nextIdleCheck = ContinuousClock.now
 
   package init(options: Options = Options()) {
     self.options = options
@@ -142,9 +143,14 @@ package final class LogReader {
     format?.prefixBlanks = 1
   }
 
-  /// Emits the records that wait for a next line; for live sources that are idle.
-  package func flush(_ body: (Record) -> Void) {
-    intake.flush(body)
+  /// Emits the records that wait for a next line.
+  package func flush(_ body: (Record) -> Void) { intake.flush(body) }
+
+  /// Emits the record of each container of a live source that has been silent for 0.2 s.
+  package func flushIdle(at now: ContinuousClock.Instant = .now, _ body: (Record) -> Void) {
+    guard now >= nextIdleCheck else { return }
+    nextIdleCheck = now + .milliseconds(200)
+    intake.flushUnchanged(body)
   }
 
   /// Emits the last line, unfinished pieces and pending records.

@@ -137,7 +137,7 @@ package struct EvidenceIntake {
     files.indices.filter { index in
       let file = files[index]
       return file.kind == .log && file.container == nil && file.piece == nil && file.path != "-"
-        && !file.entry.isPipe
+        && !file.entry.isPipe && !file.entry.isStream
     }
   }
 

@@ -68,7 +68,11 @@ package struct LogPass {
           let before = byService[service]?.records ?? 0
           earlierRunEnds[service] = earlier.reduce(before) { $0 + $1.statistics.records }
         }
-        add(part) { _ in service }
+        let file = LogChoice.stem(of: log.fileName)
+        let isReplica = names.services[file] == service
+        add(part, replica: isReplica ? ContainerName.replica(file, of: service) : nil) { _ in
+          service
+        }
       }
     }
     let covered = choice.covered
@@ -136,7 +140,8 @@ package struct LogPass {
   package var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }
 
   private mutating func add(
-    _ part: LogPart, covered: Set<String> = [], service: (String) -> String?
+    _ part: LogPart, covered: Set<String> = [], replica: String? = nil,
+    service: (String) -> String?
   ) {
     matcher.merge(part.matcher.renamed(service))
     // A crashed replica goes last, or the lines of the others would look like its next run.
@@ -145,7 +150,9 @@ package struct LogPass {
       + replicas.filter(\.value.endsWithCrash)
     {
       guard let name = service(container) else { continue }
-      if activity.records > 0 { containers[name, default: []].append((container, activity)) }
+      if activity.records > 0 {
+        containers[name, default: []].append((replica ?? container, activity))
+      }
       let hasOtherRequests = byService[name]?.requests ?? 0 > 0
       byService[name, default: Activity()].append(activity)
       if hasOtherRequests { byService[name]?.hasReplicas = true }

@@ -14,6 +14,8 @@ import LogStream
 struct PowerShellHeader {
   /// The program's line.
   let message: [UInt8]
+  /// PowerShell's own lines below it, unwrapped.
+  let remark: [UInt8]
   let wrap: PowerShellWrap
 
   /// A narrow window makes many lines of a long message.
@@ -51,7 +53,12 @@ struct PowerShellHeader {
       return repeated.contains(Array(end) + ":String)".utf8)
     }
     // The position takes at least the one line above the command.
-    message = Array(lines[..<(lineCount ?? max(1, command - 1))].joined().dropFirst(start))
+    let position = lineCount ?? max(1, command - 1)
+    message = Array(lines[..<position].joined().dropFirst(start))
+    remark = lines[position...].reduce(into: []) { text, line in
+      if !text.isEmpty, line.drop(while: \.isBlank).starts(with: "+ ".utf8) { text.append(0x0A) }
+      text += line
+    }
     self.wrap = wrap
   }
 

@@ -43,6 +43,7 @@ struct PowerShellLines: LineRewriter {
     guard let header = PowerShellHeader(candidate) else { return }
     releaseHeld(to: output)
     header.message.withUnsafeBytes { output.add(ByteText($0), from: candidateNumber) }
+    output.setAside(ShellRemark(line: candidateNumber, text: header.remark))
     wrap = header.wrap
     candidate = []
     closingNumber = number + 1

@@ -83,6 +83,15 @@ final class LineIntake {
     for container in directory.all { assembler.flush(container, body) }
   }
 
+  /// Emits the records that have not grown since the last call.
+  func flushUnchanged(_ body: (Record) -> Void) {
+    for container in directory.all {
+      guard let line = container.origin?.line else { continue }
+      let mark = [line, container.lineCount, container.held.count, container.deferred.count]
+      if exchange(&container.idleMark, with: mark) == mark { assembler.flush(container, body) }
+    }
+  }
+
   /// Emits all pending data, including unfinished pieces.
   func finish(_ body: (Record) -> Void) {
     for container in directory.all {

@@ -63,6 +63,8 @@ final class ContainerLines {
   @exclusivity(unchecked) var linesThatMayResume = RecordAssembler.maxDeferred.inRow + 1
   /// Whether a blank line came before that one.
   @exclusivity(unchecked) var startsAfterBlank = false
+  /// Where its open record stood at the last look for idle containers.
+  var idleMark: [Int] = []
 
   init(name: String?) {
     self.name = name

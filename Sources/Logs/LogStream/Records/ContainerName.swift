@@ -19,6 +19,12 @@ package enum ContainerName {
     return rest.isEmpty ? name : String(rest)
   }
 
+  /// A container as compose's lines name it: `web-2` for `shop-web-2`; nil without such a number.
+  package static func replica(_ container: String, of service: String) -> String? {
+    let number = container.dropFirst(self.service(from: container).count)
+    return number.isEmpty || container.hasSuffix(service) ? nil : service + number
+  }
+
   /// Removes a compression suffix, a rotation number and `.log`; returns whether any was there.
   private static func stripFileSuffixes(_ name: inout Substring) -> Bool {
     let whole = name

@@ -56,16 +56,17 @@ extension Activity {
   /// Whether the container has written nothing since it crashed.
   package var endsWithCrash: Bool { finalEnd?.isCrash == true }
 
+  /// Whether it has written nothing since it was stopped; a job exits with 0 at any time.
+  package var endsWithStop: Bool {
+    guard let end = finalEnd else { return false }
+    return !end.isCrash && !end.isRestarting && (end.status != 0 || !readyLines.isEmpty)
+  }
+
   private var finalEnd: Exit? { ends.last.flatMap { $0.record == records ? $0 : nil } }
 
   /// Marks each exit with 137 that came while compose recreated it, or stopped a server beside it.
   package static func markingStops(in activities: [String: Activity]) -> [String: Activity] {
-    let stops = activities.values.compactMap { activity in
-      // A job exits with 0 at any time.
-      activity.finalEnd.flatMap {
-        $0.isCrash || $0.isRestarting || $0.status == 0 && activity.readyLines.isEmpty ? nil : $0
-      }
-    }
+    let stops = activities.values.filter(\.endsWithStop).compactMap(\.finalEnd)
     return activities.mapValues { activity in
       var stopped = activity
       for (index, end) in activity.ends.enumerated() where end.mayBeStopTimeout {
