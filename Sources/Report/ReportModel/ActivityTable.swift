@@ -17,6 +17,8 @@ package struct ActivityTable: Equatable, Sendable {
     package var line: String?
     /// Whether it has errors or repeats itself; other rows are folded where there are many.
     package var isNotable: Bool = false
+    /// Whether it tells of a route or a line, and not only counts.
+    package var hasRemark: Bool = false
 
     package init(_ service: String, intervals: IntervalCounts) {
       self.service = service

@@ -68,7 +68,8 @@ struct RecentActivity {
       if activity.unit == .job, counts.errors > counts.failed {
         row.summary += ", " + Phrase.count(counts.errors, "error")
       }
-      row.isNotable = counts.failed > 0 || refusal(in: activity) != nil
+      row.hasRemark = refusal(in: activity) != nil
+      row.isNotable = counts.failed > 0 || row.hasRemark
     } else if let (kind, burst) = repeatedLine(of: service) {
       let start = burst.first.time.map { " since \(Phrase.clock($0).dropFirst(11))" } ?? ""
       let isAll = burst.count == service.log.end.record - burst.first.record + 1
@@ -85,6 +86,7 @@ struct RecentActivity {
       row.isNotable = counts.errors > 0
       if service.isPreparing { row.line = service.log.lastLine }
     }
+    if row.line != nil { row.hasRemark = true }
     return row
   }
 

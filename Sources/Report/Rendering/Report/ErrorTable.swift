@@ -23,9 +23,11 @@ package struct ErrorTable {
   }
 
   /// Writes the first rows that neither a fault nor a past outage quotes, and counts the rest.
+  ///
+  /// - Returns: Whether there are any.
   func write(
     besides faults: [Fault], past: [Evidence], command: String, on page: inout TerminalPage
-  ) {
+  ) -> Bool {
     let shown = faults.flatMap(\.errors) + past.compactMap(list.entries.stating)
     let all = Self.folded(list.entries.filter { !shown.contains($0) })
     // Beside a fault or a story, the rows must not push the answer off the screen.
@@ -33,15 +35,16 @@ package struct ErrorTable {
     let room = (Self.screenLines - page.lineCount) / 2
     let rows = all.filter { isAlone || !$0.isWarning }
       .prefix(min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
-    guard !rows.isEmpty else { return }
+    guard !rows.isEmpty else { return false }
     page.blank()
     write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
     let rest = all.filter { !rows.contains($0) }
-    guard !rest.isEmpty else { return }
+    guard !rest.isEmpty else { return true }
     let more =
       rest.allSatisfy(\.isWarning)
       ? Phrase.count(rest.count, "other warning") : "\(rest.count) more"
     page.line([(more + ": ", .faint), (SanitizedText.line(command), .plain)], indent: 2)
+    return true
   }
 
   func section(isWhole: Bool, isBroken: Bool) -> Section {
@@ -79,7 +82,7 @@ package struct ErrorTable {
         "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
     }
     if list.work.count > parts.count {
-      parts.append(Phrase.count(list.work.count - parts.count, "more service"))
+      parts.append("\(list.work.count - parts.count) more")
     }
     let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
     return parts.count > 1 ? parts.joined(separator: "; ") : (parts.first ?? idle) + period
@@ -159,7 +162,9 @@ package struct ErrorTable {
     for (entry, front) in zip(entries, fronts.dropFirst()) {
       let (label, room) = (Self.label(of: entry, namesLevel: hasErrors), page.columns - hang)
       let isBrief = entry.isWarning && entry.status == .other
-      let width = isBrief ? room - label.count - 1 : 2 * room - 8
+      let width =
+        isBrief
+        ? room - label.count - 1 : 2 * room - 8 - (entry.status == .startup ? label.count : 0)
       let message = isWhole ? entry.error.text : DecidingWords.of(entry.error, width: width)
       let work = isWhole && entry.id != nil ? entry.work.filter { !$0.isEmpty } : []
       let details = [

@@ -26,7 +26,7 @@ struct TerminalAnswer {
       }
       page.blank()
       evidence(of: fault, on: &page)
-      page.blank()
+      if fault.effects.last?.table == nil { page.blank() }
       advice(for: fault, on: &page)
       if let note = fault.coincidenceNote { page.remark("note", .note, note) }
     }

@@ -56,11 +56,9 @@ package struct TerminalRenderer: Sendable {
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
       let past = faults.isEmpty ? Story(report.assessment).events.compactMap(\.line?.evidence) : []
-      errors.write(besides: faults, past: past, command: command("errors"), on: &page)
-      let end = page.lineCount
-      story.writeActivity(on: &page)
-      let hasRows = page.lineCount > end
-      page.blank()
+      let hasErrors = errors.write(
+        besides: faults, past: past, command: command("errors"), on: &page)
+      let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)
       if !hasRows, let work = errors.work { page.remark("read", .faint, work) }
       if let novelty = report.novelty {

@@ -47,18 +47,22 @@ struct TerminalStory {
   }
 
   /// Beside a cause or an error the rows would only distract; of one plain log they would say nothing.
-  func writeActivity(on page: inout TerminalPage) {
+  ///
+  /// - Returns: Whether it wrote them; below a list of errors, they must say more than its counts.
+  func writeActivity(belowErrors: Bool, on page: inout TerminalPage) -> Bool {
     let rows = report.activity.rows
     let isOpen = answer.faults.allSatisfy { $0.cause == nil && $0.errors.isEmpty }
     let events = Story(report.assessment).events
     guard isOpen,
-      rows.count > 1 || rows.contains(where: \.isNotable) && answer.faults.isEmpty
+      rows.count > 1 && !belowErrors
+        || rows.contains(where: \.hasRemark) && (rows.count > 1 || answer.faults.isEmpty)
         || events.contains(where: { $0.outage != nil })
-    else { return }
+    else { return false }
     page.blank()
     let figure = ActivityFigure(table: report.activity, events: events)
     for line in figure.lines(width: page.columns - 2) {
       page.line(line.spans.map { (text: $0.text, style: $0.style) }, indent: 2)
     }
+    return true
   }
 }

@@ -63,9 +63,7 @@ import Testing
     let lines = Self.text(name).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
     // A healthy stack has a row for each service, and a past its outages above those rows.
     let limits: [Substring: Int] = ["HEALTHY": 8, "FAULTY": 26, "RECOVERED": 36]
-    // Every report has its work and at least one row of its errors beside that.
-    let facts = 6
-    #expect(lines.count - facts <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
+    #expect(lines.count <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
     let prose = lines.filter { line in
       !line.hasPrefix("       ") && !line.contains("logtriage fix") && !line.hasPrefix("see: ")
     }
