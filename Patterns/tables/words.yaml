@@ -59,6 +59,9 @@
     typescript, xml, yaml, yml]
 
 # Keywords
+- name: failures/shell-tools
+  words: [rm, rmdir, mkdir, ln, mv, cp, touch, chown, chmod, chgrp, cat, ls, grep, find, sed, useradd, usermod, groupadd,
+    adduser, addgroup, sysctl]
 - name: keywords/failure
   words: [fail, error, cannot, "can't", "could not", "couldn't", "can not", unable, refus, denied,
     invalid, missing, "not found", "no such", unknown, unexpected, exception, abort, fatal, panic,

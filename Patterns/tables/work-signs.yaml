@@ -10,6 +10,10 @@
   words: [[slow, slowlog, duration, waiting, blocked]]
 - is: stop
   words: [[shutdown, shutting, sigterm, sigquit, exiting, stopping]]
+- is: stopRequest
+  words:
+    - [received, caught, got, handling]
+    - [sigterm, sigint, sigquit, term, shutdown]
 # Routes whose answer waits for an event on purpose.
 - is: heldOpen
   words:

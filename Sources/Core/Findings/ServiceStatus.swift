@@ -41,6 +41,8 @@ package struct ServiceStatus: Equatable, Sendable {
     package var text: String
     /// Whether the text is the title of a finding or a cause, and no phrase that follows the name.
     package var isFaultTitle: Bool
+    /// Whether it only says that a line was logged, which a quote of that line shows better.
+    package var isAboutLine: Bool = false
 
     package init(_ text: String, isFaultTitle: Bool = false) {
       (self.text, self.isFaultTitle) = (text, isFaultTitle)

@@ -11,12 +11,12 @@ package enum Complaints {
   static func level(of line: String) -> Level? {
     let text = line.lowercased()
     let words = words(of: text[...], joinedBy: "_-/")
-    for (index, word) in words.enumerated() {
-      guard let level = complaints[word] else { continue }
-      if level == .debug { return nil }
-      if !isCounter(at: index, of: words) { return level }
+    let levels = words.indices.compactMap { index in
+      complaints[words[index]].flatMap { isCounter(at: index, of: words) ? nil : $0 }
     }
-    return phrases.contains { text.containsBytes(of: $0) } ? .error : nil
+    if let first = levels.first, first != .info { return first == .debug ? nil : first }
+    let worded = phrases.filter { text.containsBytes(of: $0.key) }.values
+    return (levels + worded).max().map { max($0, .warning) }
   }
 
   /// The gravest level that a message names near the start of a line, as `app: fatal error:` does.
@@ -59,9 +59,12 @@ package enum Complaints {
   }
 
   private static let emptyValues: Set<String> = ["0", "false", "null", "nil", "none", "log"]
-  private static let rows = BuiltInPatterns.table("complaints")
-  private static let phrases: [String] = rows.flatMap { $0["phrases"]?.texts ?? [] }
-  private static let complaints: [String: Level] = rows.reduce(into: [:]) { levels, row in
-    for word in row["words"]?.texts ?? [] { levels[word] = row["level"]?.text.flatMap(Level.init) }
+  private static let complaints = levels(of: "words")
+  private static let phrases = levels(of: "phrases")
+
+  private static func levels(of list: String) -> [String: Level] {
+    BuiltInPatterns.table("complaints").reduce(into: [:]) { levels, row in
+      for word in row[list]?.texts ?? [] { levels[word] = row["level"]?.text.flatMap(Level.init) }
+    }
   }
 }

@@ -27,6 +27,8 @@ package struct ErrorList: Equatable, Sendable {
     package var isOfCompose: Bool = false
     package var isWarning: Bool = false
     package var status: Status = .other
+    /// Whether the service works in spite of it, and nothing has ended it.
+    package var isTolerated: Bool = false
     /// Whether the log reaches back before the service's last start, and had no such error then.
     package var isNew: Bool = false
     /// Its own frame, as a place in the project.

@@ -18,12 +18,11 @@ package struct ServiceStates {
       let row = ServiceTable.row(for: facts)
       let reason = row.result.reason(facts)
       let peers = timeline.dependencies.union(timeline.symptoms.flatMap(\.peers))
-      let notes = ServiceNotes(facts: facts)
-      let status = ServiceStatus(
-        name: timeline.name, state: row.result.state, reason: reason.text,
-        isFaultTitle: reason.isFaultTitle, since: reason.since,
+      var status = ServiceStatus(
+        name: timeline.name, state: row.result.state, reason: reason.why.text, since: reason.since,
         rule: row.name, dependsOn: peers.subtracting([timeline.name]).sorted(),
-        notes: notes.all + ending(of: timeline, in: row.result.state))
+        notes: Self.notes(on: facts, in: row.result.state))
+      status.why = reason.why
       services[timeline.name] = ServiceHealth(
         status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
         isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,
@@ -33,12 +32,23 @@ package struct ServiceStates {
     }
   }
 
-  /// The end of the log of a service that cannot be judged.
-  private func ending(of timeline: ServiceTimeline, in state: ServiceStatus.State) -> [String] {
-    guard state == .unknown, timeline.container == nil, !timeline.isAccepted,
+  /// What is worth saying about a service beside its state, as phrases that follow its name.
+  private static func notes(on facts: ServiceFacts, in state: ServiceStatus.State) -> [String] {
+    let timeline = facts.timeline
+    var notes: [String] = []
+    if let (symptom, _) = zip(timeline.symptoms, facts.decisions).first(where: {
+      $0.level > .note && $1.rule == SymptomTable.healthCheckRule
+    }) {
+      let better = symptom.betterCheck ?? "a check that it accepts"
+      notes.append("logs an error at each health check (use \(better)): \(symptom.text)")
+    }
+    if facts.endsWithStop, !facts.isDown { notes.append("was stopped at the end of its log") }
+    if state == .unknown, timeline.container == nil, !timeline.isAccepted,
       let line = timeline.log.lastLine
-    else { return [] }
-    return ["last logged: \(line)"]
+    {
+      notes.append("last logged: \(line)")
+    }
+    return notes
   }
 
   private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)

@@ -92,17 +92,33 @@ extension Activity {
   /// A server logs an error and the end of its request at most so many records apart.
   private static let maxRecordsToWork = 3
 
+  /// If no other request ends between them, the error's own lines may take so many.
+  private static let maxRecordsOfError = 10
+
+  /// The request or job that ended next after an error, if it did so at once.
+  package func request(endingAfter error: Occurrence) -> Request? {
+    guard let next = lastRequests.all.first(where: { $0.record >= error.record }),
+      next.record - error.record <= Self.maxRecordsOfError
+    else { return nil }
+    return error.time.flatMap { next.time?.seconds(since: $0) } ?? 0 <= 1 ? next : nil
+  }
+
   /// The routes and jobs whose failures began or ended with those of a group, the most failed first.
   package func work(failedBy group: ErrorGroup) -> [Route] {
     func areClose(_ error: Occurrence, _ failure: Occurrence) -> Bool {
       abs(error.record - failure.record) <= Self.maxRecordsToWork
         && abs(error.seconds(since: failure) ?? 0) <= 1
     }
+    // The errors of a start come just before the first request too.
+    let next =
+      lastRequests.all.first?.record ?? 0 < group.last.record
+      ? request(endingAfter: group.last) : nil
     let failed = routes.filter { route in
       route.failures.kept.contains { failures in
-        group.bursts.kept.contains { errors in
-          areClose(errors.first, failures.first) || areClose(errors.last, failures.last)
-        }
+        failures.last.record == next?.record
+          || group.bursts.kept.contains { errors in
+            areClose(errors.first, failures.first) || areClose(errors.last, failures.last)
+          }
       }
     }
     return failed.sorted { $0.failures.count > $1.failures.count }

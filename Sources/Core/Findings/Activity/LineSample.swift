@@ -14,6 +14,8 @@ package struct LineSample: Equatable, Sendable, Codable {
   package var level: LineLevel = .unknown
   /// The level that its words name where `level` is unknown; only the first of a kind has it.
   package var namedLevel: LineLevel?
+  /// The group of the error or warning that it reports; parts of earlier releases lack it.
+  package var errorKey: ErrorGroup.Key?
   /// Whether a rule knows it, and not as trouble.
   package var isHarmless: Bool = false
   /// The ids of the signatures that match it.

@@ -51,6 +51,7 @@ struct EarlierPart: Decodable {
       let span = spans.first { $0.log.service == name }
       all[name] = Activity(failures?[name], log: span?.log, hash: LineKind.of) { message in
         LineLevel(Complaints.namedLevel(in: message))
+          ?? (message.split(separator: "\n").contains { LineForm($0).isException } ? .error : nil)
       }
       if let intervals = span?.intervals { all[name]?.intervals = intervals }
     }

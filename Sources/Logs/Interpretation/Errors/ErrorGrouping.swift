@@ -54,17 +54,18 @@ struct ErrorGrouping: Sendable {
     }
     guard !event.isHarmless, !event.isNote else { return nil }
     if TraceRules.opening(record.message.firstLine) != .none { return .error }
-    if event.namedLevel ?? .info >= .error { return .error }
+    if let level = event.namedLevel { return level }
     let text = record.text.string(limit: 2000)
     // Python's warnings, and Django's line for a status 404, have no level.
     if text.holds("Warning: ") && text.holds(".py:") || text.hasPrefix("Not Found: /") {
       return .warning
     }
-    if let level = Complaints.level(of: text) { return level }
+    let level = Complaints.level(of: text)
+    if level == .error { return level }
     let isKnown = rules.messageRules(matching: text).contains {
       $0.role == .failure || $0.role == .givenUp
     }
-    return isKnown ? .error : nil
+    return isKnown ? .error : level
   }
 
   /// Hashes what the error is read from; the name of a user in another field must not make it new.

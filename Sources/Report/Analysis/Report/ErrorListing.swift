@@ -60,13 +60,20 @@ struct ErrorListing {
     entry.isPartial = service.activity.lines.isCut
     entry.isOfCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
-    if !entry.isWarning { entry.work = service.activity.work(failedBy: group).map(\.text) }
+    let failed = entry.isWarning ? [] : service.activity.work(failedBy: group)
+    entry.work = failed.map(\.text)
+    entry.isTolerated =
+      [.minor, .background].contains(status) && judged?.0.level ?? .note >= .error
+    let failsNow =
+      health.services[service.name]?.incident != nil
+      && failed.contains { $0.openFailures?.last.record ?? 0 >= group.last.record }
+      && entry.isTolerated
     let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
     let isOfOutage = health.past.contains { incident in
       incident.outage?.countsRequests == true
         && incident.outage?.overlaps(group.last.time, nil, within: HealthPolicy.sameEvent) == true
     }
-    if [.current, .unconfirmed, .awaitingRetry].contains(status) {
+    if [.current, .unconfirmed, .awaitingRetry].contains(status) || failsNow {
       entry.status = .current
     } else if health.services[service.name]?.incident == nil, !isOfOutage,
       health.services[service.name]?.status.state != .unknown || isUsualAtStart,
@@ -141,6 +148,9 @@ struct ErrorListing {
         entry.work = [route.text]
         entry.isNew = Self.isAfterLastStart(
           route.failures.kept.first?.first ?? extent.first, of: service)
+        entry.isTolerated =
+          !health.outages.contains { $0.overlaps(responses.last, nil, within: 0) }
+          && table.since.flatMap { responses.last?.seconds(since: $0) } ?? 0 >= 0
         if route.openFailures != nil, health.services[service.name]?.incident != nil {
           entry.status = .current
         }

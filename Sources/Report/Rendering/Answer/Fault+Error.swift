@@ -25,11 +25,16 @@ extension Fault {
     {
       quotes.remove(at: 1)
     }
-    guard cause?.isLastResort ?? true, errors.allSatisfy(\.isWarning),
+    guard cause?.isLastResort ?? true, errors.first?.work.isEmpty ?? true,
       let reason = entries.first(where: {
         $0.service == services.first && $0.status == .current && $0.id != nil && !$0.work.isEmpty
+      }),
+      // An error of the same request may say more, but not one from long before it.
+      errors.prefix(1).allSatisfy({
+        $0.isWarning || $0.extent.last.record < reason.extent.first.record && cause == nil
       })
     else { return }
+    quotes = Array(quotes.filter { $0.group != reason }.prefix(1))
     quotes.insert(Quote(evidence: reason.sample, keywords: [], group: reason), at: 0)
   }
 
@@ -59,7 +64,9 @@ extension Fault {
       default:
         "\(status.name) \(status.state == .suspect && cause == nil ? "has logged" : "fails"): \(text)"
       }
-    if cause == nil, status.state != .suspect { facts.insert(status.sentence, at: 0) }
+    if cause == nil, status.state != .suspect, !status.why.isAboutLine {
+      facts.insert(status.sentence, at: 0)
+    }
     // Without a place in the code, only the message around the error says what was tried.
     if code == nil, quotes.count == 1, let outer = error.outer.last,
       !quotes[0].evidence.text.contains(outer)

@@ -28,7 +28,7 @@ struct IncidentFacts {
   /// - Returns: One sentence.
   func state(isQuoted: Bool, hasAPIFinding: Bool) -> String? {
     guard let status = statuses[subject], status.basis != .causeProven,
-      status.faultTitle == nil || !hasAPIFinding && !isQuoted
+      status.faultTitle == nil || !hasAPIFinding && !isQuoted, !(isQuoted && status.why.isAboutLine)
     else { return nil }
     // The reason of a failed start is the engine's message, which the quote has.
     let isQuote = status.basis == .startFailed && isQuoted

@@ -24,6 +24,19 @@ extension JSONRenderer {
     ])
   }
 
+  /// The first errors that a service works in spite of, for scripts that read its `notes`.
+  func notes(on errors: [ErrorList.Entry]) -> [String] {
+    errors.filter { $0.isTolerated && $0.status == .other }.prefix(2).map { entry in
+      let count = entry.extent.count
+      let what =
+        entry.id == nil
+        ? Phrase.count(count, "failed request") + " lately"
+        : count == 1 ? "an error lately" : "an error \(count) times"
+      return "has logged \(what): \(entry.sample.text)"
+        + (entry.code.map { " (\($0.location))" } ?? "")
+    }
+  }
+
   func work(_ work: ErrorList.Work) -> JSONOutput {
     .members([
       "service": .string(work.service), "unit": .string(work.unit.rawValue),

@@ -18,12 +18,13 @@ package struct JSONRenderer: Sendable {
   /// Returns the object as indented text, ending with a line break.
   package func render(_ report: TriageReport) -> String {
     let assessment = report.assessment
+    let errors = Dictionary(grouping: report.errors.entries, by: \.service)
     let object: JSONOutput = .members([
       "schema": "logtriage.report/1",
       "tool": .object(tool(report)),
       "verdict": .string(assessment.verdict.rawValue),
       "summary": .string(assessment.summary),
-      "services": .array(assessment.services.map(service)),
+      "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
       "incidents": .array(assessment.incidents.map(JSONOutages.incident)),
       "causes": .array(
         assessment.causes.map { cause($0, isGuess: false) }
@@ -74,12 +75,12 @@ package struct JSONRenderer: Sendable {
 }
 
 extension JSONRenderer {
-  private func service(_ service: ServiceStatus) -> JSONOutput {
+  private func service(_ service: ServiceStatus, _ errors: [ErrorList.Entry]) -> JSONOutput {
     .members([
       "name": .string(service.name), "state": .string(service.state.rawValue),
       "reason": .string(service.reason), "since": .time(service.since),
       "rule": .string(service.rule), "dependsOn": .strings(service.dependsOn),
-      "notes": .strings(service.notes),
+      "notes": .strings(notes(on: errors) + service.notes),
     ])
   }
 

@@ -1,4 +1,5 @@
 import Findings
+import Health
 import Rules
 
 /// One line of a record, with its failure class, score and objects.
@@ -60,6 +61,17 @@ struct ClassifiedLine: Sendable {
   var isFrame = false
   /// Whether it introduces a reason in the next line.
   var endsWithColon = false
+
+  /// The level of its event; where that has none, a rule that knows the line as a failure gives one.
+  var symptomLevel: Symptom.Level {
+    switch candidate.level {
+    case .fatal: .fatal
+    case .error: .error
+    case .warning: .warning
+    case .unknown, .quiet:
+      quality < .knownMessage ? .note : recordLevel == .quiet ? .warning : .error
+    }
+  }
 
   var count: Int { candidate.count }
   /// The numbers of the first and last such record in the container's log.

@@ -27,8 +27,6 @@ struct RunEnd {
   /// Whether a kind of line is among the last records.
   func contains(_ line: CandidateLine) -> Bool { distance(of: line) < Self.lastRecords }
 
-  func isLast(_ line: CandidateLine) -> Bool { distance(of: line) == 0 }
-
   private func distance(of line: CandidateLine) -> Int {
     guard let crash, line.last > record else { return record - line.last }
     if line.lastTime.map({ $0 <= crash }) == true { return 0 }

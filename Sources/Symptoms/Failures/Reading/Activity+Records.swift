@@ -63,7 +63,7 @@ extension Activity {
         return sample.overwrite(with: event, at: place)
       }
       sample.overwrite(withFailure: event, at: place, keepsCauses: isFirst)
-      (sample.signatures, sample.frame) = (signatures(), frame)
+      (sample.signatures, sample.frame, sample.errorKey) = (signatures(), frame, event.errorKey)
       if isFirst { sample.namedLevel = LineLevel(event.namedLevel) }
     }
   }

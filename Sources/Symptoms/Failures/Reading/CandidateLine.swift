@@ -33,6 +33,12 @@ package struct CandidateLine: Equatable, Sendable {
   var firstTime: Timestamp?
   var isCountPartial = false
   var namedLevel: LineLevel?
+  var errorKey: ErrorGroup.Key?
+
+  /// The level that its event gave it: by its header, by a level among its words, or by its group.
+  var level: LineLevel {
+    namedLevel ?? max(recordLevel, errorKey.map { $0.isWarning ? .warning : .error } ?? .quiet)
+  }
 
   /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
@@ -119,7 +125,7 @@ extension CandidateLine {
       isHarmless: sample.isHarmless, written: Self.fromMessage(words.written),
       messageText: words.message, lineOffsets: words.lineOffsets, first: place.record,
       last: place.record, lastTime: place.time, signatures: sample.signatures,
-      innermostFrame: sample.frame)
+      innermostFrame: sample.frame, errorKey: sample.errorKey)
   }
 
   init(_ kind: Activity.Kind, of lines: LineKinds) {

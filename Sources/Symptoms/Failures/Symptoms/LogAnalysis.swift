@@ -3,6 +3,7 @@ package import Health
 package import Interpretation
 import Redaction
 import Rules
+import BuiltInPatterns
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.
 package struct LogAnalysis: Sendable {
@@ -48,11 +49,11 @@ package struct LogAnalysis: Sendable {
   package private(set) var log: ServiceTimeline.Log
   /// Whether the log has a ready line, or any line that is no known noise of its product.
   let hasMoreThanNoise: Bool
-  private let end: RunEnd
   /// The stack traces of the most relevant symptoms, each with the line of its error.
   package private(set) var traces: [(error: Evidence, trace: StackTrace)] = []
 
   private static let maxTraces = 24
+  private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
 
   init(_ service: Service, _ activity: Activity, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
@@ -84,7 +85,7 @@ package struct LogAnalysis: Sendable {
       exits.endBeforeCrashedRun ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
     log.lastLine = (suspects + activity.readyLines).first { $0.last == activity.records }
       .map { SecretCut.text($0.written.prefix(Evidence.maxTextLength)) }
-    end = RunEnd(records: activity.records, suspects: suspects, crash: service.crash)
+    let end = RunEnd(records: activity.records, suspects: suspects, crash: service.crash)
     hasMoreThanNoise =
       !activity.readyLines.isEmpty
       || suspects.contains { !classifier.isNoise($0.messageText) }
@@ -99,11 +100,10 @@ package struct LogAnalysis: Sendable {
       let record = "\(line.candidate.source):\(line.candidate.line)"
       if let index = indexOfRecord[record] {
         entries[index].lines.append(line)
-        entries[index].symptom.level = max(entries[index].symptom.level, level(of: line))
         if line.isGivenUp { entries[index].symptom.kind = .gaveUp }
       } else {
         indexOfRecord[record] = entries.count
-        entries.append(Entry(symptom: symptom(of: line), lines: [line]))
+        entries.append(Entry(symptom: symptom(of: line, in: activity), lines: [line]))
         guard entries.count <= Self.maxTraces, let trace = StackTrace(of: line, among: suspects)
         else { continue }
         traces.append((line.evidence, trace))
@@ -147,14 +147,23 @@ package struct LogAnalysis: Sendable {
     service.hasFailed || service.isRunning == nil && log.exitCode != nil || loop != nil
   }
 
-  private func symptom(of line: ClassifiedLine) -> Symptom {
+  private func symptom(of line: ClassifiedLine, in activity: Activity) -> Symptom {
     var symptom = Symptom(
-      level(of: line),
+      line.symptomLevel,
       SecretCut.text(line.messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)),
       count: line.count,
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
+    // PostgreSQL calls each refused login fatal.
+    if log.ready != nil, line.candidate.isHarmless || line.failureClass?.isAboutClient == true {
+      symptom.level = min(symptom.level, .error)
+    }
+    // A start script that cannot go on without `chown` or the like exits.
+    if service.isRunning == true, Self.shellTools.contains(where: line.messageText.hasPrefix) {
+      symptom.level = .note
+    }
     if line.isGivenUp { symptom.kind = .gaveUp }
+    symptom.group = activity.errors.all.first { $0.key == line.candidate.errorKey }
     symptom.failureClass = line.quality >= .knownMessage ? line.failureClass : nil
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
@@ -169,33 +178,4 @@ package struct LogAnalysis: Sendable {
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom
   }
-
-  private func level(of line: ClassifiedLine) -> Symptom.Level {
-    // A start script that cannot go on without such a command exits.
-    if line.isPlain || service.isRunning == true && Self.isShellToolError(line) { return .note }
-    let isKnown = line.quality >= .knownMessage || LineForm(line.messageText[...]).isReason
-    // PostgreSQL calls each refused login fatal.
-    let isAboutOneClient = line.candidate.isHarmless || line.failureClass?.isAboutClient == true
-    if line.isFatal { return isAboutOneClient && log.ready != nil ? .error : .fatal }
-    if line.isError { return .error }
-    // A line without a level is an error by its words, or as the last of a program that never served.
-    let isLast =
-      log.ready == nil && end.isLast(line.candidate) && line.score >= LineRanking.minScore
-    if line.recordLevel == .unknown, line.level == 0, isKnown || isLast { return .error }
-    let isAlarming = line.score >= LineRanking.minScore && (isKnown || line.recordLevel != .quiet)
-    return isAlarming ? .warning : .note
-  }
-
-  /// Whether a shell tool wrote a line:
-  /// `chown: changing ownership of '/data': Operation not permitted`.
-  private static func isShellToolError(_ line: ClassifiedLine) -> Bool {
-    line.messageText.firstRange(of: ": ").map {
-      shellTools.contains(line.messageText[..<$0.lowerBound])
-    } ?? false
-  }
-
-  private static let shellTools: Set<Substring> = [
-    "rm", "rmdir", "mkdir", "ln", "mv", "cp", "touch", "chown", "chmod", "chgrp", "cat", "ls",
-    "grep", "find", "sed", "useradd", "usermod", "groupadd", "adduser", "addgroup", "sysctl",
-  ]
 }

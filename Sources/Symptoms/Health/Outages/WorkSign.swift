@@ -11,6 +11,8 @@ enum WorkSign: String {
   case wait
   /// The program is about to end.
   case stop
+  /// It was told to end, from outside.
+  case stopRequest
   /// The route answers only when it has news, as a long poll does.
   case heldOpen
 

@@ -3,14 +3,11 @@ import Findings
 
 /// The reason for a service's state, as a phrase that follows its name.
 struct Reason {
-  let text: String
-  /// Whether the text is the title of a finding instead.
-  let isFaultTitle: Bool
+  private(set) var why: ServiceStatus.Reason
   let since: Timestamp?
 
   init(_ text: String, isFaultTitle: Bool = false, since: Timestamp? = nil) {
-    self.text = text
-    self.isFaultTitle = isFaultTitle
+    why = ServiceStatus.Reason(text, isFaultTitle: isFaultTitle)
     self.since = since
   }
 
@@ -89,6 +86,7 @@ struct Reason {
     let requests = facts.symptoms(.current).first { $0.kind != .line }
     guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
     let what = symptom.level >= .error ? "an error" : "a warning"
+    let count = symptom.group?.count ?? symptom.count
     let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
     let text =
       switch symptom.kind {
@@ -101,11 +99,13 @@ struct Reason {
       case .gaveUp: "has logged that its program died"
       case .line where symptom.count >= HealthPolicy.minRepeats:
         facts.hasStopped(symptom)
-          ? "logged \(what) repeatedly"
-          : "keeps logging \(what)"
+          ? "logged \(what) \(count) times"
+          : "keeps logging \(what): \(count) times"
       case .line: isLast ? "ends its log with \(what)" : "has logged \(what)"
       }
-    return Reason(text, since: symptom.first.time)
+    var reason = Reason(text, since: symptom.first.time)
+    reason.why.isAboutLine = symptom.kind == .line
+    return reason
   }
 
   static func outage(_ facts: ServiceFacts) -> Reason {

@@ -3,7 +3,8 @@ import Findings
 /// The latest starts and successful requests in the whole stack.
 struct StackActivity {
   let now: Timestamp?
-  let isOneLog: Bool
+  /// The line in which each service says that it was told to stop, if its run ends with that.
+  let stopRequests: [String: Moment]
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
   /// The latest start of a working container that its restart policy never restarted.
@@ -42,7 +43,7 @@ struct StackActivity {
 
   init(_ timelines: [ServiceTimeline], now: Timestamp?) {
     self.now = now
-    isOneLog = timelines.count == 1
+    stopRequests = timelines.reduce(into: [:]) { $0[$1.name] = $1.stopRequest }
     let working = timelines.filter { !$0.hasCrashed(at: now) }
     crashedClientStarts = Dictionary(
       timelines.filter { $0.hasCrashed(at: now) }.flatMap { client in
@@ -100,6 +101,16 @@ struct StackActivity {
 }
 
 extension ServiceTimeline {
+  fileprivate var stopRequest: Moment? {
+    guard isLogOnly else { return nil }
+    let lastSign = log.signsOfLife.map(\.record).max() ?? log.end.record
+    let requests = activity.kinds.filter { kind in
+      kind.end > max(lastSign, log.end.record - HealthPolicy.shutdownLines)
+        && WorkSign.stopRequest.isIn(kind.text)
+    }
+    return requests.min { $0.end < $1.end }?.bursts.kept.last.map { Moment($0.last) }
+  }
+
   fileprivate var lastErrors: [Symptom] {
     symptoms.filter {
       $0.level >= .warning && log.end.record - $0.last.record < HealthPolicy.longSeries

@@ -33,17 +33,15 @@ struct SymptomFacts {
   var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
   var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
 
-  /// Whether it shows no fault even in an excerpt: a harmless line, or an old unknown one of a server.
+  /// Whether it shows no fault even in an excerpt: a harmless line, or an old unknown one.
   var isWeak: Bool {
     symptom.isRoutine || symptom.level == .note
-      || !isKnown && log.ready != nil && !isNearEnd
+      || !isKnown && !isNearEnd && (log.ready != nil || !symptom.hasLevel && !symptom.isException)
   }
 
-  /// Whether it is a warning, unless it may say why a program never got ready.
-  ///
-  /// A complaint without a level may say so in the one log that somebody chose.
+  /// Whether it is a warning, unless a rule knows it as a reason why a program never gets ready.
   var isMereWarning: Bool {
-    let mayBeReason = isKnown || !symptom.hasLevel && !isFarBack && stack.isOneLog
+    let mayBeReason = isKnown && (symptom.hasLevel || isNearEnd)
     return symptom.level == .warning && (service.hasServed || !mayBeReason)
   }
 

@@ -70,6 +70,8 @@ enum SymptomTable {
     // `exec /app/entrypoint.sh: no such file or directory`, then exit status 1.
     Row("before-crash", .current) { $0.hasCrashed || $0.hasComeBackAsAnother },
 
+    // `ECONNREFUSED` while `docker compose stop` ends a server before its client.
+    Row("during-shutdown", .background) { $0.isOfShutdown },
     // `No space left on device` for twenty minutes, and then five hours of good orders.
     Row("work-succeeds-again", .over) { $0.isEndedByWork || $0.isGatewayBack },
     // `failed to query leader` during a rolling restart; the clients have been served since.
@@ -106,7 +108,7 @@ enum SymptomTable {
     // MARK: Lines that a later event may have ended
 
     // gunicorn logs `Listening at` before each `Worker failed to boot`.
-    Row("only-banner-since", .awaitingRetry) { $0.isBeforeMereBanner },
+    Row("only-banner-since", .awaitingRetry) { $0.isBeforeMereBanner || $0.isBeforeMereRestart },
     // `localhost:27017` refuses the connection, and the application starts all the same.
     Row("started-without-peer", .unconfirmed) { $0.hasStartedWithoutPeer },
     // `*** FATAL CONFIG FILE ERROR`, but the present run of Redis is ready.
@@ -127,6 +129,8 @@ enum SymptomTable {
     Row("served-since-restart", .past) { $0.isServedSinceRestart || $0.hasWorkedSinceServerReady },
     // Six errors about a provider's 500, and then the import that retries them ends with status 0.
     Row("job-completed-since", .past) { $0.isBeforeCompletedJob },
+    // A job raises a `TypeError`, and since then only pages are served.
+    Row("only-other-work", .unconfirmed) { $0.isBeforeOtherWork },
     // `relation "items" does not exist` 41 times, and none since the repair.
     Row("stopped", .over) { $0.hasStopped && $0.isShownOver },
     // Two refusals in a client's first seconds, then a minute of ordinary work.

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import Findings
 
 /// One kind of bad line or failing request of one service, known or not.
@@ -45,6 +45,8 @@ package struct Symptom: Equatable, Sendable {
   package var text: String
   /// The class, if a rule matches the message; it is never guessed.
   package var failureClass: FailureClass?
+  /// Its row in the list of errors.
+  @Indirect package var group: ErrorGroup?
   package var persistence = Persistence.attempt
   package var count: Int
   /// It may have begun before `first`, and come more often than `count`.
