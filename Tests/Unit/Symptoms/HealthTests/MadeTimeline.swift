@@ -7,7 +7,7 @@ import Findings
 /// Times are seconds after the container's start.
 struct MadeTimeline: Sendable {
   enum Entry: Sendable {
-    case work, ready, success, probe
+    case work, ready, success, probe, stopRequest
     case bad(Symptom)
   }
 
@@ -70,6 +70,13 @@ struct MadeTimeline: Sendable {
       result.log.end = moment
       switch entry {
       case .work: break
+      case .stopRequest:
+        let place = Occurrence(record: moment.record, line: moment.record, time: moment.time)
+        result.activity.lines.add(.other, .ordinary, hash: 1, at: place) { sample, _ in
+          Array("received SIGTERM".utf8).withUnsafeBytes {
+            sample.excerpt.overwrite(line: $0, message: $0)
+          }
+        }
       case .probe: result.log.probes.append(moment)
       case .ready:
         result.log.firstReady = result.log.firstReady ?? moment

@@ -112,7 +112,7 @@ import Testing
     Case(probed(.failing), .failing, "fails its health check"),
     Case(
       probed(.passing).logs(.error, every: 1, 90...100), .failing,
-      "keeps logging an error"),
+      "keeps logging an error: 11 times"),
     Case(
       .running().logs(.ready, at: [1]).logs(.error, every: 1, 50...60).logs(
         .work, every: 1, 61...100), .recovered,
@@ -123,7 +123,7 @@ import Testing
     Case(.logAlone().logs(.error, at: [100]), .suspect, "ends its log with an error"),
     Case(
       .logAlone().logs(.error, every: 1, 90...100), .suspect,
-      "keeps logging an error"),
+      "keeps logging an error: 11 times"),
     Case(.logAlone().logs(.ready, at: [1]), .healthy, "has logged that it is ready"),
     Case(.logAlone().logs(.work, at: [1]), .unknown, "shows no fault, and no sign that it works"),
   ]

@@ -98,6 +98,44 @@ extension SymptomTableTests {
     Case("a node's start without clients", node, at: 200, .current, "ends-excerpt"),
   ]
 
+  private static let bug = MadeTimeline.Entry.bad("TypeError") { symptom in
+    let error = LoggedError(message: "", frame: StackFrame(path: "/app/jobs.py", line: 3))
+    symptom.group = ErrorGroup(
+      .init(hash: 1, isWarning: false), error, sample: Evidence(source: ""))
+    symptom.isException = true
+  }
+
+  static let ownWork: [Case] = [
+    Case(
+      "a bug outside requests, then only requests", thenWork(bug), at: 50, .unconfirmed,
+      "only-other-work"),
+    Case(
+      "the same, lost in much work", thenWork(bug).logs(.success, every: 1, 51...150), at: 150,
+      .background, "once-then-work"),
+    Case(
+      "a bug of a serving run, then a restart",
+      piped.logs(bug, at: [30]).logs(.success, at: [31]).logs(.ready, at: [50]), at: 50,
+      .awaitingRetry, "only-banner-since"),
+    Case(
+      "a bug that kept it from starting, then a start",
+      piped.logs(bug, at: [30]).logs(.ready, at: [50]), at: 50, .past, "before-ready"),
+  ]
+
+  private static let stoppedClient = piped.logs(.refused(), every: 1, 100...104).logs(
+    .stopRequest, at: [105])
+
+  static let shutdowns: [Case] = [
+    Case(
+      "its server was stopped first", stoppedClient, database.logs(.stopRequest, at: [99]), at: 105,
+      .background, "during-shutdown"),
+    Case(
+      "the stack was stopped because of the errors", stoppedClient,
+      database.logs(.stopRequest, at: [105]), at: 105, .current, "repeats"),
+    Case(
+      "an error of its own stop", piped.logs(.stopRequest, at: [99]).logs(.error, at: [100]),
+      at: 100, .background, "during-shutdown"),
+  ]
+
   /// It passes a probe every three seconds.
   private static let probed = MadeTimeline.container("api", .running) { container in
     container.probe = .passing

@@ -6,10 +6,14 @@ import Testing
 /// The verdict on a saved log follows from its work and its runs, without any cause.
 @Suite struct WorkSinceTests {
   private static func isFaulty(_ lines: [String]) throws -> Bool {
+    try report(lines).hasPrefix("FAULTY")
+  }
+
+  private static func report(_ lines: [String], format: String = "terminal") throws -> String {
     let folder = try TemporaryFolder()
     try folder.write("app.log", lines.joined(separator: "\n") + "\n")
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path + "/app.log"]).output.hasPrefix("FAULTY")
+      AnalyzeCommand.run(arguments: [folder.path + "/app.log", "--format", format]).output
     }
   }
 
@@ -22,6 +26,34 @@ import Testing
     throws
   {
     #expect(try Self.isFaulty(Self.requests("/a", 500) + Self.requests(path, 200, count)) == stays)
+  }
+
+  @Test(arguments: [("/a", true), ("/b", false), ("/health", false)])
+  func anErrorOfAnAnsweredRequestEndsWithTheSameRequest(path: String, isOver: Bool) throws {
+    let lines = Self.requests("/b", 200) + ["the lookup failed"] + Self.requests("/a", 200)
+    #expect(try Self.report(lines + Self.requests(path, 200, 12)).hasPrefix("HEALTHY") == isOver)
+  }
+
+  @Test(arguments: [
+    ("tillError: null", false), ("tile 7 is missing", false), ("tillError: jammed", true),
+  ])
+  func onlyWhatTheListCallsAnErrorDecides(line: String, isError: Bool) throws {
+    let report = try Self.report(Self.requests("/a", 200) + [line, line, line])
+    #expect(report.hasPrefix("HEALTHY") != isError, "\(report)")
+  }
+
+  @Test(arguments: [("ERROR", true), ("WARNING", false)])
+  func theNotesOfAWorkingServiceHaveItsErrors(level: String, isNoted: Bool) throws {
+    let report = try Self.report(
+      ["\(level): the drawer is jammed"] + Self.requests("/a", 200, 12), format: "json")
+    #expect(report.contains("has logged an error lately: ") == isNoted)
+  }
+
+  @Test func theErrorOfAFailedRequestGoesBeforeOneOfTheStart() throws {
+    let lines =
+      ["Failed to load the plugin: No module named 'extras'"] + Self.requests("/b", 200, 2)
+      + ["ERROR: the drawer is jammed", "one", "two", "three", "four"] + Self.requests("/a", 500)
+    #expect(try Self.report(lines).hasPrefix("FAULTY  app: GET /a fails with the drawer is jammed"))
   }
 
   @Test(arguments: [(2, true), (50, false)])
