@@ -38,7 +38,6 @@ package final class StackFollower {
   private var partialEvent: [UInt8] = []
   private var delay = 0.25
   private var retryAt: ContinuousClock.Instant?
-  private let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 17, alignment: 16)
 
   private static let maxDelay = 10.0
 
@@ -58,10 +57,6 @@ package final class StackFollower {
     self.since = since
   }
 
-  deinit {
-    chunk.deallocate()
-  }
-
   /// The containers that are followed, whether they run or not.
   package var containers: [String] { followers.keys.sorted() }
   /// How many of them are read at the moment.
@@ -73,20 +68,15 @@ package final class StackFollower {
   /// - Throws: Why the engine does not respond.
   package func start() throws(DockerProgram.Failure) -> [ListedContainer] {
     events = program.start(.events(choice, since: nil, until: nil))
-    let listed = ListedContainer.list(try program.query(.list(choice)))
+    let listed = try program.containers(choice)
     let ids = listed.filter { isWanted($0.identity) }.map(\.id)
-    let drivers = tail == nil ? [:] : logDrivers(of: ids)
+    let inspections = tail == nil ? [] : program.inspections(of: ids)
     for id in ids where !id.isEmpty {
-      followers[id] = ContainerFollower(id: id, driver: drivers[id] ?? "", tail: tail, since: since)
+      let driver = inspections.first { $0.id == id }?.logDriver ?? ""
+      followers[id] = ContainerFollower(id: id, driver: driver, tail: tail, since: since)
       follow(id)
     }
     return listed
-  }
-
-  /// The log drivers of containers by id; empty if the engine does not respond.
-  private func logDrivers(of ids: [String]) -> [String: String] {
-    let inspections = (try? ContainerInspection.list(json: program.query(.inspect(ids)))) ?? []
-    return Dictionary(inspections.map { ($0.id, $0.logDriver) }) { first, _ in first }
   }
 
   /// The events of the last hour that the engine still has; empty on failure.
@@ -164,9 +154,9 @@ package final class StackFollower {
   }
 
   private func read(_ follower: ContainerFollower, _ body: (StackEvent) -> Void) {
-    let outcome = follower.read(chunk) { body(.lines(container: follower.id, $0)) }
+    let outcome = follower.read { body(.lines(container: follower.id, $0)) }
     switch outcome {
-    case .more, .idle: return
+    case .more: return
     case .searched: return follower.start(program)
     case .ended: body(.runEnded(container: follower.id))
     case .broken(let why, let losesLines):
@@ -183,10 +173,11 @@ package final class StackFollower {
 
   private func readEvents(_ body: (StackEvent) -> Void) {
     guard let events else { return }
-    switch events.read(into: chunk) {
+    var chunk = [UInt8](repeating: 0, count: 1 << 16)
+    switch chunk.withUnsafeMutableBytes(events.read) {
     case .nothing: return
     case .bytes(let count):
-      partialEvent += UnsafeRawBufferPointer(chunk)[..<count]
+      partialEvent += chunk[..<count]
       while let end = partialEvent.firstIndex(of: 0x0a) {
         let line = Array(partialEvent[..<end])
         partialEvent.removeFirst(end + 1)
@@ -227,7 +218,7 @@ package final class StackFollower {
     retryAt = nil
     do {
       events = program.start(.events(choice, since: nil, until: nil))
-      let listed = ListedContainer.list(try program.query(.list(choice), seconds: 3))
+      let listed = try program.containers(choice, seconds: 3)
       delay = 0.25
       body(.engineBack(containers: listed.map(\.id)))
       for container in listed where isWanted(container.identity) {

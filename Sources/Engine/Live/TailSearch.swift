@@ -9,10 +9,6 @@ struct TailSearch {
   /// The times of at least the last `lines` lines, and of at most twice as many.
   private var times: [Int64] = []
   private var isWholeLog = true
-  /// The start of the current line, as far as its timestamp goes.
-  private var head: [UInt8] = []
-
-  private static let maxStampBytes = 40
 
   /// Whether `--tail` is safe with a log driver; false for an unknown one.
   static func isTailSafe(driver: String) -> Bool {
@@ -21,21 +17,12 @@ struct TailSearch {
 
   init(lines: Int) { self.lines = lines }
 
-  /// Takes the next bytes of `docker logs --timestamps`.
-  mutating func take(_ bytes: UnsafeRawBufferPointer) {
-    var start = 0
-    while start < bytes.count {
-      let end = bytes[start...].firstIndex(of: 0x0a)
-      head += bytes[start..<(end ?? bytes.count)].prefix(Self.maxStampBytes - head.count)
-      guard let end else { return }
-      if let time = head.withUnsafeBytes(LogStamp.nanoseconds) { times.append(time) }
-      head.removeAll(keepingCapacity: true)
-      if times.count / 2 > lines {
-        times.removeFirst(times.count - lines)
-        isWholeLog = false
-      }
-      start = end + 1
-    }
+  /// Takes the next line of `docker logs --timestamps`.
+  mutating func take(_ line: UnsafeRawBufferPointer) {
+    if let time = LogStamp.nanoseconds(line) { times.append(time) }
+    guard times.count / 2 > lines else { return }
+    times.removeFirst(times.count - lines)
+    isWholeLog = false
   }
 
   /// The time of the first wanted line, as `--since` takes it; nil if all lines are wanted.

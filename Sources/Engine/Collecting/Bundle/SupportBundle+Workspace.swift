@@ -45,7 +45,7 @@ extension SupportBundle {
   ) -> [Member] {
     var workspace = start
     if let local {
-      let all = listed ?? ListedContainer.list((try? source.program.query(.list(.init()))) ?? [])
+      let all = listed ?? (try? source.program.containers()) ?? []
       workspace.folder = local.folder.path
       let survey = WorkspaceSurvey(
         source: source, project: local.project, folder: local.folder, containers: inspections,

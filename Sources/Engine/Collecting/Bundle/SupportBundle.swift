@@ -90,6 +90,8 @@ package struct SupportBundle {
     .Failure)
   {
     source.allowsExec = allowsExec
+    // An analysis asks later, since the engine's time has to be that of the inspection.
+    let early = isForViewing ? EngineMembers(source.program) : nil
     var list = ListedContainer.lines(try source.program.query(.list(choice)))
     let all = choice == ContainerChoice() ? ListedContainer.list(list) : nil
     var workspace = Workspace(folder: project?.folder ?? "")
@@ -119,8 +121,8 @@ package struct SupportBundle {
     guard !chosen.isEmpty || workspace.plan != nil else {
       throw DockerProgram.Failure(reason: "no such container; see docker ps --all")
     }
-    let engine = EngineMembers(
-      source.program, eventsOf: chosen.isEmpty ? nil : choice, since: since)
+    var engine = early ?? EngineMembers(source.program)
+    if !chosen.isEmpty { engine.requestEvents(of: choice, since: since) }
     var parts = chosen.isEmpty ? [] : readInspections(chosen.map(\.id))
     var evidence = source.evidence(of: inspections, engine: engine.info, sharedNetworks: [])
     if chosen.isEmpty, !evidence.site.deniedFiles.isEmpty {

@@ -28,11 +28,10 @@ package enum ClusterContainerKeys {
   ) -> [NodeEndpoint: String] {
     let program = DockerProgram(environment: environment)
     guard !endpoints.isEmpty, EngineLocation(environment: environment) == .local,
-      let list = try? program.query(.list(ContainerChoice()))
+      let listed = try? program.containers()
     else { return [:] }
-    let ids = ListedContainer.list(list).filter { $0.status == "running" }.map(\.id)
-    guard !ids.isEmpty, let bytes = try? program.query(.inspect(ids)) else { return [:] }
-    return keys(for: endpoints, (try? ContainerInspection.list(json: bytes)) ?? [], environment)
+    let ids = listed.filter { $0.status == "running" }.map(\.id)
+    return keys(for: endpoints, program.inspections(of: ids), environment)
   }
 
   /// Whether this machine reaches a container of a local engine under a base URL.

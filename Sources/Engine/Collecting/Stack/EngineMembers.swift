@@ -6,26 +6,26 @@ import Live
 struct EngineMembers {
   private let program: DockerProgram
   /// Whether the user has excluded earlier events.
-  private let hasStartTime: Bool
-  private let events: Background<SupportBundle.Member>?
+  private var hasStartTime = false
+  private var events: Background<SupportBundle.Member>?
   private let infoMember: Background<SupportBundle.Member>
 
-  /// Starts the requests; without a choice of containers, no events are read.
-  init(_ program: DockerProgram, eventsOf choice: ContainerChoice?, since: String?) {
+  /// Starts to ask for the settings, which takes longest: `docker info` runs each of its plugins.
+  init(_ program: DockerProgram) {
     self.program = program
+    infoMember = Background { Self.member("engine-info.json", .info, program) }
+  }
+
+  mutating func requestEvents(of choice: ContainerChoice, since: String?) {
     hasStartTime = since != nil
-    let info = Background { Self.member("engine-info.json", .info, program) }
-    infoMember = info
-    events = choice.map { choice in
-      Background {
-        // Docker rounds a relative time down, which drops the latest events. Podman counts it
-        // forward, and gives nothing until "0s".
-        let now: String = EngineInfo(json: info.value.bytes).systemTime ?? "1s"
-        let request = DockerInvocation.events(choice, since: since ?? "24h", until: now)
-        var member = Self.member("events.jsonl", request, program, .kind(.events))
-        member.bytes = Self.withoutCommands(member.bytes)
-        return member
-      }
+    events = Background { [self] in
+      // Docker rounds a relative time down, which drops the latest events. Podman counts it
+      // forward, and gives nothing until "0s".
+      let request = DockerInvocation.events(
+        choice, since: since ?? "24h", until: info.systemTime ?? "1s")
+      var member = Self.member("events.jsonl", request, program, .kind(.events))
+      member.bytes = Self.withoutCommands(member.bytes)
+      return member
     }
   }
 

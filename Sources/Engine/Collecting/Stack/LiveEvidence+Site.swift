@@ -58,7 +58,7 @@ extension LiveEvidence {
   )
     -> (peers: [String], sharedNetworks: [String])
   {
-    let listed = known ?? ListedContainer.list((try? program.query(.list(ContainerChoice()))) ?? [])
+    let listed = known ?? (try? program.containers()) ?? []
     let ids = listed.map(\.id).filter { id in !chosen.contains { $0.id == id } }
     let own = Set(chosen.flatMap(\.networks).map(\.name))
     // `inspect` fails if one container is gone, and still describes the others.

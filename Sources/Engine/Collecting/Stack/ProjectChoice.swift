@@ -78,11 +78,9 @@ package struct ProjectChoice: Equatable, Sendable {
   /// The project with the files that its containers were made from; nil if the engine has none.
   package init?(started name: String, profiles: [String], _ environment: [String: String]) {
     let program = DockerProgram(environment: environment)
-    let listing = try? program.query(.list(ContainerChoice(project: name)))
-    let ids = ListedContainer.list(listing ?? []).map(\.id)
-    guard !ids.isEmpty, let json = try? program.query(.inspect(ids)),
-      let containers = try? ContainerInspection.list(json: json),
-      let invocation = ProjectLabels(containers).invocation, !invocation.files.isEmpty
+    guard let ids = try? program.containers(ContainerChoice(project: name)).map(\.id),
+      let invocation = ProjectLabels(program.inspections(of: ids)).invocation,
+      !invocation.files.isEmpty
     else { return nil }
     (folder, self.name) = (invocation.folder, name)
     options = Options(
@@ -93,9 +91,8 @@ package struct ProjectChoice: Equatable, Sendable {
   /// The name that the project's containers have, or will have once it is started.
   package func nameInEngine(_ environment: [String: String]) -> String {
     if let name { return name }
-    let listing = try? DockerProgram(environment: environment).query(.list(ContainerChoice()))
-    return name(among: ListedContainer.list(listing ?? []), environment)
-      ?? defaultName(project(environment))
+    let listed = try? DockerProgram(environment: environment).containers()
+    return name(among: listed ?? [], environment) ?? defaultName(project(environment))
   }
 
   /// The path of a project file from any folder.

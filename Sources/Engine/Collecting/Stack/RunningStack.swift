@@ -38,8 +38,7 @@ package struct RunningStack {
     source = Self.source(environment)
     (self.project, composeFolders) = (project, [project.folder + "/"])
     title = project.service ?? project.folder
-    let listing = project.service == nil ? nil : try? source.program.query(.list(ContainerChoice()))
-    let listed = ListedContainer.list(listing ?? [])
+    let listed = project.service == nil ? [] : (try? source.program.containers()) ?? []
     let name = listed.isEmpty ? nil : project.name(among: listed, environment)
     names = listed.filter { $0.project == name && name != nil && $0.service == project.service }
       .map(\.name)
@@ -58,7 +57,7 @@ package struct RunningStack {
   {
     source = Self.source(environment)
     (project, title) = (nil, words.joined(separator: " "))
-    let listed = ListedContainer.list(try source.program.query(.list(ContainerChoice())))
+    let listed = try source.program.containers()
     let matches = words.map { word in
       listed.filter { container in
         [container.name, container.service, container.project].contains(word)

@@ -1,6 +1,18 @@
 package import Docker
 
 extension DockerProgram {
+  /// The containers of a choice, whether they run or not.
+  package func containers(_ choice: ContainerChoice = ContainerChoice(), seconds: Double = 20)
+    throws(Failure) -> [ListedContainer]
+  {
+    ListedContainer.list(try query(.list(choice), seconds: seconds))
+  }
+
+  /// Empty if the engine does not describe all of the containers.
+  package func inspections(of ids: [String]) -> [ContainerInspection] {
+    (try? ContainerInspection.list(json: query(.inspect(ids)))) ?? []
+  }
+
   /// Whether the name of a container's image means the same layers and settings under another id.
   ///
   /// In the containerd store the id covers the record of the build, so each build changes it.
