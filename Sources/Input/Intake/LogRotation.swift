@@ -3,6 +3,20 @@ package import Docker
 package import Findings
 
 extension ContainerInspection {
+  /// Whether compose made it in the place of another, of which a log that begins at `first` has no line.
+  package func lacksFormerLog(first: Timestamp?) -> Bool {
+    guard labels["com.docker.compose.replace"] != nil, let created else { return false }
+    // A program may log whole seconds.
+    return (first ?? created).seconds(since: created) > -1
+  }
+
+  /// The note on the services whose containers lack their former logs; nil for none.
+  package static func recreationNote(_ services: [String]) -> String? {
+    guard !services.isEmpty else { return nil }
+    return
+      "Recreating \(Phrase.list(services, max: 3)) deleted older lines, so counts are minimums."
+  }
+
   /// A note if the engine may have deleted older lines of a log of this size that begins at `first`.
   package func rotationNote(first: Timestamp?, bytes: Int, lines: Int) -> String? {
     let isLocal = logDriver == "local"
@@ -18,7 +32,8 @@ extension ContainerInspection {
     }
     guard files > 1 ? fullFiles >= Double(files - 1) : beginsLate else { return nil }
     return
-      "\(service): the engine rotates its log (max-size \(limit)) and may have deleted older lines"
+      "\(service): the engine rotates its log (max-size \(limit)) and may have deleted older lines, "
+      + "so its counts are minimums."
   }
 
   private static let logFrameBytes = 40

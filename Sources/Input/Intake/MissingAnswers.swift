@@ -46,8 +46,9 @@ package struct MissingAnswers {
     }
   }
 
-  /// Marks the logs that a limit of the collection or the engine's rotation has cut.
+  /// Marks the logs that a limit of the collection, the engine's rotation or a recreation has cut.
   package mutating func markCutLogs(in pass: inout LogPass, of containers: [ContainerInspection]) {
+    var recreated: [String] = []
     for log in pass.logs {
       if log.sources.contains(where: { path in cutLogs.contains(where: path.hasSuffix) }) {
         pass.markCut(log.service)
@@ -55,9 +56,15 @@ package struct MissingAnswers {
         let input = pass.inputs.first(where: { $0.path == log.sources.first }),
         let note = container.rotationNote(first: log.first, bytes: input.bytes, lines: input.lines)
       {
-        notes.append(note + ", so its counts are minimums.")
+        notes.append(note)
+        pass.markCut(log.service)
+      } else if containers.contains(where: {
+        $0.service == log.service && $0.lacksFormerLog(first: log.first)
+      }) {
+        recreated.append(log.service)
         pass.markCut(log.service)
       }
     }
+    if let note = ContainerInspection.recreationNote(recreated) { notes.append(note) }
   }
 }

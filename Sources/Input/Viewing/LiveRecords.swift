@@ -3,28 +3,28 @@ package import LogStream
 
 /// The records of streams that are still written, handed out in batches that are sorted by time.
 package struct LiveRecords {
+  private typealias Owner = (service: String, replica: String?)
+
   private final class Stream {
     let reader: LogReader
-    let service: String
+    let owner: Owner
     var hasPrefixes = false
-    var lastWrite: ContinuousClock.Instant? = .now
     /// The service and the newest time of each container that a prefix names.
     var containers: [String: (service: String, time: Int64?)] = [:]
 
-    init(service: String) {
+    init(_ owner: Owner) {
       var options = LogReader.Options(isLive: true)
       options.keepsEveryLine = true
       reader = LogReader(options: options)
-      self.service = service
+      self.owner = owner
     }
   }
 
   private var streams: [String: Stream] = [:]
+  private var owners: [String: Owner] = [:]
   private var batch: [(order: Int64, record: ViewedRecord)] = []
   private var batchBytes = 0
 
-  /// A record waits this long for a line that continues it.
-  private static let idleTime = Duration.milliseconds(200)
   private static let maxBatchBytes = 8 << 20
 
   package init() {}
@@ -32,12 +32,16 @@ package struct LiveRecords {
   /// Whether the batch must be taken before more is read.
   package var isFull: Bool { batchBytes > Self.maxBatchBytes }
 
-  /// Reads the next bytes of a stream; `service` names its lines that have no prefix.
+  /// Says which container writes a stream.
+  package mutating func name(_ id: String, container: String, service: String) {
+    owners[id] = (service, ContainerName.replica(container, of: service))
+  }
+
+  /// Reads the next bytes of a stream; `service` is for the lines that nothing else names.
   package mutating func read(_ bytes: ByteText, of id: String, service: String) {
     guard !bytes.isEmpty else { return }
-    let stream = streams[id] ?? Stream(service: service)
+    let stream = streams[id] ?? Stream(owners[id] ?? (service, nil))
     streams[id] = stream
-    stream.lastWrite = .now
     if !stream.hasPrefixes, Self.namesReplica(bytes) {
       stream.hasPrefixes = true
       stream.reader.expectComposePrefixes()
@@ -55,29 +59,25 @@ package struct LiveRecords {
 
   /// The records since the last call.
   package mutating func takeBatch() -> [ViewedRecord] {
-    for stream in streams.values {
-      guard let lastWrite = stream.lastWrite, .now - lastWrite > Self.idleTime else { continue }
-      stream.lastWrite = nil
-      stream.reader.flush { add($0, from: stream) }
-    }
+    for stream in streams.values { stream.reader.flushIdle { add($0, from: stream) } }
     defer { (batch, batchBytes) = ([], 0) }
-    return batch.sorted { $0.order < $1.order }.map(\.record)
+    return batch.sorted { $0.order < $1.order }.map(\.record).namingReplicas(
+      among: Array(owners.values))
   }
 
   private mutating func add(_ record: Record, from stream: Stream) {
     let exit = record.container == nil ? ComposeExit(record.text) : nil
     let name = record.container ?? exit?.container(among: stream.containers.keys) ?? ""
-    let unnamed = stream.hasPrefixes ? LineSource.compose.rawValue : stream.service
+    let unnamed = stream.hasPrefixes ? LineSource.compose.rawValue : stream.owner.service
     var known =
       stream.containers[name] ?? (name.isEmpty ? unnamed : ContainerName.service(from: name), nil)
     // A container keeps its own order, whatever times it writes.
     if let time = record.time { known.time = max(time, known.time ?? time) }
     stream.containers[name] = known
-    var viewed = ViewedRecord(record, service: known.service)
+    if !name.isEmpty { owners[name] = (known.service, name) }
+    var viewed = ViewedRecord(
+      record, service: known.service, replica: name.isEmpty ? stream.owner.replica : name)
     if let exit, !name.isEmpty { (viewed.isEvent, viewed.level) = (true, exit.level) }
-    if stream.containers.values.count(where: { $0.service == known.service }) > 1 {
-      viewed.replica = record.container
-    }
     (viewed.time, viewed.isTimeInferred) = (record.time ?? known.time, record.time == nil)
     batch.append((known.time ?? .min, viewed))
     batchBytes += MemoryLayout<ViewedRecord>.size + viewed.text.count

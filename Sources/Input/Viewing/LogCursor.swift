@@ -2,6 +2,7 @@ import Docker
 import EvidenceFiles
 import Findings
 package import Intake
+import LogImport
 package import LogStream
 
 /// Reads the files of one log a block at a time, so that several logs can be read in turn.
@@ -13,6 +14,8 @@ package final class LogCursor {
   private var failures: [String] = []
   /// The container that wrote the log, if the engine describes it.
   var container: ContainerInspection?
+  /// Receives what a shell has added to the file at a path, ahead of the records around it.
+  var takeRemarks: ([ShellRemark], _ path: String) -> Void = { _, _ in }
 
   /// With `keepsLinesApart`, each line of a stack trace is a record.
   package init(_ files: [EvidenceFile], keepsLinesApart: Bool = false) {
@@ -38,10 +41,14 @@ package final class LogCursor {
     return failures + losses.compactMap { $0 }.map { "\(path): \($0)" }
   }
 
-  var rotationNote: String? {
+  /// A note if the engine has deleted older lines.
+  var cutNote: String? {
+    guard let container else { return nil }
     let read = reader.statistics
-    return container?.rotationNote(
-      first: read.firstTime.map(Timestamp.init(nanoseconds:)), bytes: read.bytes, lines: read.lines)
+    let first = read.firstTime.map(Timestamp.init(nanoseconds:))
+    return ContainerInspection.recreationNote(
+      container.lacksFormerLog(first: first) ? [container.service] : [])
+      ?? container.rotationNote(first: first, bytes: read.bytes, lines: read.lines)
   }
 
   /// Opens the first file ahead of reading it, so that the programs of several logs start at once.
@@ -56,6 +63,7 @@ package final class LogCursor {
     let file = files[index]
     do throws(LogStreamError) {
       if source == nil { source = try file.tree.open(file.entry.untranslated) }
+      defer { takeRemarks(source?.takeRemarks() ?? [], file.path) }
       if let source, try reader.readBlock(from: source, body) { return true }
     } catch {
       failures.append("\(file.path): \(error.reason); the lines before that are shown")

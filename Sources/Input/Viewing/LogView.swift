@@ -51,11 +51,18 @@ package struct LogView {
   }
 
   /// The records of the wanted services in the order of time; each container keeps its own order.
-  package func records(withEvents: Bool = true, of isWanted: (String) -> Bool) -> MergedRecords {
+  package func records(
+    withEvents: Bool = true, withRemarks: Bool = false, of isWanted: (String) -> Bool
+  ) -> MergedRecords {
     let merged = MergedRecords(Spool(in: temporaryFolder))
     let owners = Dictionary(choice.singles.map { ($0.log, $0.service) }) { first, _ in first }
     for set in sets {
       let (cursor, paths) = (LogCursor(set.files), set.name.paths)
+      if withRemarks, isWanted(LineSource.terminal.rawValue) {
+        cursor.takeRemarks = { [unowned merged] remarks, path in
+          for remark in remarks { merged.remarks[path, default: []].append(remark) }
+        }
+      }
       guard let service = owners[set.name] else {
         divide(cursor, paths, into: merged, isWanted)
         continue
@@ -85,7 +92,7 @@ package struct LogView {
     if let stated = set.files.first?.container { return stated }
     let name = LogChoice.stem(of: set.name.first.lastPathPart ?? "")
     guard name != service, names[name] == service else { return nil }
-    return String(name[(name.ranges(of: service).last?.lowerBound ?? name.startIndex)...])
+    return ContainerName.replica(name, of: service) ?? name
   }
 
   /// Gives each container of a combined log a queue: compose prints them in no order of time.

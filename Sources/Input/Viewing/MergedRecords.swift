@@ -1,3 +1,4 @@
+import LogImport
 import LogStream
 
 /// Merges the queues of containers by the time of their oldest records.
@@ -13,6 +14,8 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   /// All services that have a log, wanted or not.
   package internal(set) var services: Set<String> = []
   var cursors: [LogCursor] = []
+  /// What shells have added and is not shown yet, by the path of its file.
+  var remarks: [String: ArraySlice<ShellRemark>] = [:]
   private var queues: [RecordQueue] = []
   private var events: ArraySlice<ViewedRecord> = []
   /// The next record of each queue, the oldest last.
@@ -29,7 +32,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   }
 
   /// A message for each log of which the engine may have deleted lines.
-  package var notes: [String] { Set(earlierNotes + cursors.compactMap(\.rotationNote)).sorted() }
+  package var notes: [String] { Set(earlierNotes + cursors.compactMap(\.cutNote)).sorted() }
 
   func addQueue(service: String, container: String? = nil, paths: [String]) -> RecordQueue {
     let queue = RecordQueue(service: service, paths: paths, spool: spool)
@@ -41,7 +44,7 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   func readWhole(_ cursor: LogCursor, _ body: (Record) -> Void) {
     while spool.problem == nil, cursor.advance(body) {}
     earlierProblems += cursor.problems
-    if let note = cursor.rotationNote { earlierNotes.append(note) }
+    if let note = cursor.cutNote { earlierNotes.append(note) }
   }
 
   func start(events: [ViewedRecord]) {
@@ -60,9 +63,22 @@ package final class MergedRecords: Sequence, IteratorProtocol {
   }
 
   package func next() -> ViewedRecord? {
+    if !remarks.isEmpty, let remark = nextRemark() { return remark }
     guard let head = heads.popLast() else { return nil }
     addHead(of: head.queue, log: head.order.log)
     return head.record
+  }
+
+  /// A remark stands above the first record that does not begin before it.
+  private func nextRemark() -> ViewedRecord? {
+    let below = heads.last?.record
+    guard let path = below?.path ?? remarks.keys.min(), let remark = remarks[path]?.first,
+      remark.line <= below?.line ?? .max
+    else { return nil }
+    remarks[path] = remarks[path]?.count == 1 ? nil : remarks[path]?.dropFirst()
+    return ViewedRecord(
+      service: LineSource.terminal.rawValue, time: below?.time, path: path, line: remark.line + 1,
+      text: remark.text, isRemark: true, isTimeInferred: true)
   }
 
   private func addHead(of queue: RecordQueue?, log: Int) {

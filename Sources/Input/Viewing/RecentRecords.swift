@@ -4,7 +4,7 @@ package import Rules
 
 /// The last records of one service, which a watch shows around a finding.
 package struct RecentRecords {
-  package private(set) var records: [ViewedRecord] = []
+  private var kept: [ViewedRecord] = []
   private var byteCount = 0
   private var keys = PrivateKeys()
 
@@ -13,18 +13,20 @@ package struct RecentRecords {
 
   package init() {}
 
+  package var records: [ViewedRecord] { kept.namingReplicas() }
+
   package mutating func add(_ record: ViewedRecord) {
     var record = record
     keys.hide(in: &record)
-    records.append(record)
+    kept.append(record)
     byteCount += Self.size(of: record)
     guard byteCount > 2 * Self.keptBytes else { return }
     var dropped = 0
-    while byteCount > Self.keptBytes, dropped < records.count - 1 {
-      byteCount -= Self.size(of: records[dropped])
+    while byteCount > Self.keptBytes, dropped < kept.count - 1 {
+      byteCount -= Self.size(of: kept[dropped])
       dropped += 1
     }
-    records.removeFirst(dropped)
+    kept.removeFirst(dropped)
   }
 
   /// The lines as `view` shows them, the oldest first.

@@ -40,7 +40,7 @@ package struct RecordFilter {
     // As in the analysis, a log without times is shown whole.
     if let time = record.time, period?.contains(time) != true { return }
     var record = record
-    var (isMatch, isWordWritten) = (true, false)
+    var (isMatch, isWordWritten) = (!record.isRemark || conditions.isEmpty, false)
     if writer.form != .raw || wantsErrorsOnly || !conditions.isEmpty || !words.isEmpty {
       let names = conditions.isEmpty ? [:] : ["service": record.service, "replica": record.replica]
       interpreter.readsErrors = writer.form == .json || conditions.contains(where: \.isAboutError)

@@ -35,6 +35,12 @@ package struct RecordRedaction {
   }
 
   package mutating func hide(in record: inout ViewedRecord) {
+    // PowerShell repeats both ends of a line, where a part of a secret cannot be recognised.
+    if record.isRemark, let start = record.text.firstRange(of: ": (".utf8)?.upperBound,
+      let end = record.text[start...].ranges(of: ":String)".utf8).last?.lowerBound
+    {
+      record.text.replaceSubrange(start..<end, with: "<excerpt>".utf8)
+    }
     hide(&record.text)
     // The values of the work are copies, and some come from an earlier line.
     let work = record.event?.work?.map { [record] value in

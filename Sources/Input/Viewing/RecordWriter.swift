@@ -98,7 +98,9 @@ package final class RecordWriter {
         output.append(literal: "             ")
       }
       label.withUnsafeBytes { output.append(ByteText($0)) }
-      if start == 0 {
+      if record.isRemark {
+        paint("2") { output.append(text[start..<end]) }
+      } else if start == 0 {
         writeFirst(text[0..<end], of: record)
       } else {
         output.append(text[start..<end])

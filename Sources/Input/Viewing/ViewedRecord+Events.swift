@@ -19,7 +19,8 @@ extension ViewedRecord {
     guard let time = event.time, !event.service.isEmpty else { return nil }
     self.init(
       service: event.service, time: time.nanoseconds, level: said.level,
-      text: Array(said.text.utf8), isEvent: true)
+      text: Array(said.text.utf8), isEvent: true,
+      replica: ContainerName.replica(event.name, of: event.service))
   }
 
   /// The events in the order of time, with each container's last start and end: the engine keeps
@@ -39,11 +40,13 @@ extension ViewedRecord {
         else { continue }
         var event = ContainerEvent()
         (event.action, event.time, event.service) = (action, time, container.service)
+        event.name = container.name
         // A new start resets the status.
         if !state.isRunning || state.isRestarting { event.exitCode = state.exitCode }
         all.append(event)
       }
     }
     return all.compactMap { ViewedRecord($0) }.sorted { $0.time ?? 0 < $1.time ?? 0 }
+      .namingReplicas()
   }
 }

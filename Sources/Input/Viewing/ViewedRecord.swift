@@ -16,6 +16,8 @@ package struct ViewedRecord {
   package var text: [UInt8]
   /// Whether the engine or compose says this about the container.
   package var isEvent: Bool = false
+  /// Whether the shell that saved the log wrote it; it is not interpreted.
+  var isRemark = false
   /// The name of its container, where the service has several.
   package var replica: String?
   /// Whether `time` is that of another record, and serves only the order and the filters.
@@ -37,6 +39,7 @@ package struct ViewedRecord {
   package mutating func interpret(
     by interpreter: TextInterpreter, _ body: (EventSummary, Record) -> Void = { _, _ in }
   ) {
+    guard !isRemark else { return }
     event = (isForeign ? withText(SavedForm.english) : text).withUnsafeBytes { text in
       let event = interpreter.event(of: ByteText(text), container: replica ?? service) { record in
         (record.time, record.level) = (time, level ?? record.level)
@@ -63,9 +66,24 @@ package struct ViewedRecord {
 }
 
 extension ViewedRecord {
-  package init(_ record: Record, service: String, path: String = "") {
+  package init(_ record: Record, service: String, replica: String? = nil) {
     self.init(
-      service: service, time: record.time, level: record.level, path: path, line: record.line,
-      text: record.text.withBytes { Array($0) })
+      service: service, time: record.time, level: record.level, line: record.line,
+      text: record.text.withBytes { Array($0) }, replica: replica)
+  }
+}
+
+extension [ViewedRecord] {
+  /// The records with the name of a replica only where they, or `others`, show several of a service.
+  func namingReplicas(among others: [(service: String, replica: String?)] = []) -> [ViewedRecord] {
+    var replicas: [String: Set<String>] = [:]
+    for case (let service, let replica?) in others + map({ ($0.service, $0.replica) }) {
+      replicas[service, default: []].insert(replica)
+    }
+    return map { record in
+      var record = record
+      if replicas[record.service]?.count == 1 { record.replica = nil }
+      return record
+    }
   }
 }

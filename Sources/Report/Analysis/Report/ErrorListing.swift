@@ -146,6 +146,7 @@ struct ErrorListing {
         var entry = ErrorList.Entry(
           service.name, LoggedError(message: message), sample: responses.sample, extent: extent)
         entry.work = [route.text]
+        entry.isPartial = service.activity.lines.isCut
         entry.isNew = Self.isAfterLastStart(
           route.failures.kept.first?.first ?? extent.first, of: service)
         entry.isTolerated =
