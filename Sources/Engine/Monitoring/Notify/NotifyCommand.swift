@@ -9,18 +9,21 @@ package struct NotifyCommand: Sendable {
   let words: [String]
   private let environment: [String: String]
 
-  private static let timeout = Duration.seconds(30)
   private static let maxOutputBytes = 4096
 
   /// Splits a command line at blanks outside of quotes; no shell runs, and nothing is expanded.
   package init(_ line: String, environment: [String: String]) {
+    self.init(line, words: ShellWords.split(line), environment: environment)
+  }
+
+  init(_ line: String, words: [String], environment: [String: String]) {
     // A program's path may contain spaces.
-    words = FileSystem.isExecutable(line) ? [line] : ShellWords.split(line)
+    self.words = FileSystem.isExecutable(line) ? [line] : words
     self.environment = environment
   }
 
   /// Delivers a text and waits; returns why that failed, without secrets.
-  func send(_ text: String) -> String? {
+  func send(_ text: String, seconds: Int = 30) -> String? {
     let name = words.first ?? ""
     let child: ChildProcess
     do {
@@ -29,11 +32,11 @@ package struct NotifyCommand: Sendable {
     } catch {
       return "the program `\(name)` cannot be run (\(error.reason))"
     }
-    let deadline = ContinuousClock.now + Self.timeout
+    let deadline = ContinuousClock.now + .seconds(seconds)
     let output = Self.output(of: child, until: deadline)
     child.wait(timeout: deadline - .now)
     guard let status = child.status, status != 0 else { return nil }
-    guard .now < deadline else { return "\(name) did not end within 30 s" }
+    guard .now < deadline else { return "\(name) did not end within \(seconds) s" }
     var redactor = Redactor()
     redactor.learn(words.joined(separator: " "))
     let lines = redactor.redact(String(decoding: output, as: UTF8.self))

@@ -80,14 +80,11 @@ package final class PipeOrigin: Sendable {
 
   private func name(writing sample: [UInt8]) -> String? {
     let program = DockerProgram(environment: environment)
-    func ask(_ invocation: DockerInvocation) -> [UInt8] {
-      (try? program.query(invocation)) ?? []
-    }
-    let listed = ListedContainer.list(ask(.list(ContainerChoice())))
+    let listed = (try? program.containers()) ?? []
     guard let name = project.name(among: listed, environment) else { return nil }
     let own = listed.filter { $0.project == name && !$0.isOneOff }
     let isProven = PipedLines(sample).are(of: own, upTo: start) {
-      ask(.logs($0.id, since: nil, tail: 5000, isFollowed: false))
+      (try? program.query(.logs($0.id, since: nil, tail: 5000, isFollowed: false))) ?? []
     }
     return isProven ? name : nil
   }

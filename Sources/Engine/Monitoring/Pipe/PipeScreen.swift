@@ -26,7 +26,6 @@ package final class PipeScreen: Sendable {
     var isStarted = false
     var isClosed = false
     var verdict: [String] = []
-    var remark: String?
     var drawn = ""
   }
 
@@ -64,19 +63,10 @@ package final class PipeScreen: Sendable {
   }
 
   /// Shows the lines of an answer, and hides the secrets of its settings from now on.
-  package func show(_ verdict: String, of reading: BundleReading) {
+  package func show(_ verdict: String, of reading: BundleReading? = nil) {
     state.withLock { state in
-      state.printer.redaction?.learn { reading.learn(into: &$0) }
-      (state.verdict, state.remark) = (verdict.split(separator: "\n").map(String.init), nil)
-      draw([], &state)
-    }
-  }
-
-  /// Says why the verdict waits, and takes away the one that no longer holds.
-  package func show(remark: String, isBroken: Bool) {
-    state.withLock { state in
-      state.remark = remark
-      state.verdict = isBroken ? ["FAULTY  The cause follows once the stack has settled."] : []
+      state.printer.redaction?.learn { reading?.learn(into: &$0) }
+      state.verdict = verdict.split(separator: "\n").map(String.init)
       draw([], &state)
     }
   }
@@ -104,7 +94,7 @@ package final class PipeScreen: Sendable {
     guard !state.isClosed else { return }
     let (columns, rows) = size()
     let count = state.lineCount == 1 ? "1 line" : "\(state.lineCount) lines"
-    let news = state.remark ?? "\(count) so far; Ctrl-C ends with the report"
+    let news = "\(count) so far; Ctrl-C ends with the report"
     let rule = String("-- \(WatchPage.clock(.systemTime)) UTC: \(news)".prefix(columns - 1))
     // Most of the screen belongs to the lines.
     let footer =

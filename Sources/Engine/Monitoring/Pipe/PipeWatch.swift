@@ -2,16 +2,19 @@ package import Analysis
 import Collecting
 package import Diagnosis
 package import EvidenceFiles
+import Failures
 import Findings
 import Intake
 package import Live
+import Platform
 import Redaction
 import ReportModel
 import Synchronization
+import WeaviateTriage
 
-/// Answers while a pipe stays open: a ``WatchSession`` on a thread beside the pipe's analysis.
+/// Answers while a pipe stays open, on a thread beside the pipe's analysis.
 ///
-/// The session judges a copy of the lines. Where they prove a project, its analysis refines that.
+/// It judges a copy of the lines. Where they prove a project, its analysis refines that.
 package final class PipeWatch: Sendable {
   private let knowledge: Background<TriageKnowledge>
   private let environment: [String: String]
@@ -19,20 +22,23 @@ package final class PipeWatch: Sendable {
   private let analyzeProject: @Sendable () -> BundleReading?
   private let review: @Sendable (BundleReading) -> BundleReading
   private let show: @Sendable (BundleReading) -> Void
-  private let announce: @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
+  private let announce: @Sendable (String) -> Void
   private let shown = Mutex(ShownFaults())
   /// Compose prints short logs first, so the start of a long input is kept too.
   private let unread = Mutex(LineWindow(kept: (first: 512 << 10, newest: 1 << 20)))
   private let thread = Mutex<Background<Void>?>(nil)
   private let isStopped = Atomic(false)
 
-  /// Creates a watch; `show` receives each new answer, and `announce` the services that delay one.
+  /// The time between two diagnoses of the lines.
+  private static let pause = Duration.milliseconds(600)
+
+  /// Creates a watch; `show` receives each new answer, and `announce` a verdict without a report.
   package init(
     _ knowledge: Background<TriageKnowledge>, _ environment: [String: String], origin: PipeOrigin?,
     analyzeProject: @escaping @Sendable () -> BundleReading?,
     review: @escaping @Sendable (BundleReading) -> BundleReading,
     show: @escaping @Sendable (BundleReading) -> Void,
-    announce: @escaping @Sendable (_ restarting: [String], _ isBroken: Bool) -> Void
+    announce: @escaping @Sendable (String) -> Void
   ) {
     (self.knowledge, self.environment, self.origin) = (knowledge, environment, origin)
     (self.analyzeProject, self.review) = (analyzeProject, review)
@@ -46,7 +52,7 @@ package final class PipeWatch: Sendable {
     thread.withLock { $0 = $0 ?? Background { self.run() } }
   }
 
-  /// Ends the session, and waits for it.
+  /// Ends the thread, and waits for it.
   package func stop() {
     isStopped.store(true, ordering: .relaxed)
     thread.withLock { $0.take() }?.value
@@ -58,27 +64,47 @@ package final class PipeWatch: Sendable {
   }
 
   private func run() {
-    var options = WatchOptions()
-    options.copiedInput = { self.unread.withLock { $0.take() } }
-    options.readsInput = true
-    let session = WatchSession(
-      options, knowledge.value, source: LiveEvidence(environment: environment),
-      display: SilentDisplay(), redactor: nil)
-    var (gate, project) = (AnswerGate(), ProjectAnswers(analyze: analyzeProject, review: review))
-    _ = session.run(takeReportRequest: { false }) {
-      if isStopped.load(ordering: .relaxed) { return true }
-      guard let lines = session.present?.outcome, !lines.logs.isEmpty else { return false }
-      let history = origin?.history
+    var logs = LiveLogs(knowledge.value.index)
+    // As in the last report, lines have only their own times, and this name without a prefix.
+    (logs.stampsArrivals, logs.unnamed) = (false, "stdin")
+    var (gate, restarts) = (AnswerGate(), Restarts())
+    var project = ProjectAnswers(analyze: analyzeProject, review: review)
+    var lines: LineAnswer?
+    var due = ContinuousClock.now + Self.pause
+    while !isStopped.load(ordering: .relaxed) {
+      Poller.sleep(seconds: 0.1)
+      let (now, history) = (ContinuousClock.now, origin?.history)
+      if now >= due {
+        let (bytes, known) = (unread.withLock { $0.take() }, logs.records)
+        for offset in stride(from: 0, to: bytes.count, by: 1 << 16) {
+          bytes[offset...].prefix(1 << 16).withUnsafeBytes { logs.takeCombined($0) }
+        }
+        logs.flushIdle()
+        let hasStop = logs.takeEnds().contains { [0, 130, 137, 143].contains($0.status) }
+        // The exits before the first diagnosis are history.
+        if hasStop, lines != nil { restarts.add(stop: now) }
+        // At most a quarter of the time goes to reading, so that a fast log is not slowed.
+        let rest = max(Self.pause, (.now - now) * 3)
+        if !bytes.isEmpty || logs.records > known { lines = answer(of: logs) }
+        due = .now + rest
+      }
+      guard let lines else { continue }
+      if let stop = history?.lastStop { restarts.add(stop: stop) }
       let analysis = history.flatMap { project.answer(beside: lines, $0) }
-      let stops = session.pipedStops.merging(history?.stops ?? [:], uniquingKeysWith: max)
-      let restarting = stops.filter { .now - $0.value < AnswerGate.restartTime }.keys.sorted()
-      offer(analysis ?? reading(of: lines), restarting, to: &gate)
-      return false
+      offer(
+        analysis ?? lines.reading, stopped: analysis == nil ? lines.stopped : [],
+        isRestarting: restarts.areUnderWay(at: now), to: &gate)
     }
   }
 
-  private func reading(of lines: TriageRun.Outcome) -> BundleReading {
-    var reading = BundleReading(intake: EvidenceIntake(paths: []), outcome: lines)
+  private func answer(of logs: LiveLogs) -> LineAnswer? {
+    guard logs.records > 0 else { return nil }
+    var evidence = StackEvidence()
+    logs.describe(in: &evidence)
+    let pass = logs.pass
+    let outcome = TriageConclusion(knowledge.value).outcome(
+      of: evidence, pass, product: WeaviateAnalyzer())
+    var reading = BundleReading(intake: EvidenceIntake(paths: []), outcome: outcome)
     reading.outcome.report.isLive = true
     if unread.withLock({ $0.hasDroppedLines }) {
       reading.outcome.report.markIncomplete(by: [
@@ -89,24 +115,35 @@ package final class PipeWatch: Sendable {
       ProjectChoice(from: ".", environment)?.learn(into: &redactor, environment)
       origin?.history?.learn(into: &redactor)
     }
-    return reading
+    let stopped = pass.containers.filter { $0.value.allSatisfy(\.activity.endsWithStop) }
+    return (reading, stopped.keys.sorted())
   }
 
-  private func offer(_ reading: BundleReading, _ restarting: [String], to gate: inout AnswerGate) {
-    let isBroken = reading.outcome.report.assessment.isBroken
-    let dangers = reading.outcome.report.assessment.remedies.compactMap(\.danger)
-    switch gate.take(
-      reading.outcome.gist + dangers, isBroken: isBroken, isRestarting: !restarting.isEmpty,
-      at: .now)
+  private func offer(
+    _ reading: BundleReading, stopped: [String], isRestarting: Bool, to gate: inout AnswerGate
+  ) {
+    let assessment = reading.outcome.report.assessment
+    let verdict = assessment.verdict.rawValue
+    if assessment.isBroken, isRestarting {
+      guard gate.admits([verdict], at: .now) else { return }
+      announce(
+        "\(verdict.uppercased())  Containers stop or restart; the cause follows once they have settled."
+      )
+    } else if !assessment.isBroken, !stopped.isEmpty {
+      guard gate.admits(["stopped"] + stopped, at: .now) else { return }
+      announce(
+        "STOPPED  \(SanitizedText.line(Phrase.list(stopped, max: 3))) exited, and logged nothing since."
+      )
+    } else if gate.admits(reading.outcome.gist + assessment.remedies.compactMap(\.danger), at: .now)
     {
-    case .show:
       shown.withLock { $0.take(reading, at: .systemTime) }
       show(reading)
-    case .announceRestarts: announce(restarting, isBroken)
-    case .wait: break
     }
   }
 }
+
+/// What the lines of a pipe say by themselves, and the services whose logs all end with a stop.
+typealias LineAnswer = (reading: BundleReading, stopped: [String])
 
 extension TriageRun.Outcome {
   /// What makes an answer another one; counts, times and the phases of a crash loop do not.

@@ -20,8 +20,8 @@ struct ProjectAnswers {
   private var discarded = 0
   private var due = ContinuousClock.now
   private var analysed: (gist: [String], changes: Int) = ([], 0)
-  /// Whether the lines show a fault, and when that last changed.
-  private var lines: (isBroken: Bool, since: ContinuousClock.Instant)?
+  /// Whether the lines show a fault, what they show as stopped, and when that last changed.
+  private var lines: (isBroken: Bool, stopped: [String], since: ContinuousClock.Instant)?
 
   /// The shortest time between analyses of a stack in which nothing changes, broken or not.
   private static let pause: (broken: Duration, well: Duration) = (.seconds(4), .seconds(20))
@@ -36,12 +36,12 @@ struct ProjectAnswers {
   }
 
   /// The newest analysis, unless the lines have turned against it since it began.
-  mutating func answer(beside outcome: TriageRun.Outcome, _ history: ProjectHistory)
-    -> BundleReading?
-  {
+  mutating func answer(beside answer: LineAnswer, _ history: ProjectHistory) -> BundleReading? {
+    let (outcome, lastStop) = (answer.reading.outcome, history.lastStop)
     let (now, isBroken) = (ContinuousClock.now, outcome.report.assessment.isBroken)
-    if lines?.isBroken != isBroken { lines = (isBroken, now) }
-    let lastStop = history.stops.values.max()
+    if lines?.isBroken != isBroken || lines?.stopped != answer.stopped {
+      (lines, due) = ((isBroken, answer.stopped, now), now)
+    }
     if let result = background.take() { take(result, lastStop: lastStop) }
     // A crash loop has events all the time.
     let isRested = now >= (latest?.began ?? now) + Self.pause.broken
@@ -53,7 +53,7 @@ struct ProjectAnswers {
       analysed = (outcome.gist, history.changes)
     }
     guard let latest, let reading = latest.reading else { return nil }
-    let agrees = reading.outcome.report.assessment.isBroken == isBroken
+    let agrees = reading.outcome.report.assessment.isBroken == (isBroken || !answer.stopped.isEmpty)
     guard agrees || latest.began >= lines?.since ?? now else { return nil }
     reviewed = reviewing.take()?.reading ?? reviewed
     if reviewed?.outcome.gist == reading.outcome.gist { return reviewed }

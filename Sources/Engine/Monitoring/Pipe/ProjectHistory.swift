@@ -21,8 +21,8 @@ package struct ProjectHistory: Sendable {
   /// The oldest first.
   private var containers: [Container] = []
   private var events = LineWindow(kept: (first: 0, newest: 1 << 20))
-  /// When somebody last stopped or created a container of each service.
-  private(set) var stops: [String: ContinuousClock.Instant] = [:]
+  /// When somebody last stopped or created a container.
+  private(set) var lastStop: ContinuousClock.Instant?
   /// The number of events so far that may change the answer.
   private(set) var changes: Int = 0
 
@@ -46,7 +46,7 @@ package struct ProjectHistory: Sendable {
     case .event(let event, let line) where Self.keptActions.contains(event.action):
       events.append(line + [0x0A])
       changes += 1
-      if ["kill", "stop", "create"].contains(event.action) { stops[event.service] = .now }
+      if ["kill", "stop", "create"].contains(event.action) { lastStop = .now }
       if event.action == "destroy" { remove(event.container) }
     default: break
     }

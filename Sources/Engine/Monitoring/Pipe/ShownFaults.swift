@@ -9,9 +9,10 @@ import ReportModel
 struct ShownFaults {
   private struct Entry {
     let roots: [String]
-    let gist: [String]
+    /// The causes that only the project showed.
+    let causes: [String]
     let time: Timestamp
-    let text: String
+    let summary: (text: String, change: String?)
     let isOfProject: Bool
     var isOver = false
   }
@@ -20,6 +21,8 @@ struct ShownFaults {
   private var dropped = 0
 
   private static let maxEntries = 20
+  /// The seconds after the last failure of an outage in which it may still be shown.
+  private static let maxDelay = 15.0
 
   /// Takes an answer as it is shown; it replaces what the lines alone said of the same fault.
   mutating func take(_ reading: BundleReading, at time: Timestamp) {
@@ -29,33 +32,48 @@ struct ShownFaults {
       return
     }
     // The secrets are hidden now, while the settings still have them.
-    var redactor = Redactor()
-    redactor.naming = { _, kind, _ in "<\(kind.rawValue)>" }
+    var redactor = Redactor(isNumbered: false)
     redactor.keep(reading.outcome.report.meaningfulNames)
     reading.learn(into: &redactor)
-    let text = reading.outcome.report.redacted(by: &redactor).faultSummary
+    let summary = reading.outcome.report.redacted(by: &redactor).faultSummary
     let isOfProject = !reading.outcome.containers.isEmpty
     var since = time
     while isOfProject, let last = entries.last, !last.isOver, !last.isOfProject {
       since = entries.removeLast().time
     }
-    let gist = reading.outcome.gist
-    guard !entries.contains(where: { !$0.isOver && $0.gist == gist }) else { return }
     let roots = assessment.incidents.map(\.root)
+    let causes = assessment.causes.filter { isOfProject && $0.confidence > .possible }.map(\.id)
+    let open = entries.filter { !$0.isOver }
+    let isKnown =
+      !open.isEmpty && Set(open.flatMap { $0.roots + $0.causes }).isSuperset(of: roots + causes)
+    guard !isKnown else { return }
     entries.append(
-      Entry(roots: roots, gist: gist, time: since, text: text, isOfProject: isOfProject))
+      Entry(roots: roots, causes: causes, time: since, summary: summary, isOfProject: isOfProject))
     guard entries.count > Self.maxEntries else { return }
     entries.removeFirst()
     dropped += 1
   }
 
-  /// A sentence for each fault, apart from those that the last report has as present ones.
+  /// A sentence for each fault, with only what the last report does not tell itself.
   func notes(beside assessment: Assessment) -> [String] {
     let present = Set(assessment.incidents.map(\.root))
     let past = entries.filter { entry in
       entry.isOver || !assessment.isBroken || !present.isSuperset(of: entry.roots)
     }
     return (dropped > 0 ? ["Not listed: \(Phrase.count(dropped, "earlier answer"))."] : [])
-      + past.map { "Shown at \(WatchPage.clock($0.time)) UTC: \($0.text)" }
+      + past.compactMap { note(on: $0, beside: assessment) }
+  }
+
+  private func note(on entry: Entry, beside assessment: Assessment) -> String? {
+    let told = assessment.recovered.filter {
+      $0.outage?.overlaps(entry.time, nil, within: Self.maxDelay) == true
+    }
+    let isTold =
+      !told.isEmpty && entry.roots.allSatisfy { root in told.contains { $0.root == root } }
+      && (entry.summary.change != nil || Set(told.map(\.id)).isSuperset(of: entry.causes))
+    let (clock, change) = (WatchPage.clock(entry.time), entry.summary.change)
+    if isTold { return change.map { "Changed before the fault shown at \(clock) UTC: \($0)" } }
+    return "Shown at \(clock) UTC: \(entry.summary.text)"
+      + (change.map { "; changed: " + $0 } ?? "")
   }
 }

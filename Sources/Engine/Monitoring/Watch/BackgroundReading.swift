@@ -5,6 +5,8 @@ import Synchronization
 final class BackgroundReading<Value: Sendable>: Sendable {
   private let state = Mutex((isBusy: false, result: Value?.none))
 
+  var isBusy: Bool { state.withLock { $0.isBusy } }
+
   /// Starts a read, unless one is running.
   func begin(_ read: @escaping @Sendable () -> Value) -> Bool {
     guard state.withLock({ !exchange(&$0.isBusy, with: true) }) else { return false }

@@ -1,5 +1,6 @@
 import Collecting
 import Analysis
+import Docker
 import Failures
 import Findings
 import Intake
@@ -16,16 +17,18 @@ struct LiveLogs {
   private var part: LogPart
   private var images: [(service: String, image: String)] = []
   private var readers: [String: LogReader] = [:]
+  /// The log that each container writes to, by its id: one for each replica, across recreations.
+  private var logs: [String: String] = [:]
+  /// The service of each log.
   private var services: [String: String] = [:]
   /// The containers that were removed last, the oldest first.
   private var removed: [String] = []
   private var recent: [String: RecentRecords] = [:]
-  /// Bytes read so far, by service.
-  private var bytes: [String: Int] = [:]
+  /// What was read so far, by service.
+  private var sizes: [String: (bytes: Int, records: Int)] = [:]
+  private let combined = LogReader(options: .init(isLive: true))
   private var paste = PasteStream()
   private var namesContainers = false
-  /// When each container last wrote, to flush records that wait for a next line.
-  private var lastWrites: [String: ContinuousClock.Instant] = [:]
   /// Whether a piped record without a time gets that of its arrival.
   var stampsArrivals = true
   /// Records so far.
@@ -37,8 +40,6 @@ struct LiveLogs {
 
   /// A host that runs jobs makes containers with new names without end.
   static let maxRemoved = 50
-  /// The idle time after which a pending record is flushed.
-  private static let idleTime = Duration.milliseconds(250)
   /// The container name for piped input that has none.
   var unnamed = "input"
 
@@ -49,55 +50,58 @@ struct LiveLogs {
 
   /// The summary of the logs so far.
   var pass: LogPass {
-    let services = part.spans.map { ($0.service, $0.service) }
-    let names = LogPass.Names(
-      services: Dictionary(services) { first, _ in first }, images: images)
-    return LogPass([part], index, names: names)
+    LogPass([part], index, names: LogPass.Names(services: services, images: images))
   }
 
-  /// What was read, one input for each service.
-  var inputs: [InputSummary] {
-    part.spans.map { span in
+  /// Adds what was read, one input for each service, and compose's own output.
+  func describe(in evidence: inout StackEvidence) {
+    evidence.isStopExpected = true
+    evidence.inputs = loggedServices.map { service in
       InputSummary(
-        path: "logs/\(span.service).log", format: "docker logs", bytes: bytes[span.service] ?? 0,
-        lines: span.records, records: span.records)
+        path: "logs/\(service).log", format: "docker logs", bytes: sizes[service]?.bytes ?? 0,
+        lines: records(of: service), records: records(of: service))
     }
+    guard !paste.messages.isEmpty else { return }
+    evidence.engine.messages = .init(
+      EngineMessage.list(output: paste.messages), source: "docker compose")
   }
-
-  /// Compose's own output.
-  var composeOutput: [UInt8] { paste.messages }
 
   /// The services that have written a line.
-  var loggedServices: [String] { part.spans.map(\.service).sorted() }
+  var loggedServices: [String] { sizes.keys.sorted() }
 
   /// Records of a service so far.
-  func records(of service: String) -> Int {
-    part.spans.first { $0.service == service }?.records ?? 0
-  }
+  func records(of service: String) -> Int { sizes[service]?.records ?? 0 }
 
   /// The errors of the last ten minutes by service; an interval above a minute gives its average.
   func errorsPerMinute(until now: Timestamp) -> [String: [Int]] {
-    part.activities.mapValues { activity in
+    let byLog = part.activities.map { log, activity -> (String, [Int]) in
       let counts = activity.intervals.widened(to: 60)
-      return (Int64(-9)...0).map { minute in
+      let minutes = (Int64(-9)...0).map { minute in
         let index = now.adding(seconds: 60 * minute).index(ofLength: counts.length)
         let errors = counts.all.last { $0.index == index }?.counts.errors ?? 0
         return Int((Double(errors) * 60 / Double(counts.length)).rounded(.up))
       }
+      return (services[log] ?? log, minutes)
     }
+    return Dictionary(byLog) { one, other in zip(one, other).map(+) }
   }
 
   /// Registers the service and the image of a container.
-  mutating func note(_ id: String, service: String, image: String) {
-    if !service.isEmpty { services[id] = service }
-    guard !service.isEmpty, !image.isEmpty,
-      !images.contains(where: { $0.service == service && $0.image == image })
-    else { return }
-    images.append((service, image))
+  mutating func note(_ id: String, name: String = "", service: String, image: String) {
+    guard !service.isEmpty else { return }
+    var log = ContainerName.replica(name, of: service) ?? service
+    // A plain container may be called like the replica of a service.
+    if services[log] ?? service != service { log = id }
+    (logs[id], services[log]) = (log, service)
+    if !image.isEmpty, !images.contains(where: { $0 == (service, image) }) {
+      images.append((service, image))
+    }
   }
 
   /// The service of a container, or the start of its id.
-  func service(of id: String) -> String { services[id] ?? String(id.prefix(12)) }
+  func service(of id: String) -> String { services[log(of: id)] ?? log(of: id) }
+
+  private func log(of id: String) -> String { logs[id] ?? String(id.prefix(12)) }
 
   // MARK: Recent lines
 
@@ -113,44 +117,36 @@ struct LiveLogs {
     recent[service]?.lines(index, &redactor) ?? []
   }
 
-  /// Forgets the symptoms of a service whose new container has not written yet.
+  /// Forgets the symptoms of a service, apart from the logs to which some containers have written.
   ///
   /// Findings stay, with their times.
-  mutating func forgetSymptoms(of service: String, before container: String) {
-    if readers[container] == nil { part.activities[service]?.forgetSymptoms() }
+  mutating func forgetSymptoms(of service: String, except containers: [String]) {
+    let kept = containers.filter { readers[$0] != nil }.map(log(of:))
+    for (log, owner) in services where owner == service && !kept.contains(log) {
+      part.activities[log]?.forgetSymptoms()
+    }
   }
 
   // MARK: Reading
 
   /// Reads whole lines of a container.
   mutating func take(_ bytes: UnsafeRawBufferPointer, of id: String) {
-    let service = service(of: id)
-    let reader = readers[id] ?? LogReader(options: Self.options(service))
+    let log = log(of: id)
+    let reader = readers[id] ?? LogReader(options: .init(container: log, isLive: true))
     readers[id] = reader
-    lastWrites[id] = .now
-    self.bytes[service, default: 0] += bytes.count
-    reader.consume(ByteText(bytes)) { accept($0, service) }
+    reader.consume(ByteText(bytes)) { accept($0, in: log) }
   }
 
-  /// Reads a stream whose lines name their containers, such as compose's output.
+  /// Reads a stream whose lines name their containers, such as compose's output; it ends with no bytes.
   mutating func takeCombined(_ bytes: UnsafeRawBufferPointer) {
-    paste.pass(ByteText(bytes)).withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
-  }
-
-  private mutating func readCombined(_ bytes: UnsafeRawBufferPointer) {
-    let reader = readers["-"] ?? LogReader(options: Self.options(nil))
-    readers["-"] = reader
-    lastWrites["-"] = .now
-    if paste.hasPrefixes { reader.expectComposePrefixes() }
-    reader.consume(ByteText(bytes)) { acceptCombined($0) }
+    let lines = bytes.isEmpty ? paste.finish() : paste.pass(ByteText(bytes))
+    if paste.hasPrefixes { combined.expectComposePrefixes() }
+    lines.withUnsafeBytes { combined.consume(ByteText($0)) { acceptCombined($0) } }
+    if bytes.isEmpty { combined.finish { acceptCombined($0) } }
   }
 
   /// Flushes the pending record of a container whose run has ended.
-  mutating func endRun(of id: String) {
-    let service = service(of: id)
-    readers[id]?.flush { accept($0, service) }
-    lastWrites[id] = nil
-  }
+  mutating func endRun(of id: String) { readers[id]?.flush { accept($0, in: log(of: id)) } }
 
   /// Releases a removed container; its records stay in the analysis until many more are removed.
   ///
@@ -162,46 +158,30 @@ struct LiveLogs {
     guard removed.count > Self.maxRemoved else { return nil }
     let oldest = removed.removeFirst()
     // The last lines of a container may come after its removal.
-    (readers[oldest], lastWrites[oldest]) = (nil, nil)
-    guard let service = services.removeValue(forKey: oldest), !services.values.contains(service)
+    readers[oldest] = nil
+    guard let log = logs.removeValue(forKey: oldest), !logs.values.contains(log) else { return nil }
+    part.forget(log)
+    guard let service = services.removeValue(forKey: log), !services.values.contains(service)
     else { return nil }
-    part.forget(service)
-    (recent[service], bytes[service]) = (nil, nil)
+    (recent[service], sizes[service]) = (nil, nil)
     images.removeAll { $0.service == service }
     return service
   }
 
   /// Flushes the records of idle containers.
-  mutating func flushIdle(_ now: ContinuousClock.Instant = .now) {
-    for (id, time) in lastWrites where now - time > Self.idleTime {
-      lastWrites[id] = nil
-      let service = service(of: id)
-      readers[id]?.flush { record in
-        if id == "-" { acceptCombined(record) } else { accept(record, service) }
-      }
-    }
-  }
-
-  /// Ends a stream: its last line needs no line feed.
-  mutating func finishCombined() {
-    paste.finish().withUnsafeBytes { if !$0.isEmpty { readCombined($0) } }
-    readers["-"]?.finish { acceptCombined($0) }
+  mutating func flushIdle() {
+    for (id, reader) in readers { reader.flushIdle { accept($0, in: log(of: id)) } }
+    combined.flushIdle { acceptCombined($0) }
   }
 
   /// Removes and returns the exits that compose reported.
   mutating func takeEnds() -> [(service: String, status: Int)] { exchange(&ends, with: []) }
 
-  private static func options(_ service: String?) -> LogReader.Options {
-    var options = LogReader.Options(container: service)
-    options.isLive = true
-    return options
-  }
-
   private mutating func acceptCombined(_ record: Record) {
     if record.container == nil, let exit = ComposeExit(record.text) {
-      let service = ContainerName.service(from: exit.name)
-      part.take(exit, in: record, path: "-", container: service)
-      ends.append((service, exit.status))
+      let log = exit.container(among: services.keys) ?? exit.name
+      part.take(exit, in: record, path: "-", container: log)
+      ends.append((ContainerName.service(from: log), exit.status))
       return
     }
     guard record.container != nil || !namesContainers else {
@@ -209,16 +189,20 @@ struct LiveLogs {
       return paste.note(record.text)
     }
     namesContainers = record.container != nil
-    let service = record.container.map(ContainerName.service) ?? unnamed
-    bytes[service, default: 0] += record.text.count
+    let log = record.container ?? unnamed
+    if services[log] == nil { services[log] = ContainerName.service(from: log) }
     var record = record
     if stampsArrivals { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
-    accept(record, service)
+    accept(record, in: log)
   }
 
-  private mutating func accept(_ record: Record, _ service: String) {
+  private mutating func accept(_ record: Record, in log: String) {
+    let service = services[log] ?? log
+    let size = sizes[service] ?? (0, 0)
+    sizes[service] = (size.bytes + record.text.count + 1, size.records + 1)
     records += 1
-    recent[service, default: RecentRecords()].add(ViewedRecord(record, service: service))
-    if part.take(record, path: "logs/\(service).log", container: service) { notableRecords += 1 }
+    recent[service, default: RecentRecords()].add(
+      ViewedRecord(record, service: service, replica: log))
+    if part.take(record, path: "logs/\(service).log", container: log) { notableRecords += 1 }
   }
 }

@@ -27,19 +27,8 @@ extension WatchDisplay {
   package var keys: FileDescriptor? { nil }
   package var showsLoad: Bool { false }
   package var isExitRequested: Bool { false }
+  package var isDue: Bool { false }
   package func readKeys() -> Bool { false }
-}
-
-/// Shows nothing.
-package final class SilentDisplay: WatchDisplay {
-  package let isDue: Bool = false
-
-  package init() {}
-
-  package func show(_ finding: WatchFinding) {}
-  package func show(_ diagnosis: WatchDiagnosis) {}
-  package func show(_ change: WatchChange) {}
-  package func note(_ text: String) {}
   package func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {}
   package func close() {}
 }

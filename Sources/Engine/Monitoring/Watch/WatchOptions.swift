@@ -7,10 +7,6 @@ package import Live
 package struct WatchOptions {
   package var names: [String] = []
   package var readsInput = false
-  /// Returns the new bytes of an input that an analysis reads; nil to read standard input itself.
-  ///
-  /// As in that analysis, the lines are then judged by their own times, not by their arrival.
-  var copiedInput: (() -> [UInt8])?
   package var choice = ContainerChoice()
   /// The options of compose that the user gave.
   package var project = ProjectChoice.Options()

@@ -77,11 +77,10 @@ extension WatchSession {
       let requestedAt = now
       let isBegun = inspecting.begin { [source] in
         let reading = source.read(containers, queriesNodes: false)
-        guard reading.inspections.isEmpty,
-          let listed = try? source.program.query(.list(ContainerChoice()))
+        guard reading.inspections.isEmpty, let listed = try? source.program.containers()
         else { return (reading, requestedAt, []) }
         // One removed container makes the engine reject the whole request.
-        let existing = Set(ListedContainer.list(listed).map(\.id))
+        let existing = Set(listed.map(\.id))
         let left = containers.filter(existing.contains)
         return (
           source.read(left, queriesNodes: false), requestedAt,
@@ -115,7 +114,8 @@ extension WatchSession {
     evidence = source.evidence(of: reading)
     learnSecrets(reading.inspections)
     for container in reading.inspections {
-      logs.note(container.id, service: container.service, image: container.image)
+      logs.note(
+        container.id, name: container.name, service: container.service, image: container.image)
     }
     stack.take(reading.inspections, requestedAt: requestedAt)
     markStale()
@@ -173,7 +173,7 @@ extension WatchSession {
     markStale()
     lastEventTime = .now
     if event.action == "die" { undiagnosedExit = undiagnosedExit ?? .now }
-    logs.note(event.container, service: event.service, image: event.image)
+    logs.note(event.container, name: event.name, service: event.service, image: event.image)
     if let change = change(event, before) { display.show(change) }
     if event.action == "create" || stack.container(event.container)?.isStopRequested == true
       || before?.isStopRequested == true
@@ -181,17 +181,17 @@ extension WatchSession {
       notifier?.noteDeployment(in: event.project)
       fullAnalyses?.repeatSoon()
     }
+    let running = stack.inspections.filter { $0.service == event.service && $0.state.isUp }.map(
+      \.id)
     switch event.action {
     case "start":
       // The lines of a replaced container do not apply to the new one.
-      let isReplacement = !stack.inspections.contains {
-        $0.service == event.service && $0.id != event.container && $0.state.isUp
-      }
-      if before?.inspection.state.started == nil, isReplacement {
-        logs.forgetSymptoms(of: logs.service(of: event.container), before: event.container)
+      if before?.inspection.state.started == nil {
+        logs.forgetSymptoms(of: event.service, except: running)
       }
       (wantsInspection, wantsNodes) = (true, true)
     case "destroy":
+      if !running.isEmpty { logs.forgetSymptoms(of: event.service, except: running) }
       if let service = logs.forget(event.container) {
         events.removeAll { $0.service == service }
         reportedFindings.forget(service: service)

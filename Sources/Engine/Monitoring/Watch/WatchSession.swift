@@ -34,8 +34,6 @@ package final class WatchSession {
   var events: [ContainerEvent] = []
   /// The record counts of services that compose reported as exited and that have not written since.
   var recordsAtExit: [String: Int] = [:]
-  /// When a copied pipe last reported an exit that a stop may have caused, by service.
-  private(set) var pipedStops: [String: ContinuousClock.Instant] = [:]
 
   let inspecting = BackgroundReading<
     (reading: LiveEvidence.Reading, requestedAt: Timestamp, gone: [String])
@@ -79,7 +77,6 @@ package final class WatchSession {
   private var reportedErrors = -1
   private var isStale = true
   private var inputEnded = false
-  private var nextCopy = ContinuousClock.now
 
   /// The minimum interval between checks for findings, which are reported within a second.
   private static let findingsEvery = Duration.milliseconds(200)
@@ -102,9 +99,6 @@ package final class WatchSession {
     notifier = Notifier(options, knowledge, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
-    logs.stampsArrivals = options.copiedInput == nil
-    // The answers of a pipe use the name that its report has.
-    if options.copiedInput != nil { logs.unnamed = "stdin" }
   }
 
   /// Lets a watch of whole projects remember their good states, and take readings.
@@ -123,16 +117,12 @@ package final class WatchSession {
     let follower = StackFollower(
       program: source.program, choice: options.choice, names: options.names, tail: options.tail,
       since: options.since)
-    if !options.readsInput {
+    do {
       defer { follower.stop() }
-      do {
-        if let message = begin(try follower.start(), follower) { return message }
-      } catch {
-        return "\(error.reason); for a saved log: logtriage analyze FILE"
-      }
+      if !options.readsInput, let message = begin(try follower.start(), follower) { return message }
       loop(follower, takeReportRequest, isEnded)
-    } else {
-      loop(follower, takeReportRequest, isEnded)
+    } catch {
+      return "\(error.reason); for a saved log: logtriage analyze FILE"
     }
     finish()
     return nil
@@ -141,12 +131,10 @@ package final class WatchSession {
   private func loop(
     _ follower: StackFollower, _ takeReportRequest: () -> Bool, _ isEnded: () -> Bool
   ) {
-    let input =
-      options.readsInput && options.copiedInput == nil ? [FileDescriptor.standardInput] : []
+    let input = options.readsInput ? [FileDescriptor.standardInput] : []
     while !isEnded(), !display.isExitRequested, !isOver {
       let ready = follower.poll(100, others: input + [display.keys].compactMap { $0 }) { take($0) }
       if ready.contains(.standardInput) { readInput() }
-      if let copy = options.copiedInput { read(copy) }
       if let keys = display.keys, ready.contains(keys), display.readKeys() {
         writeRequestedReport()
       }
@@ -172,28 +160,8 @@ package final class WatchSession {
     let count = chunk.withUnsafeMutableBytes {
       (try? FileDescriptor.standardInput.read(into: $0)) ?? 0
     }
-    if count > 0 {
-      chunk[..<count].withUnsafeBytes { logs.takeCombined($0) }
-    } else {
-      logs.finishCombined()
-      inputEnded = true
-    }
-  }
-
-  /// Spends at most a quarter of the time on a copy, so that a fast log is not slowed.
-  private func read(_ copy: () -> [UInt8]) {
-    let start = ContinuousClock.now
-    guard start >= nextCopy, case let bytes = copy(), !bytes.isEmpty else { return }
-    for offset in stride(from: 0, to: bytes.count, by: 1 << 16) {
-      bytes[offset...].prefix(1 << 16).withUnsafeBytes { logs.takeCombined($0) }
-    }
-    pipedStops = pipedStops.filter { start - $0.value < AnswerGate.restartTime }
-    // The exits before the first diagnosis are history.
-    for end in logs.takeEnds() where present != nil && [0, 130, 137, 143].contains(end.status) {
-      pipedStops[end.service] = start
-    }
-    nextCopy = start + (.now - start) * 4
-    markStale()
+    chunk[..<count].withUnsafeBytes { logs.takeCombined($0) }
+    inputEnded = count == 0
   }
 
   private func update() {
@@ -219,12 +187,9 @@ package final class WatchSession {
   private var pauseToDiagnosis: Duration? {
     // The engine reports an exit before the last lines of the run, which name its cause.
     if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
-    if present == nil, options.copiedInput != nil { return Self.lastLinesWithin }
-    let hasNewLines = logs.records != concludedRecords
-    if options.copiedInput != nil, isStale || hasNewLines { return Self.diagnosisEvery / 2 }
     if isStale { return Self.diagnosisEvery }
     // Work that has stalled may write no further line.
-    let isQuiet = present?.assessment.verdict == .healthy && !hasNewLines
+    let isQuiet = present?.assessment.verdict == .healthy && logs.records == concludedRecords
     return isQuiet ? Self.againEvery * 3 : Self.againEvery
   }
 
@@ -235,16 +200,12 @@ package final class WatchSession {
     (concluded, concludedRecords) = (.now, logs.records)
     (isStale, undiagnosedExit) = (false, nil)
     evidence.engine.events = .init(events, source: "docker events")
-    evidence.now = logs.stampsArrivals ? now : nil
+    evidence.now = now
     if !options.readsInput {
       evidence.engine.inspections = .init(stack.inspections, source: "docker inspect")
       evidence.engine.checks = .init(fullAnalyses?.readings ?? [], source: ChecksFile.name)
-    } else if !logs.composeOutput.isEmpty {
-      evidence.engine.messages = .init(
-        EngineMessage.list(output: logs.composeOutput), source: "docker compose")
     }
-    evidence.isStopExpected = true
-    evidence.inputs = logs.inputs
+    logs.describe(in: &evidence)
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
     let diagnosis = PresentDiagnosis(
       outcome: conclusion.outcome(of: evidence, logs.pass, product: product))

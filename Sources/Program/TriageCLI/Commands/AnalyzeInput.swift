@@ -103,10 +103,8 @@ enum AnalyzeInput {
 
   /// Whether the engine has containers that were started from a folder.
   private static func hasContainers(_ folder: String, _ terminal: Terminal) -> Bool {
-    let program = DockerProgram(environment: terminal.environment)
-    guard let listing = try? program.query(.list(ContainerChoice())) else { return false }
-    return ProjectChoice(folder: folder).name(
-      among: ListedContainer.list(listing), terminal.environment) != nil
+    let listed = try? DockerProgram(environment: terminal.environment).containers()
+    return ProjectChoice(folder: folder).name(among: listed ?? [], terminal.environment) != nil
   }
 
   /// Whether a word may be the name of a container: it is no file, and no path.

@@ -136,10 +136,8 @@ struct PipeAnalysis: Sendable {
       } else {
         CommandLineProgram.writeError(answer)
       }
-    } announce: { services, isBroken in
-      let text =
-        "\(SanitizedText.line(Phrase.list(services, max: 3))) stopped or restarting; waiting"
-      if let screen { screen.show(remark: text, isBroken: isBroken) } else { writeHeading(text) }
+    } announce: { verdict in
+      if let screen { screen.show(verdict) } else { writeHeading(verdict) }
     }
   }
 

@@ -74,13 +74,15 @@ struct RecordSource {
   }
 
   /// The records of the wanted services, not yet filtered.
-  mutating func records(of intake: EvidenceIntake, withEvents: Bool) throws
+  mutating func records(of intake: EvidenceIntake, withEvents: Bool, withRemarks: Bool = false)
+    throws
     -> (records: MergedRecords, chosen: ChosenLogs)
   {
     let logs = LogView(intake, temporaryFolder: context.environment["TMPDIR"])
     guard !logs.isEmpty else { throw noLog }
     let chosen = logs.resolving(selection)
-    let records = logs.records(withEvents: withEvents, of: chosen.isWanted)
+    let records = logs.records(
+      withEvents: withEvents, withRemarks: withRemarks, of: chosen.isWanted)
     if let error = chosen.missingService(among: records.services) { throw error }
     redactor.keep(records.services)
     return (records, chosen)

@@ -59,19 +59,21 @@ extension ViewCommand {
       choice: ContainerChoice(project: project), names: names,
       tail: pastLines, since: since?.description)
     defer { follower.stop() }
-    var services = Dictionary(try follower.start().map { ($0.id, $0.service) }) { first, _ in first
+    var live = LiveRecords()
+    for listed in try follower.start() {
+      live.name(listed.id, container: listed.name, service: listed.service)
     }
     // The past of all containers is one batch, so that it is sorted.
     let sorted = ContinuousClock.now + .milliseconds(700)
-    try follow(intake, services: Set(containers.map(\.service))) { live in
+    try follow(intake, services: Set(containers.map(\.service)), live: live) { live in
       repeat {
         _ = follower.poll(100) { happening in
           switch happening {
           case .lines(let id, let bytes):
-            live.read(ByteText(bytes), of: id, service: services[id] ?? String(id.prefix(12)))
+            live.read(ByteText(bytes), of: id, service: String(id.prefix(12)))
           case .runEnded(let id): live.end(id)
           case .event(let event, _):
-            services[event.container] = event.service
+            live.name(event.container, container: event.name, service: event.service)
             if !words.has("--raw"), let record = ViewedRecord(event) { live.add(event: record) }
           case .logBroken(_, let why, _), .engineLost(_, let why):
             CommandLineProgram.writeError("warning: \(SanitizedText.line(why)); trying again\n")
@@ -120,13 +122,13 @@ extension ViewCommand {
   /// Shows what each `step` has read, until it returns false, the output is gone, or Ctrl-C.
   private func follow(
     _ intake: EvidenceIntake = EvidenceIntake(paths: []), services: Set<String> = [],
-    step: (inout LiveRecords) throws -> Bool
+    live: LiveRecords = LiveRecords(), step: (inout LiveRecords) throws -> Bool
   ) throws {
     var selection = source.selection
     selection.now = Timestamp(rfc3339: Clock.now(context.environment))
     let chosen = LogView(intake).resolvingForNewLines(selection)
     var printer = self.printer(chosen, services: services.filter(chosen.isWanted))
-    var live = LiveRecords()
+    var live = live
     var goesOn = true
     Interruption.holdAll()
     while goesOn, !context.isInterrupted(), output.isOpen {

@@ -52,7 +52,8 @@ struct ViewCommand: Command {
   }
 
   private mutating func show(_ intake: EvidenceIntake) throws {
-    let (records, chosen) = try source.records(of: intake, withEvents: !words.has("--raw"))
+    let (records, chosen) = try source.records(
+      of: intake, withEvents: !words.has("--raw"), withRemarks: true)
     var printer = self.printer(chosen, services: records.services.filter(chosen.isWanted))
     var tail = words["--tail"].flatMap(Int.init).map { printer.last($0, of: records) }
     output.write(isPaged: !words.has("--no-pager")) {

@@ -38,7 +38,7 @@ enum WatchCommand: Command {
     let session = WatchSession(
       options, knowledge, source: source,
       display: words.has("--quiet")
-        ? SilentDisplay() : display(options, commandContext.terminal),
+        ? ObjectDisplay { _ in } : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
     session.addFullAnalyses(knowledge)
     if let problem = session.run(

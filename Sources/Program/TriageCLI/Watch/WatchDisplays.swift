@@ -39,7 +39,6 @@ final class PlainDisplay: WatchDisplay {
 /// One JSON object a line.
 final class ObjectDisplay: WatchDisplay {
   private let writeOutput: (String) -> Void
-  let isDue = false
 
   init(writeOutput: @escaping (String) -> Void) { self.writeOutput = writeOutput }
 
@@ -47,8 +46,6 @@ final class ObjectDisplay: WatchDisplay {
   func show(_ diagnosis: WatchDiagnosis) { writeOutput(WatchJSON.line(diagnosis) + "\n") }
   func show(_ change: WatchChange) { writeOutput(WatchJSON.line(change) + "\n") }
   func note(_ text: String) { writeOutput(WatchJSON.line(note: text) + "\n") }
-  func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {}
-  func close() {}
 }
 
 /// A full-screen display.

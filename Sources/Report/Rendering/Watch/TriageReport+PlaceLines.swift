@@ -3,16 +3,16 @@ import Findings
 package import ReportModel
 
 extension TriageReport {
-  /// The headline of each fault with its line and its change, for a later report to recall.
-  package var faultSummary: String {
-    let faults = Answer(self).faults.prefix(3).map { fault in
-      let line = fault.quotes.first.map { " (\($0.text(width: 140)))" } ?? ""
-      let change = fault.changes.first.map { change in
-        "; changed: " + change.name + change.rows.prefix(2).map { ", line " + $0.text }.joined()
-      }
-      return fault.headline + line + (change ?? "")
+  /// The headline of each fault with its line, and the edit before them, for a later report to recall.
+  package var faultSummary: (text: String, change: String?) {
+    let faults = Answer(self).faults.prefix(3)
+    let texts = faults.map { fault in
+      fault.headline + (fault.quotes.first.map { " (\($0.text(width: 140)))" } ?? "")
     }
-    return faults.isEmpty ? assessment.sentence : faults.joined(separator: ". ")
+    let change = faults.flatMap(\.changes).first.map { change in
+      change.name + change.rows.prefix(2).map { ", line " + $0.text }.joined()
+    }
+    return (texts.isEmpty ? assessment.sentence : texts.joined(separator: ". "), change)
   }
 
   /// For a notification: the line of a file and the change that the report shows for an incident.

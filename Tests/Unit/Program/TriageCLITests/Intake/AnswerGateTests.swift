@@ -4,22 +4,15 @@ import Testing
 
 /// When a followed pipe shows an answer.
 @Suite struct AnswerGateTests {
-  /// Each letter is the answer of one second, a capital while a service restarts; x to z are faults.
+  /// Each letter is the answer of one second; x to z are faults.
   ///
-  /// The result has the answers that are shown, and `!` for an announcement.
+  /// The result has the answers that are shown.
   private static func shown(_ seconds: String) -> String {
     var gate = AnswerGate()
     let start = ContinuousClock.now
     return seconds.enumerated().map { second, letter -> String in
-      let answer = letter.lowercased()
-      switch gate.take(
-        [answer], isBroken: answer >= "x", isRestarting: letter.isUppercase,
-        at: start + .seconds(second))
-      {
-      case .show: return answer
-      case .announceRestarts: return "!"
-      case .wait: return ""
-      }
+      let gist = [letter >= "x" ? "faulty" : "healthy", String(letter)]
+      return gate.admits(gist, at: start + .seconds(second)) ? String(letter) : ""
     }.joined()
   }
 
@@ -31,13 +24,19 @@ import Testing
 
   @Test func aFaultOfOneMomentIsNotShown() { #expect(Self.shown("axaaaa") == "a") }
 
-  @Test func restartsAreAnnouncedOnceAndAwaited() { #expect(Self.shown("aBBBBBBBCCCccc") == "a!c") }
+  @Test(
+    arguments: [
+      ([], 0, false), ([0], 9, true), ([0], 11, false), ([0, 8, 0], 15, true),
+      ([0, 8, 16, 24, 32], 33, false), ([0, 60], 61, true),
+    ] as [([Int], Int, Bool)])
+  func causesWaitForRestartsButNotForEver(stops: [Int], second: Int, isWaiting: Bool) {
+    var restarts = Restarts()
+    let start = ContinuousClock.now
+    for stop in stops { restarts.add(stop: start + .seconds(stop)) }
+    #expect(restarts.areUnderWay(at: start + .seconds(second)) == isWaiting)
+  }
 
-  @Test func aRestartThatChangesNothingIsSilent() { #expect(Self.shown("aAAAAAAaaaaa") == "a") }
-
-  @Test func anAnnouncementIsFollowedByAnAnswer() { #expect(Self.shown("aBBaaaaaa") == "a!a") }
-
-  @Test(arguments: ["bc", "ba", "BB"]) func aStackThatNeverSettlesGetsAnAnswer(loop: String) {
+  @Test(arguments: ["bc", "ba"]) func aStackThatNeverSettlesGetsAnAnswer(loop: String) {
     #expect(Self.shown("a" + String(repeating: loop, count: 17)).contains("b"))
   }
 }
