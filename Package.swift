@@ -85,7 +85,7 @@ let package = Package(
     module("Core/CLibrary"),
     module("Core/Essentials"),
     module("Core/Platform", ["CLibrary"]),
-    module("Core/JSON"),
+    module("Core/JSON", ["Basics"]),
     module("Core/YAML", ["Basics", "JSON"]),
     module("Core/Redaction", ["Basics", "Essentials"]),
     module("Core/Findings", ["Basics", "Redaction"]),

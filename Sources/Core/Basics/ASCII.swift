@@ -6,6 +6,10 @@ extension UInt8 {
   @inlinable package var isLetter: Bool { (self | 0x20).isLower }
   @inlinable package var isAlphanumeric: Bool { isDigit || isLetter }
   @inlinable package var isHexDigit: Bool { isDigit || (self | 0x20) &- 0x61 < 6 }
+  /// The value of a hexadecimal digit.
+  @inlinable package var hexValue: UInt32? {
+    isHexDigit ? UInt32(isDigit ? self - 0x30 : (self | 0x20) - 0x57) : nil
+  }
   /// A space or a tab.
   @inlinable package var isBlank: Bool { self == 0x20 || self == 0x09 }
 

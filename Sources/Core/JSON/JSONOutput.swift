@@ -1,3 +1,5 @@
+import Basics
+
 /// A JSON value for writing; its objects keep the order of their members.
 package enum JSONOutput: Sendable {
   case null
@@ -53,12 +55,7 @@ package enum JSONOutput: Sendable {
     case .verbatim(let value): text += value
     case .string(let value): Self.quote(value, to: &text)
     case .array(let items) where items.allSatisfy(\.isScalar):
-      text += "["
-      for (index, item) in items.enumerated() {
-        if index > 0 { text += ", " }
-        item.write(to: &text, depth: depth)
-      }
-      text += "]"
+      text += "[" + items.map(\.line).joined(separator: ", ") + "]"
     case .array(let items):
       Self.block("[", "]", items, to: &text, depth: depth) { item, text in
         item.write(to: &text, depth: depth + 1)
@@ -113,8 +110,7 @@ package enum JSONOutput: Sendable {
       case 0x0d: text += "\\r"
       case 0x09: text += "\\t"
       case 0..<0x20, 0x7f..<0xa0, 0x2028, 0x2029:
-        let hex = String(scalar.value, radix: 16)
-        text += "\\u" + String(repeating: "0", count: 4 - hex.count) + hex
+        text += "\\u" + scalar.value.zeroPadded(to: 4, radix: 16)
       default: text.unicodeScalars.append(scalar)
       }
     }

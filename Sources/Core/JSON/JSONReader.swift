@@ -1,3 +1,5 @@
+import Basics
+
 /// Reads a JSON text in one pass over its bytes.
 ///
 /// It accepts the same texts as Foundation's decoder, which needs many seconds for the responses of
@@ -226,11 +228,8 @@ struct JSONReader {
   private mutating func hexadecimal() throws(SyntaxError) -> UInt32 {
     var code: UInt32 = 0
     for _ in 0..<4 {
-      switch next {
-      case 0x30...0x39: code = code << 4 + UInt32(next - 0x30)
-      case 0x41...0x46, 0x61...0x66: code = code << 4 + UInt32(next | 0x20 - 0x57)
-      default: throw SyntaxError()
-      }
+      guard let digit = next.hexValue else { throw SyntaxError() }
+      code = code << 4 | digit
       position += 1
     }
     return code

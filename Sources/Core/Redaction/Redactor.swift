@@ -66,11 +66,9 @@ package struct Redactor: Sendable {
   /// Write it only to a file that its owner alone can read. Invalid UTF-8 is replaced by U+FFFD. An
   /// encoded form maps back to what it encodes.
   package var originals: [String: String] {
-    var originals: [String: String] = [:]
-    for (secret, name) in pseudonyms.values {
-      originals[name] = String(decoding: secret, as: UTF8.self)
+    Dictionary(pseudonyms.values.map { ($0.name, String(decoding: $0.secret, as: UTF8.self)) }) {
+      $1
     }
-    return originals
   }
 
   /// Remembers the secrets of a text, such as a compose file, to find them in other texts.

@@ -50,14 +50,4 @@ extension UInt8 {
   }
 
   var isWordByte: Bool { isAlphanumeric || self == .dash }
-
-  /// The value of a hexadecimal digit.
-  var hexValue: UInt32? {
-    switch self {
-    case 0x30...0x39: UInt32(self - 0x30)
-    case 0x41...0x46: UInt32(self - 0x41 + 10)
-    case 0x61...0x66: UInt32(self - 0x61 + 10)
-    default: nil
-    }
-  }
 }

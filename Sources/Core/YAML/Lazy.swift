@@ -2,29 +2,18 @@ import Synchronization
 
 /// A value that is made when it is first asked for, once for all who share it.
 package final class Lazy<Value: Sendable>: Sendable {
-  private enum State: Sendable {
-    case waiting(@Sendable () -> Value)
-    case made(Value)
-  }
+  private let make: @Sendable () -> Value
+  private let made = Mutex<Value?>(nil)
 
-  private let state: Mutex<State>
+  package init(_ make: @escaping @Sendable () -> Value) { self.make = make }
 
-  /// Takes how the value is made; it is not made yet.
-  package init(_ make: @escaping @Sendable () -> Value) { state = Mutex(.waiting(make)) }
-
-  /// Takes a value that is there already.
-  package init(made value: Value) { state = Mutex(.made(value)) }
-
-  /// The value; who asks first waits while it is made.
+  /// The value; the caller waits while it is made.
   package var value: Value {
-    state.withLock { state in
-      switch state {
-      case .made(let value): return value
-      case .waiting(let make):
-        let value = make()
-        state = .made(value)
-        return value
-      }
+    made.withLock { made in
+      if let made { return made }
+      let value = make()
+      made = .some(value)
+      return value
     }
   }
 }

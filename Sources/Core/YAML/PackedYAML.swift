@@ -5,17 +5,12 @@
 /// value of a key with its size. The text is one of the program's own, so it is not checked again.
 package struct PackedYAML: Sendable {
   private let text: StaticString
-  private let range: Range<Int>
+  private var range: Range<Int>
 
   /// Takes the text that `YAMLNode.packed` gave.
   package init(_ text: StaticString) {
     self.text = text
     range = 0..<text.utf8CodeUnitCount
-  }
-
-  private init(_ text: StaticString, _ range: Range<Int>) {
-    self.text = text
-    self.range = range
   }
 
   /// The values of a mapping, packed still, with their keys.
@@ -42,7 +37,9 @@ package struct PackedYAML: Sendable {
   package var node: YAMLNode { read { $0.node() } }
 
   private func part(_ inner: Range<Int>) -> PackedYAML {
-    PackedYAML(text, (range.lowerBound + inner.lowerBound)..<(range.lowerBound + inner.upperBound))
+    var part = self
+    part.range = range.dropFirst(inner.lowerBound).prefix(inner.count)
+    return part
   }
 
   private func read<Result>(_ body: (inout PackedReader) -> Result) -> Result {
@@ -112,18 +109,11 @@ private struct PackedReader {
       let items = (0..<number()).map { _ in node() }
       return YAMLNode(.sequence(items), line: line)
     case .mapping:
-      let count = number()
-      var entries: [YAMLNode.Entry] = []
-      entries.reserveCapacity(count)
-      for _ in 0..<count {
-        let key = bytes()
-        let keyLine = number()
-        _ = number()
-        let name = String(decoding: key, as: UTF8.self)
-        entries.append(
-          YAMLNode.Entry(
-            key: YAMLNode(.scalar(name, .plain), line: keyLine),
-            value: node()))
+      let entries = (0..<number()).map { _ in
+        let key = YAMLNode(
+          .scalar(String(decoding: bytes(), as: UTF8.self), .plain), line: number())
+        _ = number()  // the size of the value
+        return YAMLNode.Entry(key: key, value: node())
       }
       return YAMLNode(.mapping(entries), line: line)
     default:

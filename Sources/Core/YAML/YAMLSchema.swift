@@ -41,13 +41,10 @@ extension YAMLSchema {
 
   /// The radix of a number and the length of its prefix.
   private func radix(of digits: Substring, isSigned: Bool) -> (Int, Int) {
-    switch digits.prefix(2) {
+    switch self == .compose ? digits.prefix(2).lowercased() : String(digits.prefix(2)) {
     case "0x" where self == .compose || !isSigned: (16, 2)
-    case "0X" where self == .compose: (16, 2)
     case "0o" where self == .compose || !isSigned: (8, 2)
-    case "0O" where self == .compose: (8, 2)
     case "0b" where self == .compose: (2, 2)
-    case "0B" where self == .compose: (2, 2)
     default: self == .compose && digits.count > 1 && digits.first == "0" ? (8, 1) : (10, 0)
     }
   }
@@ -72,25 +69,7 @@ extension YAMLSchema {
     default: break
     }
     let digits = self == .core ? text : text.filter { $0 != "_" }
-    return isFloat(digits) ? Double(digits) : nil
-  }
-
-  /// Whether a text matches `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`.
-  private func isFloat(_ text: String) -> Bool {
-    var rest = Substring(text)
-    if rest.first == "-" || rest.first == "+" { rest.removeFirst() }
-    let whole = rest.prefix { $0.utf8.allSatisfy(\.isDigit) }
-    rest.removeFirst(whole.count)
-    var fraction: Substring = ""
-    if rest.first == "." {
-      rest.removeFirst()
-      fraction = rest.prefix { $0.utf8.allSatisfy(\.isDigit) }
-      rest.removeFirst(fraction.count)
-    }
-    guard !whole.isEmpty || !fraction.isEmpty else { return false }
-    guard rest.first == "e" || rest.first == "E" else { return rest.isEmpty }
-    rest.removeFirst()
-    if rest.first == "-" || rest.first == "+" { rest.removeFirst() }
-    return !rest.isEmpty && rest.utf8.allSatisfy(\.isDigit)
+    // `Double` also reads hexadecimal numbers, `inf` and `nan`, which are texts in YAML.
+    return digits.utf8.allSatisfy { $0.isDigit || "+-.eE".utf8.contains($0) } ? Double(digits) : nil
   }
 }

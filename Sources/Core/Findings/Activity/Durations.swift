@@ -1,3 +1,5 @@
+import Basics
+
 /// How long pieces of work took, as a histogram with 16 bins for each doubling.
 ///
 /// A percentile is the mean of its bin: within 6.25% of the true value, and exact if the bin holds

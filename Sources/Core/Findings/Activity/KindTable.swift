@@ -1,3 +1,5 @@
+import Basics
+
 /// A bounded table of kinds, such as routes.
 ///
 /// A full table keeps the lowest keys, and a key begins with the rank of its kind. Whether a kind

@@ -1,3 +1,5 @@
+import Basics
+
 /// The kinds of lines of one log, in bounded memory.
 ///
 /// Each sort keeps its lowest keys as a `KindTable` does, with exact counts however the log was split.

@@ -25,9 +25,7 @@ enum Base64 {
 
   /// The same characters in the alphabet for URLs.
   static func urlSafe(_ text: [UInt8]) -> [UInt8] {
-    text.map {
-      $0 == UInt8(ascii: "+") ? UInt8(ascii: "-") : $0 == UInt8(ascii: "/") ? UInt8(ascii: "_") : $0
-    }
+    text.replacing("+".utf8, with: "-".utf8).replacing("/".utf8, with: "_".utf8)
   }
 
   private static func standardDigit(_ byte: UInt8) -> UInt8 {

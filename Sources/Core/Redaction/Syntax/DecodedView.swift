@@ -57,11 +57,7 @@ struct DecodedView {
   }
 
   private func written(byte index: Int) -> Range<Int> {
-    var (low, high) = (0, edits.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if edits[middle].decoded.lowerBound <= index { low = middle + 1 } else { high = middle }
-    }
+    let low = edits.insertionIndex { $0.decoded.lowerBound <= index }
     guard low > 0 else { return index..<(index + 1) }
     let edit = edits[low - 1]
     if edit.decoded.contains(index) { return edit.written }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Where the scalars of a JSON or YAML text stand, so that redaction leaves its syntax alone.
 package struct ScalarRanges {
   /// The bytes between the quotes, in order; of YAML also plain scalars and comments.
@@ -50,12 +52,7 @@ package struct ScalarRanges {
 
   /// The scalars that end after an index.
   private func scalars(from index: Int) -> ArraySlice<Range<Int>> {
-    var (low, high) = (0, ranges.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if ranges[middle].upperBound <= index { low = middle + 1 } else { high = middle }
-    }
-    return ranges[low...]
+    ranges.dropFirst(ranges.insertionIndex { $0.upperBound <= index })
   }
 
   /// The escape sequence that a cut before an index would split.

@@ -140,8 +140,7 @@ extension YAMLParser {
     switch byte {
     case .asterisk: try parseAlias()
     case .openBracket, .openBrace: try parseFlowCollection(indent: flowIndent)
-    case .doubleQuote: try parseDoubleQuoted(indent: flowIndent)
-    case .singleQuote: try parseSingleQuoted(indent: flowIndent)
+    case .doubleQuote, .singleQuote: try parseQuoted(indent: flowIndent)
     default: try parsePlain(indent: indent, inFlow: false)
     }
   }

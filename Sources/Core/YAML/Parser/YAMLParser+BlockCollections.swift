@@ -6,7 +6,7 @@ extension YAMLParser {
     try enterCollection()
     let event = YAMLEvent(
       kind: .mappingStart(isFlow: isFlow), range: start.position..<start.position,
-      line: start.line, column: start.position - start.lineStart + 1)
+      line: start.line, column: start.column)
     events.insert(event, at: index)
     try apply(properties, to: index)
   }

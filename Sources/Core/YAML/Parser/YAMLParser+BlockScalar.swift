@@ -2,17 +2,8 @@ import Basics
 
 extension YAMLParser {
   /// What happens to the line breaks at the end of a block scalar.
-  private enum Chomping {
+  fileprivate enum Chomping {
     case strip, clip, keep
-
-    /// The maximum of trailing line breaks that are kept.
-    var breaks: Int {
-      switch self {
-      case .strip: 0
-      case .clip: 1
-      case .keep: .max
-      }
-    }
   }
 
   /// Reads `|` or `>` with its lines (c-l+literal, c-l+folded).
@@ -41,7 +32,7 @@ extension YAMLParser {
       skipBreak()
       text.endLine()
     }
-    let bytes = text.finish(breaks: chomping.breaks, keepsEmpty: chomping == .keep)
+    let bytes = text.finish(chomping)
     emit(
       .scalar(String(decoding: bytes, as: UTF8.self), style), from: start, to: contentEnd.position)
   }
@@ -107,22 +98,19 @@ extension YAMLParser {
 /// The text of a block scalar while its lines are joined.
 private struct BlockText {
   let isFolded: Bool
-  private var bytes: [UInt8] = []
-  private var hasText = false
+  private(set) var bytes: [UInt8] = []
+  private(set) var hasText = false
   /// Line breaks since the last line with text.
-  private var breaks = 0
+  private(set) var breaks = 0
   /// Whether the last line with text begins with a blank, which keeps the breaks around it.
-  private var isSpaced = false
-
-  init(isFolded: Bool) { self.isFolded = isFolded }
+  private(set) var isSpaced = false
 
   mutating func append(_ line: ArraySlice<UInt8>) {
     guard let first = line.first else { return }
     let wasSpaced = isSpaced
     isSpaced = first.isBlank
     if isFolded, hasText, !wasSpaced, !isSpaced {
-      appendBreaks(breaks - 1)
-      if breaks == 1 { bytes.append(.space) }
+      bytes += YAMLParser.folded(breaks: breaks)
     } else {
       appendBreaks(breaks)
     }
@@ -133,8 +121,9 @@ private struct BlockText {
 
   mutating func endLine() { breaks += 1 }
 
-  mutating func finish(breaks maxBreaks: Int, keepsEmpty: Bool) -> [UInt8] {
-    if hasText || keepsEmpty { appendBreaks(min(breaks, maxBreaks)) }
+  mutating func finish(_ chomping: YAMLParser.Chomping) -> [UInt8] {
+    if chomping == .keep { appendBreaks(breaks) }
+    if chomping == .clip, hasText { appendBreaks(min(breaks, 1)) }
     return bytes
   }
 

@@ -134,8 +134,7 @@ extension YAMLParser {
     var isJSON = true
     switch byte {
     case .openBracket, .openBrace: try parseFlowCollection(indent: frame.indent)
-    case .doubleQuote: try parseDoubleQuoted(indent: frame.indent)
-    case .singleQuote: try parseSingleQuoted(indent: frame.indent)
+    case .doubleQuote, .singleQuote: try parseQuoted(indent: frame.indent)
     default:
       isJSON = false
       let isMissing = isAtFlowEntryEnd || isAtEnd || isAtFlowValue(afterJSONKey: false)

@@ -11,11 +11,7 @@ extension YAMLParser {
     var end = scanPlainLine(inFlow: inFlow)
     var text = source[start.position..<end.position]
     while let breaks = skipToContinuation(indent: indent, inFlow: inFlow) {
-      if breaks == 1 {
-        text.append(.space)
-      } else {
-        text.append(contentsOf: repeatElement(.lineFeed, count: breaks - 1))
-      }
+      text += Self.folded(breaks: breaks)
       let lower = position
       end = scanPlainLine(inFlow: inFlow)
       text.append(contentsOf: source[lower..<end.position])

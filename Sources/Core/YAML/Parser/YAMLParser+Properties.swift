@@ -1,3 +1,5 @@
+import Basics
+
 extension YAMLParser {
   var isAtProperty: Bool { byte == .ampersand || byte == .exclamation }
 

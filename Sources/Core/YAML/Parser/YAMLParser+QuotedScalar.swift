@@ -1,50 +1,36 @@
 import Basics
 
 extension YAMLParser {
-  /// Reads `'…'`.
-  mutating func parseSingleQuoted(indent: Int) throws(YAMLError) {
-    let start = mark
+  /// Reads `'…'` or `"…"`.
+  mutating func parseQuoted(indent: Int) throws(YAMLError) {
+    let (start, quote) = (mark, byte)
+    let isSingle = quote == .singleQuote
     position += 1
     var text: [UInt8] = []
     while true {
-      let run = skipQuotedRun(to: .singleQuote)
+      let run = skipQuotedRun(to: quote)
       guard !isAtEnd else {
-        throw failure("this quote is never closed", advice: "add \"'\"", at: start)
+        let advice = isSingle ? "add \"'\"" : "add '\"'"
+        throw failure("this quote is never closed", advice: advice, at: start)
       }
       if byte.isBreak {
         try foldQuoted(run, into: &text, indent: indent, from: start)
         continue
       }
-      position += 1
-      guard byte == .singleQuote else {
-        return endQuoted(text, run, .singleQuoted, from: start)
-      }
-      text.append(contentsOf: source[run])
-      text.append(.singleQuote)
-      position += 1
-    }
-  }
-
-  /// Reads `"…"`.
-  mutating func parseDoubleQuoted(indent: Int) throws(YAMLError) {
-    let start = mark
-    position += 1
-    var text: [UInt8] = []
-    while true {
-      let run = skipQuotedRun(to: .doubleQuote)
-      guard !isAtEnd else {
-        throw failure("this quote is never closed", advice: "add '\"'", at: start)
-      }
-      if byte.isBreak {
-        try foldQuoted(run, into: &text, indent: indent, from: start)
-      } else if byte == .backslash {
-        text.append(contentsOf: source[run])
+      text += source[run]
+      if byte == .backslash {
         try parseEscape(into: &text, indent: indent, from: start)
+      } else if isSingle, byte(at: position + 1) == quote {
+        text.append(quote)
+        position += 2
       } else {
-        position += 1
-        return endQuoted(text, run, .doubleQuoted, from: start)
+        break
       }
     }
+    position += 1
+    endContent()
+    let style: YAMLNode.Style = isSingle ? .singleQuoted : .doubleQuoted
+    emit(.scalar(String(decoding: text, as: UTF8.self), style), from: start, to: position)
   }
 
   /// Moves to the next quote, line break, or backslash in double quotes, and returns the bytes
@@ -56,15 +42,6 @@ extension YAMLParser {
     return start..<position
   }
 
-  /// Emits the scalar whose last bytes are a run; without others, they need no copy.
-  private mutating func endQuoted(
-    _ text: [UInt8], _ run: Range<Int>, _ style: YAMLNode.Style, from start: Mark
-  ) {
-    endContent()
-    let bytes = text.isEmpty ? source[run] : (text + source[run])[...]
-    emit(.scalar(String(decoding: bytes, as: UTF8.self), style), from: start, to: position)
-  }
-
   /// Takes the bytes before a line break, without the blanks at their end, and folds the break.
   private mutating func foldQuoted(
     _ run: Range<Int>, into text: inout [UInt8], indent: Int, from open: Mark
@@ -73,11 +50,7 @@ extension YAMLParser {
     let last = bytes.lastIndex { !$0.isBlank } ?? run.lowerBound - 1
     text.append(contentsOf: bytes[...last])
     let breaks = try skipQuotedBreaks(indent: indent, from: open)
-    if breaks == 1 {
-      text.append(.space)
-    } else {
-      text.append(contentsOf: repeatElement(.lineFeed, count: breaks - 1))
-    }
+    text += Self.folded(breaks: breaks)
   }
 
   /// Moves to the next line with text in quotes and returns the number of breaks before it.

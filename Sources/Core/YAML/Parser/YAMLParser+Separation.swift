@@ -58,4 +58,9 @@ extension YAMLParser {
     while !isAtEnd, !byte.isBreak { position += 1 }
     comments.append(YAMLComment(range: start..<position, isWholeLine: start <= lineLead))
   }
+
+  /// What line breaks in a folded text stand for: one is a blank, and of several the first is lost.
+  static func folded(breaks: Int) -> [UInt8] {
+    breaks == 1 ? [.space] : Array(repeating: .lineFeed, count: breaks - 1)
+  }
 }

@@ -40,6 +40,9 @@ struct YAMLParser {
   /// A saved position to which the parser may return.
   struct Mark {
     var position, line, lineStart, lineIndent, lineLead: Int
+
+    /// The column, counted from 1.
+    var column: Int { position - lineStart + 1 }
   }
 
   var mark: Mark {
@@ -119,15 +122,10 @@ extension YAMLParser {
 // MARK: - Events and errors
 
 extension YAMLParser {
-  /// Returns an error at the position.
-  func failure(_ problem: String, advice: String? = nil) -> YAMLError {
-    YAMLError(line: line, column: column + 1, problem: problem, advice: advice)
-  }
-
   /// Returns an error at an earlier position.
-  func failure(_ problem: String, advice: String? = nil, at mark: Mark) -> YAMLError {
-    YAMLError(
-      line: mark.line, column: mark.position - mark.lineStart + 1, problem: problem, advice: advice)
+  func failure(_ problem: String, advice: String? = nil, at place: Mark? = nil) -> YAMLError {
+    let place = place ?? mark
+    return YAMLError(line: place.line, column: place.column, problem: problem, advice: advice)
   }
 
   /// Adds an event whose bytes run from a mark to an offset.
@@ -135,7 +133,7 @@ extension YAMLParser {
     events.append(
       YAMLEvent(
         kind: kind, range: mark.position..<end, line: mark.line,
-        column: mark.position - mark.lineStart + 1))
+        column: mark.column))
   }
 
   /// Adds an empty scalar at a mark.

@@ -17,7 +17,7 @@ package struct PatternFile: Sendable {
   private static let builtInByID = Dictionary(BuiltInPatterns.files.map { ($0.id, $0) }) { $1 }
 
   package init(path: String, id: String, bytes: [UInt8]) {
-    (self.path, self.id, source) = (path, id, Lazy(made: bytes))
+    (self.path, self.id, source) = (path, id, Lazy { bytes })
     if let shipped = Self.builtInByID[id], shipped.bytes == bytes { packed = shipped.document }
   }
 

@@ -15,8 +15,7 @@ struct SmallestValues: Sendable {
   var strings: [String] { ranges.map { String(decoding: bytes[$0], as: UTF8.self) } }
 
   mutating func insert(_ value: String) {
-    var value = value
-    value.withUTF8 { insert(ByteText(UnsafeRawBufferPointer($0))) }
+    value.withByteText { insert($0) }
   }
 
   /// Adds a text that is valid UTF-8.

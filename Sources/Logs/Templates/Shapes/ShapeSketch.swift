@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// The shapes of any number of messages in bounded memory, independent of their order.
