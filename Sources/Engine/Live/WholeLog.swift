@@ -32,6 +32,6 @@ package final class WholeLog: ByteSource {
   }
 
   private func failure(_ reason: String) -> LogStreamError {
-    .unreadable(path: program, reason: reason)
+    LogStreamError(reason)
   }
 }

@@ -54,7 +54,7 @@ package final class LogCursor {
   /// Opens the first file ahead of reading it, so that the programs of several logs start at once.
   func open() {
     // `advance` tries again, and reports the failure.
-    source = files.first.flatMap { file in try? file.tree.open(file.entry.untranslated) }
+    source = files.first.flatMap { file in try? file.entry.untranslated.open() }
   }
 
   /// Passes the records of the next block; returns false if the log had ended.
@@ -62,7 +62,7 @@ package final class LogCursor {
     guard index < files.count else { return false }
     let file = files[index]
     do throws(LogStreamError) {
-      if source == nil { source = try file.tree.open(file.entry.untranslated) }
+      if source == nil { source = try file.entry.untranslated.open() }
       defer { takeRemarks(source?.takeRemarks() ?? [], file.path) }
       if let source, try reader.readBlock(from: source, body) { return true }
     } catch {

@@ -6,13 +6,11 @@ import LogStream
 /// offset, so ascending offsets cost one pass.
 final class ArchiveBytes {
   private let location: EvidenceEntry.Location
-  private let path: String
   private var stream: (any ByteSource)?
   private var position = 0
 
-  init(_ location: EvidenceEntry.Location, path: String) {
+  init(_ location: EvidenceEntry.Location) {
     self.location = location
-    self.path = path
   }
 
   /// Up to `count` bytes from an offset; fewer only at the end.
@@ -23,13 +21,8 @@ final class ArchiveBytes {
       try file.seek(to: extent.start + offset)
       return try file.bytes(limit: max(0, min(count, extent.size - offset)))
     }
-    var source = stream
-    if source == nil || offset < position {
-      source = try location.open(path: path)
-      position = 0
-    }
-    guard let source else { return [] }
-    stream = source
+    if stream == nil || offset < position { (stream, position) = (try location.open(), 0) }
+    guard let source = stream else { return [] }
     position += try source.skip(offset - position)
     guard position == offset else { return [] }
     let found = try source.bytes(limit: max(0, count))
@@ -43,7 +36,7 @@ final class ArchiveBytes {
       let length = min(count, extent.size)
       return (try bytes(at: extent.size - length, count: length), extent.size)
     }
-    let source = try location.open(path: path)
+    let source = try location.open()
     var kept: [UInt8] = []
     var size = 0
     while true {

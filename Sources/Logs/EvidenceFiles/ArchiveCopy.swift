@@ -19,7 +19,7 @@ enum ArchiveCopy {
   ) -> UnnamedFile? {
     guard members.count(where: { $0.head.count < $0.size }) > maxMembersWithoutCopy,
       let size = members.last.map({ $0.offset + $0.size }), size <= room(in: folder),
-      FileDescriptor.hasUnused(below: maxDescriptor), let source = try? archive.open(path: folder)
+      FileDescriptor.hasUnused(below: maxDescriptor), let source = try? archive.open()
     else { return nil }
     var missing = size
     return try? UnnamedFile(in: folder) {

@@ -1,5 +1,5 @@
+package import LogStream
 package import LogImport
-import LogStream
 
 /// One file of the evidence, or a member of an archive.
 package struct EvidenceEntry: Sendable, Equatable {
@@ -8,7 +8,9 @@ package struct EvidenceEntry: Sendable, Equatable {
   /// The size in bytes as stored, which for a compressed file is before unpacking.
   package var size: Int
   var location: Location
+}
 
+extension EvidenceEntry {
   /// Its bytes, if they are in memory already.
   package var heldBytes: [UInt8]? {
     if case .memory(let bytes) = location { bytes } else { nil }
@@ -56,11 +58,12 @@ package struct EvidenceEntry: Sendable, Equatable {
     self.init(path: path, size: 0, location: .stream(stream))
   }
 
-  init(path: String, size: Int, location: Location) {
-    self.path = path
-    self.size = size
-    self.location = location
+  package init(path: String, pipe: PipeSource) {
+    self.init(path: path, size: 0, location: .pipe(pipe))
   }
+
+  /// Opens the bytes at their start, unpacked and as UTF-8.
+  package func open() throws(LogStreamError) -> any ByteSource { try location.open() }
 
   /// Returns the entry with the bytes already read from a pipe put back in front.
   package func continuing(_ head: [UInt8]) -> EvidenceEntry {
@@ -149,7 +152,7 @@ extension EvidenceEntry.Location {
   }
 
   /// Opens the bytes at their start.
-  func open(path: String) throws(LogStreamError) -> any ByteSource {
+  func open() throws(LogStreamError) -> any ByteSource {
     switch self {
     case .file(let name): return try DescriptorSource(path: name)
     case .pipe(let pipe): return pipe
@@ -158,32 +161,30 @@ extension EvidenceEntry.Location {
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)
     case .headed(let head, let rest):
-      return JoinedSource(MemorySource(head)) { () throws(LogStreamError) in
-        try rest.open(path: path)
-      }
+      return JoinedSource(MemorySource(head), rest: rest.open)
     case .wide(let base, let isBigEndian):
-      return UTF16Source(try base.open(path: path), isBigEndian: isBigEndian)
-    case .saved(let base, let form): return form.lines(of: try base.open(path: path))
+      return UTF16Source(try base.open(), isBigEndian: isBigEndian)
+    case .saved(let base, let form): return form.lines(of: try base.open())
     case .part(.file(let name), let offset, let size):
       let file = try DescriptorSource(path: name)
       try file.seek(to: offset)
-      return PartSource(file, skip: 0, length: size, path: path)
+      return PartSource(file, skip: 0, length: size)
     case .part(.copy(let copy), let offset, let size):
-      return PartSource(copy.source(from: offset), skip: 0, length: size, path: path)
+      return PartSource(copy.source(from: offset), skip: 0, length: size)
     case .part(let base, let offset, let size):
-      return PartSource(try base.open(path: path), skip: offset, length: size, path: path)
+      return PartSource(try base.open(), skip: offset, length: size)
     case .unpacked(.file(let name), let compression, let limit):
       return try ProgramSource(
         program: compression.rawValue, arguments: ["-dc"], inputPath: name, limit: limit)
     case .unpacked(let base, let compression, let limit):
       return try ProgramSource(
-        program: compression.rawValue, arguments: ["-dc"], source: try base.open(path: path),
+        program: compression.rawValue, arguments: ["-dc"], source: try base.open(),
         limit: limit)
     case .deflated(let base, let check, let size):
       // gzip is deflate with a header and a trailer, and its program checks what it unpacks.
       let header: [UInt8] = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 255]
       let trailer = Self.littleEndian(check) + Self.littleEndian(UInt32(truncatingIfNeeded: size))
-      let body = JoinedSource(try base.open(path: path)) { MemorySource(trailer) }
+      let body = JoinedSource(try base.open()) { MemorySource(trailer) }
       let wrapped = JoinedSource(MemorySource(header)) { body }
       return try ProgramSource(
         program: "gzip", arguments: ["-dc"], source: wrapped, limit: size)

@@ -20,6 +20,12 @@ package struct EvidenceTree: Sendable {
     package var temporaryFolder = "/tmp"
 
     package init() {}
+
+    /// How many bytes some packed ones may unpack to.
+    package func unpackedLimit(of packed: Int) -> Int {
+      let (scaled, over) = packed.multipliedReportingOverflow(by: ratio)
+      return min(unpackedBytes, over ? .max : max(unpackedFloor, scaled))
+    }
   }
 
   /// The files and archive members, sorted by path.
@@ -32,12 +38,10 @@ package struct EvidenceTree: Sendable {
   package init(path: String, limits: Limits = Limits()) throws(LogStreamError) {
     self.limits = limits
     if path == "-" {
-      entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(PipeSource()))]
+      entries = [EvidenceEntry(path: "-", pipe: PipeSource())]
       return
     }
-    let status = try LogStreamError.reading(path) { () throws(SystemError) in
-      try FileMetadata(path: path)
-    }
+    let status = try readingSource(FileMetadata(path: path))
     if status.kind == .folder {
       list(path, relative: "", depth: 0)
     } else {
@@ -58,7 +62,7 @@ package struct EvidenceTree: Sendable {
   /// Files in memory, listed as the members of an archive would be.
   package init(members: [(path: String, bytes: [UInt8])], limits: Limits = Limits()) {
     self.limits = limits
-    for (name, bytes) in Self.lastOfEach(members, by: \.path) {
+    for (name, bytes) in members.lastOfEach(\.path) {
       let (path, reason) = EvidencePath.normalise(name)
       if let path {
         addFile(.memory(bytes), size: bytes.count, path, isNamed: false, within: Nesting(level: 1))
@@ -69,25 +73,8 @@ package struct EvidenceTree: Sendable {
     entries.sort { $0.path < $1.path }
   }
 
-  /// Standard input that is not read yet.
-  package init(standardInput pipe: PipeSource) {
-    entries = [EvidenceEntry(path: "-", size: 0, location: .pipe(pipe))]
-  }
-
-  /// Standard input that was read already, and can be read again.
-  package init(standardInput bytes: [UInt8]) {
-    entries = [EvidenceEntry(path: "-", size: bytes.count, location: .memory(bytes))]
-  }
-
-  /// Standard input that was written to a file.
-  package init(standardInput file: UnnamedFile) {
-    entries = [EvidenceEntry(path: "-", size: file.size, location: .copy(file))]
-  }
-
-  /// Opens an entry; every call starts at its first byte.
-  package func open(_ entry: EvidenceEntry) throws(LogStreamError) -> any ByteSource {
-    try entry.location.open(path: entry.path)
-  }
+  /// A tree of one entry, which is taken as it is.
+  package init(_ entry: EvidenceEntry) { entries = [entry] }
 
   private mutating func skip(_ path: String, _ reason: String) {
     skipped.append(SkippedEntry(path: path, reason: reason))
@@ -129,8 +116,8 @@ package struct EvidenceTree: Sendable {
     } else if isNamed, status.kind == .pipe || status.kind == .socket {
       do {
         // Opened once and left open: its writer would end if the last reader closed it.
-        let pipe = PipeSource(try FileDescriptor(reading: path), path: relative)
-        entries.append(EvidenceEntry(path: relative, size: 0, location: .pipe(pipe)))
+        let pipe = PipeSource(try FileDescriptor(reading: path))
+        entries.append(EvidenceEntry(path: relative, pipe: pipe))
       } catch {
         skip(relative, error.reason)
       }
@@ -149,42 +136,25 @@ package struct EvidenceTree: Sendable {
     _ location: EvidenceEntry.Location, size: Int, _ path: String, isNamed: Bool,
     within outer: Nesting = Nesting(), head known: [UInt8]? = nil
   ) {
-    var location = location
+    var entry = EvidenceEntry(path: path, size: size, location: location)
     let nesting = Nesting(level: outer.level, size: outer.size ?? size)
     do throws(LogStreamError) {
-      var head = if let known { known } else { try Self.head(of: location, path) }
-      if let compression = head.withUnsafeBytes({ Compression(ByteText($0)) }) {
-        location = .unpacked(location, compression, limit: unpackedLimit(size, nesting))
-        head = try Self.head(of: location, path)
-      }
-      if head.starts(with: [0xFF, 0xFE]) || head.starts(with: [0xFE, 0xFF]) {
-        location = .wide(location, isBigEndian: head[0] == 0xFE)
-      }
+      // The file on disk bounds it too, so that layers of packing do not multiply the ratio.
+      let limit = limits.unpackedLimit(of: min(size, nesting.size ?? .max))
+      let head = try entry.decode(unpackedLimit: limit, head: known).head
       let isTar = head.withUnsafeBytes { TarHeader.isOne(ByteText($0)) }
       let isZip = head.starts(with: [0x50, 0x4B, 3, 4])
-      guard isTar || isZip else {
-        entries.append(EvidenceEntry(path: path, size: size, location: location))
-        return
-      }
+      guard isTar || isZip else { return entries.append(entry) }
       guard nesting.level < 2 else { return skip(path, "archive nested too deep") }
       let inside = isNamed ? "" : path + "/"
       if isTar {
-        try addTar(location, path, inside: inside, nesting)
+        try addTar(entry.location, path, inside: inside, nesting)
       } else {
-        try addZip(location, path, inside: inside, nesting)
+        try addZip(entry.location, path, inside: inside, nesting)
       }
     } catch {
       skip(path, error.reason)
     }
-  }
-
-  /// The first bytes, up to any damage, which the entry's reader reports later.
-  private static func head(
-    of location: EvidenceEntry.Location, _ path: String
-  ) throws(LogStreamError) -> [UInt8] {
-    let (bytes, failure) = try location.open(path: path).readableBytes(limit: 512)
-    if let failure, bytes.isEmpty { throw failure }
-    return bytes
   }
 
   /// The nesting level of an archive member.
@@ -194,22 +164,12 @@ package struct EvidenceTree: Sendable {
     var size: Int?
   }
 
-  /// The decompression limit for `size` compressed bytes.
-  ///
-  /// Neither they nor the file on disk may grow by more than the ratio, so that layers of packing
-  /// do not multiply it.
-  private func unpackedLimit(_ size: Int, _ nesting: Nesting) -> Int {
-    let packed = min(size, nesting.size ?? size)
-    let (scaled, over) = packed.multipliedReportingOverflow(by: limits.ratio)
-    return min(limits.unpackedBytes, over ? .max : max(limits.unpackedFloor, scaled))
-  }
-
   private mutating func addTar(
     _ location: EvidenceEntry.Location, _ path: String, inside: String, _ nesting: Nesting
   ) throws(LogStreamError) {
     let isPacked = if case .unpacked = location { true } else { false }
-    let listing = TarListing.read(
-      try location.open(path: path), limit: limits.entries - entries.count, keepsHeads: isPacked)
+    let listing = TarListing(
+      try location.open(), limit: limits.entries - entries.count, keepsHeads: isPacked)
     if let damage = listing.damage { skip(path, damage) }
     for var entry in listing.skipped {
       entry.path = inside + entry.path
@@ -219,7 +179,7 @@ package struct EvidenceTree: Sendable {
     let copy =
       isPacked
       ? ArchiveCopy.file(of: location, members: listing.members, in: limits.temporaryFolder) : nil
-    for member in Self.lastOfEach(listing.members, by: \.path) {
+    for member in listing.members.lastOfEach(\.path) {
       var memberLocation = EvidenceEntry.Location.part(
         location, offset: member.offset, size: member.size)
       if isPacked, member.head.count == member.size {
@@ -241,16 +201,17 @@ package struct EvidenceTree: Sendable {
   private mutating func addZip(
     _ location: EvidenceEntry.Location, _ path: String, inside: String, _ nesting: Nesting
   ) throws(LogStreamError) {
-    let listing = try ZipListing.read(
-      ArchiveBytes(location, path: path), limit: limits.entries - entries.count)
+    let listing = try ZipListing(
+      ArchiveBytes(location), limit: limits.entries - entries.count)
     if let damage = listing.damage { skip(path, damage) }
     for entry in listing.skipped { skip(inside + entry.path, entry.reason) }
     let top = EvidencePath.commonTop(listing.members.map(\.path))?.count ?? 0
-    for member in Self.lastOfEach(listing.members, by: \.path) {
+    for member in listing.members.lastOfEach(\.path) {
       let name = inside + member.path.dropFirst(top)
       let part = EvidenceEntry.Location.part(
         location, offset: member.offset, size: member.packedSize)
-      guard member.size <= unpackedLimit(member.packedSize, nesting) else {
+      guard member.size <= limits.unpackedLimit(of: min(member.packedSize, nesting.size ?? .max))
+      else {
         skip(name, "unpacks to \(member.size) bytes, too many for a log")
         continue
       }
@@ -260,11 +221,11 @@ package struct EvidenceTree: Sendable {
         within: Nesting(level: nesting.level + 1, size: nesting.size))
     }
   }
+}
 
-  /// Removes duplicate members; as in tar, the last one wins.
-  private static func lastOfEach<Member>(
-    _ members: [Member], by path: KeyPath<Member, String>
-  ) -> [Member] {
-    members.reversed().distinct { $0[keyPath: path] }.reversed()
+extension Array {
+  /// The last member of each name, which is the one that unpacking would leave.
+  fileprivate func lastOfEach(_ path: (Element) -> String) -> [Element] {
+    reversed().distinct(by: path).reversed()
   }
 }

@@ -28,9 +28,7 @@ package final class FollowedFile: ByteSource {
 
   package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     if bytes(before: offset, count: lastBytes.count) != lastBytes { (offset, lastBytes) = (0, []) }
-    let count = try LogStreamError.reading(path) { () throws(SystemError) in
-      try file.read(into: buffer, at: offset)
-    }
+    let count = try readingSource(file.read(into: buffer, at: offset))
     offset += count
     lastBytes += buffer[..<count].suffix(Self.comparedBytes)
     lastBytes = lastBytes.suffix(Self.comparedBytes)
@@ -46,13 +44,16 @@ package final class FollowedFile: ByteSource {
   private static func open(_ path: String, followsLinks: Bool) throws(LogStreamError)
     -> FileDescriptor
   {
-    let file = try LogStreamError.reading(path) { () throws(SystemError) in
-      try FileDescriptor(reading: path, isBlocking: false)
+    let file: FileDescriptor
+    do {
+      file = try FileDescriptor(reading: path, isBlocking: false)
+    } catch {
+      throw LogStreamError("\(path): \(error.reason)")
     }
     if followsLinks { return file }
     guard FileSystem.resolved(path) == path,
       (try? FileMetadata(path: path, followsLinks: false))?.identity == file.metadata?.identity
-    else { throw .refused(path: path, reason: "a link has replaced it") }
+    else { throw LogStreamError("\(path): a link has replaced it") }
     return file
   }
 

@@ -5,22 +5,20 @@ final class PartSource: ByteSource {
   private let base: any ByteSource
   private var skip: Int
   private var rest: Int
-  private let path: String
 
   /// Leaves out `skip` bytes of `base`, then gives `length` bytes.
-  init(_ base: any ByteSource, skip: Int, length: Int, path: String) {
+  init(_ base: any ByteSource, skip: Int, length: Int) {
     self.base = base
     self.skip = skip
-    self.path = path
     rest = length
   }
 
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     skip -= try base.skip(skip)
-    guard skip <= 0 else { throw .unreadable(path: path, reason: "the archive is cut off") }
+    guard skip <= 0 else { throw LogStreamError("the archive is cut off") }
     guard rest > 0 else { return 0 }
     let count = try base.read(into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(rest)))
-    guard count > 0 else { throw .unreadable(path: path, reason: "the archive is cut off") }
+    guard count > 0 else { throw LogStreamError("the archive is cut off") }
     rest -= count
     return count
   }
@@ -40,10 +38,7 @@ final class JoinedSource: ByteSource {
   func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
     let count = try head.read(into: buffer)
     if count > 0 { return count }
-    if let open {
-      rest = try open()
-      self.open = nil
-    }
+    if let open = open.take() { rest = try open() }
     return try rest?.read(into: buffer) ?? 0
   }
 }
@@ -51,15 +46,11 @@ final class JoinedSource: ByteSource {
 extension ByteSource {
   /// Reads past some bytes, and returns how many there were.
   func skip(_ count: Int) throws(LogStreamError) -> Int {
-    guard count > 0 else { return 0 }
-    let chunk = UnsafeMutableRawBufferPointer.allocate(
-      byteCount: min(count, 1 << 18), alignment: 16)
-    defer { chunk.deallocate() }
+    let chunk = ByteStore()
     var rest = count
-    while rest > 0 {
-      let length = try read(into: UnsafeMutableRawBufferPointer(rebasing: chunk.prefix(rest)))
-      guard length > 0 else { break }
-      rest -= length
+    while rest > 0, try chunk.append(from: self, limit: min(rest, 1 << 18)) > 0 {
+      rest -= chunk.count
+      chunk.removeAll()
     }
     return count - rest
   }

@@ -39,7 +39,6 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
   package typealias Observer = @Sendable (UnsafeRawBufferPointer, Pace) -> Void
 
   private let file: FileDescriptor
-  private let path: String
   private let isInterrupted: @Sendable () -> Bool
   private let observer: Observer
   private let state = Mutex(Pace())
@@ -48,11 +47,11 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
   private static let minTailBytes = 256 << 10
 
   package init(
-    _ file: FileDescriptor = .standardInput, path: String = "-",
+    _ file: FileDescriptor = .standardInput,
     isInterrupted: @escaping @Sendable () -> Bool = { false },
     observer: @escaping Observer = { _, _ in }
   ) {
-    (self.file, self.path) = (file, path)
+    self.file = file
     self.isInterrupted = isInterrupted
     self.observer = observer
   }
@@ -75,7 +74,7 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
       let start = ContinuousClock.now
       let isReady = !Poller.wait(reading: [file], timeout: .milliseconds(100)).isEmpty
       let wait = ContinuousClock.now - start
-      let count = isReady ? try DescriptorSource(file, path: path).read(into: buffer) : 0
+      let count = isReady ? try DescriptorSource(file).read(into: buffer) : 0
       state.withLock {
         $0.add(bytes: count, after: wait)
         // Ctrl-C ends the writer too, so the end of the pipe may be an interruption.

@@ -11,16 +11,14 @@ package final class ProgramSource: ByteSource {
   private var total = 0
   private var feed: Feed?
 
-  /// Starts `program` on a file, or on nothing.
+  /// Starts `program` on a file.
   ///
   /// Reading fails after `limit` bytes, as a guard against compression bombs.
   package convenience init(
-    program: String, arguments: [String], inputPath: String? = nil, limit: Int
+    program: String, arguments: [String], inputPath: String, limit: Int
   ) throws(LogStreamError) {
-    let file = try LogStreamError.reading(inputPath ?? "") { () throws(SystemError) in
-      try inputPath.map { path throws(SystemError) in try FileDescriptor(reading: path) }
-    }
-    try self.init(program, arguments, input: file.map { .file($0) } ?? .nothing, limit: limit)
+    let file = try readingSource(FileDescriptor(reading: inputPath))
+    try self.init(program, arguments, input: .file(file), limit: limit)
   }
 
   /// Starts `program` on what `source` gives.
@@ -41,7 +39,7 @@ package final class ProgramSource: ByteSource {
       child = try ChildProcess([program] + arguments, environment: ["LC_ALL": "C"], input: input)
     } catch {
       let reason = error.isMissing ? "the program \(program) is not installed" : error.reason
-      throw .unreadable(path: program, reason: reason)
+      throw LogStreamError(reason)
     }
   }
 
@@ -52,14 +50,12 @@ package final class ProgramSource: ByteSource {
       case .bytes(let count):
         total += count
         guard total > limit else { return count }
-        throw .refused(
-          path: program, reason: "unpacks to more than \(limit) bytes, too many for a log")
+        throw LogStreamError("unpacks to more than \(limit) bytes, too many for a log")
       case .end:
         child.wait(timeout: .seconds(60))
         if let failure = feed?.failure { throw failure }
         guard let status = child.status, status != 0 else { return 0 }
-        throw .unreadable(
-          path: program, reason: "damaged or cut off (\(program) ended with status \(status))")
+        throw LogStreamError("damaged or cut off (\(program) ended with status \(status))")
       }
     }
   }
@@ -74,12 +70,9 @@ private final class Feed {
   init(_ source: any ByteSource) { self.source = source }
 
   func next() -> [UInt8] {
-    [UInt8](unsafeUninitializedCapacity: 1 << 16) { buffer, count in
-      do throws(LogStreamError) {
-        count = try source.read(into: UnsafeMutableRawBufferPointer(buffer))
-      } catch {
-        failure = error
-      }
-    }
+    guard failure == nil else { return [] }
+    let chunk = source.readableBytes(limit: 1 << 16)
+    failure = chunk.failure
+    return chunk.bytes
   }
 }

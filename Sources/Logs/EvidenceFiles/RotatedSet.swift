@@ -1,3 +1,4 @@
+import LogStream
 import Basics
 
 /// The files of one log that its driver rotated: `X.2.gz`, `X.1`, `X`.
@@ -44,8 +45,6 @@ package enum RotatedSet {
     return paths.prefix { currentRun(of: $0, among: present) != nil }.count
   }
 
-  private static let compressionSuffixes = [".gz", ".zst", ".xz", ".bz2"]
-
   /// The log that a file of `kubectl logs --previous` precedes: `web.log` for `web.previous.log`;
   /// nil for any other file.
   private static func currentRun(of path: String, among present: Set<String>) -> String? {
@@ -54,11 +53,11 @@ package enum RotatedSet {
     else { return nil }
     var ending = path[word.upperBound...]
     guard ending.isEmpty || ending.first == ".", !ending.contains("/") else { return nil }
-    if let suffix = compressionSuffixes.first(where: ending.hasSuffix) {
+    if let suffix = Compression.suffixes.first(where: ending.hasSuffix) {
       ending = ending.dropLast(suffix.count)
     }
     let plain = String(path[..<word.lowerBound].dropLast() + ending)
-    return ([""] + compressionSuffixes).map { plain + $0 }.first(where: present.contains)
+    return ([""] + Compression.suffixes).map { plain + $0 }.first(where: present.contains)
   }
 
   /// The part that a file is beside the newest files of the logs that are `present`.
@@ -74,7 +73,7 @@ package enum RotatedSet {
 
   /// The part that a file is by its name alone.
   private static func part(of path: String) -> Part {
-    let suffix = compressionSuffixes.first(where: path.hasSuffix)
+    let suffix = Compression.suffixes.first(where: path.hasSuffix)
     let (rest, isPacked) = (path.dropLast(suffix?.count ?? 0), suffix != nil)
     let digits = rest.reversed().prefix { $0.isASCII && $0.isNumber }.count
     let stem = rest.dropLast(digits)

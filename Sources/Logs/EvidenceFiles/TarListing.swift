@@ -27,14 +27,12 @@ struct TarListing {
   /// Lists what `source` gives; at most `limit` members.
   ///
   /// The first bytes of members are kept where `keepsHeads`. What was listed before a fault stays.
-  static func read(_ source: any ByteSource, limit: Int, keepsHeads: Bool) -> TarListing {
-    var listing = TarListing()
-    do throws(LogStreamError) {
-      listing.damage = try listing.readMembers(source, limit: limit, keepsHeads: keepsHeads)
+  init(_ source: any ByteSource, limit: Int, keepsHeads: Bool) {
+    do {
+      damage = try readMembers(source, limit: limit, keepsHeads: keepsHeads)
     } catch {
-      listing.damage = error.reason
+      damage = error.reason
     }
-    return listing
   }
 
   /// Reads member after member; returns what is wrong with the archive.
@@ -51,7 +49,7 @@ struct TarListing {
       // An archive ends with empty blocks: without them, whole members may be missing.
       guard header.count == TarHeader.size else { return "the archive is cut off" }
       if header.allSatisfy({ $0 == 0 }) { return nil }
-      guard let entry = header.withUnsafeBytes({ Header(ByteText($0)) }) else {
+      guard let entry = header.withByteText(Header.init) else {
         return "no tar header at offset \(position - TarHeader.size)"
       }
       let size = longSize ?? entry.size

@@ -1,13 +1,8 @@
-import Basics
+package import Basics
 import Platform
 
 /// Writes a tar archive, member by member (POSIX.1-2017 ustar; pax headers for long names).
 package struct TarWriter {
-  /// The archive cannot be written.
-  package struct Failure: Error {
-    package var reason: String
-  }
-
   private let file: NewFile
   private let time: Int
 
@@ -17,17 +12,17 @@ package struct TarWriter {
   ///   - path: Its path; an existing file is replaced.
   ///   - time: Seconds since 1970 that every member is stamped with.
   /// - Throws: Why it cannot be created.
-  package init(path: String, time: Int) throws(Failure) {
+  package init(path: String, time: Int) throws(PlainError) {
     do {
       file = try NewFile(path: path, isPrivate: true)
     } catch {
-      throw Failure(reason: "\(path): cannot be written: \(error.reason)")
+      throw PlainError("\(path): cannot be written: \(error.reason)")
     }
     self.time = time
   }
 
   /// Adds a file.
-  package func add(_ name: String, _ bytes: [UInt8]) throws(Failure) {
+  package func add(_ name: String, _ bytes: [UInt8]) throws(PlainError) {
     var data: [UInt8] = []
     if name.utf8.count > 100 {
       let record = Self.pax("path", name)
@@ -40,17 +35,17 @@ package struct TarWriter {
       try file.write(bytes)
       try file.write(Self.padding(bytes.count))
     } catch {
-      throw Failure(reason: "\(name): \(error.reason)")
+      throw PlainError("\(name): \(error.reason)")
     }
   }
 
   /// Ends the archive.
-  package func finish() throws(Failure) {
+  package func finish() throws(PlainError) {
     do {
       try file.write([UInt8](repeating: 0, count: 1024))
       try file.finish()
     } catch {
-      throw Failure(reason: error.reason)
+      throw PlainError(error.reason)
     }
   }
 

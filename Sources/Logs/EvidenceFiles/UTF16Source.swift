@@ -1,77 +1,44 @@
-package import LogStream
+import LogStream
 
 /// Converts UTF-16 text, such as the output of PowerShell's `>`, to UTF-8.
 ///
 /// Lone surrogates become U+FFFD; the byte order mark is left out.
-package final class UTF16Source: ByteSource {
+final class UTF16Source: ByteSource {
   private let base: any ByteSource
   private let isBigEndian: Bool
-  private let input = UnsafeMutableRawBufferPointer.allocate(byteCount: 1 << 14, alignment: 16)
-  private var output: [UInt8] = []
-  private var position = 0
-  /// A byte, or a high surrogate, that waits for what completes it.
-  private var odd: UInt8?
-  private var high: UInt16?
-  private var isFirst = true
+  private var output = MemorySource([])
+  /// An odd byte, or a high surrogate, that waits for what completes it.
+  private let pending = ByteStore()
   private var taken = 0
 
-  package var fileBytes: Int? { base.fileBytes ?? taken }
+  var fileBytes: Int? { base.fileBytes ?? taken }
 
-  package init(_ base: any ByteSource, isBigEndian: Bool) {
+  init(_ base: any ByteSource, isBigEndian: Bool) {
     self.base = base
     self.isBigEndian = isBigEndian
   }
 
-  deinit { input.deallocate() }
-
-  package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    while position == output.count {
-      output.removeAll(keepingCapacity: true)
-      position = 0
-      let count = try base.read(into: input)
-      taken += count
-      if count == 0 {
-        guard high != nil || odd != nil else { return 0 }
-        high = nil
-        odd = nil
-        output += Self.replacement
-      }
-      for byte in input[..<count] { take(byte) }
-    }
-    let length = min(buffer.count, output.count - position)
-    output[position..<(position + length)].withUnsafeBytes { buffer.copyMemory(from: $0) }
-    position += length
-    return length
+  static func hasMark(_ head: [UInt8]) -> Bool {
+    head.starts(with: [0xFF, 0xFE]) || head.starts(with: [0xFE, 0xFF])
   }
 
-  private static let replacement: [UInt8] = [0xEF, 0xBF, 0xBD]
+  func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
+    while true {
+      if case let count = try output.read(into: buffer), count > 0 { return count }
+      let count = try pending.append(from: base, limit: 1 << 14)
+      guard !pending.isEmpty else { return 0 }
+      taken += count
+      output = MemorySource(count > 0 ? takeCharacters() : "\u{FFFD}")
+      if count == 0 { pending.removeAll() }
+    }
+  }
 
-  private func take(_ byte: UInt8) {
-    guard let first = odd else {
-      odd = byte
-      return
-    }
-    odd = nil
-    let unit = isBigEndian ? UInt16(first) << 8 | UInt16(byte) : UInt16(byte) << 8 | UInt16(first)
-    defer { isFirst = false }
-    if isFirst, unit == 0xFEFF { return }
-    if let lead = high {
-      high = nil
-      if (0xDC00..<0xE000).contains(unit) {
-        let scalar = 0x10000 + (UInt32(lead) - 0xD800) << 10 + (UInt32(unit) - 0xDC00)
-        if let scalar = Unicode.Scalar(scalar) { output += Array(Character(scalar).utf8) }
-        return
-      }
-      output += Self.replacement
-    }
-    if (0xD800..<0xDC00).contains(unit) {
-      high = unit
-    } else if unit < 0x80 {
-      output.append(UInt8(truncatingIfNeeded: unit))
-    } else if let scalar = Unicode.Scalar(UInt32(unit)) {
-      output += Array(Character(scalar).utf8)
-    } else {
-      output += Self.replacement
-    }
+  private func takeCharacters() -> String {
+    var units = pending.text.utf16Units.prefix(pending.count / 2)
+    if isBigEndian { units = units.map { $0.byteSwapped }[...] }
+    if let last = units.last, UTF16.isLeadSurrogate(last) { units.removeLast() }
+    let hasMark = taken == pending.count && units.first == 0xFEFF
+    pending.removeFirst(2 * units.count)
+    return String(decoding: units.dropFirst(hasMark ? 1 : 0), as: UTF16.self)
   }
 }

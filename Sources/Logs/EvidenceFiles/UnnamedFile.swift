@@ -18,12 +18,10 @@ package final class UnnamedFile: Sendable, Equatable {
   package init(
     in folder: String, content next: () throws(LogStreamError) -> [UInt8]
   ) throws(LogStreamError) {
-    let file = try LogStreamError.reading(folder) { () throws(SystemError) in
-      try FileDescriptor(temporaryIn: folder)
-    }
+    let file = try readingSource(FileDescriptor(temporaryIn: folder))
     var written = 0
     while case let chunk = try next(), !chunk.isEmpty {
-      try LogStreamError.reading(folder) { () throws(SystemError) in try file.write(chunk) }
+      try readingSource(file.write(chunk))
       written += chunk.count
     }
     descriptor = file
@@ -45,9 +43,7 @@ package final class UnnamedFile: Sendable, Equatable {
     }
 
     func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-      let count = try LogStreamError.reading("temporary file") { () throws(SystemError) in
-        try file.descriptor.read(into: buffer, at: offset)
-      }
+      let count = try readingSource(file.descriptor.read(into: buffer, at: offset))
       offset += count
       return count
     }

@@ -2,124 +2,78 @@ import LogStream
 
 /// The members of a zip archive, by its central directory (with ZIP64 sizes).
 struct ZipListing {
-  /// A file in the archive.
-  struct Member: Equatable {
-    var path: String
-    /// Where its packed bytes start, and how many there are.
-    var offset: Int
-    var packedSize: Int
-    var size: Int
-    var isDeflated: Bool
-    var check: UInt32
-  }
-
-  private(set) var members: [Member] = []
+  private(set) var members: [ZipMember] = []
   private(set) var skipped: [SkippedEntry] = []
   private(set) var damage: String?
 
   private static let maxDirectoryBytes = 64 << 20
 
   /// Reads the directory of an archive; at most `limit` members.
-  static func read(_ archive: ArchiveBytes, limit: Int) throws(LogStreamError) -> ZipListing {
-    var listing = ZipListing()
+  init(_ archive: ArchiveBytes, limit: Int) throws(LogStreamError) {
     // The end record with the longest comment, and the two ZIP64 records before it.
     let (tail, size) = try archive.tail(65_557 + 76)
-    guard let end = tail.withUnsafeBytes({ endRecord(ByteText($0)) }),
-      end.directory >= 0, end.length >= 0, end.length <= maxDirectoryBytes,
+    guard let end = tail.withByteText(Self.endRecord),
+      end.directory >= 0, end.length >= 0, end.length <= Self.maxDirectoryBytes,
       end.directory <= size - min(end.length, size), end.length <= size
     else {
-      listing.damage = "no central directory: damaged or cut off"
-      return listing
+      damage = "no central directory: damaged or cut off"
+      return
     }
-    let directory = try archive.bytes(at: end.directory, count: end.length)
-    var located: [(member: Member, header: Int)] = []
-    directory.withUnsafeBytes { raw in
-      let text = ByteText(raw)
+    try archive.bytes(at: end.directory, count: end.length).withByteText { directory in
       var at = 0
-      while located.count < limit, let entry = DirectoryEntry(text, at: at) {
-        at += entry.length
-        if let member = listing.member(entry) { located.append((member, entry.headerOffset)) }
+      while members.count < limit, let member = ZipMember(directory, at: at) {
+        at += member.length
+        add(member)
       }
-      if located.count >= limit { listing.damage = "more than \(limit) members" }
     }
-    try listing.add(located, of: archive, size: size)
-    return listing
+    if members.count >= limit { damage = "more than \(limit) members" }
+    try locateMembers(in: archive, size: size)
   }
 
-  /// Adds the members whose bytes are there, in the directory's order.
-  private mutating func add(
-    _ located: [(member: Member, header: Int)], of archive: ArchiveBytes, size: Int
-  ) throws(LogStreamError) {
-    var starts = [Int?](repeating: nil, count: located.count)
-    // Read in offset order, so that a compressed archive needs one pass.
-    for at in located.indices.sorted(by: { located[$0].header < located[$1].header }) {
-      let header = located[at].header
-      guard header >= 0, header < size else { continue }
-      let local = try archive.bytes(at: header, count: 30)
-      starts[at] = local.withUnsafeBytes { raw -> Int? in
-        let text = ByteText(raw)
-        guard text.hasPrefix("PK\u{3}\u{4}") else { return nil }
-        return header + 30 + Self.littleEndian(text, 26, 2) + Self.littleEndian(text, 28, 2)
-      }
+  private mutating func add(_ member: consuming ZipMember) {
+    let (path, reason) = EvidencePath.normalise(member.path)
+    guard let path else { return skip(member.path, reason ?? "bad name") }
+    if member.path.hasSuffix("/") { return }
+    if member.isEncrypted { return skip(path, "encrypted") }
+    if member.isLink { return skip(path, "symbolic link, not followed") }
+    guard member.method == 0 || member.isDeflated else {
+      return skip(path, "packed with method \(member.method), which is not supported")
     }
-    let overlapping = Self.overlapping(located, starts)
-    for (at, ((member, header), start)) in zip(located, starts).enumerated() {
-      if overlapping.contains(at) {
+    member.path = path
+    members.append(member)
+  }
+
+  /// Keeps the members whose bytes are there and overlap no earlier ones, as in a zip bomb.
+  private mutating func locateMembers(in archive: ArchiveBytes, size: Int) throws(LogStreamError) {
+    var end = 0
+    // Read in offset order, so that a compressed archive needs one pass.
+    for (index, member) in members.enumerated().sorted(by: { $0.element.header < $1.element.header }
+    ) {
+      let local = member.header < size ? try archive.bytes(at: member.header, count: 30) : []
+      guard let length = local.withByteText(Self.localHeaderLength) else {
+        skip(member.path, member.header < size ? "cut off" : "outside the archive")
+        continue
+      }
+      let start = member.header + length
+      if member.header < end {
         skip(member.path, "lies over another member")
-      } else if header < 0 || header >= size {
-        skip(member.path, "outside the archive")
-      } else if let start, start <= size, member.packedSize <= size - start {
-        var member = member
-        member.offset = start
-        members.append(member)
+      } else if member.packedSize <= size - start {
+        members[index].offset = start
       } else {
         skip(member.path, "cut off")
       }
+      end = max(end, start &+ member.packedSize)
     }
+    members.removeAll { $0.offset == 0 }
+  }
+
+  private static func localHeaderLength(_ text: ByteText) -> Int? {
+    text.hasPrefix("PK\u{3}\u{4}")
+      ? 30 + littleEndian(text, 26, 2) + littleEndian(text, 28, 2) : nil
   }
 
   private mutating func skip(_ path: String, _ reason: String) {
     skipped.append(SkippedEntry(path: path, reason: reason))
-  }
-
-  /// The members that overlap an earlier one, as in a zip bomb.
-  private static func overlapping(
-    _ located: [(member: Member, header: Int)], _ starts: [Int?]
-  ) -> Set<Int> {
-    var found: Set<Int> = []
-    var end = 0
-    for at in located.indices.sorted(by: { located[$0].header < located[$1].header }) {
-      guard let start = starts[at] else { continue }
-      if located[at].header < end { found.insert(at) }
-      end = max(end, start.addingReportingOverflow(located[at].member.packedSize).partialValue)
-    }
-    return found
-  }
-
-  private mutating func member(_ entry: DirectoryEntry) -> Member? {
-    let (path, reason) = EvidencePath.normalise(entry.name)
-    if entry.name.hasSuffix("/"), reason == nil { return nil }
-    guard let path else {
-      skip(entry.name, reason ?? "bad name")
-      return nil
-    }
-    let problem: String? =
-      if entry.isEncrypted {
-        "encrypted"
-      } else if entry.isLink {
-        "symbolic link, not followed"
-      } else if entry.method != 0, entry.method != 8 {
-        "packed with method \(entry.method), which is not supported"
-      } else {
-        nil
-      }
-    if let problem {
-      skip(path, problem)
-      return nil
-    }
-    return Member(
-      path: path, offset: 0, packedSize: entry.packedSize, size: entry.size,
-      isDeflated: entry.method == 8, check: entry.check)
   }
 
   /// The offset and length of the central directory, from the last bytes of an archive.
@@ -146,17 +100,21 @@ struct ZipListing {
 }
 
 /// One entry of the central directory.
-private struct DirectoryEntry {
-  var name: String
+struct ZipMember {
+  var path: String
   var method: Int
   var check: UInt32
   var packedSize: Int
   var size: Int
-  var headerOffset: Int
+  /// Where its local header starts, and its packed bytes; `offset` is 0 until they are found.
+  var header: Int
+  var offset = 0
   var isEncrypted: Bool
   var isLink: Bool
   /// The length of the entry itself.
   var length: Int
+
+  var isDeflated: Bool { method == 8 }
 
   init?(_ text: ByteText, at start: Int) {
     func littleEndian(_ offset: Int, _ length: Int) -> Int {
@@ -167,17 +125,17 @@ private struct DirectoryEntry {
     let extraLength = littleEndian(30, 2)
     length = 46 + nameLength + extraLength + littleEndian(32, 2)
     guard text.count - start >= length else { return nil }
-    name = text[(start + 46)..<(start + 46 + nameLength)].string
+    path = text[(start + 46)..<(start + 46 + nameLength)].string
     isEncrypted = littleEndian(8, 2) & 1 != 0
     method = littleEndian(10, 2)
     check = UInt32(truncatingIfNeeded: littleEndian(16, 4))
     packedSize = littleEndian(20, 4)
     size = littleEndian(24, 4)
-    headerOffset = littleEndian(42, 4)
+    header = littleEndian(42, 4)
     // Made on Unix, and the mode says link.
     isLink = littleEndian(5, 1) == 3 && (littleEndian(38, 4) >> 28) & 0xF == 0xA
     readZIP64Fields(text, from: start + 46 + nameLength, length: extraLength)
-    guard packedSize >= 0, size >= 0, headerOffset >= 0 else { return nil }
+    guard packedSize >= 0, size >= 0, header >= 0 else { return nil }
   }
 
   /// Reads the ZIP64 extra field, which holds the sizes and the offset that overflow 32 bits.
@@ -194,7 +152,7 @@ private struct DirectoryEntry {
         }
         if self.size == 0xFFFF_FFFF { self.size = next() }
         if packedSize == 0xFFFF_FFFF { packedSize = next() }
-        if headerOffset == 0xFFFF_FFFF { headerOffset = next() }
+        if header == 0xFFFF_FFFF { header = next() }
       }
       at += 4 + size
     }

@@ -1,9 +1,6 @@
 import LogStream
 
 extension ByteText {
-  /// A copy of the bytes.
-  var array: [UInt8] { withBytes { Array($0) } }
-
   /// The length of the UTF-8 byte order mark at the start; 0 without one.
   var byteOrderMarkLength: Int { hasPrefix("\u{FEFF}") ? 3 : 0 }
 
@@ -21,4 +18,14 @@ extension ByteText {
 
   /// The offset of the next line feed, or the length without one.
   func lineEnd(from start: Int) -> Int { firstIndex(of: UInt8(ascii: "\n"), from: start) ?? count }
+
+  /// The lines without their line feeds; nothing follows a last line feed.
+  var lines: some Sequence<ByteText> {
+    sequence(state: 0) { start in
+      guard start < count else { return nil }
+      let line = self[start..<lineEnd(from: start)]
+      start += line.count + 1
+      return line
+    }
+  }
 }

@@ -19,12 +19,8 @@ struct HardWrap: Sendable, Equatable {
     }
     let isFull = lines.count { $0.characters == longest } >= 3
     let likely = isFull ? [longest] : Self.widths.filter { $0 >= longest }
-    for width in likely {
-      guard let wrapping = HardWrap(width, of: lines) else { continue }
-      self = wrapping
-      return
-    }
-    return nil
+    guard let wrapping = likely.compactMap({ HardWrap($0, of: lines) }).first else { return nil }
+    self = wrapping
   }
 
   /// Nil unless wrapping at this width explains most lines that start no record.

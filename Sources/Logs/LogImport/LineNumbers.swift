@@ -1,3 +1,5 @@
+import Basics
+
 /// Maps the line numbers of a rewritten text to those of the original file.
 ///
 /// Only the lines at which the difference changes are stored.
@@ -19,11 +21,7 @@ struct LineNumbers: Equatable, Sendable {
 
   /// The line of the file that a 1-based line came from.
   func original(of line: Int) -> Int {
-    var (low, high) = (0, anchors.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if anchors[middle].line <= line { low = middle + 1 } else { high = middle }
-    }
+    let low = anchors.insertionIndex { $0.line <= line }
     guard low > 0 else { return line }
     return anchors[low - 1].original + line - anchors[low - 1].line
   }

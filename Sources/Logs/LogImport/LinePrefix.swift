@@ -22,9 +22,7 @@ enum LinePrefix: Sendable, Equatable {
     case .same(let bytes):
       bytes.withUnsafeBytes { line.holds(ByteText($0), at: 0) } ? bytes.count : nil
     case .number: Self.numberEnd(line)
-    case .file: Self.fileEnd(line)?.text
-    case .pod: Self.podNames(line)?.text
-    case .name: Self.nameEnd(line)?.text
+    case .file, .pod, .name: named(line)?.text
     case .time: Self.timeEnd(line)
     }
   }
@@ -53,7 +51,7 @@ enum LinePrefix: Sendable, Equatable {
     }
   }
 
-  private typealias Named = (name: Range<Int>, text: Int)
+  typealias Named = (name: Range<Int>, text: Int)
 
   /// `logs/db.log:`, `logs/db.log:12:`, `logs/db.log-12-`.
   private static func fileEnd(_ line: ByteText) -> Named? {
@@ -126,11 +124,11 @@ enum LinePrefix: Sendable, Equatable {
   }
 
   /// The name in a prefix that has one.
-  func name(in line: ByteText) -> Range<Int>? {
+  func named(_ line: ByteText) -> Named? {
     switch self {
-    case .file: Self.fileEnd(line)?.name
-    case .pod: Self.podNames(line)?.name
-    case .name: Self.nameEnd(line)?.name
+    case .file: Self.fileEnd(line)
+    case .pod: Self.podNames(line)
+    case .name: Self.nameEnd(line)
     case .same, .number, .time: nil
     }
   }

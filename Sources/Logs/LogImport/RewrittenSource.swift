@@ -109,17 +109,11 @@ final class RewrittenSource: ByteSource, RewrittenText {
   private func rewriteNext() {
     framer.compact()
     var length = 0
-    var failure: LogStreamError?
-    framer.buffer.fill(minimum: Self.chunk) { free in
-      do throws(LogStreamError) {
-        length = try base.read(
-          into: UnsafeMutableRawBufferPointer(rebasing: free.prefix(Self.chunk)))
-      } catch {
-        failure = error
-      }
-      return length
+    do {
+      length = try framer.buffer.append(from: base, limit: Self.chunk)
+    } catch {
+      failure = error
     }
-    self.failure = failure
     isAtEnd = length == 0
     taken += length
     while let line = framer.next(atEnd: isAtEnd) {

@@ -69,8 +69,7 @@ package struct SavedForm: Sendable, Equatable {
   ///
   /// PowerShell writes UTF-16 or a byte order mark. In such a text its header may follow the head.
   package init?(encodingOf head: [UInt8], wasUTF16: Bool = false) {
-    changes = head.withUnsafeBytes { bytes -> [Change] in
-      let text = ByteText(bytes)
+    changes = head.withByteText { text -> [Change] in
       if WideLines.isNeeded(for: text) { return [.wideLines, .powerShell] }
       if CarriageReturnSource.isNeeded(for: text) { return [.carriageReturns] }
       let mayFollow =
@@ -130,8 +129,7 @@ package struct SavedForm: Sendable, Equatable {
     guard !undone.contains(.export),
       !undone.contains(where: { if case .wrapping = $0 { true } else { false } })
     else { return nil }
-    return head.withUnsafeBytes { bytes -> Change? in
-      let text = ByteText(bytes)
+    return head.withByteText { text -> Change? in
       let lines = lines(text)
       let isCopied = undone.contains { if case .characters = $0 { true } else { false } }
       if !isCopied, let characters = PlainCharacters(of: text) { return .characters(characters) }

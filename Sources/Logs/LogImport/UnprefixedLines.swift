@@ -12,7 +12,7 @@ struct UnprefixedLines: LineRewriter {
       output.add(isEmpty ? line[0..<0] : line, from: number)
       return
     }
-    let name = prefix.name(in: line).map { line[$0].string } ?? ""
+    let name = prefix.named(line).map { line[$0.name].string } ?? ""
     switch prefix {
     case .same, .number: break
     case .file:
@@ -21,26 +21,20 @@ struct UnprefixedLines: LineRewriter {
     case .name: ComposePrefix.write(name, to: output.bytes)
     case .pod:
       for byte in "[pod/\(name.replacing(" ", with: "/"))] ".utf8 { output.bytes.append(byte) }
-    case .time: writeTime(line, end, to: output)
+    case .time: return output.add(writeTime(line, end, to: output), from: number)
     }
-    output.bytes.append(prefix == .time ? payload(line.dropping(end)) : line.dropping(end))
-    output.endLine(from: number)
+    output.add(line.dropping(end), from: number)
   }
 
-  /// `<time> <name>  | ` as `<name>  | <time> `.
-  private func writeTime(_ line: ByteText, _ end: Int, to output: RewrittenLines) {
+  /// `<time> <name>  | ` as `<name>  | <time> `; returns the text behind it.
+  private func writeTime(_ line: ByteText, _ end: Int, to output: RewrittenLines) -> ByteText {
     let rest = line.dropping(end)
-    guard let known = ComposePrefix.parse(rest, blanks: 2) else { return }
+    guard let known = ComposePrefix.parse(rest, blanks: 2) else { return rest }
     ComposePrefix.write(rest[known.name].string, to: output.bytes)
-    guard EngineStamp.parse(rest, at: known.payload) == nil,
-      let time = InstantParser.dateTime(line, at: 0)?.nanoseconds
-    else { return }
-    EngineStamp.write(time, to: output.bytes)
-    output.bytes.append(UInt8(ascii: " "))
-  }
-
-  private func payload(_ line: ByteText) -> ByteText {
-    line.dropping(ComposePrefix.parse(line, blanks: 2)?.payload ?? 0)
+    let text = rest.dropping(known.payload)
+    EngineStamp.write(
+      InstantParser.dateTime(line, at: 0)?.nanoseconds, before: text, to: output.bytes)
+    return text
   }
 }
 
@@ -53,5 +47,14 @@ extension ComposePrefix {
       isEmpty = false
     }
     for byte in (isEmpty ? "unknown  | " : "  | ").utf8 { store.append(byte) }
+  }
+}
+
+extension EngineStamp {
+  /// Writes a time and a blank, unless the text that will follow begins with a stamp.
+  static func write(_ time: Int64?, before text: ByteText, to store: ByteStore) {
+    guard let time, parse(text, at: 0) == nil else { return }
+    write(time, to: store)
+    store.append(UInt8(ascii: " "))
   }
 }

@@ -56,9 +56,7 @@ struct UnwrappedLines: LineRewriter {
   private var isInsideObject: Bool {
     let text = held.text
     guard let open = text.firstIndex(of: "{\""), open < 80 else { return false }
-    var fields: [FieldRange] = []
-    return text.byte(text.count - 1) != UInt8(ascii: "}")
-      || !JSONObjectScanner.scan(text.dropping(open), into: &fields)
+    return !text.hasSuffix("}") || !JSONObjectScanner.isObject(text.dropping(open))
   }
 
   /// Whether the first word of a line did not fit behind the line before.

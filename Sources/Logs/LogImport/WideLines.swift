@@ -26,9 +26,7 @@ struct WideLines: LineRewriter {
     var text = line.dropping(line.byte(0) == 0 ? 1 : 0)
     if text.byte(0) == 0xFF, text.byte(1) == 0xFE { text = text.dropping(2) }
     guard text.firstIndex(of: 0) != nil else { return output.add(text, from: number) }
-    var units = stride(from: 0, to: text.count, by: 2).map {
-      UInt16(text.byte($0)) | UInt16(text.byte($0 + 1)) << 8
-    }
+    var units = text.utf16Units
     if units.last == 0x0D { units.removeLast() }
     for byte in String(decoding: units, as: UTF16.self).utf8 { output.bytes.append(byte) }
     output.endLine(from: number)

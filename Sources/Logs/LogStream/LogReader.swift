@@ -102,20 +102,9 @@ package final class LogReader {
   package func readBlock(from source: any ByteSource, _ body: (Record) -> Void)
     throws(LogStreamError) -> Bool
   {
-    var failure: LogStreamError?
-    var length = 0
     rewritten = source.rewritten
     framer.compact()
-    framer.buffer.fill(minimum: options.chunkSize) { free in
-      do throws(LogStreamError) {
-        length = try source.read(
-          into: UnsafeMutableRawBufferPointer(rebasing: free.prefix(options.chunkSize)))
-      } catch {
-        failure = error
-      }
-      return length
-    }
-    if let failure { throw failure }
+    let length = try framer.buffer.append(from: source, limit: options.chunkSize)
     guard length > 0 else { return false }
     intake.tally.bytes += length
     drain(atEnd: false, body)

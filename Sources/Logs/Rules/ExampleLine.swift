@@ -9,8 +9,7 @@ package enum ExampleLine {
   ///   - body: Called for each record; one, unless the text is no line of a log.
   package static func read(_ line: String, _ body: (Record) -> Void) {
     let reader = LogReader()
-    let bytes = Array(line.utf8)
-    bytes.withUnsafeBytes { reader.consume(ByteText($0), body) }
+    line.withByteText { reader.consume($0, body) }
     reader.finish(body)
   }
 }

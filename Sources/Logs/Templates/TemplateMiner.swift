@@ -19,8 +19,7 @@ package struct TemplateMiner: Sendable {
 
   /// Counts the message of one record.
   ///
-  /// Cost: linear in the first 4096 bytes; allocates only when the shape is new. The id leads to the
-  /// template in `MinedTemplates.template(of:)`.
+  /// Cost: linear in the first 4096 bytes; allocates only when the shape is new.
   @discardableResult
   package mutating func add(_ message: ByteText, at time: Timestamp? = nil) -> ShapeID {
     writer.write(message)
@@ -43,10 +42,16 @@ package struct TemplateMiner: Sendable {
   /// All messages that were counted.
   package var messages: Int { sketch.messages }
 
-  /// The templates of all kept shapes.
+  /// The templates of all kept shapes: the most frequent first, then in order of their texts.
   ///
   /// Cost: shapes × tokens, a few times over: about 20 ms for a thousand shapes, below 2 s at the bounds.
-  package func templates() -> MinedTemplates {
-    MinedTemplates(shapes: sketch.shapes, messages: sketch.messages)
+  package func templates() -> [MinedTemplate] {
+    let shapes = sketch.shapes
+    let templates = ShapeClustering.groups(of: shapes.map(\.text)).map { group in
+      let all = group.members.map { shapes[$0] }.merged
+      return MinedTemplate(
+        text: group.text, count: all?.count ?? 0, first: all?.first, last: all?.last)
+    }
+    return templates.sorted { ($1.count, $0.text) < ($0.count, $1.text) }
   }
 }

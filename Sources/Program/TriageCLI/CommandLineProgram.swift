@@ -1,3 +1,4 @@
+import Basics
 import Essentials
 import Analysis
 import Findings
@@ -141,14 +142,11 @@ package enum CommandLineProgram {
 
   /// Reads a file for commands that take one; `-` is standard input.
   static func readFile(_ path: String) throws -> [UInt8] {
-    if path == "-" { return try DescriptorSource(.standardInput, path: "-").bytes(limit: .max) }
-    guard let bytes = try? FileDescriptor(reading: path).contents() else { throw Unreadable() }
+    if path == "-" { return try DescriptorSource(.standardInput).bytes(limit: .max) }
+    guard let bytes = try? FileDescriptor(reading: path).contents() else {
+      throw PlainError("cannot be read")
+    }
     return bytes
-  }
-
-  /// A read error with a message for users; Foundation's are for programmers.
-  private struct Unreadable: Error, CustomStringConvertible {
-    let description = "cannot be read"
   }
 
   /// Writes to standard error at once, for what must be seen before the command ends.

@@ -1,3 +1,4 @@
+import Basics
 import Essentials
 import Analysis
 import Intake
@@ -62,7 +63,7 @@ public struct Analyzer: Sendable {
     do {
       patterns = Patterns(try PatternSources(named: nil, adding: folders))
     } catch {
-      throw .patternsNotFound(error.message)
+      throw .patternsNotFound(error.reason)
     }
   }
 

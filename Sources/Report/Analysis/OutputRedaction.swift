@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Intake
 import Redaction

@@ -4,7 +4,6 @@ import ReportModel
 import Diagnosis
 import EvidenceFiles
 import LogStream
-import ReportModel
 import Rules
 import YAML
 
@@ -21,12 +20,12 @@ extension TriageKnowledge {
     _ sources: [EvidenceSource], _ options: AnalysisOptions, product: any ProductAnalyzer
   ) throws(AnalysisError) -> BundleReading {
     let paths = sources.map(\.name)
-    var input: EvidenceTree? = EvidenceTree(standardInput: options.input)
+    var input = EvidenceEntry(path: "-", pipe: options.input)
     // Both ends of the log, and lines of it once more, are read beside the analysis.
     if paths.contains("-"), options.selection?.hasTimes == true || options.linesAround > 0 {
       do throws(LogStreamError) {
-        let folder = options.temporaryFolder ?? "/tmp"
-        input = try ReplayedText(path: "-", folder: folder, input: options.input).tree
+        let folder = options.temporaryFolder
+        input = try EvidenceEntry(rereading: "-", folder: folder, input: options.input)
       } catch {
         throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
@@ -78,7 +77,7 @@ extension TriageRun.Outcome {
 
 extension EvidenceIntake {
   /// Lists the sources, and the env files beside a bundle if the options allow that.
-  fileprivate init(_ sources: [EvidenceSource], input: EvidenceTree?, _ options: AnalysisOptions) {
+  fileprivate init(_ sources: [EvidenceSource], input: EvidenceEntry?, _ options: AnalysisOptions) {
     self.init(sources, input: input, temporaryFolder: options.temporaryFolder)
     guard options.looksBesideBundle, sources.count == 1, case .path(let bundle) = sources[0],
       bundle != "-", !files.contains(where: \.entry.isPipe)

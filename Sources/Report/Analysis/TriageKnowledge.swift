@@ -1,3 +1,4 @@
+package import Basics
 import BuiltInPatterns
 package import Diagnosis
 package import Docker
@@ -41,7 +42,7 @@ package struct TriageKnowledge: Sendable {
   ///
   /// With `inputs`, the `.logtriage` folder that belongs to them is read too.
   package init(_ environment: [String: String], adding added: [String], inputs: [String]? = nil)
-    throws(PatternSources.Missing)
+    throws(InvalidRequest)
   {
     self.init(try Self.sources(environment, adding: added, inputs: inputs))
   }
@@ -49,7 +50,7 @@ package struct TriageKnowledge: Sendable {
   /// Finds the folders of the patterns, without reading them.
   package static func sources(
     _ environment: [String: String], adding added: [String], inputs: [String]?
-  ) throws(PatternSources.Missing) -> PatternSources {
+  ) throws(InvalidRequest) -> PatternSources {
     var sources = try PatternSources(named: environment["LOGTRIAGE_PATTERNS"], adding: added)
     if let inputs {
       sources.addProjectFolders(of: inputs, where: ReadableFolders(environment).contains)

@@ -1,3 +1,4 @@
+package import Basics
 import Essentials
 package import Docker
 
@@ -10,19 +11,14 @@ package struct ChecksFile: Codable {
   private var schema: String = ChecksFile.schemaPrefix + "1"
   package let containers: [ContainerCheck]
 
-  /// Why a file cannot be used.
-  package struct Unreadable: Error, CustomStringConvertible {
-    package let description = "it is damaged, or written by a newer logtriage"
-  }
-
   package init(_ containers: [ContainerCheck]) {
     self.containers = containers
   }
 
-  package init(json bytes: [UInt8]) throws(Unreadable) {
+  package init(json bytes: [UInt8]) throws(PlainError) {
     guard let file = try? JSONDecoder().decode(ChecksFile.self, from: Data(bytes)),
       file.schema == Self.schemaPrefix + "1"
-    else { throw Unreadable() }
+    else { throw PlainError("it is damaged, or written by a newer logtriage") }
     self = file
   }
 

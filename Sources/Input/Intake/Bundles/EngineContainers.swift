@@ -18,12 +18,12 @@ struct EngineContainers {
       guard parts.count >= 2, parts.last == EngineSettingsFile.name[...] else { continue }
       let id = String(parts[parts.count - 2])
       guard EngineFolder.isID(id),
-        let bytes = try? tree.open(entry).bytes(limit: EngineSettingsFile.maxBytes)
+        let bytes = try? entry.open().bytes(limit: EngineSettingsFile.maxBytes)
       else { continue }
       names[id] = EngineSettingsFile.container(json: bytes)
       let hostPath = entry.path.folderPrefix + EngineSettingsFile.hostName
       let host = tree.entries.first { $0.path == hostPath }.flatMap {
-        try? tree.open($0).bytes(limit: EngineSettingsFile.maxBytes)
+        try? $0.open().bytes(limit: EngineSettingsFile.maxBytes)
       }
       // Without the limits and ports of the host's file, the description would mislead.
       guard let host, let container = EngineSettingsFile.inspection(json: bytes, host: host)

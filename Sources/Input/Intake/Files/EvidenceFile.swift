@@ -4,7 +4,6 @@ package import LogStream
 
 /// One input with the tree that can open it.
 package struct EvidenceFile {
-  package let tree: EvidenceTree
   package var entry: EvidenceEntry
   package var kind: EvidenceKind
   /// The container that the log's path in a bundle names.
@@ -24,7 +23,7 @@ package struct EvidenceFile {
   ///
   /// - Returns: The bytes and whether the file was longer.
   package func contents(limit: Int) throws(LogStreamError) -> (bytes: [UInt8], isCut: Bool) {
-    let bytes = try tree.open(entry).bytes(limit: limit + 1)
+    let bytes = try entry.open().bytes(limit: limit + 1)
     return (Array(bytes.prefix(limit)), bytes.count > limit)
   }
 
@@ -36,7 +35,7 @@ package struct EvidenceFile {
       try file.seek(to: max(0, entry.size - count))
       return try file.bytes(limit: count)
     }
-    let source = try tree.open(entry)
+    let source = try entry.open()
     var last: [UInt8] = []
     for _ in 0...(limit / count) {
       let block = try source.bytes(limit: count)

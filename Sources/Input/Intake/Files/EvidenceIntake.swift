@@ -18,7 +18,7 @@ package struct EvidenceIntake {
   package private(set) var streamedLogs: [LogPart] = []
   /// Each paste and each output of compose with all its lines, by path.
   private var wholeTexts: [String: EvidenceFile] = [:]
-  private let input: EvidenceTree?
+  private let input: EvidenceEntry?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
 
@@ -31,7 +31,7 @@ package struct EvidenceIntake {
   ///
   /// Names are relative to `root`; without one each path is its own. `input` stands for `-`.
   package init(
-    _ sources: [EvidenceSource], root: String? = nil, input: EvidenceTree? = nil,
+    _ sources: [EvidenceSource], root: String? = nil, input: EvidenceEntry? = nil,
     temporaryFolder: String? = nil, takesPastesApart: Bool = true
   ) {
     self.input = input
@@ -46,7 +46,7 @@ package struct EvidenceIntake {
       let containers = EngineContainers(tree)
       found += tree.entries.map { entry in
         Found(
-          root: source.name, tree: tree, entry: entry, isNamed: isNamed,
+          root: source.name, entry: entry, isNamed: isNamed,
           content: contents[entry.path] ?? containers.contents[entry.path] ?? .unknown,
           role: layout.role(of: entry.path).map { role in
             guard case .log(let id) = role else { return role }
@@ -196,7 +196,7 @@ package struct EvidenceIntake {
     let tree: EvidenceTree
     do {
       if path == "-", let kept = input {
-        tree = kept
+        tree = EvidenceTree(kept)
       } else {
         tree = try source.tree(limits: limits)
       }
@@ -218,7 +218,6 @@ package struct EvidenceIntake {
   /// An entry of one of the paths that the user named.
   private struct Found {
     var root: String
-    var tree: EvidenceTree
     var entry: EvidenceEntry
     var isNamed: Bool
     var content: CollectedStack.Content
@@ -244,7 +243,7 @@ package struct EvidenceIntake {
   private mutating func recognise(
     _ found: Found
   ) throws(LogStreamError) -> (entry: EvidenceEntry, kind: EvidenceKind)? {
-    var start = try EvidenceStart(found.entry, of: found.tree)
+    var start = try EvidenceStart(found.entry)
     var known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     let mayBePaste =
       takesPastesApart && found.role == nil
@@ -252,13 +251,13 @@ package struct EvidenceIntake {
     let style = mayBePaste ? PasteStyle(head: start.text, path: found.entry.path) : nil
     // Anything but a log is read more than once, which a pipe allows only from memory.
     if !start.isComplete, style != nil || found.entry.isPipe && !known.kind.isLog {
-      start = try start.extended(to: Paste.maxBytes, of: found.tree)
+      start = try start.extended(to: Paste.maxBytes)
       known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     }
-    if let style, let paste = PastedFile(start, style: style, kind: known.kind, of: found.tree) {
+    if let style, let paste = PastedFile(start, style: style, kind: known.kind) {
       guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
       files += paste.files
-      wholeTexts[found.entry.path] = PastedFile.whole(start.entry, style: style, of: found.tree)
+      wholeTexts[found.entry.path] = PastedFile.whole(start.entry, style: style)
       skippedBytes[found.entry.path] = paste.skippedBytes
       if let failure = start.failure {
         problems.append(Self.damaged(found.entry.path, failure.reason))
@@ -267,8 +266,7 @@ package struct EvidenceIntake {
     }
     if known.kind == .composeOutput {
       wholeTexts[found.entry.path] = PastedFile.whole(
-        start.entry, style: style ?? .composeOutput, container: LineSource.compose.rawValue,
-        of: found.tree)
+        start.entry, style: style ?? .composeOutput, container: LineSource.compose.rawValue)
     }
     // A truncated log is usable; a truncated document is not.
     if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
@@ -281,7 +279,7 @@ package struct EvidenceIntake {
   private mutating func add(
     _ entry: EvidenceEntry, _ kind: EvidenceKind, _ found: Found, isNamed: Bool
   ) {
-    var file = EvidenceFile(tree: found.tree, entry: entry, kind: kind)
+    var file = EvidenceFile(entry: entry, kind: kind)
     switch kind {
     case .empty: refused.append(Self.unused(entry.path, "empty", Self.empty, bytes: entry.size))
     case .other(let why):

@@ -99,7 +99,7 @@ package struct EvidenceReader {
     } catch {
       let why = error.reason
       // Each line is an event of its own, so those before the damage count.
-      if file.kind == .events, let source = try? file.tree.open(file.entry) {
+      if file.kind == .events, let source = try? file.entry.open() {
         problems.append(EvidenceIntake.damaged(file.path, why))
         return source.readableBytes(limit: Self.maxFileBytes).bytes
       }

@@ -17,9 +17,9 @@ package struct EvidenceStart {
   ///
   /// - Throws: Why not a single byte can be read.
   package init(
-    _ entry: EvidenceEntry, of tree: EvidenceTree, limit: Int = EvidenceKind.headBytes
+    _ entry: EvidenceEntry, limit: Int = EvidenceKind.headBytes
   ) throws(LogStreamError) {
-    let (bytes, failure) = try tree.open(entry).readableBytes(limit: limit)
+    let (bytes, failure) = try entry.open().readableBytes(limit: limit)
     if let failure, bytes.isEmpty { throw failure }
     self.failure = failure
     isComplete = bytes.count < limit
@@ -35,7 +35,7 @@ package struct EvidenceStart {
   package var entry: EvidenceEntry { encoding.map(stored.saved(as:)) ?? stored }
 
   /// The same input, read up to a higher limit.
-  func extended(to limit: Int, of tree: EvidenceTree) throws(LogStreamError) -> EvidenceStart {
-    isComplete ? self : try EvidenceStart(stored, of: tree, limit: limit)
+  func extended(to limit: Int) throws(LogStreamError) -> EvidenceStart {
+    isComplete ? self : try EvidenceStart(stored, limit: limit)
   }
 }

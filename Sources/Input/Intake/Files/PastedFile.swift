@@ -10,12 +10,10 @@ struct PastedFile {
   private(set) var files: [EvidenceFile] = []
   /// The bytes of prompts, prose, progress lines and the output of other commands.
   private(set) var skippedBytes = 0
-  private let tree: EvidenceTree
   private let path: String
 
   /// Takes a paste apart; nil where it is better read as the one file of `kind` that it seems to be.
-  init?(_ start: EvidenceStart, style: PasteStyle, kind: EvidenceKind, of tree: EvidenceTree) {
-    self.tree = tree
+  init?(_ start: EvidenceStart, style: PasteStyle, kind: EvidenceKind) {
     path = start.entry.path
     guard start.isComplete || !kind.isEngineResponse || kind == .containerList else { return nil }
     let paste = Paste(start.text, style: style)
@@ -53,12 +51,12 @@ struct PastedFile {
   private func file(of piece: PastePiece) -> EvidenceFile? {
     let head = Array(piece.bytes.prefix(EvidenceKind.headBytes))
     func whole(_ kind: EvidenceKind) -> EvidenceFile {
-      EvidenceFile(tree: tree, entry: EvidenceEntry(path: path, bytes: piece.padded), kind: kind)
+      EvidenceFile(entry: EvidenceEntry(path: path, bytes: piece.padded), kind: kind)
     }
     func log(_ kind: EvidenceKind, container: String? = nil) -> EvidenceFile {
       let known = RecognisedFile(EvidenceEntry(path: path, piece: piece), head: head, kind: kind)
       return EvidenceFile(
-        tree: tree, entry: known.entry, kind: kind == .composeLog ? kind : known.kind,
+        entry: known.entry, kind: kind == .composeLog ? kind : known.kind,
         container: container, piece: files.count)
     }
     switch piece.content {
@@ -78,16 +76,16 @@ struct PastedFile {
       EvidenceKind(path: "compose.yaml", head: head, isNamed: false) == .composeFile
     else { return nil }
     let entry = EvidenceEntry(path: name, bytes: piece.bytes)
-    return EvidenceFile(tree: tree, entry: entry, kind: .composeFile)
+    return EvidenceFile(entry: entry, kind: .composeFile)
   }
 
   /// Every line of a paste as one combined log; `container` names the log that no command names.
   static func whole(
-    _ entry: EvidenceEntry, style: PasteStyle, container: String? = nil, of tree: EvidenceTree
+    _ entry: EvidenceEntry, style: PasteStyle, container: String? = nil
   ) -> EvidenceFile {
     let form = SavedForm(
       logsOf: style, container: container ?? containerName(of: entry.path), keepsEveryLine: true)
-    return EvidenceFile(tree: tree, entry: entry.saved(as: form), kind: .composeLog)
+    return EvidenceFile(entry: entry.saved(as: form), kind: .composeLog)
   }
 
   private static func containerName(of path: String) -> String {
@@ -102,6 +100,6 @@ struct PastedFile {
     let name = Self.containerName(of: path)
     let entry =
       isPlain ? start.entry : start.entry.saved(as: SavedForm(logsOf: style, container: name))
-    return EvidenceFile(tree: tree, entry: entry, kind: .composeLog)
+    return EvidenceFile(entry: entry, kind: .composeLog)
   }
 }

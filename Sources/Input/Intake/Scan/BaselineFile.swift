@@ -1,30 +1,25 @@
+package import Basics
 import LogStream
 package import Templates
 
 /// A baseline on disk.
 package enum BaselineFile {
-  /// Why a file is no baseline.
-  package struct Unreadable: Error {
-    package var reason: String
-  }
-
   /// The size limit in bytes; no valid baseline reaches it.
   private static let maxBytes = 64 << 20
 
-  package static func read(_ path: String) throws(Unreadable) -> TemplateBaseline {
+  package static func read(_ path: String) throws(InvalidRequest) -> TemplateBaseline {
     let bytes: [UInt8]
     do throws(LogStreamError) {
       bytes = try DescriptorSource(path: path).bytes(limit: maxBytes + 1)
     } catch {
-      throw Unreadable(reason: "\(path): \(error.reason)")
+      throw InvalidRequest("\(path): \(error.reason)")
     }
-    guard bytes.count <= maxBytes else { throw Unreadable(reason: "\(path): too large") }
+    guard bytes.count <= maxBytes else { throw InvalidRequest("\(path): too large") }
     do throws(TemplateBaselineError) {
       return try TemplateBaseline(parsing: bytes)
     } catch {
-      throw Unreadable(
-        reason:
-          "\(path):\(error.line): not as logtriage baseline writes it: \(error.reason.rawValue)")
+      throw InvalidRequest(
+        "\(path):\(error.line): not as logtriage baseline writes it: \(error.reason.rawValue)")
     }
   }
 }

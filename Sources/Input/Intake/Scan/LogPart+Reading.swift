@@ -19,7 +19,7 @@ extension LogPart {
     for (number, file) in set.files.enumerated() {
       if file.entry.plainFile != nil { part.files[number].size = file.entry.size }
       do throws(LogStreamError) {
-        let opened = try file.tree.open(file.entry)
+        let opened = try file.entry.open()
         let source = progress?.watching(opened, path: file.path) ?? opened
         try part.read(
           source, reader, isLast: number == set.files.count - 1, endsRun: number < earlierRuns,

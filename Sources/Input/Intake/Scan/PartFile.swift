@@ -1,3 +1,4 @@
+package import Basics
 import Essentials
 import Findings
 package import Rules
@@ -76,17 +77,8 @@ package struct PartFile: Codable {
 
   // MARK: Encoding
 
-  /// Why a file is no part file.
-  package struct Unreadable: Error {
-    package var reason: String
-
-    package init(reason: String) {
-      self.reason = reason
-    }
-  }
-
   /// One line of JSON with sorted keys, without secrets unless `redaction` is nil.
-  package func bytes(_ redaction: PartRedaction?) throws(Unreadable) -> [UInt8] {
+  package func bytes(_ redaction: PartRedaction?) throws(PlainError) -> [UInt8] {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     do {
@@ -94,11 +86,11 @@ package struct PartFile: Codable {
       var redaction = redaction
       return (redaction?.redacted(json) ?? json) + [UInt8(ascii: "\n")]
     } catch {
-      throw Unreadable(reason: "cannot be written: \(error)")
+      throw PlainError("cannot be written: \(error)")
     }
   }
 
-  package init(bytes: [UInt8]) throws(Unreadable) {
+  package init(bytes: [UInt8]) throws(PlainError) {
     struct Head: Decodable {
       var version: Int
     }
@@ -107,13 +99,13 @@ package struct PartFile: Codable {
     }
     let data = Data(bytes)
     guard let head = try? JSONDecoder().decode(Head.self, from: data) else {
-      throw Unreadable(reason: "not a part that logtriage scan wrote")
+      throw PlainError("not a part that logtriage scan wrote")
     }
     guard (2...Self.version).contains(head.version) else {
-      throw Unreadable(
-        reason: "of form \(head.version), this program reads \(Self.version); scan the logs again")
+      throw PlainError(
+        "of form \(head.version), this program reads \(Self.version); scan the logs again")
     }
-    let damaged = Unreadable(reason: "damaged: scan the logs again")
+    let damaged = PlainError("damaged: scan the logs again")
     do {
       self = try JSONDecoder().decode(PartFile.self, from: data)
       let earlier = version == 2 ? try JSONDecoder().decode(Earlier.self, from: data).parts : []

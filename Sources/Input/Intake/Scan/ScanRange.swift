@@ -1,28 +1,24 @@
+package import Basics
 import EvidenceFiles
 import LogStream
 package import Rules
 
 /// A byte range of one log that is scanned separately.
 package struct ScanRange {
-  /// Why a range cannot be read.
-  package struct Invalid: Error {
-    package var reason: String
-  }
-
   private let file: EvidenceFile
   /// The path on disk.
   private let path: String
   private let bounds: Range<Int>
 
   /// Parses `START-END` as 0-based byte offsets; END is exclusive and defaults to the file's size.
-  package init(_ text: String, _ intake: EvidenceIntake) throws(Invalid) {
+  package init(_ text: String, _ intake: EvidenceIntake) throws(InvalidRequest) {
     let logs = intake.files.filter { $0.kind == .log || $0.kind == .composeLog }
     guard logs.count == 1, let file = logs.first else {
-      throw Invalid(reason: "--range is for one log; \(logs.count) were named")
+      throw InvalidRequest("--range is for one log; \(logs.count) were named")
     }
     guard let path = file.entry.plainFile else {
-      throw Invalid(
-        reason: file.entry.isRewritten
+      throw InvalidRequest(
+        file.entry.isRewritten
           ? "--range is for a log as its program wrote it; \(file.path) was numbered, quoted, wrapped "
             + "or exported: leave out --range, and it is read whole"
           : "--range needs a plain text file; \(file.path) is packed or in UTF-16: unpack or "
@@ -32,29 +28,28 @@ package struct ScanRange {
     guard ends.count == 2, let start = Int(ends[0]), start >= 0,
       let end = ends[1].isEmpty ? file.entry.size : Int(ends[1]), end >= start
     else {
-      throw Invalid(reason: "--range \(text): expected two byte offsets, as in 0-500000000")
+      throw InvalidRequest("--range \(text): expected two byte offsets, as in 0-500000000")
     }
     self.file = file
     self.path = path
     bounds = start..<min(max(start, end), max(start, file.entry.size))
   }
 
-  package func part(_ index: RuleIndex) throws(Invalid) -> LogPart {
+  package func part(_ index: RuleIndex) throws(InvalidRequest) -> LogPart {
     do throws(LogStreamError) {
       let head = try file.contents(limit: EvidenceKind.headBytes).bytes
       guard let division = LogReader.division(head: head) else {
-        throw .refused(path: file.path, reason: "its records cannot be told apart at any place")
+        throw LogStreamError("its records cannot be told apart at any place")
       }
       let range = try RangeSource(path: path, bounds, size: file.entry.size, division).range
       let set = LogSet(files: [file], isCombined: file.kind == .composeLog)
       let (part, edges) = LogPart.read(set, SharedRange(range), index, stopsWhereUnsure: true)
       guard let unsure = edges.unsureStart else { return part }
-      throw .refused(
-        path: file.path,
-        reason: "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
+      throw LogStreamError(
+        "a record of \(unsure.isEmpty ? "a line without a service" : unsure) may go over "
           + "byte \(range.lowerBound); read it in one range with the bytes before it")
     } catch {
-      throw Invalid(reason: "\(file.path): \(error.reason)")
+      throw InvalidRequest("\(file.path): \(error.reason)")
     }
   }
 }

@@ -21,7 +21,7 @@ struct LogTimes {
     let reader = LogReader(options: .init(container: LogPart.unnamed))
     for file in set.files {
       // The analysis reports the read error.
-      guard let source = try? file.tree.open(file.entry) else { continue }
+      guard let source = try? file.entry.open() else { continue }
       try? reader.read(from: source, isLast: true) { _ in }
     }
     add(reader.statistics)

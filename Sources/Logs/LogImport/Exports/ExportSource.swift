@@ -34,15 +34,14 @@ final class ExportSource: ByteSource, RewrittenText {
     let (bytes, damage) = base.readableBytes(limit: Self.maxBytes + 1)
     taken = bytes.count
     guard bytes.count <= Self.maxBytes else {
-      throw .refused(
-        path: "export",
-        reason: "an export of more than \(Self.maxBytes >> 20) MiB: export a shorter time")
+      throw LogStreamError(
+        "an export of more than \(Self.maxBytes >> 20) MiB: export a shorter time")
     }
     let output = RewrittenLines()
     let found = bytes.withUnsafeBytes { Self.entries(ByteText($0)) }
     failure = damage
     if damage == nil, found?.isCut == true {
-      failure = .unreadable(path: "export", reason: "the export is cut off within an entry")
+      failure = LogStreamError("the export is cut off within an entry")
     }
     for entry in Self.ordered(found?.entries ?? []) { Self.write(entry, to: output) }
     return output
@@ -50,7 +49,7 @@ final class ExportSource: ByteSource, RewrittenText {
 
   /// Whether a text, or the first part of one, is an export.
   static func isExport(_ head: ByteText) -> Bool {
-    let start = head.afterSpace(from: head.byteOrderMarkLength)
+    let start = JSONObjectScanner.skipSpace(head, head.byteOrderMarkLength)
     if head.byte(start) == UInt8(ascii: "{"), isRecord(head, at: start) { return false }
     guard let found = entries(head, maxEntries: 3), !found.entries.isEmpty else { return false }
     // A list without timestamps or log-like lines may be any data: `[{"name":"a","size":1}]`.
@@ -76,9 +75,9 @@ final class ExportSource: ByteSource, RewrittenText {
 
   private static func entries(_ text: ByteText, maxEntries: Int = .max) -> Found? {
     let start = text.byteOrderMarkLength
-    let open = text.afterSpace(from: start)
+    let open = JSONObjectScanner.skipSpace(text, start)
     let first = text.byte(open)
-    let second = text.byte(text.afterSpace(from: open + 1))
+    let second = text.byte(JSONObjectScanner.skipSpace(text, open + 1))
     if first == UInt8(ascii: "{")
       || first == UInt8(ascii: "[") && "{[".utf8.contains(second)
     {
@@ -97,34 +96,21 @@ final class ExportSource: ByteSource, RewrittenText {
     }
     // Reversing keeps entries with equal timestamps in their written order.
     let forward = first > last ? entries.reversed() : entries
-    return forward.enumerated().sorted {
-      ($0.element.time ?? 0, $0.offset) < ($1.element.time ?? 0, $1.offset)
-    }.map(\.element)
+    return forward.sorted { $0.time ?? 0 < $1.time ?? 0 }
   }
 
   private static func write(_ entry: ExportedEntry, to output: RewrittenLines) {
-    entry.text.withUnsafeBytes { bytes in
-      let text = ByteText(bytes)
+    entry.text.withByteText { text in
       var at = 0
       repeat {
         let end = text.lineEnd(from: at)
         if let container = entry.container { ComposePrefix.write(container, to: output.bytes) }
-        if !entry.isTimed, let time = entry.time, EngineStamp.parse(text, at: at) == nil {
-          EngineStamp.write(time, to: output.bytes)
-          output.bytes.append(UInt8(ascii: " "))
+        if !entry.isTimed {
+          EngineStamp.write(entry.time, before: text.dropping(at), to: output.bytes)
         }
         output.add(text[at..<end], from: entry.line)
         at = end + 1
       } while at < text.count
     }
-  }
-}
-
-extension ByteText {
-  /// The first offset at or after `start` that is neither a blank nor a line's end.
-  fileprivate func afterSpace(from start: Int) -> Int {
-    var at = start
-    while [0x20, 0x09, 0x0A, 0x0D].contains(byte(at)), at < count { at += 1 }
-    return at
   }
 }

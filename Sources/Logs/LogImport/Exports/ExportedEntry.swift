@@ -74,9 +74,7 @@ struct ExportedFields {
 
   /// When the entry was written, in nanoseconds since 1970.
   var time: Int64? {
-    first(Self.timeNames).flatMap { value in
-      Array(value.utf8).withUnsafeBytes { FieldRole.instant(ByteText($0)) }
-    }
+    first(Self.timeNames)?.withByteText(FieldRole.instant)
   }
 
   var container: String? {
@@ -85,5 +83,10 @@ struct ExportedFields {
     guard let stream = first(["logstreamname", "@logstream"]) else { return nil }
     let parts = stream.split(separator: "/")
     return parts.count == 3 ? String(parts[1]) : parts.count == 1 ? stream : nil
+  }
+
+  /// The entry with these fields; nil without a text.
+  func entry(line: Int) -> ExportedEntry? {
+    text.map { ExportedEntry(time: time, container: container, text: Array($0.utf8), line: line) }
   }
 }

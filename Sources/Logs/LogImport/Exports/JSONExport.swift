@@ -143,11 +143,8 @@ struct JSONExport {
 
   @discardableResult
   private mutating func add(_ fields: ExportedFields, at start: Int) -> Bool {
-    guard let text = fields.text else { return false }
-    entries.append(
-      ExportedEntry(
-        time: fields.time, container: fields.container, text: Array(text.utf8),
-        line: number(at: start)))
+    guard let entry = fields.entry(line: number(at: start)) else { return false }
+    entries.append(entry)
     return true
   }
 

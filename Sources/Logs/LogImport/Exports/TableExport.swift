@@ -30,10 +30,7 @@ struct TableExport {
       let cells = row()
       var fields = ExportedFields()
       for (name, cell) in zip(names, cells) { fields.add(name, cell) }
-      guard let message = fields.text else { continue }
-      entries.append(
-        ExportedEntry(
-          time: fields.time, container: fields.container, text: Array(message.utf8), line: first))
+      if let entry = fields.entry(line: first) { entries.append(entry) }
     }
   }
 

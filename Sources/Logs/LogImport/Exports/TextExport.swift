@@ -6,11 +6,8 @@ struct TextExport {
 
   /// Nil where no line has this form.
   init?(_ text: ByteText, maxEntries: Int) {
-    var (at, number) = (0, 0)
-    while at < text.count, entries.count < maxEntries {
-      let end = text.lineEnd(from: at)
-      let line = text[at..<end]
-      (at, number) = (end + 1, number + 1)
+    for (number, line) in zip(1..., text.lines) {
+      guard entries.count < maxEntries else { break }
       guard let tab = line.firstIndex(of: UInt8(ascii: "\t")), (12...14).contains(tab),
         let time = InstantParser.epoch(line[0..<tab]),
         let date = InstantParser.dateTime(line, at: tab + 1),

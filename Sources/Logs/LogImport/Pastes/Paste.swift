@@ -25,16 +25,12 @@ package struct Paste {
   package init(_ bytes: [UInt8], style: PasteStyle) {
     var splitter = PasteSplitter(style)
     var sectionNumber = splitter.sectionNumber
-    bytes.withUnsafeBytes { raw in
-      let all = ByteText(raw)
-      var (start, number) = (0, 1)
-      while start < all.count {
-        let end = all.lineEnd(from: start)
-        let line = splitter.take(all[start..<end])
+    bytes.withByteText { all in
+      for (number, raw) in zip(1..., all.lines) {
+        let line = splitter.take(raw)
         if splitter.sectionNumber != sectionNumber { endSection() }
         sectionNumber = splitter.sectionNumber
         add(line, from: number, in: splitter.section)
-        (start, number) = (end + 1, number + 1)
       }
     }
     endSection()

@@ -9,8 +9,8 @@ enum PasteLine {
     var text = line.dropping(line.byteOrderMarkLength)
     if text.contains("\u{A0}") {
       store.removeAll()
-      Array(text.string.replacing("\u{A0}", with: " ").utf8).withUnsafeBytes {
-        TerminalCodes.append(ByteText($0), to: store)
+      text.string.replacing("\u{A0}", with: " ").withByteText {
+        TerminalCodes.append($0, to: store)
       }
       text = store.text
     } else if text.firstIndex(of: 0x1B) != nil {

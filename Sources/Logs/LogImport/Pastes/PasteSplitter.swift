@@ -156,10 +156,7 @@ struct PasteSplitter {
     }
     rewritten.removeAll()
     ComposePrefix.write(name.string, to: rewritten)
-    if let time = tag.time, EngineStamp.parse(payload, at: 0) == nil {
-      EngineStamp.write(time, to: rewritten)
-      rewritten.append(UInt8(ascii: " "))
-    }
+    EngineStamp.write(tag.time, before: payload, to: rewritten)
     rewritten.append(payload)
     return (.prefixed, rewritten.text)
   }

@@ -68,15 +68,11 @@ package struct PasteStyle: Equatable, Sendable {
   private static func lines(of text: ByteText, in store: ByteStore) -> [ByteText] {
     let scratch = ByteStore()
     var ranges: [Range<Int>] = []
-    var start = 0
-    while start < text.count {
-      let end = text.lineEnd(from: start)
-      let line = PasteLine.cleaned(text[start..<end], in: scratch)
-      if !line.isBlank {
-        ranges.append(store.count..<(store.count + line.count))
-        store.append(line)
-      }
-      start = end + 1
+    for raw in text.lines {
+      let line = PasteLine.cleaned(raw, in: scratch)
+      guard !line.isBlank else { continue }
+      ranges.append(store.count..<(store.count + line.count))
+      store.append(line)
     }
     return ranges.map { store.text[$0] }
   }

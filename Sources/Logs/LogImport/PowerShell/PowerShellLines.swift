@@ -20,11 +20,8 @@ struct PowerShellLines: LineRewriter {
     guard text.contains("\n    + Cat") else { return false }
     var lines = PowerShellLines()
     let ignored = RewrittenLines()
-    var start = 0
-    while start < text.count, lines.wrap == nil {
-      let end = text.lineEnd(from: start)
-      lines.take(text[start..<end].withoutReturn, 1, to: ignored)
-      start = end + 1
+    for line in text.lines where lines.wrap == nil {
+      lines.take(line.withoutReturn, 1, to: ignored)
     }
     return lines.wrap != nil
   }

@@ -4,6 +4,8 @@ import Basics
 package enum Compression: String, Sendable {
   case gzip, zstd, xz, bzip2
 
+  package static let suffixes: [String] = [".gz", ".zst", ".xz", ".bz2"]
+
   /// Detects the format by its magic bytes; nil for uncompressed data.
   package init?(_ bytes: ByteText) {
     if bytes.byte(0) == 0x1F, bytes.byte(1) == 0x8B {

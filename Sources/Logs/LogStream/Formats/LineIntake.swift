@@ -135,10 +135,9 @@ final class LineIntake {
   /// Accepts a line from `start` on; it may have no engine timestamp, one, or several.
   func acceptStamped(
     _ line: FramedLine, from start: Int, _ container: ContainerLines,
-    stampedFormat: ContainerFormat?, stream: Record.Stream? = nil, _ body: (Record) -> Void
+    stampedFormat: ContainerFormat?, _ body: (Record) -> Void
   ) {
     var origin = origin(line)
-    origin.stream = stream
     var next = acceptStampedPart(line.text, from: start, &origin, container, body)
     if let stampedFormat { count(origin.time == nil ? .plain : stampedFormat) }
     while let begin = next {

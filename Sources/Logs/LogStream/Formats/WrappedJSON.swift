@@ -82,51 +82,45 @@ extension LineIntake {
   }
 
   private func readGELF(_ frame: inout BinaryFrame) -> Bool {
-    guard let message = fields.index(of: "full_message") ?? fields.index(of: "short_message") else {
-      return false
-    }
-    frame.text = fields.value(at: message)
-    frame.time = value("timestamp").flatMap { InstantParser.epoch($0) }
-    let name = value("_container_name") ?? value("container_name")
-    frame.container = name ?? value("host")
-    frame.severity = value("level").flatMap { SyslogSeverity.number($0) }
-    frame.isFromEngine = name != nil || value("_container_id") != nil
+    guard let text = fields["full_message"] ?? fields["short_message"] else { return false }
+    frame.text = text
+    frame.time = fields["timestamp"].flatMap { InstantParser.epoch($0) }
+    let name = fields["_container_name"] ?? fields["container_name"]
+    frame.container = name ?? fields["host"]
+    frame.severity = fields["level"].flatMap { SyslogSeverity.number($0) }
+    frame.isFromEngine = name != nil || fields["_container_id"] != nil
     frame.applySeverity()
     return true
   }
 
   private func readEngine(_ frame: inout BinaryFrame) -> Bool {
-    guard let text = value("Line") else { return false }
+    guard let text = fields["Line"] else { return false }
     frame.text = text.dropping(last: "\n")
-    frame.time = value("Timestamp").flatMap { InstantParser.dateTime($0, at: 0)?.nanoseconds }
-    frame.stream = value("Source").flatMap(Self.stream)
-    frame.isPartial = value("MetaData").map { !$0.contains("\"Last\":true") } ?? false
+    frame.time = fields["Timestamp"].flatMap { InstantParser.dateTime($0, at: 0)?.nanoseconds }
+    frame.stream = fields["Source"].flatMap(Self.stream)
+    frame.isPartial = fields["MetaData"].map { !$0.contains("\"Last\":true") } ?? false
     return true
   }
 
   private func readLoki(_ frame: inout BinaryFrame) -> Bool {
-    guard let text = value("line") else { return false }
+    guard let text = fields["line"] else { return false }
     frame.text = text
-    frame.time = value("timestamp").flatMap { FieldRole.instant($0) }
-    guard let labels = value("labels") else { return true }
+    frame.time = fields["timestamp"].flatMap { FieldRole.instant($0) }
+    guard let labels = fields["labels"] else { return true }
     frame.container = LokiLine.container(labels, mark: "\":\"")
     return true
   }
 
   private func readFluentd(_ frame: inout BinaryFrame) -> Bool {
-    guard let text = value("log") ?? value("message") else { return false }
+    guard let text = fields["log"] ?? fields["message"] else { return false }
     frame.text = text.dropping(last: "\n")
-    frame.container = value("container_name")
-    let time = value("time") ?? value("@timestamp") ?? value("date")
+    frame.container = fields["container_name"]
+    let time = fields["time"] ?? fields["@timestamp"] ?? fields["date"]
     frame.time = frame.time ?? time.flatMap { FieldRole.instant($0) }
-    frame.stream = (value("source") ?? value("stream")).flatMap(Self.stream)
-    frame.isLastPiece = value("partial_last")?.equals("true") == true
-    frame.isPartial = value("partial_message")?.equals("true") == true && !frame.isLastPiece
+    frame.stream = (fields["source"] ?? fields["stream"]).flatMap(Self.stream)
+    frame.isLastPiece = fields["partial_last"]?.equals("true") == true
+    frame.isPartial = fields["partial_message"]?.equals("true") == true && !frame.isLastPiece
     return true
-  }
-
-  private func value(_ name: StaticString) -> ByteText? {
-    fields.index(of: name).map { fields.value(at: $0) }
   }
 
   private static func stream(named name: ByteText) -> Record.Stream? {

@@ -35,7 +35,7 @@ package enum JSONObjectScanner {
   }
 
   /// Whether the text is one whole JSON object.
-  static func isObject(_ text: ByteText) -> Bool { scan(text) { _ in } }
+  package static func isObject(_ text: ByteText) -> Bool { scan(text) { _ in } }
 
   /// Passes each field before any error to `found`; false if the text is not one whole JSON object.
   @inline(__always)
@@ -139,7 +139,7 @@ package enum JSONObjectScanner {
   }
 
   @inline(__always)
-  private static func skipSpace(_ text: ByteText, _ start: Int) -> Int {
+  package static func skipSpace(_ text: ByteText, _ start: Int) -> Int {
     var at = start
     guard text.byte(at) <= 0x20 else { return at }
     while true {

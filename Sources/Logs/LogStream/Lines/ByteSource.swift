@@ -26,28 +26,23 @@ package protocol RewrittenText: AnyObject {
 }
 
 /// An error in opening or reading a source.
-package enum LogStreamError: Error, Equatable {
-  /// A failed open or read, with the system's error message.
-  case unreadable(path: String, reason: String)
-  /// Input that is rejected on purpose: a decompression bomb, a path outside the root, a device.
-  case refused(path: String, reason: String)
+package struct LogStreamError: Error, Equatable, CustomStringConvertible {
+  /// What went wrong, without the path: the caller knows the name that the user gave.
+  package let reason: String
 
-  /// The message of the error, without its path.
-  package var reason: String {
-    switch self {
-    case .unreadable(_, let reason), .refused(_, let reason): reason
-    }
-  }
+  package init(_ reason: String) { self.reason = reason }
 
-  /// Runs a system call on a path, and turns its error into `unreadable`.
-  package static func reading<Value>(
-    _ path: String, _ call: () throws(SystemError) -> Value
-  ) throws(LogStreamError) -> Value {
-    do {
-      return try call()
-    } catch {
-      throw .unreadable(path: path, reason: error.reason)
-    }
+  package var description: String { reason }
+}
+
+/// Makes a system call on behalf of a source.
+package func readingSource<Value>(
+  _ call: @autoclosure () throws(SystemError) -> Value
+) throws(LogStreamError) -> Value {
+  do {
+    return try call()
+  } catch {
+    throw LogStreamError(error.reason)
   }
 }
 
@@ -80,20 +75,15 @@ package final class MemorySource: ByteSource {
 /// An open file or pipe.
 package final class DescriptorSource: ByteSource {
   private let file: FileDescriptor
-  private let path: String
 
   /// Takes an open file, and its path for error messages.
-  package init(_ file: FileDescriptor, path: String) {
+  package init(_ file: FileDescriptor) {
     self.file = file
-    self.path = path
   }
 
   /// Opens a file for reading.
   package convenience init(path: String) throws(LogStreamError) {
-    let file = try LogStreamError.reading(path) { () throws(SystemError) in
-      try FileDescriptor(reading: path)
-    }
-    self.init(file, path: path)
+    self.init(try readingSource(FileDescriptor(reading: path)))
   }
 
   /// The size of a regular file; nil for pipes and the like.
@@ -101,11 +91,11 @@ package final class DescriptorSource: ByteSource {
 
   /// Seeks to an offset from the start of the file.
   package func seek(to offset: Int) throws(LogStreamError) {
-    try LogStreamError.reading(path) { () throws(SystemError) in try file.seek(to: offset) }
+    try readingSource(file.seek(to: offset))
   }
 
   package func read(into buffer: UnsafeMutableRawBufferPointer) throws(LogStreamError) -> Int {
-    try LogStreamError.reading(path) { () throws(SystemError) in try file.read(into: buffer) }
+    try readingSource(file.read(into: buffer))
   }
 }
 

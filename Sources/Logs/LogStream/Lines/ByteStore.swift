@@ -67,10 +67,18 @@ package final class ByteStore {
   }
 
   /// Removes the first `length` bytes by moving the rest.
-  func removeFirst(_ length: Int) {
+  package func removeFirst(_ length: Int) {
     let length = min(max(0, length), count)
     guard length > 0, let start = storage.baseAddress else { return }
     start.copyMemory(from: start + length, byteCount: count - length)
     count -= length
+  }
+
+  /// Appends what one read of a source gives, and returns its length; 0 means the end.
+  package func append(from source: any ByteSource, limit: Int) throws(LogStreamError) -> Int {
+    reserve(limit)
+    let length = try source.read(into: .init(rebasing: storage[count..<(count + limit)]))
+    count += length
+    return length
   }
 }

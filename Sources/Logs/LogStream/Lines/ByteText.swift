@@ -50,6 +50,9 @@ package struct ByteText {
     body(UnsafeRawBufferPointer(start: start, count: count))
   }
 
+  /// A copy of the bytes.
+  package var array: [UInt8] { withBytes { Array($0) } }
+
   /// A copy as text; bytes that are not UTF-8 become U+FFFD.
   package var string: String { withBytes { String(decoding: $0, as: UTF8.self) } }
 
@@ -183,5 +186,11 @@ extension String {
   package func withByteText<Result>(_ body: (ByteText) -> Result) -> Result {
     var text = self
     return text.withUTF8 { body(ByteText(UnsafeRawBufferPointer($0))) }
+  }
+}
+
+extension [UInt8] {
+  package func withByteText<Result>(_ body: (ByteText) -> Result) -> Result {
+    withUnsafeBytes { body(ByteText($0)) }
   }
 }

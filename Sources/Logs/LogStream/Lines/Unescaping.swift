@@ -1,3 +1,5 @@
+import Basics
+
 /// Resolves backslash escapes of JSON and of Go's quoted strings.
 package enum Unescaping {
   /// Appends `text` to `store` with its escapes resolved; never more bytes than `text` has.
@@ -120,15 +122,8 @@ package enum Unescaping {
   private static func hex(_ text: ByteText, _ start: Int, _ count: Int) -> UInt32? {
     var value: UInt32 = 0
     for at in start..<(start + count) {
-      let byte = text.byte(at)
-      let digit: UInt8
-      switch byte {
-      case UInt8(ascii: "0")...UInt8(ascii: "9"): digit = byte - 48
-      case UInt8(ascii: "a")...UInt8(ascii: "f"): digit = byte - 87
-      case UInt8(ascii: "A")...UInt8(ascii: "F"): digit = byte - 55
-      default: return nil
-      }
-      value = value << 4 | UInt32(digit)
+      guard let digit = text.byte(at).hexValue else { return nil }
+      value = value << 4 | digit
     }
     return value
   }

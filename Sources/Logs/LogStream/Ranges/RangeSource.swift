@@ -4,7 +4,6 @@
 /// begins a record, which depends only on the bytes there.
 package final class RangeSource: ByteSource {
   private let base: DescriptorSource
-  private let path: String
   private let shared: SharedRange
   /// The 0-based byte offsets after alignment.
   package var range: Range<Int> { shared.range }
@@ -29,7 +28,6 @@ package final class RangeSource: ByteSource {
   /// Reads an aligned range, except the bytes that another reader takes over.
   package init(path: String, _ shared: SharedRange) throws(LogStreamError) {
     self.shared = shared
-    self.path = path
     base = try DescriptorSource(path: path)
     try base.seek(to: shared.start)
   }
@@ -91,15 +89,14 @@ package final class RangeSource: ByteSource {
         bytes.removeFirst(bytes.count - step)
       }
     }
-    throw .refused(path: path, reason: "no record begins within 64 MiB of byte \(bound)")
+    throw LogStreamError("no record begins within 64 MiB of byte \(bound)")
   }
 
   /// The start of the first line at or after an offset that may begin a part.
   private static func firstBoundary(
     _ bytes: [UInt8], from position: Int, _ division: LineDivision
   ) -> Int? {
-    bytes.withUnsafeBytes { buffer in
-      let text = ByteText(buffer)
+    bytes.withByteText { text in
       let newline = text[0..<max(0, position - 1)].lastIndex(of: UInt8(ascii: "\n"))
       var before = newline.map { $0 + 1 } ?? 0
       while let end = text.firstIndex(of: UInt8(ascii: "\n"), from: before) {
@@ -119,7 +116,7 @@ package final class RangeSource: ByteSource {
     guard reserved > 0 else { return 0 }
     let count = try base.read(
       into: UnsafeMutableRawBufferPointer(rebasing: buffer.prefix(reserved)))
-    guard count > 0 else { throw .unreadable(path: path, reason: "the file became shorter") }
+    guard count > 0 else { throw LogStreamError("the file became shorter") }
     shared.end(count)
     return count
   }

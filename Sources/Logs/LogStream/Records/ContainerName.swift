@@ -28,7 +28,7 @@ package enum ContainerName {
   /// Removes a compression suffix, a rotation number and `.log`; returns whether any was there.
   private static func stripFileSuffixes(_ name: inout Substring) -> Bool {
     let whole = name
-    for suffix in [".gz", ".zst", ".xz", ".bz2"] where name.hasSuffix(suffix) {
+    for suffix in Compression.suffixes where name.hasSuffix(suffix) {
       name = name.dropLast(suffix.count)
     }
     let digits = name.reversed().prefix { $0.isASCII && $0.isNumber }.count

@@ -1,3 +1,4 @@
+package import Basics
 import Platform
 
 /// The sources of patterns: the built-in ones or their replacement, and added folders.
@@ -12,11 +13,6 @@ package struct PatternSources: Sendable {
   /// The name of the folder in which a project keeps its own rules.
   package static let projectFolder = ".logtriage"
 
-  /// The error if `LOGTRIAGE_PATTERNS` does not name a folder.
-  package struct Missing: Error {
-    package let message: String
-  }
-
   /// Resolves the sources from the user's settings.
   ///
   /// - Parameters:
@@ -27,11 +23,11 @@ package struct PatternSources: Sendable {
   /// - Throws: `Missing` when the named folder is not there.
   package init(
     named: String?, adding folders: [String] = [], executable: String? = Machine.executablePath
-  ) throws(Missing) {
+  ) throws(InvalidRequest) {
     if let named, !named.isEmpty {
       guard PatternFolder.isFolder(named) == true else {
-        throw Missing(
-          message: "no Patterns folder at \(named), which LOGTRIAGE_PATTERNS names; "
+        throw InvalidRequest(
+          "no Patterns folder at \(named), which LOGTRIAGE_PATTERNS names; "
             + "correct it, or unset it to use the built-in patterns")
       }
       replacement = named

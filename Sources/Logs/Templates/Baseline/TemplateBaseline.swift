@@ -21,7 +21,4 @@ extension TemplateBaseline {
   package init(_ mined: MinedLines) {
     self.init(sketch: mined.messages.miner.sketch, contents: mined.contents.miner.sketch)
   }
-
-  /// Creates the baseline of a miner's messages, without field forms.
-  package init(_ miner: TemplateMiner) { self.init(sketch: miner.sketch, contents: ShapeSketch()) }
 }

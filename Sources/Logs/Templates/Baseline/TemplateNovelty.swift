@@ -51,8 +51,12 @@ package struct TemplateNovelty: Equatable, Sendable {
       let ids = group.members.map { ShapeID(of: texts[$0]) }
       let before = baseline.sketch.united(ids)
       let now = run.sketch.united(ids)
+      let (countBefore, countNow) = (before?.count ?? 0, now?.count ?? 0)
       let change = Change(
-        group.text, before: before, of: baseline.messages, now: now, of: run.messages,
+        template: group.text, countBefore: countBefore, countNow: countNow,
+        rateBefore: 1000 * Double(countBefore) / Double(max(1, baseline.messages)),
+        rateNow: 1000 * Double(countNow) / Double(max(1, run.messages)),
+        first: (now ?? before)?.first,
         shapes: ids.filter { run.sketch.united([$0]) != nil })
       switch (before, now) {
       case (nil, _): new.append(change)
@@ -73,19 +77,6 @@ package struct TemplateNovelty: Equatable, Sendable {
 }
 
 extension TemplateNovelty.Change {
-  fileprivate init(
-    _ template: String, before: MessageShape?, of messagesBefore: Int, now: MessageShape?,
-    of messagesNow: Int, shapes: [ShapeID]
-  ) {
-    self.shapes = shapes
-    self.template = template
-    countBefore = before?.count ?? 0
-    countNow = now?.count ?? 0
-    rateBefore = 1000 * Double(countBefore) / Double(max(1, messagesBefore))
-    rateNow = 1000 * Double(countNow) / Double(max(1, messagesNow))
-    first = now == nil ? before?.first : now?.first
-  }
-
   /// Whether the rates differ by `minFactor` and by the two-proportion test.
   ///
   /// 1 of 100 messages against 101 of 200 does; against 3 of 102 it does not.

@@ -10,10 +10,7 @@ extension ShapeClustering {
   /// them must be a variable already.
   mutating func uniteNamedValues() {
     let vocabulary = wordsAfterCues()
-    var groups: [[Int32]: [Int]] = [:]
-    for (index, pattern) in patterns.enumerated() {
-      groups[skeleton(of: pattern.tokens), default: []].append(index)
-    }
+    let groups = Dictionary(grouping: patterns.indices) { skeleton(of: patterns[$0].tokens) }
     for (skeleton, members) in groups where members.count > 1 {
       for index in skeleton.indices where skeleton[index] < 0 {
         if isVariable(index, of: members, vocabulary: vocabulary) {

@@ -18,10 +18,7 @@ extension ShapeClustering {
     }
     var united = Set<Int>()
     for members in groups.values where members.count > 1 {
-      var kept = members[0]
-      for member in members.dropFirst() where variables(in: member) > variables(in: kept) {
-        kept = member
-      }
+      let kept = members.max { variables(in: $0) < variables(in: $1) } ?? members[0]
       for member in members where member != kept {
         patterns[kept].members += patterns[member].members
         united.insert(member)

@@ -1,31 +1,19 @@
 import LogStream
 
 /// The tokens of a shape's text, and which of them stand after a blank.
-struct TokenRow {
-  let tokens: [[UInt8]]
-  let isSpaced: [Bool]
+struct TokenRow: MessageTokenReceiver {
+  private(set) var tokens: [[UInt8]] = []
+  private(set) var isSpaced: [Bool] = []
 
   static let variable = Array("<*>".utf8)
 
   /// Reads the tokens as the lexer of messages finds them; linear.
   init(_ text: [UInt8]) {
-    var collector = TokenCollector()
-    text.withUnsafeBytes { MessageLexer.read(ByteText($0), into: &collector) }
-    tokens = collector.tokens
-    isSpaced = collector.isSpaced
+    text.withByteText { MessageLexer.read($0, into: &self) }
   }
-}
-
-private struct TokenCollector: MessageTokenReceiver {
-  var tokens: [[UInt8]] = []
-  var isSpaced: [Bool] = []
 
   mutating func take(_ token: MessageToken, of text: ByteText) -> Bool {
-    if token.kind == .variable {
-      tokens.append(TokenRow.variable)
-    } else {
-      tokens.append(text[token.range].withBytes { Array($0) })
-    }
+    tokens.append(token.kind == .variable ? Self.variable : text[token.range].array)
     isSpaced.append(token.isSpaced)
     return true
   }
@@ -43,13 +31,10 @@ struct TokenTable {
   init(_ texts: [[UInt8]]) {
     var distinct: Set<[UInt8]> = [TokenRow.variable]
     for text in texts { distinct.formUnion(TokenRow(text).tokens) }
-    let sorted = distinct.sorted { $0.lexicographicallyPrecedes($1) }
-    var numbers: [[UInt8]: Int32] = [:]
-    for (number, token) in sorted.enumerated() { numbers[token] = Int32(clamping: number) }
-    tokens = sorted
-    self.numbers = numbers
+    tokens = distinct.sorted { $0.lexicographicallyPrecedes($1) }
+    numbers = Dictionary(uniqueKeysWithValues: zip(tokens, 0...))
     variable = numbers[TokenRow.variable] ?? 0
-    classesByNumber = sorted.map { $0 == TokenRow.variable ? .variable : WordClass(of: $0) }
+    classesByNumber = tokens.map { $0 == TokenRow.variable ? .variable : WordClass(of: $0) }
   }
 
   func numbers(of row: TokenRow) -> [Int32] {

@@ -75,7 +75,7 @@ struct FieldForm {
 
   private mutating func writeBrackets(_ text: ByteText) {
     var levels: [Level] = []
-    var isInWord = false
+    var (isInWord, isEscaped) = (false, false)
     var at = 0
     while at < text.count, bytes.count < Self.maxBrackets {
       let byte = text.byte(at)
@@ -97,7 +97,9 @@ struct FieldForm {
       default:
         if !isInWord { levels[levels.count - 1].words += 1 }
         isInWord = true
-        if byte == UInt8(ascii: "\"") { at = Self.end(ofString: text, at) }
+        if byte == UInt8(ascii: "\"") {
+          at = JSONObjectScanner.stringEnd(text, at + 1, &isEscaped) ?? text.count
+        }
       }
       at += 1
     }
@@ -109,14 +111,5 @@ struct FieldForm {
       bytes.append(contentsOf: parts < 10 ? Array("\(parts)".utf8) : Array("many".utf8))
     }
     bytes.append(bracket)
-  }
-
-  /// Where the string that begins at a quote ends: at its closing quote, else at the end.
-  private static func end(ofString text: ByteText, _ start: Int) -> Int {
-    var at = start + 1
-    while at < text.count, text.byte(at) != UInt8(ascii: "\"") {
-      at += text.byte(at) == UInt8(ascii: "\\") ? 2 : 1
-    }
-    return at
   }
 }

@@ -1,11 +1,10 @@
+import Basics
 import Collecting
 import Analysis
-import EvidenceFiles
 import Intake
 import Live
 import Fixing
 import Platform
-import Rules
 
 /// A subcommand: its syntax and its implementation.
 ///
@@ -110,12 +109,8 @@ extension Command {
     case let error as UsageError: usageError(error.description)
     case let error as AnalysisError: error.outcome
     case let error as FixFailure: error.status.error(error.reason)
-    case let error as PatternSources.Missing: ExitStatus.usage.error(error.message)
-    case let error as BaselineFile.Unreadable: ExitStatus.usage.error(error.reason)
-    case let error as ScanRange.Invalid: ExitStatus.usage.error(error.reason)
-    case let error as PartFile.Unreadable: ExitStatus.incomplete.error(error.reason)
+    case let error as InvalidRequest: ExitStatus.usage.error(error.reason)
     case let error as DockerProgram.Failure: ExitStatus.incomplete.error(error.reason)
-    case let error as TarWriter.Failure: ExitStatus.incomplete.error(error.reason)
     default: ExitStatus.incomplete.error("\(error)")
     }
   }

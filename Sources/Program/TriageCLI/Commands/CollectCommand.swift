@@ -1,3 +1,4 @@
+import LogStream
 import Essentials
 import Analysis
 import Diagnosis
@@ -125,11 +126,8 @@ enum CollectCommand: Command {
     do {
       let packed = try ProgramSource(
         program: "gzip", arguments: ["-c"], inputPath: plain, limit: .max)
-      var chunk = [UInt8](repeating: 0, count: 1 << 18)
-      while true {
-        let count = try chunk.withUnsafeMutableBytes { try packed.read(into: $0) }
-        guard count > 0 else { break }
-        try output.write(chunk[..<count])
+      while case let chunk = try packed.bytes(limit: 1 << 18), !chunk.isEmpty {
+        try output.write(chunk)
       }
       try output.finish()
       try FileManager.default.removeItem(atPath: plain)

@@ -31,7 +31,7 @@ struct InspectInputCommand: Command {
       let layout = BundleLayout(paths: tree.entries.map(\.path))
       let rows = RotatedSet.groups(of: tree.entries).flatMap { group in
         group.map { entry in
-          var row = read(entry, of: tree, linesOnly: linesOnly)
+          var row = read(entry, linesOnly: linesOnly)
           if case .foreign(let why) = layout.role(of: entry.path) { row.leftAside = why }
           return row
         }
@@ -43,16 +43,16 @@ struct InspectInputCommand: Command {
   }
 
   private static func read(
-    _ entry: EvidenceEntry, of tree: EvidenceTree, linesOnly: Bool
+    _ entry: EvidenceEntry, linesOnly: Bool
   ) -> Row {
     let reader = LogReader()
     var row = Row(path: entry.path, size: entry.size)
     // A pipe can be opened only once, so it is not sniffed.
-    let start = entry.isPipe ? nil : try? EvidenceStart(entry, of: tree)
+    let start = entry.isPipe ? nil : try? EvidenceStart(entry)
     let entry = start.map { RecognisedFile($0, isNamed: true).entry } ?? entry
     row.hasRecords = !linesOnly
     do {
-      try reader.read(from: try tree.open(entry)) { _ in }
+      try reader.read(from: try entry.open()) { _ in }
     } catch {
       row.problem = error.reason
     }
@@ -62,7 +62,7 @@ struct InspectInputCommand: Command {
     }
     if entry.hasKnownSize, !linesOnly {
       // A pipe cannot be reopened to measure its clock.
-      row.offset = (try? tree.open(entry)).flatMap { try? ClockOffset.measure($0) }
+      row.offset = (try? entry.open()).flatMap { try? ClockOffset.measure($0) }
     }
     return row
   }

@@ -1,3 +1,4 @@
+import Basics
 import Analysis
 import Findings
 import Intake
@@ -30,7 +31,7 @@ struct MergeCommand: Command {
     var problems: [String] = []
     var notices: [String] = []
     for path in words.operands {
-      do throws(PartFile.Unreadable) {
+      do throws(PlainError) {
         let file = try part(path)
         read.append(file)
         notices += file.losses(index, patterns: knowledge.library.digest).map { "\(path): \($0)" }
@@ -59,15 +60,15 @@ struct MergeCommand: Command {
     return report(cover.parts, refused, (scanProblems + problems, notices), terminal)
   }
 
-  private func part(_ path: String) throws(PartFile.Unreadable) -> PartFile {
+  private func part(_ path: String) throws(PlainError) -> PartFile {
     let bytes: [UInt8]
     do throws(LogStreamError) {
       bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
     } catch {
-      throw PartFile.Unreadable(reason: error.reason)
+      throw PlainError(error.reason)
     }
     guard bytes.count <= Self.maxPartBytes else {
-      throw PartFile.Unreadable(reason: "larger than \(Self.maxPartBytes) bytes")
+      throw PlainError("larger than \(Self.maxPartBytes) bytes")
     }
     return try PartFile(bytes: bytes)
   }

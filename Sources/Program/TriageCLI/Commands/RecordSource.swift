@@ -52,12 +52,12 @@ struct RecordSource {
   }
 
   /// Opens the files, or asks the engine; `piped` is what standard input held.
-  mutating func open(piped: ReplayedText?) throws -> EvidenceIntake {
+  mutating func open(piped: EvidenceEntry?) throws -> EvidenceIntake {
     let intake: EvidenceIntake
     switch input {
     case .paths(let paths):
       intake = EvidenceIntake(
-        SavedLogProject.sources(paths, context.environment), input: piped?.tree,
+        SavedLogProject.sources(paths, context.environment), input: piped,
         temporaryFolder: context.environment["TMPDIR"])
     case .running(var stack, _):
       stack.isForViewing = true
@@ -106,11 +106,11 @@ struct RecordSource {
 
   /// Opens the input so that it can be read again; Ctrl-C ends a pipe that stays open.
   mutating func openToEnd() throws -> EvidenceIntake {
-    var piped: ReplayedText?
+    var piped: EvidenceEntry?
     if isPiped {
       Interruption.holdAll()
-      piped = try ReplayedText(
-        path: "-", folder: context.environment["TMPDIR"] ?? "/tmp",
+      piped = try EvidenceEntry(
+        rereading: "-", folder: context.environment["TMPDIR"],
         input: PipeSource(isInterrupted: context.isInterrupted))
     }
     return try open(piped: piped)

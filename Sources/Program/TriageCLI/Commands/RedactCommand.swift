@@ -1,3 +1,5 @@
+import EvidenceFiles
+import Basics
 import Analysis
 import Intake
 import Live
@@ -12,24 +14,27 @@ enum RedactCommand: Command {
   static let syntax = CommandSyntax(
     "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input")
 
-  /// Why nothing, or not all, was written.
-  private struct Failure: Error {
-    var message: String
-    var status = ExitStatus.incomplete
-  }
-
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let path = words.operands[0]
     let output = words["--output"].flatMap { $0 == "-" ? nil : $0 }
     var redactor = Redactor(hidesAddresses: words.has("--redact-addresses"))
     var held: [UInt8] = []
-    var notes: [String]
+    var notes: [String] = []
     do {
-      let input = try DecodedText(input(path, commandContext))
+      var input = try input(path, commandContext)
+      let limit = EvidenceTree.Limits().unpackedLimit(of: input.size)
+      let compression = try input.decode(unpackedLimit: limit).compression
+      if let compression {
+        notes.append("the input is compressed with \(compression.rawValue); the output is not")
+      }
+      if input.isUTF16 { notes.append("the input is UTF-16; the output is UTF-8") }
       // The whole input is checked before the first byte is written.
       try learn(input, path: path, into: &redactor)
       if let output {
-        try checkName(of: output, for: input)
+        if compression != nil, let suffix = Compression.suffixes.first(where: output.hasSuffix) {
+          throw InvalidRequest(
+            "--output \(output): the output is plain text; name a file without \(suffix)")
+        }
         let file = try NewFile(path: output, isPrivate: true)
         try redact(input, &redactor) { try file.write($0) }
         try file.finish()
@@ -37,14 +42,14 @@ enum RedactCommand: Command {
         try redact(input, &redactor) { bytes in
           guard let writeOutput = commandContext.writeOutput else { return held += bytes }
           if let reason = writeOutput(bytes) {
-            throw Failure(message: "the output cannot be written: \(reason)")
+            throw PlainError("the output cannot be written: \(reason)")
           }
         }
       }
-      notes = input.conversions
-    } catch {
-      let failure = failure(error, path: path, output: output)
-      return failure.status.error(failure.message)
+    } catch let error as SystemError {
+      throw PlainError("\(output ?? "-"): cannot be written: \(error.reason)")
+    } catch let error as LogStreamError {
+      throw PlainError("\(path): cannot be read: \(error.reason)")
     }
     let counts = redactor.counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
     notes.append("hidden: \(counts.isEmpty ? "nothing" : counts.joined(separator: ", "))")
@@ -62,18 +67,24 @@ enum RedactCommand: Command {
     }
   }
 
-  private static func input(_ path: String, _ commandContext: CommandContext) throws -> ReplayedText
+  private static func input(_ path: String, _ commandContext: CommandContext) throws
+    -> EvidenceEntry
   {
-    guard commandContext.writeOutput != nil else { return .held(try commandContext.readFile(path)) }
-    return try ReplayedText(path: path, folder: commandContext.environment["TMPDIR"] ?? "/tmp")
+    if commandContext.writeOutput != nil {
+      return try EvidenceEntry(rereading: path, folder: commandContext.environment["TMPDIR"])
+    }
+    guard let bytes = try? commandContext.readFile(path) else {
+      throw PlainError("\(path): cannot be read")
+    }
+    return EvidenceEntry(path: path, bytes: bytes)
   }
 
   /// The first pass: learns the secrets, and refuses content in which they cannot be seen.
   private static func learn(
-    _ input: DecodedText, path: String, into redactor: inout Redactor
+    _ input: EvidenceEntry, path: String, into redactor: inout Redactor
   ) throws {
     if let content = OpaqueContent(head: try input.open().bytes(limit: 4096)) {
-      throw Failure(message: "\(path): not redacted: \(content.advice)")
+      throw PlainError("\(path): not redacted: \(content.advice)")
     }
     var pieces = TextPieces(try input.open())
     var line = 1
@@ -81,7 +92,7 @@ enum RedactCommand: Command {
       let opaque = OpaqueContent.first(in: piece)
       line += piece.prefix(opaque?.offset ?? piece.count).count { $0 == UInt8(ascii: "\n") }
       if let opaque {
-        throw Failure(message: "\(path):\(line): not redacted: \(opaque.content.advice)")
+        throw PlainError("\(path):\(line): not redacted: \(opaque.content.advice)")
       }
       redactor.learn(piece)
     }
@@ -89,30 +100,9 @@ enum RedactCommand: Command {
 
   /// The second pass: hands each piece to `write` without its secrets.
   private static func redact(
-    _ input: DecodedText, _ redactor: inout Redactor, write: ([UInt8]) throws -> Void
+    _ input: EvidenceEntry, _ redactor: inout Redactor, write: ([UInt8]) throws -> Void
   ) throws {
     var pieces = TextPieces(try input.open())
     while let piece = try pieces.next() { try write(redactor.redact(piece)) }
-  }
-
-  /// Refuses to write decompressed text into a file that is named like a compressed one.
-  private static func checkName(of output: String, for input: DecodedText) throws {
-    guard input.compression != nil,
-      let suffix = [".gz", ".zst", ".xz", ".bz2"].first(where: output.hasSuffix)
-    else { return }
-    throw Failure(
-      message: "--output \(output): the output is plain text; name a file without \(suffix)",
-      status: .usage)
-  }
-
-  private static func failure(_ error: any Error, path: String, output: String?) -> Failure {
-    switch error {
-    case let failure as Failure: failure
-    case let failure as SystemError:
-      Failure(message: "\(output ?? "-"): cannot be written: \(failure.reason)")
-    case let failure as LogStreamError:
-      Failure(message: "\(path): cannot be read: \(failure.reason)")
-    default: Failure(message: "\(path): cannot be read")
-    }
   }
 }

@@ -13,17 +13,18 @@ enum TemplatesCommand: Command {
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var mined = MinedLogs(words.sources, selection: try LineSelection(words))
     if let outcome = mined.noRecordsOutcome { return outcome }
-    let templates = mined.lines.messages.miner.templates()
+    let miner = mined.lines.messages.miner
+    let templates = miner.templates()
     let limit = words["--limit"].flatMap(Int.init) ?? .max
-    let rows = templates.all.prefix(limit).map { template in
+    let rows = templates.prefix(limit).map { template in
       Row(
         template: mined.redacted(template.text), count: template.count,
         first: template.first?.description, last: template.last?.description)
     }
     let text =
       words["--format"] == "json"
-      ? Listing(records: templates.messages, templates: rows).prettyJSON ?? ""
-      : table(rows, templates.all.count, templates.messages)
+      ? Listing(records: miner.messages, templates: rows).prettyJSON ?? ""
+      : table(rows, templates.count, miner.messages)
     return (text, mined.warnings, mined.status.rawValue)
   }
 

@@ -19,20 +19,20 @@ extension ViewCommand {
   }
 
   /// Returns standard input if it ends; one that stays open is shown as it comes.
-  func readOrFollowInput(mayFollow: Bool) throws -> ReplayedText? {
+  func readOrFollowInput(mayFollow: Bool) throws -> EvidenceEntry? {
     let stays = Mutex(mayFollow && words.has("--follow"))
     let start = PipeSource(isInterrupted: { stays.withLock { $0 } }) { _, pace in
       if mayFollow, pace.staysOpen { stays.withLock { $0 = true } }
     }
-    let text = try ReplayedText(
-      path: "-", folder: context.environment["TMPDIR"] ?? "/tmp", input: start)
+    let text = try EvidenceEntry(
+      rereading: "-", folder: context.environment["TMPDIR"], input: start)
     guard start.pace.wasInterrupted else { return text }
     var (past, isOpen): ((any ByteSource)?, Bool) = (try text.open(), true)
     try follow { live in
       let isReady =
         past != nil || !Poller.wait(reading: [.standardInput], timeout: .milliseconds(100)).isEmpty
       guard isReady else { return true }
-      let source = past ?? DescriptorSource(.standardInput, path: "-")
+      let source = past ?? DescriptorSource(.standardInput)
       repeat {
         guard try Self.read(source, "stdin", into: &live) == 0 else { continue }
         isOpen = past.take() != nil

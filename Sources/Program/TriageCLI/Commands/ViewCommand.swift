@@ -36,7 +36,7 @@ struct ViewCommand: Command {
   }
 
   private mutating func view() throws {
-    var piped: ReplayedText?
+    var piped: EvidenceEntry?
     if source.isPiped {
       piped = try readOrFollowInput(mayFollow: words.operands.count <= 1)
       if piped == nil { return }

@@ -75,6 +75,6 @@ extension BundleReading {
   /// Of a pipe, only the last lines can be read again.
   var rereadableIntake: EvidenceIntake {
     guard let pipedTail else { return intake }
-    return EvidenceIntake([.path("-")], input: EvidenceTree(standardInput: pipedTail))
+    return EvidenceIntake([.path("-")], input: EvidenceEntry(path: "-", bytes: pipedTail))
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 package import Weaviate
 
 /// Decides whether and how a collection may be probed.
@@ -10,7 +11,7 @@ package enum ProbePlan: Equatable, Sendable {
     _ collection: String, in cluster: ClusterView, endpoints: [NodeEndpoint],
     _ settings: ProbeSettings
   ) {
-    do throws(PlanError) {
+    do throws(PlainError) {
       self = try Planner(cluster: cluster, settings: settings).plan(collection, endpoints)
     } catch {
       self = .refused(error.reason)
@@ -18,19 +19,15 @@ package enum ProbePlan: Equatable, Sendable {
   }
 }
 
-private struct PlanError: Error {
-  var reason: String
-}
-
 private struct Planner {
   let cluster: ClusterView
   let settings: ProbeSettings
 
-  func plan(_ collection: String, _ endpoints: [NodeEndpoint]) throws(PlanError) -> ProbePlan {
+  func plan(_ collection: String, _ endpoints: [NodeEndpoint]) throws(PlainError) -> ProbePlan {
     func view(_ endpoint: NodeEndpoint) -> NodeView? { cluster.view(ofService: endpoint.service) }
     let ready = endpoints.first { view($0)?.ready == 200 }
     guard let through = ready ?? endpoints.first(where: { view($0)?.isReachable == true }) else {
-      throw PlanError(reason: "no node can be reached")
+      throw PlainError("no node can be reached")
     }
     try requireOneCluster()
     let schema = try schema(collection, view(through))
@@ -40,7 +37,7 @@ private struct Planner {
     let members = cluster.members.values.flatMap(\.members)
     let nodes = cluster.listedNames.union(members + cluster.expectedNames).sorted()
     guard !nodes.isEmpty else {
-      throw PlanError(reason: "no node could say which nodes there are, so nothing could be proven")
+      throw PlainError("no node could say which nodes there are, so nothing could be proven")
     }
     let record = ProbeRecord(
       collection: collection, tenant: tenant,
@@ -62,61 +59,61 @@ private struct Planner {
     return Set(shards.flatMap(\.nodes)).sorted()
   }
 
-  private func requireOneCluster() throws(PlanError) {
+  private func requireOneCluster() throws(PlainError) {
     guard !settings.isForced else { return }
     let survey = ClusterSurvey(cluster)
     guard [.split, .leaderless, .diverged].contains(survey.state) else { return }
-    throw PlanError(
-      reason: "\(survey.headline). A record written now may be unreachable for a part of the nodes "
+    throw PlainError(
+      "\(survey.headline). A record written now may be unreachable for a part of the nodes "
         + "and cannot be deleted there; repair first, or use --force")
   }
 
   /// The collection in the schema of the node that is written through.
   ///
   /// A write to an unknown collection would create it, because auto-schema is on by default.
-  private func schema(_ collection: String, _ view: NodeView?) throws(PlanError) -> CollectionSchema
+  private func schema(_ collection: String, _ view: NodeView?) throws(PlainError)
+    -> CollectionSchema
   {
     guard NodeQuery.isPlain(collection) else {
-      throw PlanError(reason: "`\(collection)` is not a valid collection name")
+      throw PlainError("`\(collection)` is not a valid collection name")
     }
     guard let known = view?.localSchema ?? view?.schema else {
-      throw PlanError(
-        reason:
-          "the schema of the node that would be written through cannot be read, and writing to "
+      throw PlainError(
+        "the schema of the node that would be written through cannot be read, and writing to "
           + "a collection that it does not know would create it")
     }
     guard let schema = known.first(where: { $0.name == collection }) else {
       let names = known.map(\.name).sorted().prefix(8).joined(separator: ", ")
-      throw PlanError(
-        reason: "there is no collection `\(collection)` (exact spelling), and a probe never "
+      throw PlainError(
+        "there is no collection `\(collection)` (exact spelling), and a probe never "
           + "creates one; there are: \(names.isEmpty ? "none" : names)")
     }
     let lacking = cluster.views.filter { other in
       other.localSchema.map { !$0.contains { $0.name == collection } } ?? false
     }
     guard lacking.isEmpty || settings.isForced else {
-      throw PlanError(
-        reason: "\(lacking.map(\.service).joined(separator: ", ")) does not know `\(collection)`; "
+      throw PlainError(
+        "\(lacking.map(\.service).joined(separator: ", ")) does not know `\(collection)`; "
           + "the record could not be proven gone there. Repair first, or use --force")
     }
     return schema
   }
 
-  private func requireNoVectorizer(_ schema: CollectionSchema) throws(PlanError) {
+  private func requireNoVectorizer(_ schema: CollectionSchema) throws(PlainError) {
     guard !schema.vectorizers.isEmpty, !settings.allowsVectorizer else { return }
-    throw PlanError(
-      reason: "`\(schema.name)` makes vectors with \(schema.vectorizers.joined(separator: ", ")), "
+    throw PlainError(
+      "`\(schema.name)` makes vectors with \(schema.vectorizers.joined(separator: ", ")), "
         + "which would be called (and may cost money); use --allow-vectorizer, or take another "
         + "collection")
   }
 
-  private func tenant(_ schema: CollectionSchema) throws(PlanError) -> String? {
+  private func tenant(_ schema: CollectionSchema) throws(PlainError) -> String? {
     guard schema.hasTenants else {
       if settings.tenant == nil { return nil }
-      throw PlanError(reason: "`\(schema.name)` has no tenants")
+      throw PlainError("`\(schema.name)` has no tenants")
     }
     guard let tenant = settings.tenant else {
-      throw PlanError(reason: "`\(schema.name)` has tenants; name an active one with --tenant")
+      throw PlainError("`\(schema.name)` has tenants; name an active one with --tenant")
     }
     // What servers allow for a tenant's name; anything else cannot exist.
     let isPlain = NodeQuery.isPlain(String(tenant.filter { $0 != "-" && $0 != "." }))
@@ -124,14 +121,13 @@ private struct Planner {
     switch state {
     case "HOT", "ACTIVE":
       guard isPlain else {
-        throw PlanError(reason: "tenant `\(tenant)` has a name that is not plain")
+        throw PlainError("tenant `\(tenant)` has a name that is not plain")
       }
       return tenant
     case .some(let other):
-      throw PlanError(
-        reason: "tenant `\(tenant)` is \(other.lowercased()), and a probe activates none")
+      throw PlainError("tenant `\(tenant)` is \(other.lowercased()), and a probe activates none")
     case nil:
-      throw PlanError(reason: "there is no tenant `\(tenant)`, and a probe never creates one")
+      throw PlainError("there is no tenant `\(tenant)`, and a probe never creates one")
     }
   }
 }

@@ -19,7 +19,7 @@ import Testing
   }
 
   private func texts(_ tree: EvidenceTree) throws -> [String] {
-    try tree.entries.map { String(decoding: try tree.open($0).bytes(limit: .max), as: UTF8.self) }
+    try tree.entries.map { String(decoding: try $0.open().bytes(limit: .max), as: UTF8.self) }
   }
 
   @Test func membersAreReadWithoutTheArchiveAndNoFileStays() throws {

@@ -22,7 +22,7 @@ import Testing
     let tree = try EvidenceTree(path: folder.path + "/cut")
     var (texts, isDamaged): ([String: String], Bool) = ([:], !tree.skipped.isEmpty)
     for entry in tree.entries {
-      let (bytes, failure) = try tree.open(entry).readableBytes(limit: 1 << 16)
+      let (bytes, failure) = try entry.open().readableBytes(limit: 1 << 16)
       texts[entry.path] = String(decoding: bytes, as: UTF8.self)
       isDamaged = isDamaged || failure != nil
     }

@@ -10,7 +10,7 @@ struct EvidenceTreeTests {
     var found: [String: String] = [:]
     for entry in tree.entries {
       found[entry.path] = String(
-        decoding: try tree.open(entry).bytes(limit: 1 << 24), as: UTF8.self)
+        decoding: try entry.open().bytes(limit: 1 << 24), as: UTF8.self)
     }
     return found
   }
@@ -170,7 +170,7 @@ struct EvidenceTreeTests {
       """)
     let packed = try EvidenceTree(path: folder.path + "/b")
     let bomb = try #require(packed.entries.first { $0.path == "zero.log.gz" })
-    #expect(throws: LogStreamError.self) { try packed.open(bomb).bytes(limit: .max >> 8) }
+    #expect(throws: LogStreamError.self) { try bomb.open().bytes(limit: .max >> 8) }
     #expect(packed.entries.contains { $0.path == "ok.log" })
     let whole = try EvidenceTree(path: folder.path + "/b.tar.gz")
     #expect(whole.skipped.contains { $0.reason.contains("too many for a log") })
@@ -205,7 +205,7 @@ struct EvidenceTreeTests {
       }
       try folder.write("m-" + name, damaged)
       let tree = try EvidenceTree(path: folder.path + "/m-" + name)
-      for entry in tree.entries { _ = try? tree.open(entry).bytes(limit: 1 << 20) }
+      for entry in tree.entries { _ = try? entry.open().bytes(limit: 1 << 20) }
     }
   }
 }

@@ -34,7 +34,7 @@ struct NestedArchiveTests {
     let paths = ["beside.log", "empty.log", inner.file + "/a.log", inner.file + "/b.log"]
     #expect(tree.entries.map(\.path) == paths)
     for entry in tree.entries {
-      let found = try tree.open(entry).bytes(limit: 1 << 20)
+      let found = try entry.open().bytes(limit: 1 << 20)
       let name = entry.path.split(separator: "/").last.map(String.init) ?? ""
       let parent = entry.path.contains("/") ? "bundle/" : "outer/"
       #expect(found == (try Array(Data(contentsOf: folder.url.appending(path: parent + name)))))
@@ -93,7 +93,7 @@ struct NestedArchiveTests {
     let tree = try EvidenceTree(path: folder.path + "/x.tar.gz")
     #expect(tree.entries.contains { $0.path == "in.tar.gz/ok.log" })
     let bomb = try #require(tree.entries.first { $0.path == "in.tar.gz/zero.log.gz" })
-    #expect(throws: LogStreamError.self) { try tree.open(bomb).bytes(limit: 1 << 30) }
+    #expect(throws: LogStreamError.self) { try bomb.open().bytes(limit: 1 << 30) }
     let size = try #require(
       FileManager.default.attributesOfItem(atPath: folder.path + "/x.tar.gz")[.size] as? Int)
     #expect(300_000_000 > size * 400)

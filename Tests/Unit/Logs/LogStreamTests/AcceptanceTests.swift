@@ -141,7 +141,7 @@ struct AcceptanceTests {
     let reader = LogReader()
     var found: [String] = []
     for entry in groups.first ?? [] {
-      try reader.read(from: try tree.open(entry), isLast: entry == groups.first?.last) {
+      try reader.read(from: try entry.open(), isLast: entry == groups.first?.last) {
         found.append($0.text.string)
       }
     }

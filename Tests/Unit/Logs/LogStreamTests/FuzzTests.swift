@@ -125,7 +125,7 @@ struct FuzzTests {
       inputs += 1
       // What is at the path is there, whatever it holds.
       let tree = try EvidenceTree(path: folder.path + "/mutated")
-      for entry in tree.entries { _ = try? tree.open(entry).bytes(limit: 1 << 20) }
+      for entry in tree.entries { _ = try? entry.open().bytes(limit: 1 << 20) }
     }
     printSummary(reader, inputs)
   }

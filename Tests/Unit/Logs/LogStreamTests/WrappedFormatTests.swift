@@ -21,7 +21,7 @@ struct WrappedFormatTests {
     let reader = LogReader()
     var found: [ReadRecord] = []
     for (at, entry) in (groups.first ?? []).enumerated() {
-      try reader.read(from: try tree.open(entry), isLast: at == names.count - 1) {
+      try reader.read(from: try entry.open(), isLast: at == names.count - 1) {
         found.append(ReadRecord($0))
       }
     }

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 import Foundation
 import Rules
@@ -83,7 +84,7 @@ import Testing
       #expect(usual?.replacement == nil && usual?.added == ["/more"])
       let own = try? PatternSources(named: "\(root)/own", executable: program)
       #expect(own?.replacement == "\(root)/own" && own?.added == [])
-      #expect(throws: PatternSources.Missing.self) {
+      #expect(throws: InvalidRequest.self) {
         try PatternSources(named: "/no/such", executable: program)
       }
     }

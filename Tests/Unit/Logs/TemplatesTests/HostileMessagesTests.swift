@@ -12,7 +12,7 @@ struct HostileMessagesTests {
     for _ in 0..<50 {
       numbers.bytes(numbers.below(300)).withUnsafeBytes { _ = miner.add(ByteText($0)) }
     }
-    #expect(miner.templates().all.reduce(0) { $0 + $1.count } == 50)
+    #expect(miner.templates().reduce(0) { $0 + $1.count } == 50)
   }
 
   @Test(arguments: 0..<20)

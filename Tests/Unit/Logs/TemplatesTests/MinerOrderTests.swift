@@ -50,7 +50,7 @@ struct MinerOrderTests {
     let events = Self.flood(9000, &numbers)
     var miner = TemplateMiner()
     for event in events { miner.add(event.message, at: event.time) }
-    let kept = miner.templates().all.reduce(0) { $0 + $1.count }
+    let kept = miner.templates().reduce(0) { $0 + $1.count }
     #expect(miner.leftOut > 0)
     #expect(kept + miner.leftOut == events.count)
   }
@@ -69,7 +69,7 @@ struct MinerOrderTests {
       miner.add("\(numbers.word())\(numbers.word()) has logged out")
       if number % 100 == 0 { miner.add("disk is full now") }
     }
-    let counts = miner.templates().all.filter { $0.text == "disk is full now" }.map(\.count)
+    let counts = miner.templates().filter { $0.text == "disk is full now" }.map(\.count)
     #expect(miner.leftOut > 0)
     #expect(counts == [200])
   }
@@ -129,6 +129,6 @@ struct MinerOrderTests {
   }
 
   private func result(of miner: TemplateMiner) -> String {
-    TemplateBaseline(miner).text + miner.templates().all.map { "\($0)" }.joined(separator: "\n")
+    TemplateBaseline(miner).text + miner.templates().map { "\($0)" }.joined(separator: "\n")
   }
 }

@@ -24,8 +24,8 @@ struct TemplateAccuracyTests {
   private func groups(of messages: [String]) throws -> [String] {
     var miner = TemplateMiner()
     let ids = messages.map { miner.add($0) }
-    let templates = miner.templates()
-    return try ids.map { try #require(templates.template(of: $0)).text }
+    let templates = miner.templateTexts
+    return try ids.map { try #require(templates[$0]) }
   }
 
   private func rounded(_ number: Double) -> Double { (number * 1000).rounded() / 1000 }

@@ -73,7 +73,7 @@ struct TemplateMiningTests {
     for second in [5, 3, 9] as [Int64] {
       miner.add("tick \(second)", at: Timestamp(nanoseconds: second))
     }
-    let template = miner.templates().all.first
+    let template = miner.templates().first
     #expect(template?.first == Timestamp(nanoseconds: 3))
     #expect(template?.last == Timestamp(nanoseconds: 9))
   }
@@ -81,15 +81,15 @@ struct TemplateMiningTests {
   @Test func theIdOfAMessageLeadsToItsTemplate() {
     var miner = TemplateMiner()
     let id = miner.add("tick 7")
-    #expect(miner.templates().template(of: id)?.text == "tick <*>")
+    #expect(miner.templateTexts[id] == "tick <*>")
   }
 
   @Test func noMessageGivesNoTemplate() {
-    #expect(TemplateMiner().templates().all.isEmpty)
+    #expect(TemplateMiner().templates().isEmpty)
   }
 
   @Test func emptyMessagesAreCounted() {
-    #expect(TemplateMiner(["", "  "]).templates().all.map(\.count) == [2])
+    #expect(TemplateMiner(["", "  "]).templates().map(\.count) == [2])
   }
 
   private func templates(_ pattern: String, _ words: [String]) -> [String] {
@@ -98,6 +98,6 @@ struct TemplateMiningTests {
   }
 
   private func texts(_ messages: [String]) -> [String] {
-    TemplateMiner(messages).templates().all.map(\.text)
+    TemplateMiner(messages).templates().map(\.text)
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import CauseSources
 import WeaviateTriage
 import Analysis
@@ -33,7 +34,7 @@ struct IDCatalog {
     ("work/down", "A service with steady work does not run"),
   ]
 
-  init(_ environment: [String: String], adding added: [String]) throws(PatternSources.Missing) {
+  init(_ environment: [String: String], adding added: [String]) throws(InvalidRequest) {
     let knowledge = try TriageKnowledge(environment, adding: added, inputs: [])
     (causes, library) = (knowledge.causes, knowledge.library)
   }

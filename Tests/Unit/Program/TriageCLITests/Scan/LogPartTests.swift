@@ -1,3 +1,4 @@
+import Basics
 @testable import Analysis
 @testable import Intake
 import EvidenceFiles
@@ -95,7 +96,7 @@ import Testing
     #expect(!whole.mined.isEmpty)
     for rows in [\MinedLines.messages, \.contents] {
       let (ours, theirs) = (merged.allMined[keyPath: rows], whole.allMined[keyPath: rows])
-      #expect(ours.miner.templates().all == theirs.miner.templates().all)
+      #expect(ours.miner.templates() == theirs.miner.templates())
       #expect(ours.notes.mapValues(\.sample) == theirs.notes.mapValues(\.sample))
     }
   }
@@ -107,7 +108,7 @@ import Testing
       var miner = TemplateMiner()
       let reader = LogReader(options: LogReader.Options(chunkSize: size))
       try reader.read(from: try DescriptorSource(path: log.path())) { miner.add($0.message) }
-      return TemplateBaseline(miner)
+      return TemplateBaseline(sketch: miner.sketch, contents: ShapeSketch())
     }
     let text = try mined(size).text
     #expect(try text == mined(1000).text)
@@ -127,6 +128,6 @@ import Testing
 
   @Test(arguments: ["", "{}", #"{"version":1}"#, #"{"version":99,"parts":[]}"#, "\u{0}\u{1}"])
   func whatIsNoPartIsRefused(text: String) {
-    #expect(throws: PartFile.Unreadable.self) { try PartFile(bytes: Array(text.utf8)) }
+    #expect(throws: PlainError.self) { try PartFile(bytes: Array(text.utf8)) }
   }
 }
