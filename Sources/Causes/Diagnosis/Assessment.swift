@@ -14,9 +14,9 @@ package struct Assessment: Equatable, Sendable {
   package var causes: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
-  package var recovered: [RecoveredEpisode] = []
+  package var recovered: [Incident] = []
   /// The moments of failure around deployments and first starts, which are no faults.
-  package var interruptions: [Outage] = []
+  package var interruptions: [Incident] = []
   /// One per accepted cause at most, in the order of the causes.
   package var remedies: [Remedy] = []
   package var nextCheck: NextCheck?
@@ -157,22 +157,6 @@ extension Risk {
   package init(of finding: Finding, _ explanation: String) {
     self.init(id: finding.id, explanation: explanation, evidence: [finding.id])
   }
-}
-
-/// A fault that ended before the evidence does.
-package struct RecoveredEpisode: Equatable, Sendable {
-  package var id: String
-  package var explanation: String
-  package var first: Timestamp?
-  package var last: Timestamp?
-  package var evidence: [String] = []
-  /// The service in which it began, where that is known.
-  package var root: String?
-  /// The failures by which its period and its size are known.
-  package var outage: Outage?
-  package var kind: Incident.Kind = .failed
-  /// Whether the explanation is the title of a cause, which does not name the root.
-  package var isTitle: Bool = false
 }
 
 /// The read-only command that best separates the undecided causes.

@@ -33,7 +33,7 @@ struct DiagnosisWriter {
       .distinct(by: \.id).sorted { $0.last?.nanoseconds ?? 0 > $1.last?.nanoseconds ?? 0 }
     let supported = (past + accepted).map(\.id).distinct().compactMap(library.cause)
     result.recovered = PeriodCauses(base: base, library: library, supported: supported)
-      .episodes(besides: past)
+      .incidents(besides: past)
     // During a repair, settings and nodes are not yet as they will be.
     if choice.chosen.first?.ground != .openRepair {
       result.risks =

@@ -49,7 +49,9 @@ package struct Diagnostician {
     if diagnosis.guesses.contains(where: { $0.id == id }) {
       return "a guess, since a line is only similar to known messages"
     }
-    if diagnosis.recovered.contains(where: { $0.id == id }) { return "was a candidate and is over" }
+    if diagnosis.recovered.contains(where: { $0.cause.id == id }) {
+      return "was a candidate and is over"
+    }
     if let refutation = cause.refutedBy.first(where: { found.contains($0.finding) }) {
       return "ruled out by \(refutation.finding): \(refutation.because)"
     }

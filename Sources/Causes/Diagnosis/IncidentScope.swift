@@ -11,6 +11,7 @@ struct IncidentScope {
   let base: EvidenceBase
   /// Whether this scope also covers faults that no failing service shows.
   let isMain: Bool
+  private(set) var isOver = false
   private let members: Set<String>
 
   /// Further incidents are listed and not diagnosed: each costs a pass over all causes.
@@ -50,6 +51,14 @@ struct IncidentScope {
     (self.incident, self.base, self.isMain, self.members) = (incident, base, isMain, members)
   }
 
+  /// The evidence of an incident that is over, as it was in that period.
+  init(past incident: Incident, _ whole: EvidenceBase) {
+    var base = whole
+    base.findings = FindingSet(whole.findings.all.filter { $0.mayBelong(to: incident) })
+    base.ended = FindingSet()
+    (self.incident, self.base, isMain, members, isOver) = (incident, base, false, [], true)
+  }
+
   /// What connects a cause with a failure; that a service has a risk and also fails does not.
   func link(_ cause: FoundCause, _ evidence: [Finding]) -> Candidate.Link? {
     guard evidence.contains(where: \.isSymptom) else {
@@ -57,6 +66,7 @@ struct IncidentScope {
       let isWaiting = cause.failureClass == .dataLocked && Set(evidence.map(\.kind)).count > 1
       return isWaiting && concernsBlamedPeer(evidence) ? .brokenConnection : nil
     }
+    if isOver, let incident { return cause.isOfPeriod(incident) ? .sameClass : nil }
     guard !isBesideCrash(cause, evidence) else { return nil }
     if isExplained(by: evidence) || isRefusalOfRoot(cause, evidence) { return .sameClass }
     guard provesHiddenFault(cause, evidence) else { return nil }

@@ -50,10 +50,10 @@ struct IncidentTimeline {
   private static let maxLead = 5.0
 
   /// The dated findings of causes, consequences and ended faults, and other errors.
-  func entries(causes: [FoundCause], recovered: [RecoveredEpisode]) -> [TimelineEntry] {
+  func entries(causes: [FoundCause], recovered: [Incident]) -> [TimelineEntry] {
     let own = Set(causes.flatMap(\.supporting))
     let consequences = causes.flatMap { consequencePatterns(of: $0) }.map(Pattern.init)
-    let past = Set(recovered.flatMap(\.evidence))
+    let past = Set(recovered.flatMap(\.cause.evidence))
     let lines = base.findings.all.filter { own.contains($0.id) && FailureID.all.contains($0.id) }
     let decisive = Dictionary(grouping: lines, by: \.subject).mapValues { $0.flatMap(\.samples) }
     let all = base.findings.all.compactMap { finding -> TimelineEntry? in

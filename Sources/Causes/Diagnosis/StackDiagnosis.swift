@@ -14,7 +14,7 @@ package struct StackDiagnosis {
   package var guesses: [FoundCause] = []
   package var ruledOut: [RuledOutCause] = []
   package var risks: [Risk] = []
-  package var recovered: [RecoveredEpisode] = []
+  package var recovered: [Incident] = []
   package var effects: [Effect] = []
   package var timeline: [TimelineEntry] = []
   package var onset: Onset?
@@ -88,7 +88,7 @@ extension Assessment {
     self.init(
       verdict: verdict, summary: summary, causes: diagnosis.causes, ruledOut: diagnosis.ruledOut,
       risks: diagnosis.risks, recovered: diagnosis.recovered,
-      interruptions: diagnosis.base.health.outages.filter { $0.status == .interruption },
+      interruptions: diagnosis.base.health.interruptions,
       effects: diagnosis.effects + diagnosis.incidents.prefix(1).compactMap(\.slowWork),
       timeline: diagnosis.timeline, onset: diagnosis.onset, isFaultSeen: isFaultSeen,
       services: diagnosis.services,

@@ -152,7 +152,7 @@ extension Assessment {
       summary = "No current fault in what could be read, but input is lost or damaged."
     case (.chosenLines, _):
       guard !isFaultSeen else { return }
-      let past = recovered.prefix(2).map(\.explanation).joined(separator: "; ")
+      let past = recovered.prefix(2).map(\.cause.text).joined(separator: "; ")
       summary =
         (past.isEmpty
           ? "No fault in the lines that the filter selects"
@@ -163,12 +163,12 @@ extension Assessment {
   }
 }
 
-extension [RecoveredEpisode] {
+extension [Incident] {
   /// One sentence: the number of outages with their days, or else the latest faults.
   fileprivate var summary: String {
     let outages = compactMap(\.outage).filter(\.countsRequests)
     guard !outages.isEmpty else {
-      return "Earlier: \(map(\.explanation).distinct().prefix(2).joined(separator: "; "))."
+      return "Earlier: \(map(\.cause.text).distinct().prefix(2).joined(separator: "; "))."
     }
     let days = outages.compactMap(\.first).sorted().map(Phrase.day).distinct()
     let when = days.isEmpty ? "" : days.count == 1 ? " on \(days[0])" : " since \(days[0])"

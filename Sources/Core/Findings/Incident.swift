@@ -1,4 +1,4 @@
-/// One fault of a stack: the service where it begins, and the services that fail because of it.
+/// One fault of a stack, present or past: its period, its root, and the services that follow.
 package struct Incident: Equatable, Sendable {
   /// What happens to the work; the raw values appear in the JSON report.
   package enum Kind: String, Sendable {
@@ -12,9 +12,42 @@ package struct Incident: Equatable, Sendable {
     case down
   }
 
+  /// What shows that it began in its root.
+  package enum Basis: String, Sendable {
+    /// The root's program ended or was paused when the failures began.
+    case ended
+    /// The errors of a client name the root.
+    case named
+    /// The root logged an error that the quiet times lack.
+    case logged
+    /// The failures ended when the root started anew.
+    case restarted
+    /// The root failed the requests that the front passed on to it.
+    case failedRequests
+    /// The root is the innermost service whose work was slow or stood still.
+    case waited
+    /// Nothing behind the front is known.
+    case unknown
+  }
+
+  /// What a report says of an incident that is over; the causes of an open one have remedies too.
+  package struct PastCause: Equatable, Sendable {
+    package var id: String = ""
+    package var text: String = ""
+    /// Whether the text is the title of a cause, which does not name the root.
+    package var isTitle: Bool = false
+    /// The ids of its findings.
+    package var evidence: [String] = []
+  }
+
   package var kind: Kind = .failed
-  /// The failing service that depends on no other failing service.
+  /// The failing service that follows no other; empty for a past fault of the whole stack.
   package var root: String
+  package var basis: Basis = .unknown
+  /// The one replica of the root that shows the fault.
+  package var replica: String?
+  /// The collections that the warnings of a slow root name.
+  package var collections: [String] = []
   /// The services that the root blocks, sorted by name.
   package var affected: [String]
   package var since: Timestamp?
@@ -24,16 +57,11 @@ package struct Incident: Equatable, Sendable {
   package var server: String?
   /// Its period and its size, where the work or a series of errors shows them.
   package var outage: Outage?
+  package var cause: PastCause = PastCause()
 
-  package init(root: String, affected: [String] = [], since: Timestamp? = nil) {
-    self.root = root
-    self.affected = affected
-    self.since = since
-  }
-
-  /// Takes its kind and its times from a period.
-  package mutating func setPeriod(_ outage: Outage) {
-    (self.outage, kind, since) = (outage, outage.kind, outage.first ?? since)
-    until = outage.status == .ongoing ? nil : outage.last
+  package init(
+    root: String, affected: [String] = [], since: Timestamp? = nil, until: Timestamp? = nil
+  ) {
+    (self.root, self.affected, self.since, self.until) = (root, affected, since, until)
   }
 }

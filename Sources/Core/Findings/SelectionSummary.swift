@@ -2,6 +2,8 @@
 package struct SelectionSummary: Equatable, Sendable {
   package var since: Timestamp?
   package var until: Timestamp?
+  /// The time up to which the logs show what happened: `until`, or their end if that is earlier.
+  package var end: Timestamp?
   /// The requested services and search words; empty for any.
   package var services: [String]
   package var words: [String]

@@ -52,7 +52,7 @@ package protocol ProductAnalyzer: ResponseReader {
   /// What the product has to say beside the chosen causes.
   func remarks(on diagnosis: StackDiagnosis) -> ProductRemarks
   /// A past fault, with its explanation if the product has one.
-  func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode
+  func explained(_ episode: Incident) -> Incident
   /// The remedy with all that the cluster needs, or what to do while the evidence is not enough.
   func permitted(_ remedy: Remedy, _ base: EvidenceBase) -> Remedy
   /// A finished remedy of any cause, in which nodes start in the way that the product needs.

@@ -36,10 +36,9 @@ package struct TriageConclusion {
     let stack = ExaminedStack(evidence, pass, product, knowledge)
     let timelines = timelines(of: stack)
     // 1: What is failing now?
-    let states = ServiceStates(timelines.timelines, now: timelines.now)
+    let states = ServiceStates(timelines.timelines, now: timelines.now, periods: timelines.periods)
     // 2: Where does it begin?
-    var health = StackHealth(states)
-    health.addPeriods(timelines.outages, of: timelines.timelines)
+    let health = StackHealth(states)
     // 3: Why?
     let assessed = findings(of: stack, timelines, health)
     let base = evidenceBase(of: stack, assessed, novelty)

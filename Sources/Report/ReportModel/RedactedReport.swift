@@ -205,12 +205,9 @@ private final class ReportRedaction {
       hide(&risk.explanation)
       if holdsHiddenValue(risk.command) { risk.command = nil }
     }
-    update(&assessment.recovered) { episode in
-      hide(&episode.explanation)
-      update(&episode.outage, redact)
-    }
+    update(&assessment.recovered, redact)
     update(&assessment.interruptions, redact)
-    update(&assessment.incidents) { update(&$0.outage, redact) }
+    update(&assessment.incidents, redact)
     update(&assessment.remedies, redact)
     update(&assessment.timeline) { entry in
       hide(&entry.title)
@@ -228,11 +225,14 @@ private final class ReportRedaction {
     }
   }
 
-  private func redact(_ outage: inout Outage) {
-    hide(&outage.route)
-    hide(&outage.collections)
-    update(&outage.slowWork) { hide(&$0.route) }
-    update(&outage.line) { hide(&$0.evidence) }
+  private func redact(_ incident: inout Incident) {
+    hide(&incident.cause.text)
+    hide(&incident.collections)
+    update(&incident.outage) { outage in
+      hide(&outage.route)
+      update(&outage.slowWork) { hide(&$0.route) }
+      update(&outage.line) { hide(&$0.evidence) }
+    }
   }
 
   private func redact(_ cause: inout FoundCause) {

@@ -5,14 +5,19 @@ package struct ServiceStates {
   private(set) var services: [String: ServiceHealth] = [:]
   /// The services that take part in an incident.
   private(set) var troubled: [TroubledService] = []
+  let periods: OutagePeriods?
 
-  /// Evaluates the timelines at a time.
-  ///
-  /// - Parameters:
-  ///   - timelines: One for each service.
-  ///   - now: The end of the evidence by the engine's clock; nil where no input has a time.
-  package init(_ timelines: [ServiceTimeline], now: Timestamp?) {
-    let activity = StackActivity(timelines, now: now)
+  /// Evaluates the timelines at the end of the evidence, which `now` gives by the engine's clock.
+  package init(_ timelines: [ServiceTimeline], now: Timestamp?, periods: OutagePeriods? = nil) {
+    self.periods = periods
+    let work = periods?.ofWork ?? []
+    var activity = StackActivity(timelines, now: now, outages: work.map(\.outage))
+    for period in work {
+      guard let line = period.leadingLine, let front = period.service(period.outage.front),
+        ServiceTable.row(for: Self.facts(of: front, in: activity)).result.state == .failing
+      else { continue }
+      activity.leadingLines.append(line)
+    }
     for timeline in timelines {
       let facts = Self.facts(of: timeline, in: activity)
       let row = ServiceTable.row(for: facts)
@@ -54,7 +59,7 @@ package struct ServiceStates {
   private static func facts(of timeline: ServiceTimeline, in activity: StackActivity)
     -> ServiceFacts
   {
-    let hasCrashed = timeline.hasCrashed(at: activity.now)
+    let hasCrashed = activity.crashed.contains(timeline.name)
     var all = timeline.symptoms.map {
       SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
     }

@@ -51,49 +51,48 @@ package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
   /// The open incidents, the most important first.
   package private(set) var incidents: [Incident] = []
-
   /// The incidents that are over, the latest first.
   package private(set) var past: [Incident] = []
-  /// The periods of all incidents and of interruptions, in the order of time.
-  package private(set) var outages: [Outage] = []
-
-  /// The rule of a service that is in an incident although no dependency or address links it.
-  package static let guessedLinkRule: String = ServiceStatus.Basis.guessedLink.rawValue
+  /// The moments of failure around deployments and first starts, which are no faults.
+  package private(set) var interruptions: [Incident] = []
 
   /// The health of a stack of which nothing is known.
   package init() {}
 
-  /// Groups the services that are in trouble into incidents, each with its root.
+  /// Groups the services that are or were in trouble into incidents, each with its root.
   package init(_ states: ServiceStates) {
     services = states.services
-    apply(IncidentGrouping(states.troubled))
+    let periods = states.periods.map { $0.ofWork + $0.ofErrors(states.services) } ?? []
+    var open: [OutageOnset] = []
+    for var period in periods.sorted(by: {
+      $0.outage.first?.nanoseconds ?? .max < $1.outage.first?.nanoseconds ?? .max
+    }) {
+      let outage = period.outage
+      switch outage.status {
+      case .interruption: interruptions.append(RootSearch.incident(of: period))
+      case .ongoing where services[outage.front]?.status.state.isTrouble == true:
+        open.append(period)
+      case .ongoing, .over:
+        let route = period.service(outage.front)?.activity.routes.first { $0.text == outage.route }
+        period.outage.isRouteUntried = outage.status == .ongoing && route?.openFailures != nil
+        period.outage.status = .over
+        past.insert(RootSearch.incident(of: period), at: 0)
+      }
+    }
+    apply(RootSearch(states.troubled, in: open))
+    past += statuses.filter { $0.state == .recovered }.map(\.name).compactMap(untoldTrouble)
   }
 
-  /// Gives the open incidents their periods, and adds those that are over.
-  package mutating func addPeriods(_ found: StackOutages?, of timelines: [ServiceTimeline]) {
-    outages = found?.concluded(timelines, self) ?? []
-    for var outage in outages {
-      if outage.status == .over {
-        past.insert(Incident(root: outage.root, affected: outage.affected.sorted()), at: 0)
-        past[0].setPeriod(outage)
-      } else if outage.status == .ongoing,
-        let index = incidents.firstIndex(where: { $0.root == root(of: outage.front) })
-      {
-        // The engine may show more than the logs: that the root waits for a paused server.
-        if outage.root != incidents[index].root { outage.replica = nil }
-        incidents[index].setPeriod(outage)
-      }
-    }
-    for status in statuses where status.state == .recovered {
-      guard let trouble = services[status.name]?.pastTrouble else { continue }
-      var incident = Incident(root: status.name, since: trouble.first)
-      (incident.kind, incident.until) = (trouble.wasCrash ? .down : .failed, trouble.last)
-      let isTold = outages.contains { outage in
-        outage.meets(trouble.first, trouble.last, of: status.name)
-          && (!trouble.wasCrash || outage.root == status.name && outage.status == .over)
-      }
-      if !isTold { past.append(incident) }
-    }
+  /// The periods of all incidents and interruptions.
+  package var outages: [Outage] { (past + incidents + interruptions).compactMap(\.outage) }
+
+  /// The crashes or errors from which a service has recovered, unless a period has them.
+  private func untoldTrouble(of name: String) -> Incident? {
+    guard let trouble = services[name]?.pastTrouble else { return nil }
+    let told = trouble.wasCrash ? past.filter { $0.root == name }.compactMap(\.outage) : outages
+    var incident = Incident(root: name, since: trouble.first, until: trouble.last)
+    if trouble.wasCrash { incident.kind = .down }
+    return told.contains { $0.meets(trouble.first, trouble.last, of: name) } ? nil : incident
   }
 
   /// The services, sorted by name.
@@ -140,17 +139,29 @@ package struct StackHealth: Equatable, Sendable {
     services[name] = service
   }
 
-  private mutating func apply(_ grouping: IncidentGrouping) {
-    incidents = grouping.incidents
-    for (index, incident) in incidents.enumerated() where services[incident.root]?.isDown == true {
-      incidents[index].kind = .down
+  private mutating func apply(_ search: RootSearch) {
+    incidents = search.incidents
+    for (index, incident) in incidents.enumerated() where incident.outage == nil {
+      if services[incident.root]?.isDown == true { incidents[index].kind = .down }
     }
-    for (name, root) in grouping.roots { services[name]?.incident = root }
-    for (name, link) in grouping.links {
+    for service in search.ordered {
+      let root = search.root(of: service.name)
+      services[service.name]?.incident = root
+      guard service.isOnlyOrigin, var status = services[service.name]?.status,
+        let incident = incidents.first(where: { $0.root == root }), let outage = incident.outage
+      else { continue }
+      let text =
+        root == service.name ? incident.stateOfRoot(in: outage) : outage.state(of: service.name)
+      status.state = service.severity == .recovering ? .recovering : .failing
+      (status.why, status.since) = (ServiceStatus.Reason(text), outage.first)
+      status.rule = ServiceStatus.Basis.inOutage.rawValue
+      services[service.name]?.status = status
+    }
+    for (name, link) in search.links {
       guard var status = services[name]?.status else { continue }
       switch link.role {
-      case .blocked where !grouping.isKnown(link, of: name):
-        (status.state, status.rule) = (.blocked, Self.guessedLinkRule)
+      case .blocked where !link.isKnown:
+        (status.state, status.rule) = (.blocked, ServiceStatus.Basis.guessedLink.rawValue)
         status.why.text += ", while \(link.target) fails"
       case .blocked:
         (status.state, status.rule) = (.blocked, "needs-failing-service")

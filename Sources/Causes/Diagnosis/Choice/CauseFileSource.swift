@@ -43,6 +43,7 @@ struct CauseFileSource {
   private func inIncident(_ cause: FoundCause) -> FoundCause {
     var cause = cause
     cause.incident = scope.incident?.root
+    guard !scope.isOver else { return cause }
     if library.cause(cause.id)?.isAtServer == true { cause.service = server(of: cause) }
     let state = cause.incident.flatMap { scope.base.health.services[$0] }?.status.state
     let isStillMisconfigured = evidence(of: cause).contains {
@@ -65,9 +66,7 @@ struct CauseFileSource {
   ///
   /// The product of the cause, or the only address with TLS, also tells peers apart.
   private func server(of cause: FoundCause) -> String? {
-    if let outage = scope.incident?.outage, outage.basis == .named, outage.root == cause.incident {
-      return outage.root
-    }
+    if scope.incident?.basis == .named { return cause.incident }
     let peers = cause.incident.flatMap { scope.base.health.services[$0]?.status.dependsOn } ?? []
     let words = evidence(of: cause).flatMap(\.samples).flatMap { sample in
       sample.text.split { !$0.isLetter && !$0.isNumber && !"-_".contains($0) }

@@ -14,18 +14,21 @@ struct MatchedCauses {
   /// The causes with evidence that a finding excludes.
   let refuted: [RuledOutCause]
 
-  init(_ scope: IncidentScope, _ library: CauseLibrary) {
+  init(_ scope: IncidentScope, _ library: CauseLibrary, among causes: [Cause]? = nil) {
     let (base, now) = (scope.base, Observations(scope.base))
     let (ever, text) = (now.includingEnded, PassageContext(base: base, observations: now))
     var (current, ended, refuted) = ([Cause](), [Cause](), [RuledOutCause]())
-    for cause in library.causes where Self.isSupported(cause, ever) && base.runsProduct(of: cause) {
-      let refutations = cause.refutedBy.filter { now.contains($0.finding) }
+    for cause in causes ?? library.causes
+    where Self.isSupported(cause, ever) && base.runsProduct(of: cause) {
+      let refutations = cause.refutedBy.filter { !scope.isOver && now.contains($0.finding) }
       if let first = refutations.first {
         refuted.append(
           RuledOutCause(
             id: cause.id, title: cause.title, because: text.filled(first.because),
             evidence: refutations.map(\.finding)))
-      } else if cause.overWhen.contains(where: now.contains) || !Self.isSupported(cause, now) {
+      } else if !scope.isOver && cause.overWhen.contains(where: now.contains)
+        || !Self.isSupported(cause, now)
+      {
         ended.append(cause)
       } else {
         current.append(cause)

@@ -4,7 +4,7 @@ extension Outage {
   package var id: String { kind == .failed ? "http/requests-failing" : "work/" + kind.rawValue }
 
   /// `19 of 102 requests failed in the log of proxy, all of them GET /price`.
-  package var size: String {
+  fileprivate func size(inReplica replica: String?) -> String {
     let work = Phrase.count(failures.count, unit.rawValue)
     switch measure {
     case .errorLines: return "\(front) logged \(Phrase.count(failures.count, "error"))"
@@ -12,7 +12,7 @@ extension Outage {
     case .skipped: return "\(front) skipped \(Phrase.count(failures.count, "run"))"
     case .gap:
       let times = Phrase.list(gaps.map(Phrase.elapsed), max: 3)
-      return "\(front == root ? replica ?? front : front) finished no \(unit) for \(times)"
+      return "\(replica ?? front) finished no \(unit) for \(times)"
     case .work where kind == .slow: return "\(work) were slow in the log of \(front)"
     case .work:
       let share = requests.map { all in
@@ -23,10 +23,30 @@ extension Outage {
     }
   }
 
-  /// Sentences on the part of the root that it concerns.
-  package var parts: [String] {
+  /// What a service does while work waits, as a phrase that follows its name.
+  package func state(of service: String) -> String {
+    let (be, isOpen) = status == .ongoing ? ("is", true) : ("was", false)
+    switch kind {
+    case .down:
+      return isOpen
+        ? "is down: it was stopped amid its work" : "was down until it was started again"
+    case .slow:
+      let own = slowWork.first { $0.service == service }
+      return "\(be) slow" + (isOpen ? own.map { ": " + $0.comparison("takes") } ?? "" : "")
+    case .stalled where service != front: return "\(be) holding up the \(unit)s of \(front)"
+    case .stalled where measure == .skipped: return "\(be) stalled: each run \(be) skipped"
+    case .stalled: return "\(be) stalled with unfinished \(unit)s"
+    case .failed: return "\(isOpen ? "does" : "did") not answer in time"
+    }
+  }
+}
+
+extension Incident {
+  /// Sentences on its size, and on the part of the root that it concerns.
+  package var extent: [String] {
     let names = Phrase.list(collections, max: 3)
     return [
+      outage?.size(inReplica: outage?.front == root ? replica : nil),
       replica.map { "Of the replicas of \(root), only \($0) shows it" },
       collections.isEmpty
         ? nil
@@ -34,29 +54,20 @@ extension Outage {
     ].compactMap { $0 }
   }
 
-  /// What a service does in it, as a phrase that follows its name.
-  package func state(of service: String) -> String {
-    let (be, isOpen) = status == .ongoing ? ("is", true) : ("was", false)
-    let isRestarted = !isOpen && restarted.contains(service)
-    switch (kind, service == root ? basis : .unknown) {
-    case (.down, _):
-      return isOpen
-        ? "is down: it was stopped amid its work" : "was down until it was started again"
-    case (.slow, _):
-      let own = slowWork.first { $0.service == service }
-      return "\(be) slow" + (isOpen ? own.map { ": " + $0.comparison("takes") } ?? "" : "")
-    case (.stalled, _) where service != front: return "\(be) holding up the \(unit)s of \(front)"
-    case (.stalled, _) where measure == .skipped: return "\(be) stalled: each run \(be) skipped"
-    case (.stalled, _): return "\(be) stalled with unfinished \(unit)s"
-    case (_, .ended) where isRestarted: return "was down until it was started again"
-    case (_, .ended): return "went down when the failures began"
-    case (_, .named) where isRestarted: return "could not be reached until it was started again"
-    case (_, .named) where line?.failureClass?.isAboutPeer == true: return "did not respond"
-    case (_, .named): return "is named in the errors of its clients"
-    case (_, .logged): return "began to log an error when the \(unit)s began to fail"
-    case (_, .restarted): return "was restarted, and the failures ended"
-    case (_, .failedRequests): return "failed the \(unit)s, and logged no reason"
-    case (_, .waited), (_, .unknown): return "\(isOpen ? "does" : "did") not answer in time"
+  /// What its period shows of the root, as a phrase that follows the name.
+  package func stateOfRoot(in outage: Outage) -> String {
+    let isRestarted = outage.status != .ongoing && outage.restarted.contains(root)
+    return switch kind == .failed ? basis : .waited {
+    case .ended where isRestarted: "was down until it was started again"
+    case .ended: "went down when the failures began"
+    case .named where isRestarted: "could not be reached until it was started again"
+    case .named where outage.line?.failureClass?.isAboutPeer == true: "did not respond"
+    case .named: "is named in the errors of its clients"
+    case .logged: "began to log an error when the \(outage.unit)s began to fail"
+    case .restarted where isRestarted: "was restarted, and the failures ended"
+    case .restarted: "has just restarted, and nothing shows yet that the failures have ended"
+    case .failedRequests: "failed the \(outage.unit)s, and logged no reason"
+    case .waited, .unknown: outage.state(of: root)
     }
   }
 }

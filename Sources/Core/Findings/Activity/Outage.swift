@@ -1,4 +1,4 @@
-/// The period of an incident: when the work of a stack suffered, how badly, and where that began.
+/// The period of an incident: when the work of a stack suffered, and how badly.
 package struct Outage: Equatable, Sendable {
   package enum Status: Sendable {
     /// The work that failed has not been seen to succeed again.
@@ -6,24 +6,6 @@ package struct Outage: Equatable, Sendable {
     case over
     /// It is over, and took a moment around a deployment or a first start; it gets no cause.
     case interruption
-  }
-
-  /// What shows that the outage began in its root.
-  package enum Basis: String, Sendable {
-    /// The root's program ended or was paused when the failures began.
-    case ended
-    /// The errors of a client name the root.
-    case named
-    /// The root logged an error that the quiet times lack.
-    case logged
-    /// The failures ended when the root started anew.
-    case restarted
-    /// The root failed the requests that the front passed on to it.
-    case failedRequests
-    /// The root is the innermost service whose work was slow or stood still.
-    case waited
-    /// Nothing behind the front is known.
-    case unknown
   }
 
   /// What `failures` counts.
@@ -75,14 +57,8 @@ package struct Outage: Equatable, Sendable {
   package var isRouteUntried: Bool = false
   /// Whether the log of the front begins within it, so that it may be older and larger.
   package var isCut: Bool = false
-  package var root: String
-  package var basis: Basis = .unknown
-  /// The one replica of the root that shows the fault.
-  package var replica: String?
-  /// The collections that the warnings of a slow root name.
-  package var collections: [String] = []
-  /// The other services that show the fault: the front, and those that wait for the root or name it.
-  package var affected: Set<String> = []
+  /// The services whose work shows it.
+  package var services: Set<String>
   /// The line that shows the cause, and the service that logged it.
   package var line: DecisiveLine?
   /// The services that started anew during it or at its end.
@@ -94,7 +70,7 @@ package struct Outage: Equatable, Sendable {
     self.front = front
     self.failures = failures
     self.measure = measure
-    root = front
+    services = [front]
   }
 
   package var first: Timestamp? { failures.first.time }

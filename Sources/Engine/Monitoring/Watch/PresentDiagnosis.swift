@@ -46,7 +46,7 @@ package struct PresentDiagnosis {
 
   /// The time of recovery; nil if the stack is still failing or never failed.
   var healthySince: Timestamp? {
-    assessment.verdict == .recovered ? assessment.recovered.compactMap(\.last).max() : nil
+    assessment.verdict == .recovered ? assessment.recovered.compactMap(\.until).max() : nil
   }
 
   /// A fingerprint that changes when the diagnosis does.

@@ -53,7 +53,8 @@ package struct ChosenLogs {
 
   /// The selection as shown in the report; nil if nothing was filtered out.
   package func selection(in pass: LogPass) -> SelectionSummary? {
-    let summary = summary(of: pass)
+    var summary = summary(of: pass)
+    if let until, let last { summary.end = min(until, last) }
     return summary.otherRecords == 0 && summary.otherServices.isEmpty ? nil : summary
   }
 

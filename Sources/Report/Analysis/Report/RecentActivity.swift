@@ -5,8 +5,7 @@ import ReportModel
 /// Sums up what each service has done lately, so that a wrong verdict still leaves the facts.
 struct RecentActivity {
   private let services: [ServiceTimeline]
-  private let outages: StackOutages?
-  private let health: StackHealth
+  private let outages: [Outage]
   /// Nil for logs without times, which are summed up whole.
   private let since: Timestamp?
   private let end: Timestamp?
@@ -19,13 +18,10 @@ struct RecentActivity {
   private static let maxPause = 30.0
   /// The engine's start and a ready line within so many seconds are one start.
   private static let startSeconds = 15.0
-  /// The services whose starts are looked for; a chart has fewer rows.
-  private static let maxCharted = 64
 
-  init(_ services: [ServiceTimeline], now: Timestamp?, outages: StackOutages?, health: StackHealth)
-  {
+  init(_ services: [ServiceTimeline], now: Timestamp?, health: StackHealth) {
     self.services = services.filter { $0.log.end.record > 0 || $0.container != nil }
-    (self.outages, self.health) = (outages, health)
+    outages = health.outages
     // The period begins with an interval of every log, so that its counts are exact.
     let length = services.map(\.activity.intervals.length).max() ?? 1
     let end = (services.map(\.log.end.time) + [now]).compactMap { $0 }.max()
@@ -39,17 +35,17 @@ struct RecentActivity {
 
   var table: ActivityTable {
     let begin = services.compactMap(\.log.start).min()
-    let rows = services.enumerated().map { index, service in
+    let rows = services.map { service in
       var row = row(of: service, since: since)
       row.total = self.row(of: service, since: nil).summary
       for timing in service.activity.routes.compactMap(\.timing) {
         row.durations.merge(timing.durations)
       }
-      if index < Self.maxCharted, let begin, let outages {
-        for start in outages.laterStarts(of: service, since: begin)
-        where row.starts.last.map(start.seconds(since:)) ?? .infinity > Self.startSeconds {
-          row.starts.append(start)
-        }
+      for start in service.starts.compactMap(\.last.time).sorted()
+      where begin.map(start.seconds(since:)) ?? 0 > HealthPolicy.repairDelay
+        && row.starts.last.map(start.seconds(since:)) ?? .infinity > Self.startSeconds
+      {
+        row.starts.append(start)
       }
       return row
     }
@@ -150,9 +146,7 @@ struct RecentActivity {
   }
 
   private func isOfPastOutage(_ burst: Burst) -> Bool {
-    health.outages.contains {
-      $0.status != .ongoing && $0.overlaps(burst.last.time, nil, within: 0)
-    }
+    outages.contains { $0.status != .ongoing && $0.overlaps(burst.last.time, nil, within: 0) }
   }
 
   private func isRecent(_ burst: Burst) -> Bool {

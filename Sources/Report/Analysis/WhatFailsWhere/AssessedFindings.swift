@@ -76,9 +76,7 @@ struct AssessedFindings {
 
   /// What each service's log holds over time and lately.
   var activity: ActivityTable {
-    RecentActivity(
-      timelines.timelines, now: timelines.now, outages: timelines.outages, health: health
-    ).table
+    RecentActivity(timelines.timelines, now: timelines.now, health: health).table
   }
 
   /// The findings that are not resolved.
@@ -93,7 +91,7 @@ struct AssessedFindings {
   var ignoredNote: String? {
     let lines = timelines.timelines.flatMap(\.symptoms).filter { $0.isIgnored && !$0.isSummary }
     return ignored.note(
-      findings: all.all.count(where: isIgnored) + (timelines.outages?.ignored ?? 0),
+      findings: all.all.count(where: isIgnored) + (timelines.periods?.ignored ?? 0),
       lines: lines.reduce(0) { $0 + $1.count })
   }
 
@@ -127,6 +125,7 @@ struct AssessedFindings {
   /// Adds the findings that come from the health table itself, and chooses the decisive lines.
   private mutating func addFailures(_ places: ServicePlaces) {
     var failures: [String: ServiceFailure] = [:]
+    let waiting = health.incidents.filter { $0.outage?.isOfWaiting == true }
     let isStopAFault =
       !timelines.evidence.isStopExpected || health.statuses.contains { $0.state == .blocked }
     for timeline in timelines.timelines {
@@ -138,7 +137,8 @@ struct AssessedFindings {
       else { continue }
       let statuses = service.symptoms.map(\.status)
       // A stray error does not explain why work waits.
-      if let outage = timeline.outage, outage.isOfWaiting, !service.isDown,
+      if let outage = waiting.first(where: { $0.root == service.incident })?.outage,
+        !service.isDown,
         service.status.basis == .inOutage || !statuses.contains(.current)
       {
         if outage.line?.service == timeline.name { decisive[timeline.name] = outage.line }
@@ -167,7 +167,7 @@ struct AssessedFindings {
         decisive[timeline.name]?.places = (line.places.prefix(1) + [misspelt]).distinct(
           by: \.location)
       }
-      if service.status.state == .blocked, service.status.rule != StackHealth.guessedLinkRule {
+      if service.status.state == .blocked, service.status.basis != .guessedLink {
         decisive[timeline.name]?.follows = service.incident
       }
     }

@@ -26,8 +26,8 @@ final class StackTimelines {
   private(set) var accepted: Set<String> = []
   /// The line of its files that each service complains of, and goes on without.
   private(set) var rejected: [String: Place] = [:]
-  /// The periods in which requests failed.
-  private(set) var outages: StackOutages?
+  /// The periods in which work suffered.
+  private(set) var periods: OutagePeriods?
   let now: Timestamp?
 
   let evidence: StackEvidence
@@ -95,6 +95,9 @@ final class StackTimelines {
         let replicas = Dictionary(pass.containers[name] ?? []) { _, later in later }
         if replicas.count > 1 { timeline.replicas = replicas }
         timeline.isProxy = logs[name]?.isProxy ?? false
+        timeline.probeRoutes = Set(activity.routes.filter(\.isProbe).map(\.text))
+        let banners = activity.kinds.filter { $0.role == .ready && logs[name]?.isReady($0) == true }
+        timeline.readyLines = banners.flatMap(\.bursts.kept)
         // If the current run has no output, use the earlier run.
         if let end = pass.earlierRunEnds[name], end < activity.records {
           timeline.log.earlierRunEnd = end
@@ -127,19 +130,30 @@ final class StackTimelines {
     for service in MeasuredContainer.all(in: engine) { addLeak(of: service, findings) }
     // Successes may be among the lines that `--grep` leaves out.
     if evidence.selection?.words.isEmpty ?? true {
-      outages = StackOutages(
-        timelines, rules: StackLines(logs: logs, addresses: addresses), now: now
-      ) { outage in
-        outage.isOfWaiting
-          && signatures.ignored.covers(outage.id, of: outage.root)
-      }
-      timelines = outages?.applied(to: timelines, now: now) ?? timelines
+      for index in timelines.indices { timelines[index].addIntermittentFailures() }
+      periods = OutagePeriods(
+        timelines, now: evidence.selection?.end ?? now, read: lineReader(addresses),
+        isIgnored: { id, root in signatures.ignored.covers(id, of: root) })
     }
     for paused in own.filter(\.state.isPaused).prefix(ServicePlaces.maxServices) {
       addIndirectClients(ofFrozen: paused.service)
     }
     if evidence.selection == nil, let departure = evidence.workspace?.difference?.departure {
       add(departure)
+    }
+  }
+
+  /// Reads lines by the rules of their service, and finds the services that they name.
+  private func lineReader(_ addresses: ServiceDirectory) -> OutagePeriods.LineReader {
+    { [logs] kind, burst, service in
+      guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
+      let (text, known) = (symptom.text, symptom.failureClass)
+      let hosts = addresses.services(in: text, acceptsBareNames: known?.isAboutPeer == true)
+      // A client library has the name of its server: `redis.exceptions.ResponseError: OOM`.
+      let module = String(text.prefix(while: \.isLetter))
+      let isLibrary = known != nil && text.hasPrefix(module + ".") && logs[module] != nil
+      symptom.peers = (hosts.isEmpty && isLibrary ? [module] : hosts).filter { $0 != service }
+      return symptom
     }
   }
 
@@ -165,7 +179,8 @@ final class StackTimelines {
 
   /// Adds a silent fault; beside a service that fails openly, it is a mere consequence.
   private func add(_ departure: Difference.Deviation) {
-    let states = StackHealth(ServiceStates(timelines, now: now)).statuses.map(\.state)
+    let states = StackHealth(ServiceStates(timelines, now: now, periods: periods)).statuses.map(
+      \.state)
     guard Set(states).isDisjoint(with: [.failing, .stopped, .starting]),
       let index = timelines.firstIndex(where: { $0.name == departure.service })
     else { return }

@@ -46,7 +46,7 @@ struct IncidentFacts {
   var size: String? {
     incident.outage.map { outage in
       let since = outage.first.map { "Since \(Phrase.timeOfDay($0)) UTC, " } ?? ""
-      return ([since + outage.size] + outage.parts).joined(separator: ". ")
+      return since + incident.extent.joined(separator: ". ")
     }
   }
 

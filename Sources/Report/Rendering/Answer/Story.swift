@@ -11,16 +11,17 @@ struct Story {
     }
 
     let kind: Kind
-    let first: Timestamp?
-    let last: Timestamp?
-    let outage: Outage?
+    let incident: Incident
     /// `02:00:01 to 02:19:59`, or `lines 101 to 200`; empty if neither is known.
     var period = ""
     var headline: String
-    var id: String?
-    var evidence: [String] = []
     /// The services whose logs begin after it and might explain it; a story names each once.
     var missingLogs: [String] = []
+
+    var first: Timestamp? { incident.since }
+    var last: Timestamp? { incident.until }
+    var outage: Outage? { incident.outage }
+    var id: String? { kind == .past ? incident.cause.id : nil }
 
     /// Its size, and what limits the knowledge of its cause.
     var facts: [String] {
@@ -34,7 +35,7 @@ struct Story {
       let routes = outage.slowWork.prefix(Story.maxRoutes).map { work in
         (work.service == outage.front ? "" : work.service + ": ") + work.comparison("took")
       }
-      return [outage.size] + routes + outage.parts + cut + untried
+      return incident.extent + routes + cut + untried
         + (missingLogs.isEmpty ? [] : [gap + " only after this outage"])
     }
 
@@ -47,25 +48,21 @@ struct Story {
   private static let maxRoutes = 3
 
   init(_ assessment: Assessment) {
-    let past = assessment.recovered.map { episode in
-      let root = episode.isTitle && episode.outage?.basis != .unknown ? episode.root : nil
+    let past = assessment.recovered.map { incident in
+      let (root, cause) = (incident.root, incident.cause)
+      let isRootKnown = incident.outage == nil ? !root.isEmpty : incident.basis != .unknown
+      let headline =
+        cause.isTitle && isRootKnown ? "\(root): \(Prose.continuing(cause.text))" : cause.text
+      return Event(kind: .past, incident: incident, headline: headline)
+    }
+    let interruptions = assessment.interruptions.map { incident in
+      let started = Phrase.list(incident.outage?.restarted ?? [], max: 3)
       return Event(
-        kind: .past, first: episode.first, last: episode.last, outage: episode.outage,
-        headline: root.map { "\($0): \(Prose.continuing(episode.explanation))" }
-          ?? episode.explanation,
-        id: episode.id, evidence: episode.evidence)
+        kind: .interruption, incident: incident,
+        headline: "An interruption while \(started) started")
     }
-    let interruptions = assessment.interruptions.map { outage in
-      Event(
-        kind: .interruption, first: outage.first, last: outage.last, outage: outage,
-        headline: "An interruption while \(Phrase.list(outage.restarted, max: 3)) started")
-    }
-    let present = assessment.incidents.compactMap { incident in
-      incident.outage.map {
-        Event(
-          kind: .present, first: $0.first, last: nil, outage: $0,
-          headline: "\(incident.root): the present fault")
-      }
+    let present = assessment.incidents.filter { $0.outage != nil }.map { incident in
+      Event(kind: .present, incident: incident, headline: "\(incident.root): the present fault")
     }
     var events = (past.reversed() + interruptions + present)
       .sorted { $0.first?.nanoseconds ?? .min < $1.first?.nanoseconds ?? .min }
@@ -78,7 +75,8 @@ struct Story {
       events[index].period = Self.period(of: events[index], showsDays: showsDays)
       guard events[index].kind == .past, let outage = events[index].outage else { continue }
       let hasOwnLine =
-        outage.line?.service == outage.root && outage.line?.failureClass?.isAboutPeer != true
+        outage.line?.service == events[index].incident.root
+        && outage.line?.failureClass?.isAboutPeer != true
       let named = events[..<index].flatMap(\.missingLogs)
       events[index].missingLogs = hasOwnLine ? [] : outage.unlogged.filter { !named.contains($0) }
     }

@@ -24,8 +24,8 @@ enum ViewOptions {
         "--context", "3",
       ]
     }
-    if let start = incident?.since ?? past?.first, line?.line == nil || line?.time != nil {
-      let times = [line?.time, group?.extent.first.time, incident?.outage?.first, past?.last]
+    if let start = incident?.since ?? past?.since, line?.line == nil || line?.time != nil {
+      let times = [line?.time, group?.extent.first.time, incident?.outage?.first, past?.until]
         .compactMap { $0 }
       let since = ["--since", word(times.reduce(start, min).adding(seconds: -context))]
       return incident != nil

@@ -11,17 +11,17 @@ enum JSONOutages {
       "root": .string(incident.root), "affected": .strings(incident.affected),
       "since": .time(incident.since), "server": .optional(incident.server),
       "failedRequests": .optional(integer: incident.outage?.failedRequests),
-      "outage": incident.outage.map(details) ?? .null,
+      "outage": details(of: incident),
     ])
   }
 
-  static func recovered(_ episode: RecoveredEpisode) -> JSONOutput {
+  static func recovered(_ past: Incident) -> JSONOutput {
     .members([
-      "id": .string(episode.id), "first": .time(episode.first), "last": .time(episode.last),
-      "explanation": .string(episode.explanation), "evidence": .strings(episode.evidence),
-      "kind": .string(episode.kind.rawValue), "root": .optional(episode.root),
-      "failedRequests": .optional(integer: episode.outage?.failedRequests),
-      "outage": episode.outage.map(details) ?? .null,
+      "id": .string(past.cause.id), "first": .time(past.since), "last": .time(past.until),
+      "explanation": .string(past.cause.text), "evidence": .strings(past.cause.evidence),
+      "kind": .string(past.kind.rawValue), "root": past.root.isEmpty ? .null : .string(past.root),
+      "failedRequests": .optional(integer: past.outage?.failedRequests),
+      "outage": details(of: past),
     ])
   }
 
@@ -33,17 +33,18 @@ enum JSONOutages {
     ])
   }
 
-  private static func details(_ outage: Outage) -> JSONOutput {
-    .members([
+  private static func details(of incident: Incident) -> JSONOutput {
+    guard let outage = incident.outage else { return .null }
+    return .members([
       "front": .string(outage.front), "requests": .optional(integer: outage.requests),
       "errors": .optional(
         integer: outage.kind == .failed && outage.failedRequests == nil
           ? outage.failures.count : nil),
       "route": .optional(outage.route), "firstLine": .integer(outage.failures.first.line),
       "lastLine": .integer(max(outage.failures.first.line, outage.failures.last.line)),
-      "basis": .string(outage.basis.rawValue),
-      "line": .optional(outage.line?.evidence.text), "replica": .optional(outage.replica),
-      "collections": .strings(outage.collections), "slow": .array(outage.slowWork.map(slowWork)),
+      "basis": .string(incident.basis.rawValue),
+      "line": .optional(outage.line?.evidence.text), "replica": .optional(incident.replica),
+      "collections": .strings(incident.collections), "slow": .array(outage.slowWork.map(slowWork)),
     ])
   }
 

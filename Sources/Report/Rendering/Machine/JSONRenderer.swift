@@ -38,7 +38,8 @@ package struct JSONRenderer: Sendable {
       "ruledOut": .array(assessment.ruledOut.map(ruledOut)),
       "risks": .array(assessment.risks.map(risk)),
       "recovered": .array(assessment.recovered.map(JSONOutages.recovered)),
-      "interruptions": .array(assessment.interruptions.map(JSONOutages.interruption)),
+      "interruptions": .array(
+        assessment.interruptions.compactMap(\.outage).map(JSONOutages.interruption)),
       "remedies": .array(assessment.remedies.map(remedy)),
       "nextCheck": assessment.nextCheck.map(nextCheck) ?? .null,
       "readings": report.readings.map(table) ?? .null,

@@ -16,7 +16,7 @@ struct ActivityFigure: Figure {
   /// The rows that are shown: all of a small stack, else those with something to see.
   private var rows: [ActivityTable.Row] {
     guard table.rows.count > Self.maxQuietRows else { return table.rows }
-    let involved = Set(events.flatMap { [$0.outage?.front, $0.outage?.root] })
+    let involved = Set(events.flatMap { [$0.outage?.front, $0.incident.root] })
     return Array(
       table.rows.filter { $0.isNotable || involved.contains($0.service) }.prefix(Self.maxRows))
   }

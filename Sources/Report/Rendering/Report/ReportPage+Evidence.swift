@@ -64,7 +64,7 @@ extension ReportPage {
     let items = events.enumerated().map { index, event in
       let line = event.kind == .present ? nil : event.line?.evidence
       let quote = line.map { [Block.quote($0.text, of: $0)] } ?? []
-      let cited = line == nil || isWhole ? findings.groups(event.evidence) : []
+      let cited = line == nil || isWhole ? findings.groups(event.incident.cause.evidence) : []
       let number = events[...index].count { $0.kind != .interruption }
       let link = event.kind == .interruption ? nil : "lines-\(number)"
       return Item(

@@ -34,7 +34,7 @@ struct TerminalStory {
       guard let line = event.line else { continue }
       let text = DecidingWords.of(line.evidence.text, keywords: [], width: 3 * (page.columns - 12))
       page.quote(
-        line.service == event.outage?.root ? text : "\(line.service): \(text)", around: nil)
+        line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
     }
     if events.count > limit {
       page.remark("note", .note, "--verbose has \(events.count - limit) smaller ones")

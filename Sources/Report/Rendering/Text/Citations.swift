@@ -11,7 +11,7 @@ extension TriageReport {
     }
     for cause in assessment.ruledOut { ids.formUnion(cause.evidence) }
     for risk in assessment.risks { ids.formUnion(risk.evidence) }
-    for episode in assessment.recovered { ids.formUnion(episode.evidence) }
+    for episode in assessment.recovered { ids.formUnion(episode.cause.evidence) }
     return ids
   }
 

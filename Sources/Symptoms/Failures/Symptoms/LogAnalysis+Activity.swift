@@ -20,7 +20,7 @@ extension LogAnalysis {
   package func isReady(_ kind: Activity.Kind) -> Bool { classifier.isReady(kind.text) }
 
   /// The line of a record that says most, with its class; nil if none reports a failure.
-  package func meaning(of kind: Activity.Kind) -> LineMeaning? {
+  package func symptom(of kind: Activity.Kind, in burst: Burst) -> Symptom? {
     let level: LineLevel =
       kind.role == .error ? .error : kind.role == .warning ? .warning : .unknown
     let candidate = CandidateLine(
@@ -32,11 +32,12 @@ extension LogAnalysis {
     let isKnown = best.quality >= .knownMessage
     let isException = LineForm(best.messageText[...]).isException || ErrorChain.hasTrace(candidate)
     let text = best.messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)
-    var meaning = LineMeaning(
-      SecretCut.text(text), failureClass: isKnown ? best.failureClass : nil,
-      isError: best.isError || level == .unknown && (isKnown || isException))
-    meaning.isException = isException
-    meaning.isHarmless = kind.isHarmless || best.isHarmless
-    return meaning
+    var symptom = Symptom(.line, SecretCut.text(text), in: burst)
+    symptom.level =
+      best.isError || level == .unknown && (isKnown || isException) ? .error : .warning
+    symptom.failureClass = isKnown ? best.failureClass : nil
+    symptom.isException = isException
+    symptom.isRoutine = kind.isHarmless || best.isHarmless
+    return symptom
   }
 }

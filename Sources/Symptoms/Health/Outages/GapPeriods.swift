@@ -19,7 +19,7 @@ struct GapPeriods {
   /// The gaps from which a start of the program brought the work back, or that follow its stop.
   var down: [Outage] {
     // Nobody misses a service that mostly answers its health check.
-    let probes = activity.routes.filter(log.rules.isProbe).map(\.successes).reduce(0, +)
+    let probes = activity.routes.filter(log.isProbe).map(\.successes).reduce(0, +)
     guard 2 * probes < activity.requests else { return [] }
     let gaps = (activity.gaps?.kept ?? []).compactMap(missedWork)
     let starts = gaps.isEmpty ? [] : log.starts

@@ -1,36 +1,5 @@
 package import Findings
 
-/// What the rules say about a kind of line.
-package struct LineMeaning: Equatable, Sendable {
-  /// The line of the record that says most, without its header.
-  package var text: String
-  /// The class, if a rule matches the message; it is never guessed.
-  package var failureClass: FailureClass?
-  package var isError: Bool
-  /// Whether the record names an exception, as the code of an application raises it.
-  package var isException: Bool = false
-  /// Whether a rule says that one such line alone is no trouble.
-  package var isHarmless: Bool = false
-  /// The other services that the line names as the ones that it talks to.
-  package var peers: [String] = []
-
-  package init(_ text: String, failureClass: FailureClass? = nil, isError: Bool = true) {
-    self.text = text
-    self.failureClass = failureClass
-    self.isError = isError
-  }
-}
-
-/// Reads the kinds of lines of a service; only the few that belong to an outage are asked for.
-package protocol LineInterpreter {
-  /// Nil for a line that reports no failure.
-  func meaning(of kind: Activity.Kind, in service: String) -> LineMeaning?
-  /// Whether the line says that the program is ready.
-  func isReady(_ kind: Activity.Kind, in service: String) -> Bool
-  /// Whether the route is that of a health check or a scrape.
-  func isProbe(_ route: Activity.Route) -> Bool
-}
-
 /// What began with an outage: new kinds of lines, and the ends and starts of runs.
 ///
 /// This needs no knowledge of a program's wording. A line belongs to an outage if it came with
@@ -39,35 +8,35 @@ struct OutageOnset {
   /// A kind of line that began with the outage.
   struct Line {
     let service: ServiceTimeline
-    let kind: Activity.Kind
-    let burst: Burst
-    let meaning: LineMeaning
+    let symptom: Symptom
+    let evidence: Evidence
+
+    var name: String { service.name }
 
     /// Whether it only says that another service did not respond.
     var passesOn: Bool {
-      meaning.failureClass?.isAboutPeer == true
-        || service.isProxy && !meaning.peers.isEmpty
-        || service.isProxy && meaning.failureClass == nil
+      symptom.isAboutPeer
+        || service.isProxy && (!symptom.peers.isEmpty || symptom.failureClass == nil)
     }
 
     /// Whether it is known as harmless, and came too seldom to be more than that.
-    var isAside: Bool { meaning.isHarmless && burst.count < HealthPolicy.minRepeats }
+    var isAside: Bool { symptom.isRoutine && !symptom.isSeries }
 
     /// Whether a working server logs it about a client that it turns away.
-    var blamesClient: Bool {
-      meaning.failureClass?.isAboutClient == true && !meaning.isException
-        && meaning.peers.isEmpty && service.activity.requests == 0
-    }
+    var blamesClient: Bool { symptom.isAboutClient && !isOfApplication }
+
+    /// Where connections are unknown, a server is what gets ready and is no application.
+    var isOfServer: Bool { !isOfApplication && service.log.ready != nil }
+
+    private var isOfApplication: Bool { symptom.isException || service.activity.requests > 0 }
   }
 
-  let outage: Outage
+  var outage: Outage
   let services: [ServiceTimeline]
   /// The best explanation first.
-  private(set) var lines: [Line] = []
+  var lines: [Line] = []
   /// The new lines about long waits, such as slow queries, the earliest first.
   private(set) var waits: [DecisiveLine] = []
-  /// The services that started anew during the outage or at its end, the earliest first.
-  private(set) var restarted: [ServiceTimeline] = []
   /// The services that started just before it, as after a deployment.
   private(set) var deployed: Set<String> = []
   /// The services whose program ended or was paused when it began, or that started again and again.
@@ -75,14 +44,14 @@ struct OutageOnset {
 
   init(
     _ outage: Outage, among all: [Outage], _ services: [ServiceTimeline],
-    _ rules: any LineInterpreter
+    _ read: OutagePeriods.LineReader
   ) {
     self.outage = outage
     // Without times, only the lines of the front's own log can be placed.
     self.services = outage.first == nil ? services.filter { $0.name == outage.front } : services
     var starts: [(service: ServiceTimeline, time: Timestamp)] = []
     for service in self.services.prefix(OutagePolicy.maxServices) {
-      let every = Self.starts(of: service, rules)
+      let every = service.starts
       let ages = every.compactMap { outage.failures.first.seconds(since: $0.last) }
       if ages.contains(where: (0...HealthPolicy.repairDelay).contains) {
         deployed.insert(service.name)
@@ -92,8 +61,11 @@ struct OutageOnset {
       let isLooping = own.contains { $0.count >= HealthPolicy.minLoopStarts }
       if isLooping || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
     }
-    restarted = starts.sorted { $0.time < $1.time }.map(\.service)
-    lines = newLines(among: all, rules).sorted { Self.rank($0) > Self.rank($1) }
+    self.outage.restarted = starts.sorted { $0.time < $1.time }.map(\.service.name)
+    lines = newLines(among: all, read).sorted { Self.rank($0) > Self.rank($1) }
+    if outage.status == .over, outage.kind == .failed, isInterruption {
+      self.outage.status = .interruption
+    }
     guard outage.isOfWaiting else { return }
     waits = newKinds(among: all) { service, kind in WorkSign.wait.isIn(service.message(of: kind)) }
       .filter { $0.burst.count >= HealthPolicy.minRepeats }
@@ -101,30 +73,45 @@ struct OutageOnset {
       .map { service, kind, burst in service.line(kind, at: burst.first) }
   }
 
+  /// Whether the work succeeded before, so that the stack was set up right then.
+  var followsSuccess: Bool { outage.failures.first.successes > 0 }
+
+  func service(_ name: String) -> ServiceTimeline? { services.first { $0.name == name } }
+
   /// A reason of its own goes before an echo, a known message before an unknown one, and an error
   /// that came with each failure before one that came once.
   private static func rank(_ line: Line) -> (Int, Int, Int, Int) {
     (
-      line.passesOn ? 0 : line.isAside ? 1 : 2, line.meaning.failureClass == nil ? 0 : 1,
-      line.meaning.isError ? 1 : 0, line.burst.count
+      line.passesOn ? 0 : line.isAside ? 1 : 2, line.symptom.failureClass == nil ? 0 : 1,
+      line.symptom.level.rawValue, line.symptom.count
     )
   }
 
   // MARK: Runs
 
-  /// The starts of a service that its ready lines and the engine show.
-  static func starts(of service: ServiceTimeline, _ rules: any LineInterpreter) -> [Burst] {
-    let logged = service.activity.kinds.filter {
-      $0.role == .ready && rules.isReady($0, in: service.name)
+  /// Whether something started at its end, and it took no longer than such a start does.
+  private var isInterruption: Bool {
+    // A server that is stopped logs errors about the sessions that it ends.
+    let hasOwnError = lines.contains { line in
+      let length = line.symptom.last.seconds(since: line.symptom.first) ?? 0
+      return !line.passesOn
+        && (!outage.restarted.contains(line.name) || length > HealthPolicy.sameEvent)
     }
-    let runs = (service.container?.earlierRuns ?? []) + (service.container?.runs ?? [])
-    let times = [service.container?.started] + runs.map(\.start)
-    let recorded = times.compactMap { time in
-      time.map { Occurrence(record: 0, line: 0, time: $0) }.map {
-        Burst(first: $0, last: $0, count: 1)
-      }
+    let hasCrash = ended.contains { service in
+      service.container?.pastCrashes.isEmpty == false
+        || service.log.starts >= HealthPolicy.minLoopStarts
     }
-    return logged.flatMap(\.bursts.kept) + recorded
+    guard let first = outage.first, let last = outage.last, !outage.restarted.isEmpty,
+      !hasOwnError, !hasCrash
+    else { return false }
+    // A log that began before the failures shows that no repair has replaced its container.
+    let isFirstRun = outage.restarted.compactMap(service).contains { service in
+      service.log.start?.seconds(since: first) ?? .infinity <= OutagePolicy.lead
+        && service.container?.finished == nil
+    }
+    let age = services.compactMap(\.log.start).min().map(last.seconds(since:)) ?? .infinity
+    return isFirstRun && !followsSuccess && age <= OutagePolicy.maxFirstStart
+      || outage.countsRequests && last.seconds(since: first) <= OutagePolicy.maxInterruption
   }
 
   private func isDuring(_ start: Burst) -> Bool {
@@ -162,17 +149,17 @@ struct OutageOnset {
     return found
   }
 
-  private func newLines(among all: [Outage], _ rules: any LineInterpreter) -> [Line] {
+  private func newLines(among all: [Outage], _ read: OutagePeriods.LineReader) -> [Line] {
     let found = newKinds(among: all) { _, kind in kind.role.isTrouble }
     let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
-      guard let meaning = rules.meaning(of: kind, in: service.name) else { return nil }
-      // A program that starts warns about many things.
-      let isStarting = restarted.contains { $0.name == service.name }
-      guard meaning.isError || !isStarting && burst.count >= HealthPolicy.minRepeats else {
-        return nil
-      }
-      return Line(service: service, kind: kind, burst: burst, meaning: meaning)
+      guard let symptom = read(kind, burst, service.name),
+        // A program that starts warns about many things.
+        symptom.level >= .error || symptom.isSeries && !outage.restarted.contains(service.name)
+      else { return nil }
+      var evidence = service.line(kind, at: burst.first).evidence
+      evidence.text = symptom.text
+      return Line(service: service, symptom: symptom, evidence: evidence)
     }
   }
 
@@ -222,11 +209,19 @@ struct OutageOnset {
 }
 
 extension ServiceTimeline {
-  /// The ends of its runs that the engine knows.
-  var ends: [Timestamp] {
-    let runs = (container?.earlierRuns ?? []) + (container?.runs ?? [])
-    return (runs.map(\.end) + [container?.finished]).compactMap { $0 }
+  private var allRuns: [ContainerTimeline.Run] {
+    (container?.earlierRuns ?? []) + (container?.runs ?? [])
   }
+
+  /// The starts that its ready lines and the engine show.
+  package var starts: [Burst] {
+    let times = ([container?.started] + allRuns.map(\.start)).compactMap { $0 }
+    let recorded = times.map { Occurrence(record: 0, line: 0, time: $0) }
+    return readyLines + recorded.map { Burst(first: $0, last: $0, count: 1) }
+  }
+
+  /// The ends of its runs that the engine knows.
+  var ends: [Timestamp] { (allRuns.map(\.end) + [container?.finished]).compactMap { $0 } }
 
   /// The first line about its own stop, within some seconds from a moment.
   func stopLine(_ seconds: ClosedRange<Double>, from moment: Occurrence) -> DecisiveLine? {

@@ -5,23 +5,51 @@ package import Findings
 ///
 /// A proxy and its application both log a failed request. Bursts that overlap in time are therefore
 /// one outage, whose size is counted once: in the log of the service nearest to the clients.
-struct OutagePeriods {
-  let services: [ServiceTimeline]
+package struct OutagePeriods {
+  /// Reads a burst of lines by the rules of its service; nil if they report no failure.
+  package typealias LineReader = (Activity.Kind, Burst, _ service: String) -> Symptom?
 
-  /// The outages of work; of several kinds at one time, the gravest stands for all.
-  func ofWork(_ rules: any LineInterpreter, now: Timestamp?) -> [Outage] {
+  let services: [ServiceTimeline]
+  let read: LineReader
+  var ofWork: [OutageOnset] = []
+  /// How many the user accepts.
+  package private(set) var ignored: Int = 0
+
+  /// Finds the periods of work; the user may accept waiting work by its id and its root.
+  package init(
+    _ services: [ServiceTimeline], now: Timestamp?, read: @escaping LineReader,
+    isIgnored: (_ id: String, _ root: String) -> Bool
+  ) {
+    (self.services, self.read) = (services, read)
+    let all = outagesOfWork(now: now)
+    ofWork = all.map { OutageOnset($0, among: all, services, read) }.filter { period in
+      !period.outage.isOfWaiting
+        || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
+    }
+    ignored = all.count - ofWork.count
+  }
+
+  /// Of several kinds at one time, the gravest stands for all.
+  private func outagesOfWork(now: Timestamp?) -> [Outage] {
     let time = (services.map(\.log.end.time) + [now]).compactMap { $0 }.max()
     let logs = services.flatMap { service in
       let replicas = service.replicas.sorted { $0.key < $1.key }.map(\.value)
       let end = Occurrence(record: service.log.end.record + 1, line: 0, time: time)
       return (replicas.isEmpty ? [service.activity] : replicas).map { activity in
-        WorkLog(service: service, activity: activity, end: end, rules: rules)
+        WorkLog(service: service, activity: activity, end: end)
       }
     }
     let gaps = logs.map { GapPeriods(log: $0, services: services) }
     let waits = logs.map(SlowPeriods.init)
+    var failed: [Outage] = []
+    for service in services {
+      for var outage in service.failedPeriods {
+        outage.isCut = beginsLog(outage.failures, of: service)
+        failed.append(outage)
+      }
+    }
     let kinds: [[Outage]] = [
-      services.flatMap(outages(of:)), waits.flatMap(\.abandoned), gaps.flatMap(\.down),
+      failed, waits.flatMap(\.abandoned), gaps.flatMap(\.down),
       gaps.flatMap(\.stalled), gaps.flatMap(\.skipped), waits.flatMap(\.slow),
     ]
     var found: [Outage] = []
@@ -45,19 +73,31 @@ struct OutagePeriods {
     return outside <= max(OutagePolicy.lead, (other.failures.seconds ?? 0) / 2)
   }
 
-  /// The periods in which services logged errors that have ended, apart from the known outages.
-  func ofErrors(_ isEnded: (ServiceTimeline, Burst) -> Bool, besides known: [Outage]) -> [Outage] {
-    let all = services.flatMap { service in
+  /// The periods in which services logged errors from which they have recovered, where no work shows them.
+  func ofErrors(_ health: [String: ServiceHealth]) -> [OutageOnset] {
+    let known = ofWork.map(\.outage)
+    let all = services.flatMap { service -> [Outage] in
+      guard let health = health[service.name], health.status.state == .recovered,
+        health.pastTrouble?.wasCrash == false
+      else { return [] }
+      let ended = zip(service.symptoms, health.symptoms).compactMap { symptom, decision in
+        decision.status == .past && symptom.level >= .error ? symptom : nil
+      }
+      func isEnded(_ record: Int) -> Bool {
+        ended.contains { $0.first.record <= record && record <= $0.last.record }
+      }
       // Some servers log each 404 as an error.
       let refusals = service.activity.routes.flatMap(\.refusals.kept).map(\.first.record)
       return service.activity.kinds.filter { $0.role == .error }.flatMap(\.bursts.kept)
-        .filter { Self.isSeries($0) && !refusals.contains($0.first.record) && isEnded(service, $0) }
+        .filter {
+          Self.isSeries($0) && !refusals.contains($0.first.record) && isEnded($0.last.record)
+        }
         .map { Outage(front: service.name, failures: $0, measure: .errorLines) }
     }
     let others = all.filter { outage in
       !known.contains { $0.overlaps(outage.first, outage.last, within: OutagePolicy.lead) }
     }
-    return Self.overlapping(others).compactMap { group in
+    let found: [Outage] = Self.overlapping(others).compactMap { group in
       guard var outage = group.max(by: { $0.failures.count < $1.failures.count }) else {
         return nil
       }
@@ -70,6 +110,7 @@ struct OutagePeriods {
       outage.status = .over
       return outage
     }
+    return found.map { OutageOnset($0, among: known + found, services, read) }
   }
 
   /// Counts the errors of a period, also the single ones that make no outage by themselves.
@@ -99,38 +140,6 @@ struct OutagePeriods {
     return kept.sorted().map { groups[$0] }
   }
 
-  // MARK: One service
-
-  private func outages(of service: ServiceTimeline) -> [Outage] {
-    let activity = service.activity
-    var outages = activity.failures.kept.filter { burst in
-      burst.count >= OutagePolicy.minFailures
-        && burst.successes <= burst.count * OutagePolicy.maxSuccessesPerFailure
-    }.map { burst in
-      var outage = Outage(front: service.name, failures: burst)
-      outage.requests = activity.hasReplicas ? nil : burst.count + burst.successes
-      outage.route = burst.successes > 0 ? Self.onlyRoute(of: burst, in: activity) : nil
-      return outage
-    }
-    // A route that is seldom used can fail every time, and still be lost among the other requests.
-    for route in activity.routes {
-      for burst in route.failures.kept where burst.count >= OutagePolicy.minFailures {
-        let covered = outages.filter { $0.failures.meets(burst) }
-        guard covered.reduce(0, { $0 + $1.failures.count }) < burst.count else { continue }
-        outages.removeAll(where: covered.contains)
-        var outage = Outage(front: service.name, failures: burst)
-        outage.route = route.text.isEmpty ? nil : route.text
-        outages.append(outage)
-      }
-    }
-    for index in outages.indices {
-      outages[index].isCut = beginsLog(outages[index].failures, of: service)
-      outages[index].unit = activity.unit
-      if Self.isOver(outages[index], in: service) { outages[index].status = .over }
-    }
-    return outages
-  }
-
   /// Whether neither a success nor a start precedes the failures, as after a rotation.
   private func beginsLog(_ burst: Burst, of service: ServiceTimeline) -> Bool {
     let first = burst.first
@@ -147,45 +156,6 @@ struct OutagePeriods {
     return service.activity.failures.kept.first?.first == first && first.successes == 0
       && !hasBanner && !isStackStarting && age > OutagePolicy.lead
   }
-
-  private static func onlyRoute(of burst: Burst, in activity: Activity) -> String? {
-    let route = activity.routes.first { route in
-      route.failures.kept.filter(burst.contains).reduce(0) { $0 + $1.count } == burst.count
-    }
-    return route.flatMap { $0.text.isEmpty ? nil : $0.text }
-  }
-
-  /// Whether the requests that failed have succeeded again, and more of them than by chance.
-  private static func isOver(_ outage: Outage, in service: ServiceTimeline) -> Bool {
-    let (activity, burst) = (service.activity, outage.failures)
-    let stillFails = activity.routes.contains { route in
-      guard let run = route.openFailures else { return false }
-      return run.meets(burst) && run.count >= HealthPolicy.minRepeats
-    }
-    // A route that nobody asks for any more proves nothing, once another has come back at its end.
-    let hasAnyRecovered = activity.routes.contains { route in
-      route.failures.kept.contains { run in
-        let secondsToEnd = burst.last.seconds(since: run.last) ?? 0
-        return run != route.openFailures && burst.contains(run) && secondsToEnd <= OutagePolicy.lag
-      }
-    }
-    let later = service.successes(after: burst.last.record)
-    guard !stillFails || hasAnyRecovered && later >= HealthPolicy.longSeries else { return false }
-    guard let latest = activity.failures.kept.last, latest.last.record <= burst.last.record
-    else { return true }
-    let usual = isIntermittent(outage, in: activity) ? 1 + burst.successes / burst.count : 0
-    let needed = usual * Int(HealthPolicy.quietGaps) * HealthPolicy.minRepeats
-    return later >= max(HealthPolicy.minRepeats, min(needed, HealthPolicy.manyRecords))
-  }
-
-  /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
-  static func isIntermittent(_ outage: Outage, in activity: Activity) -> Bool {
-    activity.routes.contains { route in
-      route.failures.kept.count(where: outage.failures.contains) >= OutagePolicy.minFlaps
-    }
-  }
-
-  // MARK: Several services
 
   /// The outage as the service nearest to the clients saw it.
   private func atFront(_ group: [Outage]) -> Outage? {
@@ -209,7 +179,7 @@ struct OutagePeriods {
       if other.route != outage.route { outage.route = nil }
       if other.status == .ongoing { outage.status = .ongoing }
     }
-    outage.affected = names
+    outage.services = names
     outage.slowWork = Self.joined(group.flatMap(\.slowWork))
     return outage
   }

@@ -38,7 +38,7 @@ struct SlowPeriods {
   }
 
   private func slowRuns(of route: Activity.Route) -> [Run] {
-    guard let timing = route.timing, !log.rules.isProbe(route) else { return [] }
+    guard let timing = route.timing, !log.isProbe(route) else { return [] }
     let unserved = route.responses.filter { $0.status >= 304 && ![499, 504].contains($0.status) }
     return slowRuns(of: route.text, timing, unserved: unserved.map(\.count).reduce(0, +))
   }

@@ -6,11 +6,10 @@ struct WorkLog {
   let activity: Activity
   /// The service's last record, at the time at which the evidence ends.
   let end: Occurrence
-  let rules: any LineInterpreter
 
-  var starts: [Timestamp] {
-    OutageOnset.starts(of: service, rules).flatMap { [$0.first, $0.last] }.compactMap(\.time)
-  }
+  var starts: [Timestamp] { service.starts.flatMap { [$0.first, $0.last] }.compactMap(\.time) }
+
+  func isProbe(_ route: Activity.Route) -> Bool { service.probeRoutes.contains(route.text) }
 
   func outage(_ kind: Incident.Kind, _ burst: Burst, isOver: Bool) -> Outage {
     var outage = Outage(front: service.name, failures: burst)

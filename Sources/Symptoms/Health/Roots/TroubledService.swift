@@ -1,6 +1,6 @@
 import Findings
 
-/// An unhealthy service, with the facts that incident grouping needs.
+/// An unhealthy service, with the facts that `RootTable` needs.
 struct TroubledService {
   /// The certainty that the service is broken, in ascending order.
   enum Severity: Int, Comparable {
@@ -17,61 +17,108 @@ struct TroubledService {
   }
 
   let name: String
-  let harm: Harm
   let severity: Severity
-  let since: Timestamp?
-  /// Its leading symptom; nil if only the engine reports the trouble.
+  private(set) var harm: Harm = .failsRequests
+  private(set) var since: Timestamp?
+  /// Its leading symptom; nil if only the engine or a period shows the trouble.
   let symptom: Symptom?
-  /// The services that its current symptoms name.
+  /// The services that its symptoms name.
   let named: Set<String>
   let dependencies: Set<String>
   let mentioned: Set<String>
-  let cluster: String?
-  /// The root that `RootTable` gives the open outage in which it takes part.
-  let outageRoot: String?
-  /// Whether compose still waits for a dependency before it starts the container.
-  let isWaiting: Bool
-  /// Whether its container was inspected, so that its peers' addresses are known too.
-  let isInspected: Bool
   let errors: Int
+  private let timeline: ServiceTimeline
   /// The end of the message with which the engine refused its start, which names no service.
-  let refusal: String?
-  /// When it last logged that it is ready; a moment without a time in a log that has none.
-  let ready: Moment?
+  private(set) var refusal: String?
+  /// Whether its leading symptom best explains the work that fails.
+  private(set) var leadsOutage = false
+  /// Whether only a period shows its trouble, and no state of its own.
+  private(set) var isOnlyOrigin = false
 
+  private init(
+    _ timeline: ServiceTimeline, _ severity: Severity, _ symptoms: [Symptom], leading: Symptom?
+  ) {
+    (self.timeline, self.severity, name) = (timeline, severity, timeline.name)
+    (symptom, since) = (leading, leading?.first.time)
+    named = Set(symptoms.flatMap(\.peers)).subtracting([name])
+    dependencies = named.union(timeline.dependencies).subtracting([name])
+    mentioned = Set(leading?.mentions ?? []).subtracting([name])
+    errors = symptoms.reduce(0) { $0 + $1.count }
+  }
+
+  /// A service that is in trouble now.
   init(_ facts: ServiceFacts, _ status: ServiceStatus) {
     let active = facts.symptoms(.current, .unconfirmed, .awaitingRetry)
-    name = status.name
-    severity =
+    let severity: Severity =
       switch status.state {
       case .recovering: .recovering
       case .suspect: .suspect
       case .stopped: .stopped
       default: facts.hasCrashed ? .crashed : .failing
       }
+    self.init(
+      facts.timeline, severity, active, leading: severity == .stopped ? nil : facts.leadingSymptom)
     let failsRequests =
       active.contains { $0.kind != .line } || facts.container?.probe == .failing
-      || !facts.timeline.faults.isEmpty || facts.timeline.failsByOutage
+      || !timeline.faults.isEmpty || facts.waitingWork != nil
     harm =
       facts.isDead
       ? .dead : severity != .failing ? .doubtful : failsRequests ? .failsRequests : .noisy
-    symptom = status.state == .stopped ? nil : facts.leadingSymptom
-    since = [status.since, symptom?.first.time].compactMap { $0 }.min()
-    named = Set(active.flatMap(\.peers)).subtracting([status.name])
-    dependencies = named.union(facts.timeline.dependencies).subtracting([status.name])
-    mentioned = Set(symptom?.mentions ?? []).subtracting([status.name])
-    outageRoot = facts.timeline.outage?.root
-    cluster = facts.timeline.cluster
-    isWaiting = facts.container?.phase == .created
-    isInspected = facts.container != nil
-    ready = facts.timeline.log.ready
-    var message = facts.container == nil ? facts.timeline.faults.first?.message : nil
+    since = [status.since, since].compactMap { $0 }.min()
+    leadsOutage = facts.symptomFacts.contains { $0.beganWithOutage && $0.symptom == symptom }
+    var message = facts.container == nil ? timeline.faults.first?.message : nil
     if case .startFailed(let reason) = facts.container?.phase { message = reason }
     let parts = message?.split(separator: ": ") ?? []
     refusal = parts.count > 2 ? parts.suffix(3).joined(separator: ": ") : nil
-    errors = active.reduce(0) { $0 + $1.count }
   }
 
+  /// The services that were in trouble in a period: they ended, their work suffered, or errors began.
+  static func all(in period: OutageOnset) -> [TroubledService] {
+    period.services.compactMap { service in
+      let hasEnded = period.ended.contains { $0.name == service.name }
+      // A server that is stopped logs errors about the sessions that it ends.
+      let own = period.lines.filter { $0.name == service.name }.map(\.symptom).filter { symptom in
+        symptom.isSeries && (!hasEnded || symptom.isException || !symptom.peers.isEmpty)
+      }
+      guard hasEnded || !own.isEmpty || period.outage.services.contains(service.name),
+        period.mayCause(service.name)
+      else { return nil }
+      let isDown = hasEnded && !period.outage.services.contains(service.name)
+      return TroubledService(service, isDown ? .crashed : .failing, own, leading: own.first)
+    }
+  }
+
+  /// The origin of a period, whatever its own state; nil if the present speaks for it.
+  ///
+  /// That clients cannot reach a server says nothing against it, if it runs or has started since.
+  init?(_ name: String, shownBy period: OutageOnset, _ basis: Incident.Basis) {
+    let (outage, timeline) = (period.outage, period.service(name) ?? ServiceTimeline(name))
+    var severity = Severity.failing
+    if outage.status == .ongoing {
+      guard period.service(name) != nil, !timeline.isAccepted, !timeline.isFinishedJob else {
+        return nil
+      }
+      let hasWorked = timeline.isLogOnly && period.followsSuccess
+      let isReached =
+        basis == .named && period.line(about: name)?.failureClass?.isAboutPeer == false
+      if !outage.isOfWaiting, outage.restarted.contains(name) {
+        let failedOn = timeline.log.ready.flatMap(Moment(outage.failures.last).seconds(since:))
+        guard hasWorked, failedOn ?? .infinity <= HealthPolicy.sameEvent else { return nil }
+        severity = .recovering
+      }
+      guard outage.isOfWaiting || hasWorked || isReached else { return nil }
+    }
+    self.init(timeline, severity, [], leading: nil)
+    (since, isOnlyOrigin) = (outage.first, true)
+  }
+
+  /// Whether compose still waits for a dependency before it starts the container.
+  var isWaiting: Bool { timeline.container?.phase == .created }
+  /// Whether its container was inspected, so that its peers' addresses are known too.
+  var isInspected: Bool { timeline.container != nil }
+  var ready: Moment? { timeline.log.ready }
+  /// The nodes of a cluster are one group, and so are all stopped services.
+  var group: String? { timeline.cluster ?? (severity == .stopped && !isWaiting ? "" : nil) }
   var isUp: Bool { severity < .stopped }
 
   /// Whether the engine could not reach what its start needs, such as the server of a log driver.

@@ -109,7 +109,7 @@ struct Reason {
   }
 
   static func outage(_ facts: ServiceFacts) -> Reason {
-    let outage = facts.timeline.outage
+    let outage = facts.waitingWork
     return Reason(outage?.state(of: facts.timeline.name) ?? "", since: outage?.first)
   }
 

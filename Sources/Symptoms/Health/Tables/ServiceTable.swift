@@ -30,7 +30,7 @@ enum ServiceTable {
     Row("fault-reported", (.failing, Reason.fault)) { !$0.timeline.faults.isEmpty },
     // Each checkout takes 18 s in place of half a second.
     Row(.inOutage, (.failing, Reason.outage)) { facts in
-      facts.timeline.failsByOutage
+      facts.waitingWork != nil
         && !(facts.failsAtWork && facts.symptoms(.current).contains { $0.level >= .error })
     },
     // nginx has logged 36 failed requests, and no later success.
@@ -71,6 +71,13 @@ struct ServiceFacts {
   var container: ContainerTimeline? { timeline.container }
 
   var runs: ServiceRuns { ServiceRuns(timeline, at: stack.now) }
+
+  /// The open period in which its work is slow, stands still or is abandoned.
+  var waitingWork: Outage? {
+    stack.outages.first { outage in
+      outage.status == .ongoing && outage.isOfWaiting && outage.services.contains(timeline.name)
+    }
+  }
 
   var startError: String? {
     if case .startFailed(let error) = container?.phase { error } else { nil }

@@ -5,6 +5,11 @@ struct StackActivity {
   let now: Timestamp?
   /// The line in which each service says that it was told to stop, if its run ends with that.
   let stopRequests: [String: Moment]
+  /// The periods in which work suffered, or still does.
+  let outages: [Outage]
+  /// For each period whose front fails now, the line that best explains it.
+  var leadingLines: [OutageOnset.Line] = []
+  let crashed: Set<String>
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
   /// The latest start of a working container that its restart policy never restarted.
@@ -41,12 +46,15 @@ struct StackActivity {
   /// Whether a server was replaced or failed requests, and all requests that servers log succeed now.
   let servesAgain: Bool
 
-  init(_ timelines: [ServiceTimeline], now: Timestamp?) {
-    self.now = now
+  init(_ timelines: [ServiceTimeline], now: Timestamp?, outages: [Outage]) {
+    let end = timelines.compactMap(\.log.end.time).max()
+    let down = timelines.filter { $0.hasCrashed(at: now) && !$0.hasLeftLoop(outages, end: end) }
+    let crashed = Set(down.map(\.name))
+    (self.now, self.outages, self.crashed) = (now, outages, crashed)
     stopRequests = timelines.reduce(into: [:]) { $0[$1.name] = $1.stopRequest }
-    let working = timelines.filter { !$0.hasCrashed(at: now) }
+    let working = timelines.filter { !crashed.contains($0.name) }
     crashedClientStarts = Dictionary(
-      timelines.filter { $0.hasCrashed(at: now) }.flatMap { client in
+      down.flatMap { client in
         let start = ServiceRuns(client, at: now).startOfCrashedRun ?? client.container?.created
         return client.dependencies.compactMap { server in start.map { (server, $0) } }
       }, uniquingKeysWith: min)
@@ -109,6 +117,19 @@ extension ServiceTimeline {
         && WorkSign.stopRequest.isIn(kind.text)
     }
     return requests.min { $0.end < $1.end }?.bursts.kept.last.map { Moment($0.last) }
+  }
+
+  /// Whether the last start of a restart loop in its log ended the only outage that it caused.
+  ///
+  /// A program that crashes every few minutes serves between its crashes too.
+  fileprivate func hasLeftLoop(_ outages: [Outage], end: Timestamp?) -> Bool {
+    let own = outages.filter { $0.restarted.contains(name) }
+    guard isLogOnly, log.exitCode == nil, own.count == 1, let ready = log.ready?.time else {
+      return false
+    }
+    return own[0].status != .ongoing && own[0].overlaps(ready, nil, within: OutagePolicy.lead)
+      && end?.seconds(since: ready) ?? 0
+        > max(HealthPolicy.maxRetryGap, own[0].failures.seconds ?? 0)
   }
 
   fileprivate var lastErrors: [Symptom] {

@@ -103,9 +103,33 @@ extension SymptomFacts {
   ///
   /// A full disk may lead to damage, but is none.
   var isEndedByWork: Bool {
-    guard symptom.endedWithOutage else { return false }
+    guard stack.outages.contains(where: hasEnded) else { return false }
     guard let known = symptom.failureClass, !known.isAboutPeer else { return !isStored }
     return known.persistence != .stored
+  }
+
+  /// A worker that died of an outage is silent too, so the service must have logged since, or have
+  /// repeated its error for as long as the work failed.
+  private func hasEnded(with outage: Outage) -> Bool {
+    let (first, last) = (outage.failures.first, Moment(outage.failures.last))
+    // Without times, only a line of the front's own log can be placed.
+    let isWithin =
+      first.time != nil
+      ? outage.overlaps(symptom.last.time, nil, within: HealthPolicy.minQuiet)
+      : service.name == outage.front && first.record <= symptom.last.record
+        && symptom.last.record <= last.record
+    guard outage.status != .ongoing, isWithin,
+      symptom.kind == .line || symptom.kind == .failedRequests && !outage.isOfWaiting
+    else { return false }
+    let slack = max(OutagePolicy.lead, (cadence?.maxGap ?? 0) * HealthPolicy.margin)
+    let lastedToEnd = symptom.isSeries && last.seconds(since: symptom.last) ?? 0 <= slack
+    let hasGoneOn = service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.minRepeats
+    return lastedToEnd || hasGoneOn && symptom.level < .fatal
+  }
+
+  /// Whether it began with the work that fails now, and best explains that.
+  var beganWithOutage: Bool {
+    stack.leadingLines.contains { $0.name == service.name && $0.symptom.text == symptom.text }
   }
 
   /// Whether a persistent fault was repaired; silence alone does not show that.

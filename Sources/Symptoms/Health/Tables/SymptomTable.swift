@@ -50,7 +50,7 @@ enum SymptomTable {
     Row(healthCheckRule, .background) { $0.isCausedByHealthCheck },
     // `the tariff table is not loaded` comes with each 500 of the proxy, among many ordinary lines.
     Row("began-with-outage", .current) {
-      $0.symptom.beganWithOutage && !$0.isOfEarlierRun && !$0.hasCrashed
+      $0.beganWithOutage && !$0.isOfEarlierRun && !$0.hasCrashed
     },
     // `Dump failed` at 23:00 of each day.
     Row("fails-each-day", .current) { !$0.hasCrashed && $0.failsEachDay },

@@ -69,8 +69,10 @@ package struct ServiceTimeline: Equatable, Sendable {
   @Indirect package var activity: Activity = Activity()
   /// The counts of each container, if it has several.
   package var replicas: [String: Activity] = [:]
-  /// The open outage in which it takes part.
-  @Indirect package var outage: Outage?
+  /// Its ready lines over the whole log.
+  package var readyLines: [Burst] = []
+  /// The routes of health checks and scrapes.
+  package var probeRoutes: Set<String> = []
   /// Whether it mostly passes requests on, so that its failures may be those of another service.
   package var isProxy = false
   package var symptoms: [Symptom] = []

@@ -77,10 +77,6 @@ package struct Symptom: Equatable, Sendable {
   package var betterCheck: String?
   /// A later line or the state of an API ends it, by a rule.
   package var isEnded = false
-  /// It ended together with an outage, whose requests succeed again.
-  package var endedWithOutage = false
-  /// It began with the requests that fail now, and best explains them.
-  package var beganWithOutage = false
   /// It is a departure that no refused request shows.
   package var isNewComplaint = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
@@ -102,10 +98,19 @@ package struct Symptom: Equatable, Sendable {
     self.recent = recent
   }
 
+  /// The errors of one burst.
+  package init(_ kind: Kind, _ text: String, in burst: Burst) {
+    self.init(
+      .error, text, count: burst.count, first: Moment(burst.first), last: Moment(burst.last))
+    self.kind = kind
+  }
+
   /// The count with a noun: `3 failed requests`, `at least 128 failed requests`.
   func counting(_ noun: String) -> String {
     (isCountPartial ? "at least " : "") + count.counting(noun)
   }
+
+  var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
   /// Whether the reason lies in another service or on the way there.
   var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }

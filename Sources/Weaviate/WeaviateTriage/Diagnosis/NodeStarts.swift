@@ -50,14 +50,14 @@ struct NodeStarts {
   }
 
   /// Past errors of a node, with their explanation if they ended when the cluster came together.
-  func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode {
-    guard episode.id == "failure/unexplained", episode.outage == nil,
-      episode.root.map(order.contains) == true,
-      let rejoined, let last = episode.last, abs(last.seconds(since: rejoined)) < Self.settlingTime
+  func explained(_ episode: Incident) -> Incident {
+    guard episode.cause.id == "failure/unexplained", episode.outage == nil,
+      order.contains(episode.root),
+      let rejoined, let last = episode.until, abs(last.seconds(since: rejoined)) < Self.settlingTime
     else { return episode }
     var episode = episode
-    episode.id = "weaviate/node-down"
-    episode.explanation += ", until all nodes were back"
+    episode.cause.id = "weaviate/node-down"
+    episode.cause.text += ", until all nodes were back"
     return episode
   }
 }

@@ -230,7 +230,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     return remarks
   }
 
-  package func explained(_ episode: RecoveredEpisode) -> RecoveredEpisode {
+  package func explained(_ episode: Incident) -> Incident {
     starts.explained(episode)
   }
 

@@ -255,7 +255,7 @@ import Testing
       ],
       endings: ["log/ready": ["log/no-space"]])
     #expect(result.verdict == verdict)
-    #expect(result.recovered.map(\.id) == (verdict == .recovered ? ["disk/full"] : []))
+    #expect(result.recovered.map(\.cause.id) == (verdict == .recovered ? ["disk/full"] : []))
   }
 
   @Test func aLineOfAnotherServiceEndsNothing() throws {

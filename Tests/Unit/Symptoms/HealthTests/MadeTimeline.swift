@@ -14,6 +14,7 @@ struct MadeTimeline: Sendable {
   private var timeline: ServiceTimeline
   private var entries: [(second: Double, entry: Entry)] = []
   private var hasTimes = true
+  private var outage: Outage?
 
   static func time(_ second: Double) -> Timestamp {
     Timestamp(nanoseconds: 1_767_261_600_000_000_000 + Int64(second * 1e9))
@@ -45,6 +46,18 @@ struct MadeTimeline: Sendable {
   }
 
   func needs(_ names: String...) -> MadeTimeline { with { $0.dependencies = Set(names) } }
+
+  /// Makes it the front of a period of failed requests, with which all bad lines of the stack began.
+  func fails(_ span: ClosedRange<Double>, _ status: Outage.Status) -> MadeTimeline {
+    var made = logs(.requests(.failedRequests), every: 1, span)
+    let ends = [span.lowerBound, span.upperBound].map {
+      Occurrence(record: 1, line: 1, time: Self.time($0))
+    }
+    made.outage = Outage(
+      front: timeline.name, failures: Burst(first: ends[0], last: ends[1], count: 30))
+    made.outage?.status = status
+    return made
+  }
 
   var withoutTimes: MadeTimeline {
     var made = self
@@ -97,7 +110,20 @@ struct MadeTimeline: Sendable {
   }
 
   static func health(_ services: [MadeTimeline], at now: Double) -> StackHealth {
-    StackHealth(ServiceStates(services.map(\.made), now: time(now)))
+    let timelines = services.map(\.made)
+    var periods = OutagePeriods(
+      timelines, now: time(now), read: { _, _, _ in nil }, isIgnored: { _, _ in false })
+    periods.ofWork = services.compactMap(\.outage).map { outage in
+      var period = OutageOnset(outage, among: [], timelines, periods.read)
+      period.lines = timelines.flatMap { service in
+        service.symptoms.filter { $0.kind == .line }.map { symptom in
+          OutageOnset.Line(
+            service: service, symptom: symptom, evidence: Evidence(source: "", text: symptom.text))
+        }
+      }
+      return period
+    }
+    return StackHealth(ServiceStates(timelines, now: time(now), periods: periods))
   }
 }
 

@@ -71,14 +71,14 @@ import Testing
       "error-at-end"),
     Case(
       "a line that began with the failing requests",
-      server.logs(.bad("no tariffs") { $0.beganWithOutage = true }, every: 100, 100...400).logs(
+      server.logs(.bad("no tariffs"), every: 100, 100...400).logs(
         .work, every: 1, 1...400),
-      at: 400, .current, "began-with-outage"),
+      proxy.fails(100...400, .ongoing), at: 400, .current, "began-with-outage"),
     Case(
       "a full disk after which the requests succeed again",
       server.logs(
-        .bad("no space", .error, .diskFull) { $0.endedWithOutage = true }, every: 1, 100...130),
-      at: 900, .past, "work-succeeds-again"),
+        .bad("no space", .error, .diskFull), every: 1, 100...130),
+      proxy.fails(100...130, .over), at: 900, .past, "work-succeeds-again"),
     Case(
       "a route that is always refused", server.logs(refusedForm, at: [100, 110]),
       at: 120, .current, "route-refused"),

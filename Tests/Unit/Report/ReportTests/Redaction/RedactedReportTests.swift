@@ -21,6 +21,8 @@ import Testing
   /// A report with a text in every place that can hold one.
   private static func report(holding text: String) -> TriageReport {
     let sample = Evidence(source: "logs/a.log", line: 1, text: text)
+    var past = Incident(root: "api")
+    (past.cause.id, past.cause.text) = ("app/e", text)
     return TriageReport(
       toolVersion: "1", patternsDigest: "x",
       assessment: Assessment(
@@ -34,7 +36,7 @@ import Testing
         ],
         ruledOut: [RuledOutCause(id: "app/z", title: text, because: text)],
         risks: [Risk(id: "app/r", explanation: text)],
-        recovered: [RecoveredEpisode(id: "app/e", explanation: text)],
+        recovered: [past],
         remedies: [
           Remedy(
             cause: "app/x", title: text, danger: text,

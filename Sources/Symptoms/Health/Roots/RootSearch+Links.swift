@@ -1,103 +1,20 @@
 import Findings
 
-/// Groups the troubled services into incidents by linking each to at most one other.
-///
-/// Every lookup goes through an index: a bundle may hold thousands of broken containers.
-struct IncidentGrouping {
-  /// Why a service belongs to the incident of another.
-  struct Link {
-    enum Role {
-      /// It fails because the other service does.
-      case blocked
-      /// It is a working server that logs the errors of the other service, its client.
-      case witness
-      /// It has the same fault: it is a node of the same cluster, or was stopped with the other.
-      case member
-    }
-
-    let target: String
-    let role: Role
-  }
-
-  private(set) var links: [String: Link] = [:]
-  /// The root of each troubled service.
-  private(set) var roots: [String: String] = [:]
-  private(set) var incidents: [Incident] = []
-
-  /// The working server on which the members of an incident fail, by the incident's root.
-  private var sharedServers: [String: String] = [:]
-  private let services: [String: TroubledService]
-  /// The services, the most likely root first.
-  private let ordered: [TroubledService]
-
-  init(_ troubled: [TroubledService]) {
-    ordered = troubled.sorted { $0.name < $1.name }.sorted { $0.precedes($1) }
-    services = Dictionary(troubled.map { ($0.name, $0) }) { first, _ in first }
-    linkMembers()
-    linkSameReasons(\.refusal)
-    linkSameMessages()
-    linkOutages()
-    linkDependencies()
-    linkServersOfFailingClients()
-    linkRefusedLogins()
-    linkUnmappedAddresses()
-    linkRefusalsOfUnknownClients()
-    linkSameReasons(\.sharedReason)
-    linkClientsOfOneServer()
-    for service in ordered { roots[service.name] = root(of: service.name) }
-    incidents = ranked()
-  }
-
-  /// Whether a dependency, an address or a name in a message backs the link of a service.
-  func isKnown(_ link: Link, of name: String) -> Bool {
-    services[name].map { $0.dependencies.union($0.mentioned).contains(link.target) } ?? false
-  }
-
-  private func root(of name: String) -> String {
-    var name = name
-    while let link = links[name] { name = link.target }
-    return name
-  }
-
-  /// Adds a link unless the service has one already or it would close a cycle.
-  private mutating func link(
-    _ service: TroubledService, to other: TroubledService, _ role: Link.Role
-  ) {
-    guard links[service.name] == nil, root(of: other.name) != service.name else { return }
-    links[service.name] = Link(target: other.name, role: role)
-  }
-
-  /// The nodes of a cluster, and all stopped services, each follow the first of their group.
-  private mutating func linkMembers() {
+/// The rows of `RootTable` that ask what the troubled services say and need.
+extension RootSearch {
+  /// Links the roots that have something in common, and began to fail within some seconds.
+  mutating func linkMembers(by key: (TroubledService) -> String?, within seconds: Double) {
     var first: [String: TroubledService] = [:]
-    for service in ordered {
-      let isStopped = service.severity == .stopped && !service.isWaiting
-      guard let group = service.cluster ?? (isStopped ? "" : nil) else { continue }
-      if let leader = first[group] {
-        link(service, to: leader, .member)
-      } else {
-        first[group] = service
-      }
-    }
-  }
-
-  /// Links the roots that began to fail for the same reason at the same time.
-  private mutating func linkSameReasons(_ reason: (TroubledService) -> String?) {
-    var first: [String: TroubledService] = [:]
-    for service in ordered where links[service.name] == nil {
-      guard let reason = reason(service) else { continue }
-      let leader = first[reason, default: service]
-      first[reason] = leader
+    for service in roots {
+      guard let key = key(service) else { continue }
+      let leader = first[key, default: service]
+      first[key] = leader
       let apart = service.since.flatMap { leader.since?.seconds(since: $0) } ?? 0
-      if abs(apart) <= HealthPolicy.minQuiet { link(service, to: leader, .member) }
+      if abs(apart) <= seconds { link(service, to: leader, .member) }
     }
   }
 
-  /// Links services whose messages share a phrase, as those of a client and its server do.
-  ///
-  /// PostgreSQL logs `relation "items" does not exist`, and its client
-  /// `request failed: pq: relation "items" does not exist`.
-  private mutating func linkSameMessages() {
+  mutating func linkSameMessages() {
     var first: [String: TroubledService] = [:]
     for service in ordered {
       let phrases = service.phrases.sorted()
@@ -108,9 +25,7 @@ struct IncidentGrouping {
 
   /// Links two services that log the same failure; `other` is the likelier root.
   private mutating func pair(_ service: TroubledService, _ other: TroubledService) {
-    let (needs, isNeeded) = (
-      service.dependencies.contains(other.name), other.dependencies.contains(service.name)
-    )
+    let (needs, isNeeded) = (calls(service, other), calls(other, service))
     let (text, otherText) = (service.symptom?.text ?? "", other.symptom?.text ?? "")
     // Two programs may each crash on a missing file for unrelated reasons.
     guard service.isUp || other.isUp || text == otherText else { return }
@@ -124,29 +39,30 @@ struct IncidentGrouping {
     let (client, server) = isClient ? (service, other) : (other, service)
     // A refused login is repaired where the password is given, and anything else at the server.
     let isLogin = [client, server].contains { $0.symptom?.failureClass == .wrongCredentials }
-    if isLogin, server.isUp {
+    // A server that turns a client away only since that one's deployment has not changed itself.
+    let isDeployed = periods.contains { period in
+      period.followsSuccess
+        && period.deployed.intersection([client.name, server.name]) == [client.name]
+    }
+    if server.isUp, isLogin || isDeployed && server.symptom?.isAboutClient == true {
       link(server, to: client, .witness)
     } else {
-      link(client, to: server, .blocked)
+      link(client, to: server, .blocked, isKnown: calls(client, server))
     }
   }
 
-  /// Links the services of an open outage to its root, unless they or their servers are down.
-  private mutating func linkOutages() {
-    for service in ordered where service.isUp {
-      guard let root = service.outageRoot.flatMap({ services[$0] }),
-        service.dependencies.allSatisfy({ $0 == root.name || services[$0]?.isUp != false }),
-        // A server that turns a client away is only a witness, as the later links find.
-        root.symptom?.isAboutClient != true
-      else { continue }
-      link(service, to: root, .blocked)
-    }
+  /// Whether one service uses another, by its settings and errors, or by their lines in a period.
+  private func calls(_ client: TroubledService, _ server: TroubledService) -> Bool {
+    if client.dependencies.contains(server.name) { return true }
+    return !server.dependencies.contains(client.name)
+      && periods.contains { period in
+        period.lines.first { $0.name == server.name }?.isOfServer == true
+          && period.lines.first { $0.name == client.name }?.isOfServer == false
+      }
   }
 
   /// Links each service to a troubled one that it depends on or names in its errors.
-  ///
-  /// `Could not connect to Redis at queue:6379` follows the crash of `queue`.
-  private mutating func linkDependencies() {
+  mutating func linkDependencies() {
     for service in ordered.reversed() where service.severity != .stopped || service.isWaiting {
       let others = service.dependencies.union(service.mentioned).sorted().compactMap {
         services[$0]
@@ -169,7 +85,7 @@ struct IncidentGrouping {
   /// Whether the trouble of a dependency accounts for that of a service.
   private func explains(_ dependency: TroubledService, _ service: TroubledService) -> Bool {
     guard links[dependency.name]?.role != .witness else { return false }
-    if service.mayBeBlocked, dependency.symptom?.beganWithOutage == true { return true }
+    if service.mayBeBlocked, dependency.leadsOutage { return true }
     let isAsSevere = dependency.severity >= min(service.severity, .failing)
     let lead = service.since.flatMap { dependency.since?.seconds(since: $0) } ?? 0
     // An exception that names no peer follows only from one that was down before it.
@@ -184,8 +100,7 @@ struct IncidentGrouping {
     return abs(onset.seconds(since: otherOnset)) <= HealthPolicy.minQuiet
   }
 
-  /// Links a server to its failing client when it logs `Aborted connection` or `Access denied`.
-  private mutating func linkServersOfFailingClients() {
+  mutating func linkServersOfFailingClients() {
     for client in ordered {
       for server in client.dependencies.sorted().compactMap({ services[$0] }) where server.isUp {
         guard let symptom = server.symptom, symptom.isAboutClient || symptom.isRoutine else {
@@ -196,11 +111,9 @@ struct IncidentGrouping {
     }
   }
 
-  /// Links a server that refuses logins to its client, where no dependency is known.
-  ///
   /// The client logs a refused login too, or fails requests and started just before the refusals.
-  private mutating func linkRefusedLogins() {
-    let open = ordered.filter { links[$0.name] == nil && !$0.isInspected }
+  mutating func linkRefusedLogins() {
+    let open = roots.filter { !$0.isInspected }
     let logins = open.filter { $0.symptom?.failureClass == .wrongCredentials }
     let servers = logins.filter {
       $0.isUp && $0.ready != nil && $0.dependencies.isEmpty && $0.symptom?.isException == false
@@ -218,10 +131,8 @@ struct IncidentGrouping {
   }
 
   /// Links connection errors to the most likely root if their address maps to no service.
-  ///
-  /// In logs alone, `dial tcp 172.25.0.3:8000: connect: connection refused` is such an error.
-  private mutating func linkUnmappedAddresses() {
-    let open = ordered.filter { links[$0.name] == nil }
+  mutating func linkUnmappedAddresses() {
+    let open = roots
     let witnessed = links.values.filter { $0.role == .witness }.map(\.target).min()
     let likeliest: TroubledService? =
       open.first { !$0.mayBeBlocked } ?? open.first { !$0.lacksPeer }
@@ -246,8 +157,7 @@ struct IncidentGrouping {
     }
   }
 
-  /// Joins the clients whose errors are all about one server that shows no trouble itself.
-  private mutating func linkClientsOfOneServer() {
+  mutating func linkClientsOfOneServer() {
     var clients: [String: [TroubledService]] = [:]
     for client in ordered where links[client.name].map({ $0.role == .member }) ?? true {
       let servers = client.blamedServers.filter { services[$0] == nil }
@@ -261,10 +171,9 @@ struct IncidentGrouping {
     }
   }
 
-  /// Links a server to the client that began to fail when the server's 4xx responses began.
-  private mutating func linkRefusalsOfUnknownClients() {
+  mutating func linkRefusalsOfUnknownClients() {
     let needed = Set(links.values.map(\.target))
-    let roots = ordered.filter { links[$0.name] == nil && $0.isUp }
+    let roots = roots.filter(\.isUp)
     guard let client = roots.first(where: { $0.symptom?.kind == .line }), let onset = client.since
     else { return }
     for server in roots where server.symptom?.kind == .refusedRequests {
@@ -273,31 +182,5 @@ struct IncidentGrouping {
         link(server, to: client, .witness)
       }
     }
-  }
-
-  /// The incidents in order: by harm, then by reach, severity and recency.
-  private func ranked() -> [Incident] {
-    let groups = Dictionary(grouping: ordered) { roots[$0.name] ?? $0.name }
-    return ordered.filter { links[$0.name] == nil }.map { root in
-      let group = groups[root.name] ?? []
-      let affected = group.filter { $0.name != root.name && links[$0.name]?.role != .witness }
-      var incident = Incident(
-        root: root.name, affected: affected.map(\.name).sorted(), since: root.since)
-      incident.server = sharedServers[root.name]
-      // A service that was stopped and blocks nothing may have been stopped on purpose.
-      let severity: TroubledService.Severity =
-        root.severity == .stopped && affected.isEmpty ? .suspect : root.severity
-      let harms = [root.harm] + affected.map { min($0.harm, .failsRequests) }
-      // A service that others cannot use is as good as dead.
-      let isOutage = severity == .stopped || root.harm == .failsRequests && !affected.isEmpty
-      let harm = isOutage ? .dead : harms.max() ?? root.harm
-      let onset = root.since?.nanoseconds ?? .min
-      // Of two doubtful errors, an exception more likely ended a program than a server's remark did.
-      let isDoubtfulButRaised = harm == .doubtful && root.symptom?.isException == true
-      return (
-        incident: incident,
-        rank: (harm, affected.isEmpty ? 0 : 1, severity, isDoubtfulButRaised ? 1 : 0, onset)
-      )
-    }.sorted { $0.rank > $1.rank }.map(\.incident)
   }
 }

@@ -4,7 +4,7 @@ import Testing
 @testable import Health
 
 /// The incidents of a stack at second 130, each written as `root < affected affected`.
-@Suite struct IncidentGroupingTests {
+@Suite struct RootTableTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let testDescription: String
     let services: [MadeTimeline]
@@ -131,6 +131,16 @@ import Testing
     #expect(
       MadeTimeline.health(row.services, at: 130)
         == MadeTimeline.health(row.services.reversed(), at: 130))
+  }
+
+  @Test(arguments: [
+    ([login.0, login.1], "api"), ([table.0, table.1], "db"), ([failing("api", .error)], "api"),
+  ])
+  private func aPeriodHasOneRootWhetherItIsOverOrNot(behind: [MadeTimeline], root: String) {
+    let proxy = MadeTimeline.running("proxy").needs("api")
+    let open = MadeTimeline.health(behind + [proxy.fails(100...130, .ongoing)], at: 130)
+    let over = MadeTimeline.health(behind + [proxy.fails(100...130, .over)], at: 900)
+    #expect(open.incidents.map(\.root) == [root] && over.past.map(\.root) == [root])
   }
 
   @Test func aServerThatRefusesAFailingClientIsHealthyAndPartOfItsIncident() {

@@ -1,0 +1,84 @@
+import Findings
+
+/// The periods in which the work of one service failed.
+extension ServiceTimeline {
+  var failedPeriods: [Outage] {
+    var outages = activity.failures.kept.filter { burst in
+      burst.count >= OutagePolicy.minFailures
+        && burst.successes <= burst.count * OutagePolicy.maxSuccessesPerFailure
+    }.map { burst in
+      var outage = Outage(front: name, failures: burst)
+      outage.requests = activity.hasReplicas ? nil : burst.count + burst.successes
+      outage.route = burst.successes > 0 ? onlyRoute(of: burst) : nil
+      return outage
+    }
+    // A route that is seldom used can fail every time, and still be lost among the other requests.
+    for route in activity.routes {
+      for burst in route.failures.kept where burst.count >= OutagePolicy.minFailures {
+        let covered = outages.filter { $0.failures.meets(burst) }
+        guard covered.reduce(0, { $0 + $1.failures.count }) < burst.count else { continue }
+        outages.removeAll(where: covered.contains)
+        var outage = Outage(front: name, failures: burst)
+        outage.route = route.text.isEmpty ? nil : route.text
+        outages.append(outage)
+      }
+    }
+    for index in outages.indices {
+      outages[index].unit = activity.unit
+      if isOver(outages[index]) { outages[index].status = .over }
+    }
+    return outages
+  }
+
+  private func onlyRoute(of burst: Burst) -> String? {
+    let route = activity.routes.first { route in
+      route.failures.kept.filter(burst.contains).reduce(0) { $0 + $1.count } == burst.count
+    }
+    return route.flatMap { $0.text.isEmpty ? nil : $0.text }
+  }
+
+  /// Whether the requests that failed have succeeded again, and more of them than by chance.
+  private func isOver(_ outage: Outage) -> Bool {
+    let burst = outage.failures
+    let stillFails = activity.routes.contains { route in
+      guard let run = route.openFailures else { return false }
+      return run.meets(burst) && run.count >= HealthPolicy.minRepeats
+    }
+    // A route that nobody asks for any more proves nothing, once another has come back at its end.
+    let hasAnyRecovered = activity.routes.contains { route in
+      route.failures.kept.contains { run in
+        let secondsToEnd = burst.last.seconds(since: run.last) ?? 0
+        return run != route.openFailures && burst.contains(run) && secondsToEnd <= OutagePolicy.lag
+      }
+    }
+    let later = successes(after: burst.last.record)
+    guard !stillFails || hasAnyRecovered && later >= HealthPolicy.longSeries else { return false }
+    guard let latest = activity.failures.kept.last, latest.last.record <= burst.last.record
+    else { return true }
+    let usual = isIntermittent(outage) ? 1 + burst.successes / burst.count : 0
+    let needed = usual * Int(HealthPolicy.quietGaps) * HealthPolicy.minRepeats
+    return later >= max(HealthPolicy.minRepeats, min(needed, HealthPolicy.manyRecords))
+  }
+
+  /// Whether a route failed and succeeded by turns, as when one of several replicas is broken.
+  private func isIntermittent(_ outage: Outage) -> Bool {
+    activity.routes.contains { route in
+      route.failures.kept.count(where: outage.failures.contains) >= OutagePolicy.minFlaps
+    }
+  }
+
+  /// Adds the failed requests of a route that also succeeds, which no run of failures shows.
+  package mutating func addIntermittentFailures() {
+    let open = failedPeriods.last { $0.status == .ongoing && isIntermittent($0) }
+    guard let failures = open?.failures, failures.count >= HealthPolicy.longSeries,
+      let request = activity.lastRequests.lastFailure
+    else { return }
+    let symptom = Symptom(.failedRequests, request.text, in: failures)
+    // The indexes of the other symptoms must stay, so a shorter run is replaced in its place.
+    if let index = symptoms.firstIndex(where: { $0.kind == .failedRequests }) {
+      symptoms[index] = symptom
+    } else {
+      symptoms.append(symptom)
+    }
+  }
+}

@@ -1,0 +1,142 @@
+import Basics
+import Findings
+
+/// The rows of `RootTable` that ask what began with a period.
+extension OutageOnset {
+  /// The front and all that it needs, the nearest first; nil where its connections are unknown.
+  private var reach: [String]? {
+    var found = [outage.front]
+    var next = 0
+    while next < found.count, found.count < OutagePolicy.maxServices {
+      let servers = service(found[next])?.dependencies ?? []
+      found += servers.subtracting(found).sorted()
+      next += 1
+    }
+    return found.count > 1 ? found : nil
+  }
+
+  /// Whether failures of the front can come from a service; not if that fails to get the front's URL.
+  func mayCause(_ name: String) -> Bool {
+    if let reach { return reach.contains(name) }
+    let urls = ["://\(outage.front)/", "://\(outage.front):"]
+    let failing = service(name)?.activity.routes.filter { $0.failures.count > 0 } ?? []
+    return name == outage.front
+      || !failing.contains { route in urls.contains { route.text.contains($0) } }
+  }
+
+  func isBehindFront(_ name: String) -> Bool { name != outage.front && mayCause(name) }
+
+  /// The first of those services behind the front that needs none of the others.
+  private func innermost(of names: [String]) -> String? {
+    let behind = names.filter(isBehindFront)
+    return behind.first { service($0)?.dependencies.isDisjoint(with: behind) == true }
+  }
+
+  private func isSeriesWithin(_ burst: Burst) -> Bool {
+    burst.count >= HealthPolicy.minRepeats
+      && outage.overlaps(burst.first.time, burst.last.time, within: 0)
+  }
+
+  /// A program that ends because its own server is gone is no root.
+  var endedServer: String? {
+    ended.first { service in
+      mayCause(service.name)
+        && !lines.contains { $0.name == service.name && !$0.symptom.peers.isEmpty }
+    }?.name
+  }
+
+  func raisingExceptions(_ name: String) -> String? {
+    lines.first { $0.name == name && $0.symptom.isException && $0.symptom.isSeries }?.name
+  }
+
+  func namedPeer(by isWitness: (Line) -> Bool) -> String? {
+    let naming = lines.filter { isWitness($0) && $0.symptom.failureClass?.isAboutClient != true }
+    // A client that fails since its own start may have a wrong address, so the peer must show a fault.
+    let troubled = Set(lines.map(\.name) + ended.map(\.name) + outage.restarted)
+    let named = naming.flatMap { line in
+      let hasWorked = !deployed.contains(line.name)
+      return line.symptom.peers.filter { hasWorked || troubled.contains($0) }
+    }.filter(isBehindFront)
+    // A service that names another in turn passes the failure on, and one that refuses a login works.
+    return named.first { name in
+      let own = lines.first { $0.name == name }
+      return !(own?.blamesClient == true && own?.symptom.failureClass == .wrongCredentials)
+        && !naming.contains { $0.name == name && !$0.symptom.peers.isEmpty }
+    }
+  }
+
+  var innermostWaiting: String? {
+    guard outage.isOfWaiting else { return nil }
+    // Where connections are unknown, a server's work is a part of its caller's, and so is shorter.
+    let slowed = outage.slowWork.map(\.service).distinct().reversed()
+    let logging = waits.map(\.service).filter { !slowed.contains($0) }
+    return innermost(of: logging + slowed + outage.services.sorted())
+  }
+
+  /// The replica that fails, waits or is silent, if all others work.
+  func onlyReplica(of root: String) -> String? {
+    let replicas = service(root)?.replicas ?? [:]
+    let faulty = replicas.filter { _, activity in
+      let slow = activity.routes.filter { outage.slowWork.map(\.route).contains($0.text) }
+        .compactMap(\.timing?.longWork.first?.bursts)
+      let errors = activity.kinds.filter { $0.role == .error }.map(\.bursts)
+      let works = activity.intervals.all.contains { interval in
+        interval.counts.requests > 0
+          && outage.overlaps(activity.intervals.start(of: interval), nil, within: -OutagePolicy.lag)
+      }
+      return ([activity.failures] + slow + errors).flatMap(\.kept).contains(where: isSeriesWithin)
+        || activity.requests > 0 && !works
+    }
+    return faulty.count == 1 ? faulty.first?.key : nil
+  }
+
+  var deepestOwnError: Line? {
+    let own = lines.filter {
+      !$0.passesOn && !$0.blamesClient && !$0.isAside && mayCause($0.name)
+    }
+    let needed = Set(own.flatMap(\.service.dependencies))
+    func depth(_ line: Line) -> (Int, Int) {
+      (needed.contains(line.name) ? 1 : 0, line.isOfServer ? 1 : 0)
+    }
+    return own.max { depth($0) < depth($1) }
+  }
+
+  /// The line of another service that best explains why the front's work fails, while both go on.
+  var leadingLine: Line? {
+    guard outage.status == .ongoing, !outage.isOfWaiting,
+      let line = deepestOwnError ?? lines.first(where: { isBehindFront($0.name) })
+    else { return nil }
+    let silence = Moment(outage.failures.last).seconds(since: line.symptom.last) ?? 0
+    return line.name != outage.front && line.symptom.isSeries && silence <= OutagePolicy.lead
+      ? line : nil
+  }
+
+  var failingBehindFront: String? {
+    // A client that logs its requests is in front of the proxy, not behind it.
+    guard service(outage.front)?.isProxy == true || reach != nil else { return nil }
+    let failing = services.filter { $0.activity.failures.kept.contains(where: isSeriesWithin) }
+    return innermost(of: failing.map(\.name))
+  }
+
+  /// The root's own line, else one that names it, else the refusal that one of its servers logged.
+  func line(about root: String) -> DecisiveLine? {
+    if let line = outage.line ?? waits.first(where: { $0.service == root }) { return line }
+    let candidates =
+      lines.filter { $0.name == root && !$0.passesOn }
+      + lines.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
+      + lines.filter(\.blamesClient)
+      + lines.filter { $0.name == root || $0.name == outage.front }
+    return candidates.first.map { line in
+      DecisiveLine(
+        service: line.name, evidence: line.evidence, failureClass: line.symptom.failureClass)
+    }
+  }
+
+  var unlogged: [String] {
+    guard let last = outage.last else { return [] }
+    return services.filter { service in
+      guard let start = service.log.start, mayCause(service.name) else { return false }
+      return start.seconds(since: last) > -OutagePolicy.lag && service.log.ready != nil
+    }.map(\.name)
+  }
+}
