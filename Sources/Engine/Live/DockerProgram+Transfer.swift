@@ -21,7 +21,8 @@ extension DockerProgram {
       case .bytes(let count): try take(chunk[..<count])
       case .nothing: ChildProcess.awaitOutput(of: [child])
       case .end:
-        child.wait()
+        // A program such as tar closes its output before it exits, on a busy machine long before.
+        child.wait(timeout: .seconds(600))
         guard child.status == 0 else {
           throw Failure(reason: Self.errorMessage(child.errors, name))
         }
