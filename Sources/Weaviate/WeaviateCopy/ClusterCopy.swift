@@ -20,9 +20,10 @@ package struct ClusterCopy: Sendable {
   /// Orders the versions of sources that are copied in separate runs.
   package var ledger: VersionLedger?
 
-  private let transport: any NodeTransport
-  private let sleep: @Sendable (Double) -> Void
-  private let isInterrupted: @Sendable () -> Bool
+  let transport: any NodeTransport
+  /// Sleeps, or returns early after a signal.
+  let sleep: @Sendable (Double) -> Void
+  let isInterrupted: @Sendable () -> Bool
 
   /// The passes that read every object.
   package enum Pass: Sendable {
@@ -55,7 +56,7 @@ package struct ClusterCopy: Sendable {
   package func plan() -> CopyReport {
     var report = CopyReport(isPlan: true)
     do throws(CopyError) {
-      let session = try session { _ in }
+      let session = try CopySession(self) { _ in }
       try session.plan()
       report = session.report
       report.isPlan = true
@@ -69,9 +70,9 @@ package struct ClusterCopy: Sendable {
   package func run(_ notify: @escaping @Sendable (Event) -> Void) -> CopyReport {
     var started: CopySession?
     do throws(CopyError) {
-      let session = try session(notify)
+      let session = try CopySession(self, notify)
       started = session
-      try session.run(notify)
+      try session.run()
       return session.report
     } catch {
       var report = started?.report ?? CopyReport()
@@ -81,20 +82,5 @@ package struct ClusterCopy: Sendable {
       }
       return report
     }
-  }
-
-  private func session(_ notify: @escaping @Sendable (Event) -> Void) throws(CopyError)
-    -> CopySession
-  {
-    let timeouts = CopyServer.Timeouts(
-      response: responseTimeout, sleep: sleep, isInterrupted: isInterrupted,
-      notify: { notify(.waiting($0)) })
-    func server(_ base: String) -> CopyServer {
-      CopyServer(
-        base: base, bearer: ownBearers[base] ?? bearer, transport: transport, timeouts: timeouts
-      ).withoutUnneededKey()
-    }
-    return try CopySession(
-      sources: from.map(server), nodes: to.map(server), collections: collections, ledger: ledger)
   }
 }

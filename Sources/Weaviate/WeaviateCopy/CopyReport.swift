@@ -7,8 +7,7 @@ package struct CopyReport: Equatable, Sendable {
     package var isComplete = true
 
     mutating func add(_ count: Int?) {
-      // A server's number is input: it must not overflow the sum.
-      total += max(0, min(count ?? 0, 1 << 40))
+      total += count ?? 0
       if count == nil { isComplete = false }
     }
   }
@@ -31,8 +30,6 @@ package struct CopyReport: Equatable, Sendable {
     package var notes: [String] = []
     /// What was found and changes no object's meaning, such as another number of shards.
     package var remarks: [String] = []
-    /// The settings that differ in meaning between a source and the target; each is a gap too.
-    package var differentSettings: [String] = []
     /// In a plan, what would become of the objects that both sides have; nil if none was read.
     package var forecast: CopyTally?
 

@@ -3,26 +3,25 @@ import Weaviate
 
 /// One server of a copy; requests are retried while it is unavailable.
 struct CopyServer: Sendable {
-  /// The timeouts of a copy, and the callbacks for waiting.
-  struct Timeouts: Sendable {
-    /// Seconds for one response.
-    var response = 120.0
-    /// Sleeps, or returns early after a signal.
-    var sleep: @Sendable (Double) -> Void
-    var isInterrupted: @Sendable () -> Bool
-    /// Receives the reason for a wait.
-    var notify: @Sendable (String) -> Void
-  }
-
   /// Without a slash at its end.
   let base: String
   var bearer: String?
-  let transport: any NodeTransport
-  let timeouts: Timeouts
+  let copy: ClusterCopy
+  /// Receives the reason for a wait.
+  let notify: @Sendable (ClusterCopy.Event) -> Void
 
   private static let maxResponseBytes = 64 << 20
   /// The maximum seconds that a server may be unavailable before the copy ends.
   private static let maxOutage = 180.0
+
+  /// Drops the key if the server refuses any key.
+  init(
+    _ base: String, of copy: ClusterCopy, notify: @escaping @Sendable (ClusterCopy.Event) -> Void
+  ) {
+    (self.base, self.copy, self.notify) = (base, copy, notify)
+    bearer = copy.ownBearers[base] ?? copy.bearer
+    if bearer != nil, getOnce(["/v1/meta"]).contains(where: \.refusesAnyKey) { bearer = nil }
+  }
 
   // MARK: Sending
 
@@ -30,25 +29,15 @@ struct CopyServer: Sendable {
     -> HTTPRequest
   {
     HTTPRequest(
-      method, base + path, bearer: bearer, body: body, timeout: timeouts.response,
+      method, base + path, bearer: bearer, body: body, timeout: copy.responseTimeout,
       maxResponseBytes: Self.maxResponseBytes)
-  }
-
-  /// Drops the key if the server refuses any key.
-  func withoutUnneededKey() -> CopyServer {
-    guard bearer != nil else { return self }
-    let request = HTTPRequest(.get, "\(base)/v1/meta", bearer: bearer, timeout: timeouts.response)
-    guard transport.response(to: request).refusesAnyKey else { return self }
-    var server = self
-    server.bearer = nil
-    return server
   }
 
   /// Sends the first request without retries, so that a wrong address fails at once.
   func firstResponse(_ path: String, headers: [String] = []) throws(CopyError) -> HTTPResponse {
     var request = request(.get, path)
     request.headers = headers
-    let response = transport.response(to: request)
+    let response = copy.transport.response(to: request)
     try expectAccess([response])
     guard response.status == 200 else {
       throw CopyError(
@@ -71,7 +60,7 @@ struct CopyServer: Sendable {
     var backoff = Backoff()
     while !waiting.isEmpty {
       let requests = waiting.map { request(method, calls[$0].path, calls[$0].body) }
-      for (index, response) in zip(waiting, transport.send(requests)) {
+      for (index, response) in zip(waiting, copy.transport.send(requests)) {
         responses[index] = response
       }
       try expectAccess(waiting.map { responses[$0] })
@@ -132,7 +121,7 @@ struct CopyServer: Sendable {
   func optional(_ path: String) throws(CopyError) -> HTTPResponse {
     var backoff = Backoff()
     while true {
-      let response = transport.response(to: request(.get, path))
+      let response = copy.transport.response(to: request(.get, path))
       guard [0, 502, 503, 504].contains(response.status), backoff.waited < 3 else {
         return response
       }
@@ -144,21 +133,21 @@ struct CopyServer: Sendable {
   func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyError)
     -> HTTPResponse
   {
-    let response = transport.response(to: request(method, path, body))
+    let response = copy.transport.response(to: request(method, path, body))
     try expectAccess([response])
     return response
   }
 
   /// Posts each body once, concurrently.
   func post(_ bodies: [String], to path: String) throws(CopyError) -> [HTTPResponse] {
-    let responses = transport.send(bodies.map { request(.post, path, $0) })
+    let responses = copy.transport.send(bodies.map { request(.post, path, $0) })
     try expectAccess(responses)
     return responses
   }
 
   /// Reads each path once, concurrently, whatever the responses are.
   func getOnce(_ paths: [String]) -> [HTTPResponse] {
-    transport.send(paths.map { request(.get, $0) })
+    copy.transport.send(paths.map { request(.get, $0) })
   }
 
   /// Fails for errors that waiting does not end: a usage limit, or a key that is not accepted.
@@ -193,15 +182,15 @@ struct CopyServer: Sendable {
 
   /// Sleeps before the next try; ends the copy when the timeout expires.
   func pause(_ backoff: inout Backoff, _ reason: String) throws(CopyError) {
-    guard !timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
+    guard !copy.isInterrupted() else { throw CopyError(message: "interrupted") }
     guard backoff.waited < Self.maxOutage else {
       throw CopyError(
         message:
           "\(base) has not worked for \(Int(backoff.waited)) s: \(reason); see its log, and run "
           + "the same command again when it is ready")
     }
-    timeouts.notify("waiting for \(base): \(reason)")
-    timeouts.sleep(backoff.next)
+    notify(.waiting("waiting for \(base): \(reason)"))
+    copy.sleep(backoff.next)
     backoff.waited += backoff.next
     backoff.next = min(backoff.next * 2, 10)
   }

@@ -15,22 +15,21 @@ struct CopySession {
   /// How often the passes are repeated for a collection whose sources keep changing.
   private static let maxRepeats = 2
 
-  /// Reads both sides; `collections` is empty for all.
-  init(
-    sources servers: [CopyServer], nodes: [CopyServer], collections: [String],
-    ledger: VersionLedger?
-  ) throws(CopyError) {
+  /// Reads both sides.
+  init(_ job: ClusterCopy, _ notify: @escaping @Sendable (ClusterCopy.Event) -> Void)
+    throws(CopyError)
+  {
+    let servers: [CopyServer] = job.from.map { CopyServer($0, of: job, notify: notify) }
+    nodes = job.to.map { CopyServer($0, of: job, notify: notify) }
     guard let first = nodes.first else { throw CopyError(message: "no target is given") }
     var sources: [CopySide] = []
     for server in servers { try sources.append(CopySide(server, isSource: true)) }
     self.sources = sources
     target = try CopySide(first, isSource: false)
-    self.nodes = nodes
     for node in nodes.dropFirst() { _ = try node.firstResponse("/v1/schema") }
     let available = Set(sources.flatMap(\.collections.keys)).sorted()
-    for name in collections.isEmpty ? available : Set(collections).sorted() {
+    for name in job.collections.isEmpty ? available : Set(job.collections).sorted() {
       if NodeQuery.isPlain(name), let copy = CollectionCopy(name, from: sources, to: target) {
-        copy.ledger = ledger
         copies.append(copy)
         continue
       }
@@ -39,7 +38,7 @@ struct CopySession {
         CopyReport.Collection(
           name: name, failure: "the source has no collection of this name; it has \(names)"))
     }
-    start.gaps = sources.flatMap { Self.unseen(on: $0, wantsAll: collections.isEmpty) }
+    start.gaps = sources.flatMap { Self.unseen(on: $0, wantsAll: job.collections.isEmpty) }
     for source in sources where try source.isSameCluster(as: target) {
       sameAsTarget.append(source.server.base)
     }
@@ -87,30 +86,30 @@ struct CopySession {
   }
 
   /// Each pass ends for all collections before the next starts, so a reference finds its object.
-  func run(_ notify: (ClusterCopy.Event) -> Void) throws(CopyError) {
+  func run() throws(CopyError) {
     try pass { copy throws(CopyError) in
       try copy.check()
-      for note in copy.report.notes { notify(.notice(collection: copy.name, note)) }
+      for note in copy.report.notes { target.server.notify(.notice(collection: copy.name, note)) }
     }
     try pass { copy throws(CopyError) in try copy.checkNestedTypes() }
     try pass { copy throws(CopyError) in try copy.planVectors() }
     try pass { copy throws(CopyError) in try copy.create() }
     let created = try target.currentCollections()
     try pass { copy throws(CopyError) in try copy.complete(in: created) }
-    try pass { copy throws(CopyError) in try copy.writeObjects(notify) }
-    try pass { copy throws(CopyError) in try copy.writeReferences(notify) }
+    try pass { copy throws(CopyError) in try copy.writeObjects() }
+    try pass { copy throws(CopyError) in try copy.writeReferences() }
     try pass { copy throws(CopyError) in try copy.writeAliases() }
-    try pass { copy throws(CopyError) in try copy.compare(countingOn: nodes, notify) }
-    for _ in 0..<Self.maxRepeats { try catchUp(notify) }
+    try pass { copy throws(CopyError) in try copy.compare(countingOn: nodes) }
+    for _ in 0..<Self.maxRepeats { try catchUp() }
     try compareSettings()
   }
 
   /// Repeats the passes for the collections that changed on a source since they were written.
-  private func catchUp(_ notify: (ClusterCopy.Event) -> Void) throws(CopyError) {
+  private func catchUp() throws(CopyError) {
     let changed = copies.filter(\.isBehind)
-    try pass(changed) { copy throws(CopyError) in try copy.writeChanges(notify) }
-    try pass(changed) { copy throws(CopyError) in try copy.writeReferences(notify) }
-    try pass(changed) { copy throws(CopyError) in try copy.compare(countingOn: nodes, notify) }
+    try pass(changed) { copy throws(CopyError) in try copy.writeChanges() }
+    try pass(changed) { copy throws(CopyError) in try copy.writeReferences() }
+    try pass(changed) { copy throws(CopyError) in try copy.compare(countingOn: nodes) }
   }
 
   /// Names the settings that differ, and replicas that were stopped at the start or at the end.
@@ -139,7 +138,7 @@ struct CopySession {
     _ chosen: [CollectionCopy]? = nil, _ step: (CollectionCopy) throws(CopyError) -> Void
   ) throws(CopyError) {
     for copy in chosen ?? copies {
-      guard !target.server.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
+      guard !target.server.copy.isInterrupted() else { throw CopyError(message: "interrupted") }
       try copy.attempt(step)
     }
   }

@@ -71,11 +71,4 @@ final class CopySide {
 
   /// The tenants of a collection if they have been read.
   func knownTenants(of collection: String) -> TenantStates? { tenantsByCollection[collection] }
-
-  /// Creates the tenants that are missing, each in the given state.
-  func addTenants(_ wanted: [String: TenantStates.State], to collection: String) throws(CopyError) {
-    var tenants = try tenants(of: collection)
-    try tenants.add(wanted)
-    tenantsByCollection[collection] = tenants
-  }
 }

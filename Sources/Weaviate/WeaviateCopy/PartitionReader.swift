@@ -4,7 +4,6 @@ import Weaviate
 struct PartitionReader {
   let partition: CopyPartition
   let target: CopyServer
-  var ledger: VersionLedger?
   private var cursors: [SourceCursor]
   private var after = ""
   /// The id before the current page, and the number of objects on it.
@@ -18,7 +17,7 @@ struct PartitionReader {
 
   /// The next objects of the sources in id order, without the target's versions; nil at the end.
   mutating func nextOfSources() throws(CopyError) -> [ObjectVersions]? {
-    guard !target.timeouts.isInterrupted() else { throw CopyError(message: "interrupted") }
+    guard !target.copy.isInterrupted() else { throw CopyError(message: "interrupted") }
     let start = after
     let page = try merged()
     current = (start, page?.count ?? 0)
@@ -49,9 +48,7 @@ struct PartitionReader {
     let listed = Dictionary((list ?? []).map { ($0.id, $0) }) { first, _ in first }
     let listedUpTo = list.map { $0.count < page.count ? after : $0.last?.id ?? "" } ?? ""
     for index in page.indices { page[index].target = listed[page[index].id] }
-    if let ledger {
-      for index in page.indices { page[index].history = ledger.entry(of: page[index]) }
-    }
+    target.copy.ledger?.addHistories(to: &page)
     let unsettled = page.indices.filter { index in
       page[index].target == nil
         ? confirmsAbsence || page[index].id > listedUpTo : !page[index].isIdentical

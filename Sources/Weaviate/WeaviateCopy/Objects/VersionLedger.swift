@@ -4,8 +4,8 @@ import Synchronization
 /// The original update times of copied objects, for later copies into the same target.
 ///
 /// A server gives a copy the time of its write, so it would look newer than every other source.
-/// The ledger lies in numbered parts on disk. A copy goes through the ids in order, so only the
-/// sections in use are in memory: a tenant, or the ids of a collection that begin alike.
+/// The ledger lies in numbered parts on disk, each about one page of ids. Only the ranges of the parts
+/// are in memory.
 package final class VersionLedger: Sendable {
   /// The times of one object in milliseconds; 0 stands for none.
   struct Entry: Equatable, Sendable {
@@ -18,51 +18,44 @@ package final class VersionLedger: Sendable {
 
   private struct State {
     var partCount: Int = 0
-    /// By section, the numbers of the parts with lines about it.
-    var parts: [UInt64: [Int]] = [:]
-    var loaded: [UInt64: [UInt64: Entry]] = [:]
-    /// The lines that were read into `loaded` since it was emptied.
-    var loadedLines: Int = 0
+    /// By partition, the number of each part with its range of ids.
+    var parts: [String: [(number: Int, ids: ClosedRange<String>)]] = [:]
+    /// The entries of older releases, whose parts name no range.
+    var older: [UInt64: Entry] = [:]
     var isPartial: Bool
   }
 
   private let state: Mutex<State>
   private let read: @Sendable (Int) -> String?
   private let store: @Sendable (Int, String) throws -> Void
-  private static let maxLoadedLines = 100_000
-  private static let maxSectionEntries = 3_000_000
-  /// The section of the lines of older releases, which name none.
-  private static let olderSection: UInt64 = 0
+  private static let maxOlderEntries = 3_000_000
 
   /// `read` returns what `store` got, from part 1 on; `isPartial` says that copies ran without a ledger.
   package init(
     parts: Int, isPartial: Bool, read: @escaping @Sendable (Int) -> String?,
     store: @escaping @Sendable (Int, String) throws -> Void
   ) {
-    var first = State(loaded: [Self.olderSection: [:]], isPartial: isPartial)
+    var first = State(isPartial: isPartial)
     for index in 0..<parts { Self.append(read(index + 1), to: &first) }
     (self.read, self.store) = (read, store)
     state = Mutex(first)
   }
 
-  /// What is known of an object; one that may have been left out counts as pending since ever.
-  func entry(of object: ObjectVersions) -> Entry {
-    let (key, section) = (Self.key(object), Self.section(object))
-    return state.withLock { state in
-      if state.loaded[section] == nil { load(section, into: &state) }
-      let tables = [section, Self.olderSection].compactMap { state.loaded[$0] }
-      let isFull: Bool = tables.contains { $0.count >= Self.maxSectionEntries }
-      return tables.compactMap { $0[key] }.first
-        ?? Entry(pending: state.isPartial || isFull ? 1 : 0)
+  /// Adds what is known of a page's objects; one that may have been left out is pending since ever.
+  func addHistories(to page: inout [ObjectVersions]) {
+    guard let first = page.first, let last = page.last else { return }
+    let (known, keys) = (state.withLock { $0 }, page.map(Self.key))
+    var (entries, isPartial) = ([UInt64: Entry](), known.isPartial)
+    let wanted = Set(keys)
+    for part in known.parts[first.partition.displayName] ?? []
+    where part.ids.overlaps(first.id...last.id) {
+      let text: String? = read(part.number)
+      if text == nil { isPartial = true }
+      for (key, entry) in Self.entries(in: text) where wanted.contains(key) { entries[key] = entry }
     }
-  }
-
-  private func load(_ section: UInt64, into state: inout State) {
-    if state.loadedLines > Self.maxLoadedLines {
-      (state.loaded, state.loadedLines) = (state.loaded.filter { $0.key == Self.olderSection }, 0)
+    for (index, key) in keys.enumerated() {
+      page[index].history = entries[key] ?? known.older[key] ?? Entry(pending: isPartial ? 1 : 0)
     }
-    state.loaded[section] = [:]
-    for number in state.parts[section] ?? [] { Self.apply(read(number), only: section, to: &state) }
   }
 
   /// Notes the writes that these objects are about to get, so that no kill hides one.
@@ -90,10 +83,10 @@ package final class VersionLedger: Sendable {
       var entry = object.history
       change(object, &entry)
       guard entry != object.history else { continue }
-      part += "\(Self.key(object)) \(entry.written) \(entry.original) \(entry.pending) "
-      part += "\(Self.section(object))\n"
+      part += "\(Self.key(object)) \(entry.written) \(entry.original) \(entry.pending)\n"
     }
-    guard !part.isEmpty else { return }
+    guard !part.isEmpty, let first = objects.first, let last = objects.last else { return }
+    part = "\(first.id)/\(last.id)/\(first.partition.displayName)\n" + part
     do {
       try state.withLock { state in
         try store(state.partCount + 1, part)
@@ -104,38 +97,29 @@ package final class VersionLedger: Sendable {
     }
   }
 
+  /// Takes in a part, whose first line is `FIRST-ID/LAST-ID/PARTITION`.
   private static func append(_ part: String?, to state: inout State) {
     state.partCount += 1
-    for section in apply(part, to: &state) {
-      state.parts[section, default: []].append(state.partCount)
+    let head: [String] = (part ?? "").prefix { $0 != "\n" }.split(separator: "/").map(String.init)
+    if head.count == 3, head[0] <= head[1] {
+      state.parts[head[2], default: []].append((state.partCount, head[0]...head[1]))
+      return
     }
-  }
-
-  /// Takes the lines of a part into the loaded sections, and returns all sections that it names.
-  @discardableResult
-  private static func apply(_ part: String?, only wanted: UInt64? = nil, to state: inout State)
-    -> Set<UInt64>
-  {
     if part == nil { state.isPartial = true }
-    var sections: Set<UInt64> = []
-    // A line is `KEY WRITTEN ORIGINAL PENDING SECTION`.
-    for fields in (part ?? "").split(separator: "\n").map({ $0.split(separator: " ") }) {
-      let times: [Int] = fields.dropFirst().prefix(3).compactMap { Int($0) }
-      guard times.count == 3, let key = UInt64(fields[0]) else { continue }
-      let section: UInt64 = fields.dropFirst(4).first.flatMap { UInt64($0) } ?? olderSection
-      sections.insert(section)
-      guard section == wanted ?? section, let count = state.loaded[section]?.count,
-        count < maxSectionEntries || state.loaded[section]?[key] != nil
-      else { continue }
-      state.loaded[section]?[key] = Entry(written: times[0], original: times[1], pending: times[2])
-      state.loadedLines += 1
+    for (key, entry) in entries(in: part) {
+      let hasRoom: Bool = state.older.count < maxOlderEntries || state.older[key] != nil
+      if hasRoom { state.older[key] = entry } else { state.isPartial = true }
     }
-    return sections
   }
 
-  private static func section(_ object: ObjectVersions) -> UInt64 {
-    let start: Substring = object.partition.tenant == nil ? object.id.prefix(2) : ""
-    return FNV.hash("\(object.partition.displayName)/\(start)".utf8)
+  /// Reads the lines of the form `KEY WRITTEN ORIGINAL PENDING`.
+  private static func entries(in part: String?) -> [(key: UInt64, entry: Entry)] {
+    (part ?? "").split(separator: "\n").compactMap { line in
+      let fields: [Substring] = line.split(separator: " ")
+      let times: [Int] = fields.dropFirst().prefix(3).compactMap { Int($0) }
+      guard times.count == 3, let key = UInt64(fields[0]) else { return nil }
+      return (key, Entry(written: times[0], original: times[1], pending: times[2]))
+    }
   }
 
   private static func key(_ object: ObjectVersions) -> UInt64 {

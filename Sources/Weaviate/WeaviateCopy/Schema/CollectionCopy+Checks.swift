@@ -31,8 +31,7 @@ extension CollectionCopy {
     let found = versions.map { version in
       SettingsComparison(version, existing, targetNodes: nodes, skipsAbsentParts: isBeforeCopy)
     }
-    report.differentSettings = Self.capped(found.flatMap(\.differences))
-    report.gaps += report.differentSettings
+    report.gaps += Self.capped(found.flatMap(\.differences))
     report.remarks += Self.capped(found.flatMap(\.remarks))
   }
 

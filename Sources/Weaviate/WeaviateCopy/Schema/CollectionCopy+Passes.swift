@@ -2,13 +2,11 @@ import JSON
 import Weaviate
 
 extension CollectionCopy {
-  typealias Progress = (ClusterCopy.Event) -> Void
-
   /// How often an object is written again while its source keeps changing it.
   private static let maxRewrites = 4
 
   /// Writes the objects without references; a deferred vector is added before its first object.
-  func writeObjects(_ notify: Progress) throws(CopyError) {
+  func writeObjects() throws(CopyError) {
     var expected = 0
     var replacedCopies: [String] = []
     for stage in 0...deferredVectors.count {
@@ -16,7 +14,7 @@ extension CollectionCopy {
       try forEachPartition { partition throws(CopyError) in
         // A tenant can be counted only while it is active, so tenants have no total.
         for source in sources where stage == 0 && partition.tenant == nil {
-          expected += min(max(0, try OwnCount.fetch(source.server, partition) ?? 0), 1 << 40)
+          expected += try OwnCount.fetch(source.server, partition) ?? 0
         }
         var reader = reader(partition)
         var writer = ObjectWriter(partition, to: target.server)
@@ -26,7 +24,7 @@ extension CollectionCopy {
           let written = try writer.write(page.filter { self.stage(of: $0.newest) == stage })
           try followChanges(of: written, reader, withReferences: false)
           let done = report.tally.read + writer.tally.read
-          notify(.progress(.objects, collection: name, done: done, expected: expected))
+          show(.objects, done: done, of: expected)
         }
         if replacedCopies.isEmpty { replacedCopies = writer.replacedCopies }
       }
@@ -37,6 +35,10 @@ extension CollectionCopy {
         + "such as \(replacedCopies.joined(separator: ", "))")
   }
 
+  private func show(_ pass: ClusterCopy.Pass, done: Int, of expected: Int) {
+    target.server.notify(.progress(pass, collection: name, done: done, expected: expected))
+  }
+
   /// Whether the last comparison found objects that a source added or changed after their pass.
   var isBehind: Bool {
     report.failure == nil
@@ -44,7 +46,7 @@ extension CollectionCopy {
   }
 
   /// Writes the objects that a source added or changed since `writeObjects`.
-  func writeChanges(_ notify: Progress) throws(CopyError) {
+  func writeChanges() throws(CopyError) {
     report.tally.resetComparison(to: writingSamples ?? [])
     var done = 0
     try forEachPartition { partition throws(CopyError) in
@@ -55,7 +57,7 @@ extension CollectionCopy {
         try ledger?.announce(page)
         try followChanges(of: writer.write(page), reader, withReferences: false)
         done += page.count
-        notify(.progress(.objects, collection: name, done: done, expected: report.tally.read))
+        show(.objects, done: done, of: report.tally.read)
       }
     }
   }
@@ -91,7 +93,7 @@ extension CollectionCopy {
   }
 
   /// Writes the references, also of objects that an earlier run copied.
-  func writeReferences(_ notify: Progress) throws(CopyError) {
+  func writeReferences() throws(CopyError) {
     guard !settings.partition.references.isEmpty else { return }
     var done = 0
     try forEachPartition(followsReferences: true) { partition throws(CopyError) in
@@ -101,13 +103,13 @@ extension CollectionCopy {
       while let page = try reader.next() {
         try followChanges(of: writer.write(page), reader, withReferences: true)
         done += page.count
-        notify(.progress(.references, collection: name, done: done, expected: report.tally.read))
+        show(.references, done: done, of: report.tally.read)
       }
     }
   }
 
   /// Reads both sides again and compares every object; each of `nodes` counts what it holds.
-  func compare(countingOn nodes: [CopyServer], _ notify: Progress) throws(CopyError) {
+  func compare(countingOn nodes: [CopyServer]) throws(CopyError) {
     report.targets = nodes.map { CopyReport.Count(server: $0.base) }
     report.sources = sources.map { CopyReport.Count(server: $0.server.base) }
     writingSamples = writingSamples ?? report.tally.entries
@@ -123,7 +125,7 @@ extension CollectionCopy {
         try ledger?.confirm(page)
         replicas.check(page)
         let done = report.tally.compared + comparison.tally.compared
-        notify(.progress(.comparison, collection: name, done: done, expected: report.tally.read))
+        show(.comparison, done: done, of: report.tally.read)
       }
       if comparison.tally.compared == 0 { try expectShard(of: partition) }
       try count(partition, on: nodes)

@@ -95,7 +95,7 @@ extension CollectionCopy {
         .post, "/v1/schema/\(name)/properties", property,
         failure: "its property \(property["name"]?.string ?? "") cannot be made: ")
     }
-    if settings.schema.hasTenants { try target.addTenants(tenants, to: name) }
+    if settings.schema.hasTenants { try target.tenants(of: name).add(tenants) }
   }
 
   private func currentSettings() throws(CopyError) -> CollectionSettings {

@@ -19,7 +19,8 @@ package final class CollectionCopy {
   var replicaFindings: [String] = []
   /// Whether a source was seen to change during the copy.
   var hasSeenChanges = false
-  var ledger: VersionLedger?
+
+  var ledger: VersionLedger? { target.server.copy.ledger }
 
   var name: String { settings.name }
 
@@ -109,10 +110,7 @@ package final class CollectionCopy {
   // MARK: Partitions
 
   func reader(_ partition: CopyPartition) -> PartitionReader {
-    var reader = PartitionReader(
-      partition, from: sources(of: partition).map(\.server), to: target.server)
-    reader.ledger = ledger
-    return reader
+    PartitionReader(partition, from: sources(of: partition).map(\.server), to: target.server)
   }
 
   func resolver(_ partition: CopyPartition) -> ReferenceResolver {

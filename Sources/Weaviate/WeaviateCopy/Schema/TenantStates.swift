@@ -2,7 +2,7 @@ import JSON
 import Weaviate
 
 /// The tenants of a collection on one server, and their states.
-struct TenantStates {
+final class TenantStates {
   enum State: String {
     case active = "HOT"
     case inactive = "COLD"
@@ -47,7 +47,7 @@ struct TenantStates {
   }
 
   /// Creates the tenants that are not there, in the state that is given for each.
-  mutating func add(_ wanted: [String: State]) throws(CopyError) {
+  func add(_ wanted: [String: State]) throws(CopyError) {
     let missing = wanted.filter { states[$0.key] == nil }
     try change(.post, missing)
     states.merge(missing) { $1 }

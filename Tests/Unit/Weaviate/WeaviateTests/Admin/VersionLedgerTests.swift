@@ -73,10 +73,37 @@ private final class Rounds: Sendable {
     let rounds = try Rounds()
     try rounds.copy(version: 1)
     rounds.parts.withLock { parts in
-      parts = parts.map { $0.split(separator: " ").prefix(4).joined(separator: " ") + "\n" }
+      parts = parts.map { $0.split(separator: "\n")[1] + "\n" }
     }
     try rounds.copy(version: 3)
     #expect(try rounds.copy(version: 2).undecided == 0 && rounds.title == "v3")
+  }
+
+  @Test(arguments: [nil, "anna"])
+  func aPageReadsOnlyThePartsAboutItsIDs(tenant: String?) throws {
+    let parts = Mutex<[String]>([])
+    let read = Mutex<[Int]>([])
+    let ledger = VersionLedger(parts: 0, isPartial: false) { number in
+      read.withLock { $0.append(number) }
+      return parts.withLock { $0[number - 1] }
+    } store: { _, part in
+      parts.withLock { $0.append(part) }
+    }
+    func page(_ numbers: [Int], of collection: String = "Notes") -> [ObjectVersions] {
+      let partition = CopyPartition(collection: collection, tenant: tenant)
+      return numbers.compactMap { number in
+        let text = #"{"id":"\#(CopyCluster.id(number))","lastUpdateTimeUnix":\#(number)}"#
+        return StoredObject(JSONPieces(text.utf8), in: partition).flatMap {
+          ObjectVersions([$0], in: partition)
+        }
+      }
+    }
+    for numbers in [[1, 2], [3, 4], [6, 7], [8, 9]] { try ledger.announce(page(numbers)) }
+    try ledger.announce(page([5], of: "Other"))
+    var asked = page([4, 5, 6])
+    ledger.addHistories(to: &asked)
+    let numbers: [Int] = read.withLock { $0 }
+    #expect(asked.map(\.history.pending) == [4, 0, 6] && numbers == [2, 3])
   }
 
   @Test func aCopyWithoutALedgerIsUndecided() throws {
