@@ -362,3 +362,20 @@
   severity: error
   title: The RAFT state on disk is that of nodes with other names
   proves: This node is none of the members on its disk, so it may not vote.
+
+- id: weaviate/rejoin/addresses-in-cycle
+  severity: error
+  proves: The leader can register none of them, and this does not heal by itself.
+
+- id: weaviate/rejoin/one-without-end
+  severity: warning
+  title: A node has a leader and still asks to join its cluster
+  proves: >-
+    The leader cannot register them: an address that it stores is another node's now. They exit after
+    RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.
+
+- id: weaviate/rejoin/several-without-end
+  severity: error
+  proves: >-
+    The leader cannot register them: an address that it stores is another node's now. They exit after
+    RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.

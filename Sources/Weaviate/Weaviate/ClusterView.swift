@@ -29,11 +29,8 @@ package struct ClusterView: Sendable {
     var byService: [String: NodeView] = [:]
     let names = Dictionary(expected.map { ($0.service, $0.node) }) { first, _ in first }
     for response in responses where !response.isRecord {
-      var view =
-        byService[response.service]
-        ?? NodeView(service: response.service, node: names[response.service] ?? nil)
-      view.add(response)
-      byService[response.service] = view
+      let fresh = NodeView(service: response.service, node: names[response.service] ?? nil)
+      byService[response.service, default: fresh].add(response)
     }
     self.expected = expected
     views = byService.values.sorted { $0.service < $1.service }

@@ -1,3 +1,5 @@
+import Basics
+
 /// Each collection with its shards and the nodes that hold them, combined from all responses.
 package struct Placement: Sendable {
   package struct Shard: Sendable {
@@ -53,30 +55,22 @@ package struct Placement: Sendable {
   package let collections: [Collection]
 
   package init(_ cluster: ClusterView) {
-    var schemas: [String: CollectionSchema] = [:]
-    var schemaOn: [String: Set<String>] = [:]
-    var counts: [String: [String: Int]] = [:]
-    var ownCounts: [String: [String: Int]] = [:]
-    var recounts: [String: [String: Int]] = [:]
-    let countsLocally = cluster.views.allSatisfy(\.countsLocally)
-    for view in cluster.views {
-      let name = view.displayName
-      for collection in view.localSchema ?? view.schema ?? [] {
-        schemas[collection.name] = schemas[collection.name] ?? collection
-        if view.localSchema != nil { schemaOn[collection.name, default: []].insert(name) }
-      }
-      for (collection, count) in view.counts { counts[collection, default: [:]][name] = count }
-      for (collection, count) in view.recounts { recounts[collection, default: [:]][name] = count }
-      for (collection, count) in view.ownCounts {
-        ownCounts[collection, default: [:]][name] = count
+    func byNode(_ count: (NodeView) -> Int?) -> [String: Int] {
+      Dictionary(cluster.views.compactMap { view in count(view).map { (view.displayName, $0) } }) {
+        $1
       }
     }
+    let schemas = cluster.views.flatMap { $0.localSchema ?? $0.schema ?? [] }.distinct(by: \.name)
+    let known = cluster.views.map { (node: $0.displayName, names: $0.localCollections ?? []) }
+    let countsLocally = cluster.views.allSatisfy(\.countsLocally)
     let held = Self.held(cluster)
-    collections = schemas.values.sorted { $0.name < $1.name }.map { schema in
+    collections = schemas.sorted { $0.name < $1.name }.map { schema in
+      let schemaOn = Set(known.filter { $0.names.contains(schema.name) }.map(\.node))
+      let own: [String: Int] = byNode { $0.ownCounts[schema.name] }
       let shards = held.byCollection[schema.name] ?? [:]
       return Collection(
         name: schema.name, factor: schema.factor, isAsync: schema.isAsync,
-        hasTenants: schema.hasTenants, schemaOn: (schemaOn[schema.name] ?? []).sorted(),
+        hasTenants: schema.hasTenants, schemaOn: schemaOn.sorted(),
         shards: shards.keys.sorted().map { shard in
           let nodes = shards[shard] ?? []
           let assigned = cluster.views.compactMap { $0.assigned[schema.name]?[shard] }.first ?? []
@@ -85,9 +79,9 @@ package struct Placement: Sendable {
           return Shard(
             name: shard, nodes: nodes.sorted(), assigned: assigned,
             mayBeElsewhere: !unobserved.subtracting(nodes).isEmpty)
-        }, counts: ownCounts[schema.name] ?? counts[schema.name] ?? [:],
-        areCountsOwn: ownCounts[schema.name] != nil || countsLocally, source: held.source,
-        desiredShards: schema.desiredShards, recounts: recounts[schema.name] ?? [:])
+        }, counts: own.isEmpty ? byNode { $0.counts[schema.name] } : own,
+        areCountsOwn: !own.isEmpty || countsLocally, source: held.source,
+        desiredShards: schema.desiredShards, recounts: byNode { $0.recounts[schema.name] })
     }
   }
 

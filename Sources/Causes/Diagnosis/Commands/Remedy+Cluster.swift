@@ -1,15 +1,33 @@
+/// The steps of repairs for Weaviate; the raw value is the word behind `logtriage cluster`.
+package enum ClusterVerb: String, CaseIterable, Sendable {
+  case wait, verify, up, start, restart, rejoin, readdress, fill, writable, save, load, recover,
+    shrink
+  case setAside = "set-aside"
+  case copyRaft = "copy-raft"
+  case repairShards = "repair-shards"
+  case repairDisk = "repair-disk"
+  case rebuildIndex = "rebuild-index"
+  case serveOld = "serve-old"
+  case restoreNames = "restore-names"
+  case restoreVoters = "restore-voters"
+  case copyCredentials = "copy-credentials"
+
+  /// Its name in the steps of cause files, without the braces.
+  package var name: String { "cluster:\(rawValue)" }
+}
+
 /// A `logtriage cluster` command of a cause file, which `fix --apply` runs without a shell.
 package struct ClusterCall: Equatable, Sendable {
-  package var verb: String
+  package var verb: ClusterVerb
   package var arguments: [String]
 
-  package init(_ verb: String, _ arguments: [String] = []) {
+  package init(_ verb: ClusterVerb, _ arguments: [String] = []) {
     self.verb = verb
     self.arguments = arguments
   }
 
   /// Its words behind `logtriage`.
-  package var words: [String] { ["cluster", verb] + arguments }
+  package var words: [String] { ["cluster", verb.rawValue] + arguments }
 
   /// Its printed form; nil if a word is unsafe in a command.
   package var line: String? { ShellWord.line(["logtriage"] + words) }

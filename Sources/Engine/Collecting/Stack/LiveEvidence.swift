@@ -126,7 +126,7 @@ package struct LiveEvidence {
     let routes = NodeRoutes(program, environment)
     return containers.map { container in
       let member = members.first { $0.service == container.service }
-      let node = container.variable("CLUSTER_HOSTNAME") ?? member?.node
+      let node = container.variable("CLUSTER_HOSTNAME") ?? member?.name
       let inside = allowsExec ? NodeRoutes.base(inside: container) : nil
       let endpoint = (routes.base(of: container, declared: member?.restPort) ?? inside).map {
         NodeEndpoint(service: container.service, node: node, base: $0)

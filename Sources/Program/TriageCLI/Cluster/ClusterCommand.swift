@@ -7,14 +7,9 @@ import WeaviateTriage
 enum ClusterCommand: Command {
   static let syntax = CommandSyntax("cluster", refused: ClusterArguments.refused)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    var arguments: ClusterArguments
-    do {
-      arguments = try ClusterArguments(words, timeout: 15)
-      try arguments.selectProject(words, commandContext.environment)
-    } catch {
-      return usageError("\(error)")
-    }
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    var arguments = try ClusterArguments(words, timeout: 15)
+    try arguments.selectProject(words, commandContext.environment)
     if !arguments.saved.isEmpty, !arguments.endpoints.isEmpty {
       return usageError("--saved and --node cannot be used together")
     }
@@ -29,12 +24,7 @@ enum ClusterCommand: Command {
       source.problems.append(
         "a repair is open, so data may be set aside; `logtriage` says how to go on")
     }
-    let key: String?
-    do {
-      key = try commandContext.apiKey(file: arguments.keyFile)
-    } catch {
-      return error.outcome
-    }
+    let key: String? = try commandContext.apiKey(file: arguments.keyFile)
     let (environment, usesContainerKeys) = (commandContext.environment, arguments.usesContainerKeys)
     source.query(arguments.transport(commandContext), key: key, timeout: arguments.timeout) {
       usesContainerKeys ? ClusterContainerKeys.keys(for: $0, environment) : [:]

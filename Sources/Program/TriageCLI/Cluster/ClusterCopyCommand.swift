@@ -7,18 +7,13 @@ import WeaviateTriage
 enum ClusterCopyCommand: Command {
   static let syntax = CommandSyntax("cluster", "copy", refused: ClusterArguments.refused)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))
     guard !sources.isEmpty, !targets.isEmpty else {
       return usageError("--from URL and --to URL are required")
     }
     let terminal = commandContext.terminal
-    let arguments: ClusterArguments
-    do {
-      arguments = try ClusterArguments(words, timeout: 120)
-    } catch {
-      return usageError("\(error)")
-    }
+    let arguments = try ClusterArguments(words, timeout: 120)
     let bases = (sources + targets).compactMap { NodeEndpoint($0)?.base }
     guard bases.count == sources.count + targets.count else {
       return usageError("--from and --to must be http://HOST:PORT without a password")
@@ -30,14 +25,10 @@ enum ClusterCopyCommand: Command {
       isInterrupted: commandContext.isInterrupted)
     copy.collections = words.all("--collection")
     copy.responseTimeout = arguments.timeout
-    do {
-      copy.bearer = try commandContext.apiKey(file: arguments.keyFile)
-      let sourceKey = try commandContext.apiKey(
-        file: words["--source-key-file"], variables: ["WEAVIATE_SOURCE_API_KEY"])
-      for base in copy.from { copy.ownBearers[base] = sourceKey }
-    } catch {
-      return error.outcome
-    }
+    copy.bearer = try commandContext.apiKey(file: arguments.keyFile)
+    let sourceKey = try commandContext.apiKey(
+      file: words["--source-key-file"], variables: ["WEAVIATE_SOURCE_API_KEY"])
+    for base in copy.from { copy.ownBearers[base] = sourceKey }
     let report = words.has("--yes") ? run(copy, terminal) : copy.plan()
     let page = CopyPage(report, copy, width: arguments.width ?? terminal.width)
     return (page.text, "", status(report).rawValue)

@@ -18,12 +18,10 @@ struct ClusterKeyOptions {
 }
 
 /// A key file that cannot be read.
-struct KeyFileError: Error {
+struct KeyFileError: Error, CustomStringConvertible {
   let path: String
 
-  var outcome: CommandLineProgram.Outcome {
-    ("", "error: \(path): cannot be read\n", ExitStatus.incomplete.rawValue)
-  }
+  var description: String { "\(path): cannot be read" }
 }
 
 extension CommandContext {

@@ -115,7 +115,7 @@ struct ClusterSource {
     let location = EngineLocation(environment: environment)
     for member in members {
       expected.append(
-        ExpectedNode(service: member.service, node: member.node, version: member.version))
+        ExpectedNode(service: member.service, node: member.name, version: member.version))
       guard let port = member.restPort else {
         if !isNamed {
           notices.append("\(member.service): its REST port is not published; add it with --node")
@@ -124,7 +124,7 @@ struct ClusterSource {
       }
       if let index = endpoints.firstIndex(where: { $0.base.hasSuffix(":\(port)") }) {
         endpoints[index].service = member.service
-        endpoints[index].node = member.node
+        endpoints[index].node = member.name
       } else if !isNamed {
         let address = project.services.first { $0.name == member.service }?.ports
           .first { $0.published?.contains(port) == true }?.hostAddress
@@ -133,7 +133,7 @@ struct ClusterSource {
           continue
         }
         let base = "http://\(host == "127.0.0.1" ? "localhost" : host):\(port)"
-        endpoints.append(NodeEndpoint(service: member.service, node: member.node, base: base))
+        endpoints.append(NodeEndpoint(service: member.service, node: member.name, base: base))
       }
     }
   }

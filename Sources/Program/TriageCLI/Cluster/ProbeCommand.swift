@@ -9,14 +9,9 @@ import WeaviateTriage
 enum ProbeCommand: Command {
   static let syntax = CommandSyntax("probe", refused: ClusterArguments.refused)
 
-  static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    var arguments: ClusterArguments
-    do {
-      arguments = try ClusterArguments(words, timeout: 35)
-      try arguments.selectProject(words, commandContext.environment)
-    } catch {
-      return usageError("\(error)")
-    }
+  static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
+    var arguments = try ClusterArguments(words, timeout: 35)
+    try arguments.selectProject(words, commandContext.environment)
     guard let collection = words["--collection"] else {
       let known = collections(arguments, commandContext)
       return usageError(
@@ -29,11 +24,7 @@ enum ProbeCommand: Command {
       )
     }
     var settings = settings(words, arguments)
-    do {
-      settings.bearer = try commandContext.apiKey(file: arguments.keyFile)
-    } catch {
-      return error.outcome
-    }
+    settings.bearer = try commandContext.apiKey(file: arguments.keyFile)
     guard var source = ClusterSource(live: arguments, commandContext) else {
       return usageError("no nodes to probe; use --node or --compose")
     }

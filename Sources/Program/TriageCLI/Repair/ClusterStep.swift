@@ -38,8 +38,8 @@ enum ClusterStep {
   ) {
     var output = StepOutput()
     do {
-      let (command, words) = try parse(call, timeout: timeout)
-      try perform(command, words, context) { try command.run($0, words, output: &output) }
+      let words = try parse(call, timeout: timeout)
+      try perform(call.verb, words, context) { try call.verb.run($0, words, output: &output) }
       return (output, nil)
     } catch {
       return (output, Failure(error, isInterrupted: context.isInterrupted()))
@@ -49,18 +49,18 @@ enum ClusterStep {
   /// What the user has to know before agreeing to these steps; it changes nothing.
   static func warnings(_ calls: [ClusterCall], _ context: CommandContext) -> [String] {
     calls.distinct(by: \.verb).flatMap { call -> [String] in
-      guard let (command, words) = try? parse(call, timeout: nil) else { return [] }
-      return (try? command.forecast(repair(words, context), words)) ?? []
+      guard let words = try? parse(call, timeout: nil) else { return [] }
+      return (try? call.verb.forecast(repair(words, context), words)) ?? []
     }
   }
 
   /// Does some work on the cluster that the options select.
   static func perform(
-    _ command: any RepairCommand.Type, _ words: CommandWords, _ context: CommandContext,
+    _ verb: ClusterVerb, _ words: CommandWords, _ context: CommandContext,
     _ work: (ClusterRepair) throws -> Void
   ) throws {
     let repair = try repair(words, context)
-    if command.needsOneCluster { try repair.requireOneCluster() }
+    if verb.needsOneCluster { try repair.requireOneCluster() }
     // From here on a signal ends the command between two calls, after its cleanup.
     Interruption.holdEverySignal()
     do { try work(repair) } catch {
@@ -69,19 +69,15 @@ enum ClusterStep {
     }
   }
 
-  private static func parse(_ call: ClusterCall, timeout: Double?) throws
-    -> (any RepairCommand.Type, CommandWords)
-  {
-    guard let command = CommandRegistry.repairs.first(where: { $0.syntax.name.last == call.verb })
-    else { throw UsageError("the step is no command of a repair") }
+  private static func parse(_ call: ClusterCall, timeout: Double?) throws -> CommandWords {
     let limit: [String] = timeout.map { ["--timeout", "\(Int($0))"] } ?? []
-    return (command, try CommandWords(limit + call.arguments, of: command.syntax))
+    return try CommandWords(limit + call.arguments, of: call.verb.syntax)
   }
 
   private static func repair(_ words: CommandWords, _ context: CommandContext) throws
     -> ClusterRepair
   {
-    let (options, environment) = (try RepairOptions.read(words, context), context.environment)
+    let (options, environment) = (try ClusterRepair.Options(words, context), context.environment)
     guard EngineLocation(environment: environment) == .local else {
       throw RepairError.refused(
         .remoteEngine, "the engine is remote", next: "Run this command on its machine")

@@ -1,17 +1,34 @@
+import Diagnosis
 import WeaviateAdmin
 import WeaviateTriage
 
 /// A `logtriage cluster` command that is one step of a repair.
 protocol RepairCommand: Command {
-  /// False if it treats each node by itself, and so also serves independent servers.
-  static var needsOneCluster: Bool { get }
-
-  /// Runs the step; `output` goes to standard output, also after a failure.
-  static func run(_ repair: ClusterRepair, _ words: CommandWords, output: inout StepOutput) throws
-
-  /// What the user has to know before agreeing to the step; it changes nothing.
-  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String]
+  static var verb: ClusterVerb { get }
 }
+
+enum ClusterWaitCommand: RepairCommand { static let verb = ClusterVerb.wait }
+enum ClusterVerifyCommand: RepairCommand { static let verb = ClusterVerb.verify }
+enum ClusterUpCommand: RepairCommand { static let verb = ClusterVerb.up }
+enum ClusterStartCommand: RepairCommand { static let verb = ClusterVerb.start }
+enum ClusterRestartCommand: RepairCommand { static let verb = ClusterVerb.restart }
+enum ClusterRejoinCommand: RepairCommand { static let verb = ClusterVerb.rejoin }
+enum ClusterReaddressCommand: RepairCommand { static let verb = ClusterVerb.readdress }
+enum ClusterFillCommand: RepairCommand { static let verb = ClusterVerb.fill }
+enum ClusterWritableCommand: RepairCommand { static let verb = ClusterVerb.writable }
+enum ClusterSaveCommand: RepairCommand { static let verb = ClusterVerb.save }
+enum ClusterLoadCommand: RepairCommand { static let verb = ClusterVerb.load }
+enum ClusterSetAsideCommand: RepairCommand { static let verb = ClusterVerb.setAside }
+enum ClusterRecoverCommand: RepairCommand { static let verb = ClusterVerb.recover }
+enum ClusterCopyRaftCommand: RepairCommand { static let verb = ClusterVerb.copyRaft }
+enum ClusterRepairShardsCommand: RepairCommand { static let verb = ClusterVerb.repairShards }
+enum ClusterRepairDiskCommand: RepairCommand { static let verb = ClusterVerb.repairDisk }
+enum ClusterRebuildIndexCommand: RepairCommand { static let verb = ClusterVerb.rebuildIndex }
+enum ClusterServeOldCommand: RepairCommand { static let verb = ClusterVerb.serveOld }
+enum ClusterRestoreNamesCommand: RepairCommand { static let verb = ClusterVerb.restoreNames }
+enum ClusterRestoreVotersCommand: RepairCommand { static let verb = ClusterVerb.restoreVoters }
+enum ClusterCopyCredentialsCommand: RepairCommand { static let verb = ClusterVerb.copyCredentials }
+enum ClusterShrinkCommand: RepairCommand { static let verb = ClusterVerb.shrink }
 
 /// What a step has to say.
 struct StepOutput {
@@ -23,22 +40,13 @@ struct StepOutput {
 }
 
 extension RepairCommand {
-  typealias Output = StepOutput
-
-  static var needsOneCluster: Bool { true }
-
-  static func forecast(_ repair: ClusterRepair, _ words: CommandWords) throws -> [String] { [] }
-
-  /// The syntax of a step.
-  static func step(_ verb: String, operands: OperandSyntax = .none) -> CommandSyntax {
-    CommandSyntax("cluster", verb, operands: operands, refused: ClusterArguments.refused)
-  }
+  static var syntax: CommandSyntax { verb.syntax }
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var output = StepOutput()
     do {
-      try ClusterStep.perform(self, words, commandContext) { repair in
-        try run(repair, words, output: &output)
+      try ClusterStep.perform(verb, words, commandContext) { repair in
+        try verb.run(repair, words, output: &output)
         if let next = output.verdict?.next {
           throw RepairError.failed("the cluster is not whole", next: next)
         }
@@ -56,13 +64,11 @@ extension RepairCommand {
   }
 }
 
-/// The options that select the stack to repair.
-enum RepairOptions {
-  static func read(_ words: CommandWords, _ commandContext: CommandContext) throws
-    -> ClusterRepair.Options
-  {
-    var options = ClusterRepair.Options()
-    options.compose = words.options.flatMap { option -> [String] in
+extension ClusterRepair.Options {
+  /// Reads the options that select the stack to repair.
+  init(_ words: CommandWords, _ commandContext: CommandContext) throws {
+    self.init()
+    compose = words.options.flatMap { option -> [String] in
       switch option.name {
       case "--project-name": ["-p", option.value]
       case "--file": ["-f", option.value]
@@ -71,15 +77,14 @@ enum RepairOptions {
       default: []
       }
     }
-    options.services = words.list("--services")
-    options.containers = words.list("--containers")
-    options.isConfirmed = words.has("--yes")
-    options.timeout = words["--timeout"].flatMap(Double.init)
+    services = words.list("--services")
+    containers = words.list("--containers")
+    isConfirmed = words.has("--yes")
+    timeout = words["--timeout"].flatMap(Double.init)
     let keys = try ClusterKeyOptions(words, commandContext)
-    options.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in
+    self.keys = { [given = keys.key, usesOwn = keys.usesContainerKeys] node in
       [given, usesOwn ? ClusterKey.value { node.environment[$0] } : nil].compactMap { $0 }
     }
-    return options
   }
 }
 

@@ -10,6 +10,7 @@ package enum ClusterFindings {
   /// cluster. Errors that a client or a module's provider causes go on while a node is ready, so
   /// they are not listed.
   package static let endings: [String: [String]] = [
+    "weaviate/disk-freed": ["weaviate/disk/set-readonly"],
     "weaviate/api/shards-writable": [
       "weaviate/shard/read-only", "weaviate/shard/read-only-disk",
       "weaviate/shard/read-only-memory", "weaviate/shard/write-refused-read-only",
@@ -59,6 +60,22 @@ extension Finding {
   static func row(_ id: String) -> (severity: Severity, title: String, proves: String) {
     func text(_ key: String) -> String { rows[id]?.first?[key]?.text ?? "" }
     return (Severity(rawValue: text("severity")) ?? .error, text("title"), text("proves"))
+  }
+
+  /// A finding of kind `log` that sums up those of several lines; its row has what is not given.
+  init(
+    log name: String, title: String? = nil, from sources: [Finding], count: Int? = nil,
+    about subject: Subject? = nil,
+    values: [String: [String]] = [:], fixes: [SettingChange] = []
+  ) {
+    let id = "weaviate/\(name)"
+    let row = Self.row(id)
+    self.init(
+      id: id, kind: .log, severity: row.severity, title: title ?? row.title, proves: row.proves,
+      subject: subject, count: count ?? max(sources.count, 1),
+      first: sources.compactMap(\.first).min(),
+      last: sources.compactMap(\.last).max(), samples: sources.compactMap(\.samples.first),
+      values: values, fixes: fixes)
   }
 
   /// A finding of kind `api`; its row has what is not given.

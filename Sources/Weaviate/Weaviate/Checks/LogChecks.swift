@@ -11,24 +11,8 @@ package enum LogChecks {
   ) -> [Finding] {
     let nodeLogs = NodeLogs(set, logs, leavingOut: others)
     guard !nodeLogs.services.isEmpty else { return [] }
-    return separateClusters(nodeLogs) + configurations(nodeLogs) + names(nodeLogs)
-      + gossip(nodeLogs)
-      + bootstrap(nodeLogs) + leadership(nodeLogs) + versions(nodeLogs)
-      + RejoinChecks.findings(nodeLogs)
-  }
-
-  private static func finding(
-    _ name: String, title: String? = nil,
-    from sources: [Finding], about subject: Subject? = nil, values: [String: [String]] = [:],
-    fixes: [SettingChange] = []
-  ) -> Finding {
-    let id = "weaviate/logs/\(name)"
-    let row = Finding.row(id)
-    return Finding(
-      id: id, kind: .log, severity: row.severity, title: title ?? row.title, proves: row.proves,
-      subject: subject, count: max(sources.count, 1), first: sources.compactMap(\.first).min(),
-      last: sources.compactMap(\.last).max(), samples: sources.compactMap(\.samples.first),
-      values: values, fixes: fixes)
+    let checks = [separateClusters, configurations, names, gossip, bootstrap, leadership, versions]
+    return checks.flatMap { check in check(nodeLogs) } + RejoinChecks.findings(nodeLogs)
   }
 
   // MARK: Separate clusters
@@ -38,8 +22,8 @@ package enum LogChecks {
     let alone = nodeLogs.all("raft/bootstrapped-alone")
     if alone.count > 1, !nodeLogs.triesGossipMembers {
       result.append(
-        finding(
-          "several-bootstrapped-alone",
+        Finding(
+          log: "logs/several-bootstrapped-alone",
           title: "\(alone.count) nodes each bootstrapped a RAFT cluster of one", from: alone))
     }
     let replicaSignatures = ["replication/async-disabled", "replication/schema-never-arrives"]
@@ -53,8 +37,9 @@ package enum LogChecks {
         replicaSignatures.compactMap { nodeLogs.finding($0, node.subject) }
       }
       result.append(
-        finding(
-          "alone-though-replicated", from: replicated + shards, about: replicated.first?.subject))
+        Finding(
+          log: "logs/alone-though-replicated", from: replicated + shards,
+          about: replicated.first?.subject))
     }
     let lone = nodeLogs.all("raft/leader-elected").filter { leader in
       nodeLogs.finding("raft/peer-added", leader.subject) == nil
@@ -62,18 +47,18 @@ package enum LogChecks {
     }
     if lone.count > 1 {
       result.append(
-        finding(
-          "several-leaders",
+        Finding(
+          log: "logs/several-leaders",
           title: "\(lone.count) nodes became leader, none of them with followers", from: lone))
     } else if case let leaders = nodeLogs.lastingLeaders, leaders.count > 1 {
       result.append(
-        finding(
-          "several-leaders", title: "\(leaders.count) nodes are leaders at the same time",
+        Finding(
+          log: "logs/several-leaders", title: "\(leaders.count) nodes are leaders at the same time",
           from: leaders))
     }
     let disks = nodeLogs.all("raft/configuration-on-disk-alone")
     if Set(disks.flatMap { $0.values["node"] ?? [] }).count > 1 {
-      result.append(finding("separate-states-on-disk", from: disks))
+      result.append(Finding(log: "logs/separate-states-on-disk", from: disks))
     }
     return result
   }
@@ -85,12 +70,12 @@ package enum LogChecks {
     let alone = nodeLogs.all("raft/configured-alone")
     let all = nodeLogs.all("raft/configured-servers") + alone
     if alone.count > 1 {
-      result.append(finding("configured-alone-on-several", from: alone))
+      result.append(Finding(log: "logs/configured-alone-on-several", from: alone))
     }
     let lists = all.compactMap { $0.values["servers"]?.first }
     let members = Set(lists.map { MemberList($0).names })
     if members.count > 1, members.contains(where: { $0.count > 1 }) {
-      result.append(finding("configured-differently", from: all))
+      result.append(Finding(log: "logs/configured-differently", from: all))
     }
     let rpc = nodeLogs.all("raft/rpc-listening")
     let portsOfRPC = Set(rpc.flatMap { $0.values["port"] ?? [] })
@@ -101,8 +86,8 @@ package enum LogChecks {
     let isRaftPortDisputed = portsByName.values.contains { $0.count > 1 }
     if portsOfRPC.count > 1 || isRaftPortDisputed {
       result.append(
-        finding(
-          "raft-ports-differ",
+        Finding(
+          log: "logs/raft-ports-differ",
           title: portsOfRPC.count > 1
             ? "The nodes listen for RAFT requests on different ports"
             : "The nodes disagree about a member's RAFT port",
@@ -120,8 +105,8 @@ package enum LogChecks {
     for (name, nodes) in byName.sorted(by: { $0.key < $1.key })
     where nodes.count > 1 && !name.isEmpty {
       result.append(
-        finding(
-          "name-twice", title: "Two containers call themselves \(name)", from: nodes,
+        Finding(
+          log: "logs/name-twice", title: "Two containers call themselves \(name)", from: nodes,
           values: ["node": [name], "services": nodes.compactMap(\.subject?.name)]))
     }
     for node in named {
@@ -131,8 +116,8 @@ package enum LogChecks {
         !lists.contains(where: { list in own.contains { list.contains("ID:\($0) ") } })
       else { continue }
       result.append(
-        finding(
-          "state-of-other-name", from: [disk, node], about: node.subject,
+        Finding(
+          log: "logs/state-of-other-name", from: [disk, node], about: node.subject,
           values: ["node": own, "old": MemberList.stored(in: lists)],
           fixes: oldName(lists, named, node)))
     }
@@ -160,8 +145,8 @@ package enum LogChecks {
     for failure in nodeLogs.all("gossip/join-failed")
     where failure.count >= 3 && !nodeLogs.served(after: failure) {
       result.append(
-        finding(
-          "join-failed-repeatedly",
+        Finding(
+          log: "logs/join-failed-repeatedly",
           title: "The node fails to join at every start (\(failure.count) times)", from: [failure],
           about: failure.subject, values: failure.values))
     }
@@ -170,7 +155,8 @@ package enum LogChecks {
         let end = log.last, let stamp = configured.last, let overall = nodeLogs.end,
         end.seconds(since: stamp) < 3, overall.seconds(since: end) >= 15
       else { continue }
-      result.append(finding("stalled-in-join", from: [configured], about: configured.subject))
+      result.append(
+        Finding(log: "logs/stalled-in-join", from: [configured], about: configured.subject))
     }
     let errors = [
       "gossip/push-pull-failed", "gossip/ping-failed", "gossip/send-failed", "raft/join-failed",
@@ -179,7 +165,7 @@ package enum LogChecks {
       finding.values.values.joined().contains { $0.contains("127.0.0.1") }
     }
     if !loopback.isEmpty, nodeLogs.services.count > 1 {
-      result.append(finding("peers-at-loopback", from: loopback))
+      result.append(Finding(log: "logs/peers-at-loopback", from: loopback))
     }
     return result
   }
@@ -203,7 +189,7 @@ package enum LogChecks {
     let nonvoters = nodeLogs.all("raft/join-failed-nonvoter")
     let hasNotified = !nodeLogs.all("raft/notified-peers").isEmpty
     if nonvoters.count > 1, !hasNotified, formed.allSatisfy({ nodeLogs.all($0).isEmpty }) {
-      result.append(finding("no-voter-anywhere", from: nonvoters))
+      result.append(Finding(log: "logs/no-voter-anywhere", from: nonvoters))
     }
     let trying = nodeLogs.all("raft/join-failed") + nodeLogs.all("raft/notified-peers")
     let isLong = trying.contains {
@@ -212,11 +198,11 @@ package enum LogChecks {
     if isLong, formed.allSatisfy({ nodeLogs.all($0).isEmpty }),
       nodeLogs.all("raft/state-on-disk").isEmpty
     {
-      result.append(finding("never-bootstrapped", from: trying))
+      result.append(Finding(log: "logs/never-bootstrapped", from: trying))
     }
     let serving = nodeLogs.all("startup/serving")
     if serving.count == nodeLogs.services.count {
-      result.append(finding("all-serving", from: serving))
+      result.append(Finding(log: "logs/all-serving", from: serving))
     }
     return result
   }
@@ -231,7 +217,7 @@ package enum LogChecks {
       let lastFound = found.compactMap(\.last).max(), last > lastFound,
       end.seconds(since: last) < 60
     else { return [] }
-    return [finding("leader-lost-for-good", from: losses)]
+    return [Finding(log: "logs/leader-lost-for-good", from: losses)]
   }
 
   private static func versions(_ nodeLogs: NodeLogs) -> [Finding] {

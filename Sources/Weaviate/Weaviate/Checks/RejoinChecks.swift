@@ -28,11 +28,9 @@ enum RejoinChecks {
     guard !joining.isEmpty else { return [] }
     return [
       Finding(
-        id: "weaviate/rejoin/addresses-in-cycle", kind: .log, severity: .error,
+        log: "rejoin/addresses-in-cycle",
         title: "\(cycle.count) nodes have each other's stored addresses and keep trying to join",
-        proves: "The leader can register none of them, and this does not heal by itself.",
-        count: joining.reduce(0) { $0 + $1.count }, first: joining.compactMap(\.first).min(),
-        last: joining.compactMap(\.last).max(), samples: joining.compactMap(\.samples.first),
+        from: joining, count: joining.map(\.count).reduce(0, +),
         values: ["services": cycle.compactMap(\.subject?.name)])
     ]
   }
@@ -52,16 +50,11 @@ enum RejoinChecks {
     let isMutual = joining.count > 1
     return [
       Finding(
-        id: isMutual ? severalID : "weaviate/rejoin/one-without-end",
-        kind: .log, severity: isMutual ? .error : .warning,
+        log: isMutual ? "rejoin/several-without-end" : "rejoin/one-without-end",
         title: isMutual
-          ? "\(joining.count) nodes have a leader and still ask to join its cluster"
-          : "A node has a leader and still asks to join its cluster",
-        proves: "The leader cannot register them: an address that it stores is another node's "
-          + "now. They exit after RAFT_BOOTSTRAP_TIMEOUT, although they answer until then.",
-        subject: isMutual ? nil : first.subject, count: joining.reduce(0) { $0 + $1.count },
-        first: joining.compactMap(\.first).min(), last: joining.compactMap(\.last).max(),
-        samples: joining.compactMap(\.samples.first),
+          ? "\(joining.count) nodes have a leader and still ask to join its cluster" : nil,
+        from: joining, count: joining.map(\.count).reduce(0, +),
+        about: isMutual ? nil : first.subject,
         values: ["services": joining.compactMap(\.subject?.name).sorted()])
     ]
   }

@@ -60,6 +60,8 @@ package struct HTTPResponse: Equatable, Sendable {
   /// The failure in words; empty when there is a response.
   package var problem: String { failure?.text ?? "" }
 
+  package var isSuccess: Bool { (200..<300).contains(status) }
+
   /// Whether the status is 401 or 403.
   package var isDenied: Bool { status == 401 || status == 403 }
 

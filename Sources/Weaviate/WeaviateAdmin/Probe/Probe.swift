@@ -44,7 +44,7 @@ package struct Probe: Sendable {
       guard removeLeftOver(&report) else { return report }
       if !report.leftOver.isEmpty { written = write() }
     }
-    report.write = ProbeReport.Step(written)
+    report.write = written
     guard written.status != 0 || written.mayHaveArrived else {
       report.stopped = "nothing was written: \(written.problem)"
       return report
@@ -134,8 +134,7 @@ package struct Probe: Sendable {
   /// after ten seconds, and for a record that is not there.
   private func remove(_ report: inout ProbeReport) {
     for attempt in 1...Self.maxDeletions {
-      let response = transport.response(to: record.delete(through: through.base, settings))
-      report.delete = ProbeReport.Step(response)
+      report.delete = transport.response(to: record.delete(through: through.base, settings))
       checkDeletion(&report)
       guard !report.stillOn.isEmpty || report.delete?.isSuccess != true else { return }
       // Without a leader each attempt takes seconds and fails; nothing was written there either.

@@ -116,7 +116,7 @@ private struct Planner {
       throw PlainError("`\(schema.name)` has tenants; name an active one with --tenant")
     }
     // What servers allow for a tenant's name; anything else cannot exist.
-    let isPlain = NodeQuery.isPlain(String(tenant.filter { $0 != "-" && $0 != "." }))
+    let isPlain = TenantList.isPlain(tenant.filter { $0 != "." })
     let state = cluster.views.compactMap { $0.tenantStates[schema.name]?[tenant] }.first
     switch state {
     case "HOT", "ACTIVE":

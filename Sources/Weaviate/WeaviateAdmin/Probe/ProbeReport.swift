@@ -1,23 +1,7 @@
-import Weaviate
+package import Weaviate
 
 /// The result of a probe.
 package struct ProbeReport: Equatable, Sendable {
-  /// The result of one request.
-  package struct Step: Equatable, Sendable {
-    package var status: Int
-    package var seconds: Double
-    /// The server's error message; empty on success.
-    package var message: String
-
-    init(_ response: HTTPResponse) {
-      status = response.status
-      seconds = response.seconds
-      message = (200..<300).contains(response.status) ? "" : response.message
-    }
-
-    package var isSuccess: Bool { (200..<300).contains(status) }
-  }
-
   /// Whether a node shows the record.
   package enum Visibility: Equatable, Sendable {
     /// The node returned the record, this many seconds after the acknowledgement.
@@ -37,11 +21,11 @@ package struct ProbeReport: Equatable, Sendable {
   /// The nodes on which the record of an earlier run was found.
   package var leftOver: [String] = []
   /// nil when nothing was written.
-  package var write: Step?
+  package var write: HTTPResponse?
   /// What each node showed after the write.
   package var afterWrite: [String: Visibility] = [:]
   /// The last deletion.
-  package var delete: Step?
+  package var delete: HTTPResponse?
   /// What each node showed after the deletion.
   package var afterDelete: [String: Visibility] = [:]
   /// Why it ended early; empty when it did not.

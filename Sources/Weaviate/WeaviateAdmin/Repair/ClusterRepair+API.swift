@@ -72,7 +72,7 @@ extension ClusterRepair {
   /// Whether `/v1/.well-known/ready`, or `live`, returns with success.
   func isReady(_ node: RepairNode, _ state: String = "ready") throws -> Bool {
     let request = HTTPRequest(.get, try base(of: node) + "/v1/.well-known/\(state)", timeout: 5)
-    return (200..<300).contains(transport.response(to: request).status)
+    return transport.response(to: request).isSuccess
   }
 
   /// The members that a node sees; empty before 1.25, or if the request fails.

@@ -11,7 +11,7 @@ package struct ClusterChoice {
   /// The services of each cluster, the chosen one first; clusters are never compared.
   package private(set) var clusters: [[String]] = []
   /// The chosen cluster as the compose file has it.
-  package private(set) var members: [WeaviateMember] = []
+  package private(set) var members: [ClusterNode] = []
   private var links: [String: NodeLinks] = [:]
 
   /// Takes the servers from the compose file, else from the containers, else from logs and API.

@@ -7,7 +7,7 @@ import WeaviateAdmin
 ///
 /// A command that cannot work or is not needed stands for a name without a value, so that its step
 /// takes its `otherwise`.
-package struct ClusterCommands {
+struct ClusterCommands {
   let stack: Deployment
   let values: StepValues
   let nodes: [ClusterNode]
@@ -16,22 +16,13 @@ package struct ClusterCommands {
   /// The parts of collections that are known to be lost, which `verify` has to name.
   var lost: [String] = []
 
-  private static let withoutCompose: Set<String> = [
-    "wait", "verify", "rejoin", "fill", "writable", "save", "copy-raft", "repair-shards",
-    "repair-disk",
+  private static let withoutCompose: Set<ClusterVerb> = [
+    .wait, .verify, .rejoin, .fill, .writable, .save, .copyRaft, .repairShards, .repairDisk,
   ]
 
   /// The options of compose that the commands take too.
   private static let composeFlags: Set<String> = [
     "-p", "-f", "--env-file", "--project-directory", "--profile", "--compatibility",
-  ]
-
-  /// The names in steps, without their braces.
-  package static let names: [String] = verbs.map { "cluster:\($0)" }
-  static let verbs: [String] = [
-    "wait", "verify", "up", "start", "restart", "rejoin", "readdress", "fill", "writable", "save",
-    "load", "set-aside", "recover", "copy-raft", "repair-shards", "repair-disk", "rebuild-index",
-    "serve-old", "restore-names", "restore-voters", "copy-credentials", "shrink",
   ]
 
   /// A command line, or the name without a value that stands for it.
@@ -40,32 +31,26 @@ package struct ClusterCommands {
     case lacking(String)
   }
 
-  /// The commands that can work on this stack, by their names.
-  var calls: [String: ClusterCall] {
+  /// Gives each name its command, or else what it stands for.
+  func add(to steps: inout StepValues) {
     let composeOptions = composeOptions
-    return zip(Self.names, Self.verbs).reduce(into: [:]) { calls, entry in
-      guard case .call(let call) = command(entry.1, composeOptions) else { return }
+    for verb in ClusterVerb.allCases {
       // `{cluster:up}` is a whole command, since compose can stand in for it.
-      calls[entry.0] = call.verb == "up" ? call.adding(["--yes"]) : call
-    }
-  }
-
-  /// What each other name stands for.
-  var fallbacks: [String: String] {
-    let composeOptions = composeOptions
-    return zip(Self.names, Self.verbs).reduce(into: [:]) { texts, entry in
-      guard case .lacking(let name) = command(entry.1, composeOptions) else { return }
-      texts[entry.0] = entry.1 == "up" ? "{up-all}" : "{\(name)}"
+      switch command(verb, composeOptions) {
+      case .call(let call):
+        steps.clusterCalls[verb.name] = verb == .up ? call.adding(["--yes"]) : call
+      case .lacking(let name): steps.shell[verb.name] = verb == .up ? "{up-all}" : "{\(name)}"
+      }
     }
   }
 
   /// The command line of a verb; without options if it cannot work on this stack.
-  func line(_ verb: String) -> String {
+  func line(_ verb: ClusterVerb) -> String {
     if case .call(let call) = command(verb, composeOptions), let line = call.line { return line }
-    return "logtriage cluster \(verb)"
+    return "logtriage cluster \(verb.rawValue)"
   }
 
-  private func command(_ verb: String, _ composeOptions: [String]?) -> Command {
+  private func command(_ verb: ClusterVerb, _ composeOptions: [String]?) -> Command {
     let services = nodes.compactMap { stack[$0.service] }
     let isComposed = !services.isEmpty && services.allSatisfy(\.isComposed)
     let containers = services.compactMap(\.container)
@@ -75,14 +60,14 @@ package struct ClusterCommands {
     else { return .lacking("weaviate.no.compose-file") }
     // Voters that lost their services are back when these commands run.
     let grows = values.names["weaviate.lost-voters"] != nil
-    if verb == "readdress" || verb == "up", !grows, values.names["weaviate.together"] == nil {
+    if verb == .readdress || verb == .up, !grows, values.names["weaviate.together"] == nil {
       return .lacking("weaviate.together")
     }
-    if verb == "fill", nodes.count < 2 && !grows || !mayHaveReplicas {
+    if verb == .fill, nodes.count < 2 && !grows || !mayHaveReplicas {
       return .lacking("weaviate.no.replicas")
     }
     let losses: [String] =
-      verb == "verify" ? lost.prefix(5).flatMap { option("--lost", [$0]) ?? [] } : []
+      verb == .verify ? lost.prefix(5).flatMap { option("--lost", [$0]) ?? [] } : []
     return .call(ClusterCall(verb, options + losses))
   }
 

@@ -7,7 +7,7 @@ package import Weaviate
 /// The Weaviate services that are meant to be one cluster, by compose file, inspect or logs.
 package struct ClusterLayout {
   /// The cluster as the compose file has it.
-  private(set) var members: [WeaviateMember] = []
+  private(set) var members: [ClusterNode] = []
   package private(set) var expected: [ExpectedNode] = []
 
   init() {}
@@ -17,20 +17,14 @@ package struct ClusterLayout {
     logged: FindingSet = FindingSet()
   ) {
     members = choice.members
-    let logNames = Dictionary(
-      logged.all("weaviate/raft/node-name").compactMap { finding in
-        finding.subject.flatMap { subject in
-          finding.values["node"]?.last.map { (subject.name, $0) }
-        }
-      }
-    ) { first, _ in first }
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
     expected = (choice.clusters.first ?? []).map { service in
       let member = members.first { $0.service == service }
       let container = containers[service]
+      let named = logged.finding("weaviate/raft/node-name", about: .service(service))
       var node = ExpectedNode(
         service: service,
-        node: container?.variable("CLUSTER_HOSTNAME") ?? member?.node ?? logNames[service]
+        node: container?.variable("CLUSTER_HOSTNAME") ?? member?.name ?? named?.values["node"]?.last
           ?? container?.shortID,
         version: member?.version ?? container.flatMap { ImageReference($0.image).version },
         isRunning: inspections.isEmpty ? nil : container?.state.isRunning ?? false)

@@ -43,10 +43,8 @@ struct ClusterNames {
       mayHaveReplicas: repair?.progress != nil || collections.isEmpty
         || collections.contains { $0.factor > 1 },
       lost: findings.all("weaviate/shards-emptied").flatMap { $0.values["parts"] ?? [] })
-    steps.shell = ClusterShell.texts(wantsKey: steps.apiKey != nil).merging(commands.fallbacks) {
-      $1
-    }
-    steps.clusterCalls = commands.calls
+    steps.shell = ClusterShell.texts(wantsKey: steps.apiKey != nil)
+    commands.add(to: &steps)
     if let files = steps.names["weaviate.damaged.segments"] {
       steps.options["weaviate.segment-options"] = files.filter(ShellWord.isSafe).flatMap {
         ["--segment", $0]
@@ -87,7 +85,7 @@ struct ClusterNames {
     ]
     if let paths = all(nodes, \.dataPath), Set(paths).count == 1 { names["data-path"] = [paths[0]] }
     names.merge(kept(&steps)) { $1 }
-    names.merge(working?.names("sound") ?? [:]) { $1 }
+    for (key, value) in working?.row ?? [:] { names["sound.\(key)"] = value }
     names.merge(collections) { $1 }
     names.merge(damage) { $1 }
     let old = Set(Self.oldNames.flatMap { findings.all($0) }.flatMap { $0.values["old"] ?? [] })

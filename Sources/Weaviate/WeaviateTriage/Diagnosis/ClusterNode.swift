@@ -4,12 +4,14 @@ import StackModel
 import Weaviate
 
 /// One Weaviate node with everything that a command about it needs.
-struct ClusterNode {
-  var service: String
-  /// Its name in the cluster.
-  var name: String?
+package struct ClusterNode: Sendable {
+  package var service: String
+  /// Its name in the cluster, where that is known.
+  package var name: String?
+  /// The version in the tag of its image in the compose file.
+  package var version: String?
   /// The host port of its REST API.
-  var port: String?
+  package var restPort: Int?
   var dataPath: String?
   /// Whether CLUSTER_JOIN is set.
   var hasJoin: Bool
@@ -25,7 +27,7 @@ struct ClusterNode {
       let published = container?.publishedPorts.first { $0.containerPort == "8080/tcp" }?.hostPort
       return ClusterNode(
         service: expected.service, name: expected.node,
-        port: member?.restPort.map(String.init) ?? published,
+        restPort: member?.restPort ?? published.flatMap { Int($0) },
         dataPath: member?.dataPath
           ?? container?.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath),
         hasJoin: member?.hasJoin ?? (container?.variable("CLUSTER_JOIN") != nil),
@@ -36,6 +38,8 @@ struct ClusterNode {
     }
     return nodes
   }
+
+  var port: String? { restPort.map(String.init) }
 
   /// `service:port`.
   var pair: String? { port.map { "\(service):\($0)" } }
@@ -51,13 +55,5 @@ struct ClusterNode {
     row["port"] = port.map { [$0] }
     row["data-path"] = dataPath.map { [$0] }
     return row
-  }
-
-  /// Its values under the names of a role, such as `sound.service`.
-  func names(_ role: String) -> [String: [String]?] {
-    [
-      "\(role).service": [service], "\(role).port": port.map { [$0] },
-      "\(role).data-path": dataPath.map { [$0] },
-    ]
   }
 }

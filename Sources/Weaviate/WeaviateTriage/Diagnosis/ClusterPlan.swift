@@ -25,13 +25,10 @@ struct ClusterPlan {
   /// A remedy as its cause file has it, with the settings and steps that this cluster needs.
   func completed(_ remedy: Remedy) -> Remedy {
     var remedy = nodes.count == 1 ? forSingleNode(remedy) : withMembership(remedy)
-    if remedy.steps.contains(where: {
-      $0.clusterCalls?.contains { $0.verb == "fill" && !$0.arguments.contains("--read") } == true
-    }),
-      (base.products["weaviate"] ?? []).contains(where: {
-        VersionRange("<1.38")?.contains($0) == true
-      })
-    {
+    let calls: [ClusterCall] = remedy.steps.flatMap { $0.clusterCalls ?? [] }
+    let isOff: Bool =
+      base.products["weaviate"]?.contains { VersionRange("<1.38")?.contains($0) == true } ?? false
+    if isOff, calls.contains(where: { $0.verb == .fill && !$0.arguments.contains("--read") }) {
       remedy.title += "; where replicas differ, this switches async replication on permanently"
     }
     return remedy
@@ -41,7 +38,7 @@ struct ClusterPlan {
   private func withMembership(_ remedy: Remedy) -> Remedy {
     let fixes = Self.membershipChecks.flatMap { base.findings.all("compose/weaviate/\($0)") }
       .flatMap(\.fixes)
-    guard let start = remedy.steps.firstIndex(where: { $0.runs("start") }), !fixes.isEmpty else {
+    guard let start = remedy.steps.firstIndex(where: { $0.runs(.start) }), !fixes.isEmpty else {
       return remedy
     }
     var remedy = remedy
@@ -61,7 +58,7 @@ struct ClusterPlan {
   private func fillSettings(_ remedy: Remedy) -> [SettingChange] {
     let variable = "ASYNC_REPLICATION_PROPAGATION_TIMEOUT"
     let versions: [SoftwareVersion] = base.products["weaviate"] ?? []
-    guard remedy.steps.contains(where: { $0.runs("fill") }),
+    guard remedy.steps.contains(where: { $0.runs(.fill) }),
       versions.allSatisfy({ VersionRange(">=1.29")?.contains($0) == true })
     else { return [] }
     return nodes.filter { $0.environment?[variable] == nil }.map {
@@ -75,7 +72,7 @@ struct ClusterPlan {
     guard needed.count > 1, needed[0].kind == .edit, remedy.cause.hasPrefix("weaviate/"),
       remedy.changes.allSatisfy({ $0.service == nodes[0].service }),
       !needed[1].operations.isEmpty, needed[1].operations.allSatisfy({ $0.action == .update }),
-      needed.dropFirst(2).allSatisfy({ $0.runs("verify") })
+      needed.dropFirst(2).allSatisfy({ $0.runs(.verify) })
     else { return remedy }
     let recreation = Remedy.Step(
       "Recreate \(nodes[0].service), with the same volume",
@@ -99,7 +96,7 @@ struct ClusterPlan {
     let indices = remedy.steps.indices.filter {
       remedy.steps[$0].kind == .automatic && remedy.steps[$0].operations.contains(where: startsNode)
     }
-    guard let first = indices.first, let up = base.values.clusterCalls["cluster:up"] else {
+    guard let first = indices.first, let up = base.values.clusterCalls[ClusterVerb.up.name] else {
       return nil
     }
     let own = indices.flatMap { remedy.steps[$0].operations }.filter(startsNode)
@@ -127,7 +124,7 @@ struct ClusterPlan {
     var calls = [up.adding(Self.arguments(all))]
     // A node without CLUSTER_JOIN stays alone, unless a peer starts after it.
     if names.count == 1, base.values.services[names[0]]?["fetcher"] != nil,
-      let rejoin = base.values.clusterCalls["cluster:rejoin"]
+      let rejoin = base.values.clusterCalls[ClusterVerb.rejoin.name]
     {
       calls.append(rejoin.adding(["--yes", names[0]]))
     }
@@ -159,7 +156,7 @@ struct ClusterPlan {
 }
 
 extension Remedy.Step {
-  fileprivate func runs(_ verb: String) -> Bool {
+  fileprivate func runs(_ verb: ClusterVerb) -> Bool {
     clusterCalls?.contains { $0.verb == verb } ?? false
   }
 }

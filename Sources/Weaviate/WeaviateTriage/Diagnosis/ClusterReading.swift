@@ -16,16 +16,11 @@ struct ClusterReading {
     placement = Placement(cluster)
   }
 
-  // MARK: Facts for the texts of causes
-
-  /// Texts for the placeholders `weaviate.…` of causes.
-  func facts(_ layout: ClusterLayout, logged: [SoftwareVersion]) -> [String: String] {
-    var versions = Set(cluster.views.compactMap(\.version) + layout.expected.compactMap(\.version))
+  /// The versions of the nodes, for the texts of causes.
+  func versions(logged: [SoftwareVersion]) -> String {
+    var versions = Set(cluster.views.compactMap(\.version) + cluster.expected.compactMap(\.version))
     if versions.isEmpty { versions = Set(logged.map(\.description)) }
-    return [
-      "weaviate.version": versions.isEmpty
-        ? "version unknown" : versions.sorted().joined(separator: ", ")
-    ]
+    return versions.isEmpty ? "version unknown" : versions.sorted().joined(separator: ", ")
   }
 
   /// Where the nodes' APIs are reached from the host.

@@ -12,8 +12,6 @@ struct NodeContainers {
   private let found: FindingSet
   private let containers: [ContainerInspection]
 
-  /// The id of the finding that ends the warnings about a full disk.
-  static let diskFreedID: String = "weaviate/disk-freed"
   /// The ports for gRPC, metrics and profiling, which say nothing about REST.
   private static let sidePorts: Set<Int> = [50051, 2112, 6060]
   /// The seconds in which nodes are stopped before placeholders start, and settle after they end.
@@ -46,10 +44,6 @@ struct NodeContainers {
 
   private func dataPath(_ container: ContainerInspection) -> String? {
     container.variable("PERSISTENCE_DATA_PATH").map(WeaviateNode.absoluteDataPath)
-  }
-
-  private static func holds(_ folder: String, _ path: String) -> Bool {
-    path.split(separator: "/").starts(with: folder.split(separator: "/"))
   }
 
   // MARK: One container
@@ -135,24 +129,22 @@ struct NodeContainers {
   /// The compose file has the data on a volume, and the container that was made earlier has not.
   private func dataInContainer(_ container: ContainerInspection) -> Finding? {
     let id = "compose/weaviate/data-path-not-on-volume"
-    guard let member = layout.members.first(where: { $0.service == container.service }),
+    guard let written = layout.members.first(where: { $0.service == container.service })?.dataPath,
       found.finding(id, about: .service(container.service)) == nil,
-      let path = dataPath(container), path != member.dataPath,
-      !container.mounts.contains(where: { Self.holds($0.destination, path) })
+      let path = dataPath(container), path != written,
+      !container.mounts.contains(where: { path.isWithin($0.destination) })
     else { return nil }
     var finding = finding(
       id, .warning, "The container keeps its data in \(path), which is not on a volume",
       about: container, kind: .compose,
       values: [
-        "path": [path], "in-container": [path], "mounts": [member.dataPath],
+        "path": [path], "in-container": [path], "mounts": [written],
         "hint": [
-          "The compose file has \(member.dataPath), but the containers are older and still keep "
+          "The compose file has \(written), but the containers are older and still keep "
             + "their data in \(path): `docker compose up -d` would delete it."
         ],
       ])
-    finding.fixes = [
-      .environment(container.service, "PERSISTENCE_DATA_PATH", member.dataPath)
-    ]
+    finding.fixes = [.environment(container.service, "PERSISTENCE_DATA_PATH", written)]
     return finding
   }
 
@@ -180,7 +172,7 @@ struct NodeContainers {
   private var dataOnDisk: Finding? {
     let isMounted = containers.allSatisfy { container in
       guard let path = dataPath(container) else { return false }
-      return container.mounts.contains { $0.type != "tmpfs" && Self.holds($0.destination, path) }
+      return container.mounts.contains { $0.type != "tmpfs" && path.isWithin($0.destination) }
     }
     // Only the compose file says whether a named volume is a tmpfs.
     guard !containers.isEmpty, isMounted, !layout.members.isEmpty,
@@ -200,7 +192,7 @@ struct NodeContainers {
     else { return nil }
     let title = "The disks that were above their limit are below it now"
     return Finding(
-      id: Self.diskFreedID, kind: .api, severity: .info, title: title,
+      id: "weaviate/disk-freed", kind: .api, severity: .info, title: title,
       samples: [Evidence(source: engine.checks.source, text: title)])
   }
 
@@ -208,7 +200,9 @@ struct NodeContainers {
     guard let container = containers.first(where: { .service($0.service) == full.subject }),
       let path = dataPath(container),
       let paths = engine.checks.values.first(where: { $0.container == container.name })?.paths,
-      let mount = paths.keys.filter({ Self.holds($0, path) }).max(by: { $0.count < $1.count }),
+      let mount = paths.keys.filter({ $0 == "/" || path.isWithin($0) }).max(by: {
+        $0.count < $1.count
+      }),
       let space = paths[mount]?.space, space.totalBytes > 0,
       let limit = full.values["limit"]?.compactMap({ Double($0) }).min()
     else { return false }

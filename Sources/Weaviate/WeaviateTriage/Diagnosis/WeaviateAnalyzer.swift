@@ -32,11 +32,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package var name: String { "weaviate" }
   package var composeChecks: CheckList { .all }
-  package var resolutionRules: [String: [String]] {
-    ClusterFindings.endings.merging([NodeContainers.diskFreedID: ["weaviate/disk/set-readonly"]]) {
-      $0 + $1
-    }
-  }
+  package var resolutionRules: [String: [String]] { ClusterFindings.endings }
 
   package mutating func read(
     responses files: [(path: String, bytes: [UInt8])], service: (String, String) -> String?
@@ -166,12 +162,12 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     _ base: inout EvidenceBase, _ findings: FindingSet, _ evidence: StackEvidence
   ) {
     if DeniedAPIAccess.showsState(responses) { base.inputs.insert("api") }
-    base.facts = reading.facts(layout, logged: base.products[name] ?? [])
+    base.facts = ["weaviate.version": reading.versions(logged: base.products[name] ?? [])]
     let commands = ClusterNames(reading, layout, findings, evidence, repair).add(
       to: &base.values, base.stack)
     // The text of a risk can hold facts, but no commands of steps.
-    base.facts["weaviate.readdress"] = commands.line("readdress")
-    base.facts["weaviate.verify"] = commands.line("verify")
+    base.facts["weaviate.readdress"] = commands.line(.readdress)
+    base.facts["weaviate.verify"] = commands.line(.verify)
     // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.values.names["serving"] = readyServices }
     base.values.names["weaviate.endpoints"] = reading.endpoints(layout)

@@ -1,3 +1,4 @@
+import Weaviate
 import Intake
 import Rendering
 package import WeaviateAdmin
@@ -35,7 +36,7 @@ package struct ProbePage {
       lines.append(
         "write at \(report.level.rawValue): "
           + (write.isSuccess ? "acknowledged after" : "refused (\(write.status)) after")
-          + " \(Self.seconds(write.seconds))" + (write.message.isEmpty ? "" : ": \(write.message)"))
+          + " \(Self.seconds(write.seconds))" + (write.isSuccess ? "" : ": \(write.message)"))
     }
     for (node, visibility) in report.afterWrite.sorted(by: { $0.key < $1.key }) {
       let isComplete = report.shownBy.count >= report.replicas
@@ -120,7 +121,7 @@ private struct ProbeDocument: Encodable {
     stopped = report.stopped.isEmpty ? nil : report.stopped
     writeStatus = report.write?.status
     writeSeconds = report.write?.seconds
-    writeMessage = report.write.flatMap { $0.message.isEmpty ? nil : $0.message }
+    writeMessage = report.write.flatMap { $0.isSuccess || $0.message.isEmpty ? nil : $0.message }
     shownAfter = Dictionary(report.shownBy.map { ($0.node, $0.after) }) { first, _ in first }
     deleteStatus = report.delete?.status
     stillOn = report.stillOn

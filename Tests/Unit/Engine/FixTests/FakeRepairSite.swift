@@ -74,7 +74,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     if kind == .movesData {
       remedy.steps.append(Remedy.Step("Check", command: "logtriage cluster verify"))
       remedy.steps[2].isResumable = true
-      remedy.steps[2].clusterCalls = [ClusterCall("verify")]
+      remedy.steps[2].clusterCalls = [ClusterCall(.verify)]
     }
     return remedy
   }

@@ -1,3 +1,4 @@
+import WeaviateTriage
 import YAML
 import BuiltInPatterns
 import Remedies
@@ -5,7 +6,6 @@ import ComposeChecks
 import Diagnosis
 import Findings
 import Rules
-import WeaviateTriage
 
 /// The findings, causes and `{names}` that a cause file may refer to.
 ///
@@ -25,7 +25,7 @@ struct CauseVocabulary {
     findings.formUnion(
       FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.listed("findings"))
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
-    names = Set(Self.listed("names") + StepScope.products + ClusterCommands.names)
+    names = Set(Self.listed("names") + StepScope.products + ClusterVerb.allCases.map(\.name))
     for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
       switch reference.kind {
       case .name: names.insert(Self.withoutRole(reference.text))

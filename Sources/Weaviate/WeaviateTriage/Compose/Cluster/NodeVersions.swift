@@ -9,15 +9,10 @@ extension ClusterChecks {
 
   /// Detects releases that can delete data on a single node (weaviate/weaviate #5971).
   private func wipes(_ node: WeaviateNode) -> Finding? {
-    guard let version = node.version, let patch = version.patch, version.major == 1,
-      let image = node.service.image?.value
+    let repairs = [">=1.25.12 <1.25.20": "1.25.20", ">=1.26.2 <1.26.6": "1.26.6"]
+    guard let version = node.version, let image = node.service.image?.value,
+      let repaired = repairs.first(where: { version.lies(in: VersionRange($0.key)) })?.value
     else { return nil }
-    let repaired: String
-    switch (version.minor, patch) {
-    case (25, 12...19): repaired = "1.25.20"
-    case (26, 2...5): repaired = "1.26.6"
-    default: return nil
-    }
     let wanted = image.ranges(of: version.description).last.map {
       image[..<$0.lowerBound] + repaired + image[$0.upperBound...]
     }
@@ -50,17 +45,10 @@ extension ClusterChecks {
   }
 
   private func knownBad(_ node: WeaviateNode) -> Finding? {
-    guard let version = node.version, let patch = version.patch, version.major == 1 else {
-      return nil
-    }
-    let fixed: String? =
-      switch (version.minor, patch) {
-      case (33, 0...4): "1.33.5"
-      case (34, 0): "1.34.1"
-      case (25, 0): "1.25.1"
-      default: nil
-      }
-    guard let fixed else { return nil }
+    let repairs = ["1.33 <1.33.5": "1.33.5", "1.34.0": "1.34.1", "1.25.0": "1.25.1"]
+    guard let version = node.version,
+      let fixed = repairs.first(where: { version.lies(in: VersionRange($0.key)) })?.value
+    else { return nil }
     return CheckRule("compose/weaviate/known-bad-release").finding(
       .info, node.service, "Release \(version) has known faults that \(fixed) repairs",
       proves: version.minor == 25

@@ -32,9 +32,7 @@ struct WeaviateCluster {
     let nodes = services.compactMap(WeaviateNode.init)
     return NodeLinks.groups(nodes.map(\.links)).map { WeaviateCluster($0.map { nodes[$0] }) }
   }
-}
 
-extension WeaviateCluster {
   /// The index of the node named most in CLUSTER_JOIN; ties go to one that joins nobody, then to
   /// the first.
   private static func founder(among nodes: [WeaviateNode]) -> Int {
@@ -57,9 +55,7 @@ extension WeaviateCluster {
       nodes.enumerated().flatMap { index, node in node.service.hostNames.map { ($0, index) } }
     ) { first, _ in first }
   }
-}
 
-extension WeaviateCluster {
   /// CLUSTER_JOIN as a node should have it: the founder's service and gossip port.
   ///
   /// For the founder itself it is the next node's; nil in a cluster of one.

@@ -38,9 +38,7 @@ extension WeaviateNode {
     if value == nil, service[environment: variable] == nil { return nil }
     return .environment(service.name, variable, value)
   }
-}
 
-extension WeaviateNode {
   var links: NodeLinks {
     let addresses: [String] = service.networks.compactMap {
       service.node[path: ["networks", $0.name, "ipv4_address"]]?.text

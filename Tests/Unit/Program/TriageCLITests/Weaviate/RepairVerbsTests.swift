@@ -1,10 +1,10 @@
+import Diagnosis
 import Testing
 
 @testable import TriageCLI
-@testable import WeaviateTriage
 
 @Suite struct RepairVerbsTests {
   @Test func remediesCanNameEveryRepairCommand() {
-    #expect(ClusterCommands.verbs == CommandRegistry.repairs.map { $0.syntax.name[1] })
+    #expect(Set(ClusterVerb.allCases) == Set(CommandRegistry.repairs.map { $0.verb }))
   }
 }
