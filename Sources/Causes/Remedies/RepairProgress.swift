@@ -113,9 +113,12 @@ package struct RepairProgress {
   /// Drops clients that could not reach their server while it restarted; nil if that was all.
   private func withoutRestartErrors(_ assessment: Assessment) -> Assessment? {
     guard !assessment.causes.isEmpty else { return assessment }
+    // A service that is still down is a fault of its own, however old its last line is.
+    let stopped: [String?] = assessment.services.filter { $0.state == .stopped }.map(\.name)
     var rest = assessment
     rest.causes.removeAll { found in
       found.failureClass?.isAboutPeer == true && !cause.matches(found) && !outlastsRestart(found)
+        && !stopped.contains(found.service)
     }
     return rest.causes.isEmpty ? nil : rest
   }
