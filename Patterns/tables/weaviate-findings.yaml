@@ -288,6 +288,11 @@
   severity: neutral
   title: Every node opened its REST port
 
+- id: weaviate/logs/alone-since-restart
+  severity: error
+  title: The node has found no peer in gossip since its restart
+  proves: It runs, and has no leader and no schema, while the others have both.
+
 - id: weaviate/logs/alone-though-replicated
   severity: error
   title: A node is the only voter of its RAFT cluster, and other nodes share its collections

@@ -9,6 +9,7 @@ evidence:
   - tls/protocol
   - {finding: nginx/upstream-tls-failed, counts: 2}
   - {finding: elasticsearch/plain-to-tls, decisive: true}
+  - {finding: compose/tls-mode-differs, counts: 2}
 requires:
   - tls/plain-peer
   - tls/plain-client
@@ -21,8 +22,12 @@ leads-to:
 explains: [a-stopped-service]
 remedy:
   title: 'Use the scheme that the server expects'
+  apply-fixes-of: [compose/tls-mode-differs]
   steps:
-    - do: 'In the client''s URL, use https:// if the server has TLS and http:// if not. In a database URL, change sslmode or ssl='
+    - do: 'Let the client connect without TLS, which the server does not offer. If that traffic has to be encrypted, give the server a certificate instead'
+      set: {}
+      otherwise:
+        - do: 'In the client''s URL, use https:// if the server has TLS and http:// if not. In a database URL, change sslmode or ssl='
     - do: 'Recreate {service}'
       operation: recreate
 source: 'see the sources of its signatures and checks'

@@ -18,6 +18,10 @@ refuted-by:
     because: other nodes have the collection
   - finding: weaviate/api/no-leader
     because: without a leader the schema cannot be read
+  - finding: weaviate/logs/alone-since-restart
+    because: a node without a leader has not loaded the schema
+  - finding: weaviate/logs/leader-lost-for-good
+    because: without a leader the schema cannot be read
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*

@@ -8,11 +8,15 @@ evidence:
   - {finding: weaviate/request/no-vectorizer, decisive: true}
   - {finding: weaviate/module/vectorizer-not-configured, decisive: true}
   - {finding: weaviate/api/no-vectorizer, decisive: true}
-  - {finding: weaviate/request/module-not-enabled, counts: 0}
+  - {finding: weaviate/request/near-text-unknown, decisive: true}
 requires:
+  - weaviate/request/near-text-unknown
   - weaviate/api/no-vectorizer
   - weaviate/request/no-vectorizer
   - weaviate/module/vectorizer-not-configured
+refuted-by:
+  - finding: weaviate/api/module-not-loaded
+    because: the schema names a module that the node has not loaded
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*
@@ -22,6 +26,11 @@ remedy:
     Deleting a collection deletes its objects. Create the new one under another name, and delete the
     old one only after the import.
   steps:
+    - do: >-
+        See whether /v1/schema names a vectorizer for the collection. If it does, only add that
+        module to ENABLE_MODULES
+      when: [weaviate/request/near-text-unknown]
+      unless: [weaviate/api/no-vectorizer]
     - do: >-
         Let the client compute the vector of the query with the model of the stored vectors, or
         create a collection with a vectorizer and import the objects into it

@@ -12,7 +12,8 @@ evidence:
   - {finding: weaviate/api/counts-differ-by-node, counts: 2}
   - weaviate/api/shard-owner-unknown
   - {finding: compose/weaviate/join-unset-founder, counts: 0}
-requires: [weaviate/api/gossip-differs]
+  - {finding: weaviate/logs/alone-since-restart, decisive: true}
+requires: [weaviate/api/gossip-differs, weaviate/logs/alone-since-restart]
 refuted-by:
   - finding: weaviate/api/several-leaders
     because: the nodes are separate RAFT clusters
@@ -23,7 +24,7 @@ refuted-by:
   - finding: weaviate/api/unreachable
     because: a node is down, and the others differ only in when they noticed
 over-when: [weaviate/api/whole]
-explains: [weaviate/gossip/*, weaviate/raft/*, weaviate/api/node-missing, weaviate/api/alone-in-gossip, weaviate/api/node-unhealthy]
+explains: [weaviate/gossip/*, weaviate/raft/*, weaviate/api/node-missing, weaviate/api/alone-in-gossip, weaviate/api/node-unhealthy, weaviate/request/no-schema]
 confused-with:
   - cause: weaviate/replicas-diverged
     title: diverged replicas
@@ -51,7 +52,12 @@ remedy:
     - do: Start the nodes with the new settings
       command: '{cluster:up}'
       when: [compose/weaviate/join-unset-founder]
+    - do: Give the node that is alone a CLUSTER_JOIN that names a running peer, and recreate it
+      why: without CLUSTER_JOIN, a node stays alone after each restart
+      when: [weaviate/logs/alone-since-restart]
+      unless: [compose/weaviate/join-unset-founder, weaviate/api/gossip-differs]
     - do: Restart the node that the others do not list
+      when: [weaviate/api/gossip-differs]
       for-each: weaviate.missing
       operation: restart
       unless: [compose/weaviate/join-unset-founder]

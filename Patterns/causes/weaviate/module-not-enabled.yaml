@@ -7,12 +7,12 @@ applies-to: weaviate
 evidence:
   - {finding: weaviate/request/module-not-enabled, decisive: true}
   - {finding: compose/weaviate/for-error/module-off, counts: 2}
-  - {finding: weaviate/api/module-not-loaded, counts: 0}
+  - {finding: weaviate/api/module-not-loaded, decisive: true}
+  - {finding: weaviate/request/near-text-unknown, counts: 0}
 requires:
   - weaviate/request/module-not-enabled
-refuted-by:
-  - finding: weaviate/api/no-vectorizer
-    because: the collection has no vectorizer, which no module changes
+  - weaviate/api/module-not-loaded
+leads-to: [weaviate/collection-without-vectorizer]
 explains:
   - weaviate/api/request-failed
   - weaviate/client/*

@@ -63,6 +63,7 @@ rules:
     where:
       action: '^authorize$'
       user: '{user:rest}'
+    unless: [read_cluster, read_nodes, read_replicate, read_tenants]
     proves: The named user has no permission to do this.
     proves-not: That it should be allowed.
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go @v1.32.5
@@ -71,6 +72,22 @@ rules:
         - '{"action":"authorize","component":"RBAC","level":"error","msg":"authorization denied","request_action":"R","time":"2026-01-02T03:04:05Z","user":"anna"}'
       no-match:
         - '{"action":"restapi_management","level":"info","msg":"Serving weaviate at http://[::]:8080","time":"2026-01-02T03:04:05Z"}'
+
+  - id: weaviate/auth/survey-denied
+    title: A key may not see the state of the cluster
+    severity: warning
+    match: 'authorization denied'
+    where:
+      perm: ['^read_cluster$', '^read_nodes$', '^read_replicate$', '^read_tenants$']
+    proves: A caller asked for the nodes, the leader or all shards, as monitors and logtriage do.
+    proves-not: That any work failed. A client that needs the answer logs its own error.
+    source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go @v1.39.0
+    examples:
+      match:
+        - '{"action":"authorize","level":"error","msg":"authorization denied","perm":"read_cluster","resource":"","user":"anna"}'
+        - '{"action":"authorize","level":"error","msg":"authorization denied","perm":"read_tenants","resource":"[Domain: tenants, Collection: Note, Tenant: *]","user":"anna"}'
+      no-match:
+        - '{"action":"authorize","level":"error","msg":"authorization denied","perm":"read_data","resource":"[Domain: data, Collection: Note, Tenant: *, Object: *]","user":"anna"}'
 
   - id: weaviate/auth/forbidden
     title: A caller lacks a permission

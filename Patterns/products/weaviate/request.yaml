@@ -133,7 +133,6 @@ rules:
       - 'no vectorizer found for class'
       - 'Is a generative module enabled'
       - 'the rerank module enabled'
-      - 'Unknown argument {}nearText{} on field'
     in: text
     unless:
       - 'default vectorizer module'
@@ -143,9 +142,22 @@ rules:
       match:
         - 'ERROR POST /v1/schema: status code: 422, error: {"error":[{"message":"vectorizer: no module with name \"text2vec-ollama\" present"}]}'
         - 'ERROR POST /v1/objects: status code: 500, error: {"error":[{"message":"no vectorizer found for class \"Note\""}]}'
-        - 'ERROR query: Unknown argument "nearText" on field "Note" of type "GetObjectsObj".'
       no-match:
         - '{"action":"startup","error":"default vectorizer module: no module with name \"text2vec-cohere\" present","level":"fatal","msg":"invalid config"}'
+
+  - id: weaviate/request/near-text-unknown
+    title: A collection cannot be searched by text
+    severity: warning
+    match: 'Unknown argument {}nearText{} on field'
+    in: text
+    proves: No loaded module is the vectorizer of this collection.
+    proves-not: That a module is missing. A collection without a vectorizer has no nearText with any module.
+    source: weaviate/weaviate usecases/modules @v1.39.0
+    examples:
+      match:
+        - 'ERROR query: Unknown argument "nearText" on field "Note" of type "GetObjectsObj".'
+      no-match:
+        - 'ERROR query: Unknown argument "nearTxt" on field "Note" of type "GetObjectsObj".'
 
   - id: weaviate/request/no-schema
     title: A query was sent to a node without collections

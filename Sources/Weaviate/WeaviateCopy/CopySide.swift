@@ -1,3 +1,4 @@
+import JSON
 import Weaviate
 
 /// One source, or the target, with what it has at the start of a copy.
@@ -20,7 +21,9 @@ final class CopySide {
       "/v1/schema", headers: isSource ? ["consistency: false"] : [])
     collections = try Self.collections(response, of: server)
     aliases = try AliasList(on: server)
-    permissions = try KeyPermissions(on: server)
+    let roles =
+      try server.bearer == nil ? nil : JSONValue(server.optional(KeyPermissions.path).body)
+    permissions = KeyPermissions(roles)
     members = try ClusterMembers(on: server)
   }
 

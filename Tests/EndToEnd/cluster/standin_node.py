@@ -276,7 +276,7 @@ def respond(method, path, query, body, authorization):
         user = (STATIC_USERS | {one["key"]: name for name, one in state.get("users", {}).items()}).get((authorization or "").removeprefix("Bearer "))
         if not user: raise Refusal(401, "unauthorized: invalid api key: invalid token")
         if path == ["users", "own-info"]: return own_info(user)
-        if user != ENV["AUTHORIZATION_RBAC_ROOT_USERS"]: raise Refusal(403, "rbac: authorization, forbidden action")
+        if user != ENV["AUTHORIZATION_RBAC_ROOT_USERS"]: log("authorization denied"); raise Refusal(403, "rbac: authorization, forbidden action")
     if path[0] in ("authz", "users", "aliases"): return access(method, path, body)
     match method, path:
         case "GET", ["replication", "sharding-state"] if HAS_RBAC: raise Refusal(403, f"rbac: invalid domain: {query['collection']}")

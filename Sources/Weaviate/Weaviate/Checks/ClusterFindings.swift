@@ -10,6 +10,8 @@ package enum ClusterFindings {
   /// cluster. Errors that a client or a module's provider causes go on while a node is ready, so
   /// they are not listed.
   package static let endings: [String: [String]] = [
+    // The requests of logtriage itself leave these lines, if its key is that of an application.
+    "weaviate/api/ready": ["weaviate/auth/survey-denied"],
     "weaviate/disk-freed": ["weaviate/disk/set-readonly"],
     "weaviate/api/shards-writable": [
       "weaviate/shard/read-only", "weaviate/shard/read-only-disk",

@@ -25,7 +25,7 @@ package struct CollectionNeeds {
       "ollama-model-missing",
     ]
     return (has(providerErrors) ? endpoints : [])
-      + (has(["module-not-enabled"]) ? unloaded + unvectorized : [])
+      + (has(["module-not-enabled", "near-text-unknown"]) ? unloaded + unvectorized : [])
       + (has(["vector-unknown", "target-vector-required"]) ? vectors : [])
       + (has(["collection-unknown", "no-schema"]) ? [names] : [])
   }
@@ -85,9 +85,7 @@ package struct CollectionNeeds {
 
   /// A collection without a vectorizer has no `nearText`, whichever modules are loaded.
   private var unvectorized: [Finding] {
-    let lines: [Evidence] = logged.all("weaviate/request/module-not-enabled").flatMap(\.samples)
-    guard unloaded.isEmpty, lines.allSatisfy({ $0.text.contains("nearText") }) else { return [] }
-    return mentioned(by: "module-not-enabled").filter(\.vectorizers.isEmpty).map { collection in
+    mentioned(by: "near-text-unknown").filter(\.vectorizers.isEmpty).map { collection in
       finding("no-vectorizer", "\(collection.name) has no vectorizer", [:])
     }
   }

@@ -11,7 +11,9 @@ package enum LogChecks {
   ) -> [Finding] {
     let nodeLogs = NodeLogs(set, logs, leavingOut: others)
     guard !nodeLogs.services.isEmpty else { return [] }
-    let checks = [separateClusters, configurations, names, gossip, bootstrap, leadership, versions]
+    let checks = [
+      separateClusters, configurations, names, gossip, bootstrap, leadership, leftAlone, versions,
+    ]
     return checks.flatMap { check in check(nodeLogs) } + RejoinChecks.findings(nodeLogs)
   }
 
@@ -218,6 +220,23 @@ package enum LogChecks {
       end.seconds(since: last) < 60
     else { return [] }
     return [Finding(log: "logs/leader-lost-for-good", from: losses)]
+  }
+
+  /// A restarted node without a leader, which the leader misses in gossip although both run.
+  private static func leftAlone(_ nodeLogs: NodeLogs) -> [Finding] {
+    let missing: [Finding] = nodeLogs.all("raft/peer-not-in-gossip").filter { line in
+      line.last.flatMap { nodeLogs.end?.seconds(since: $0) } ?? .infinity < 20
+    }
+    let leaders: [Subject?] = nodeLogs.lastingLeaders.map(\.subject)
+    guard leaders.count == 1, missing.contains(where: { leaders.contains($0.subject) }) else {
+      return []
+    }
+    return missing.filter { line in
+      func last(_ name: String) -> Timestamp? { nodeLogs.finding(name, line.subject)?.last }
+      guard let start = last("raft/state-on-disk"), let end = line.last else { return false }
+      // Recent releases find a missing member within a minute.
+      return end.seconds(since: start) > 60 && formed.compactMap(last).allSatisfy { $0 < start }
+    }.map { Finding(log: "logs/alone-since-restart", from: [$0], about: $0.subject) }
   }
 
   private static func versions(_ nodeLogs: NodeLogs) -> [Finding] {

@@ -51,14 +51,7 @@ package struct IndexTest {
   private func isSchemaFiltered() throws(TestResult.Reason) -> Bool {
     guard node.bearer != nil else { return false }
     guard node.secondsLeft > 0 else { throw .tooSlow }
-    let roles: [JSONValue] = (try? node.get("/v1/users/own-info"))?["roles"]?.elements ?? []
-    let readsAll: Bool = roles.contains { role in
-      ["root", "admin", "viewer", "read-only"].contains(role["name"]?.string)
-        || (role["permissions"]?.elements ?? []).contains { permission in
-          permission["collections"]?["collection"]?.string == "*"
-        }
-    }
-    return !roles.isEmpty && !readsAll
+    return !KeyPermissions(try? node.get(KeyPermissions.path)).readsAll("collections")
   }
 }
 

@@ -19,7 +19,7 @@ package struct NodeQuery: Sendable {
   package var indexTestSeconds: Double?
   /// The seconds for comparing the objects of replicas; nil for a part of the timeout.
   package var comparisonSeconds: Double?
-  /// Gives the keys of the nodes that refused a request; it is called at most once.
+  /// Gives the keys of the nodes that refuse `bearer`, or would.
   package var ownKeys: @Sendable ([NodeEndpoint]) -> [NodeEndpoint: String] = { _ in [:] }
   /// Seconds for one response; a server gives up on its peers after 30.
   package var timeout = 15.0
@@ -60,6 +60,7 @@ package struct NodeQuery: Sendable {
     outcome.responses += ready.map(\.saved)
     // A node with status 503 still handles other requests; one without a response is skipped.
     let alive = ready.filter { $0.saved.status != 0 }.map(\.endpoint)
+    acceptedKeys.merge(keysInsteadOfLimitedOne(alive)) { known, _ in known }
     let general: [SavedResponse.APIRequest] = [.meta, .nodes, .statistics, .schema, .schemaLocal]
     var completed = send(
       alive.flatMap { node in
@@ -223,6 +224,17 @@ package struct NodeQuery: Sendable {
       Exchange($0.endpoint, $0.request, bearer: key($0.endpoint))
     }
     for (index, item) in zip(indices, send(again)) { exchanges[index] = item }
+  }
+
+  /// The own keys of the nodes that would deny `bearer`, and log that like the error of a client.
+  private func keysInsteadOfLimitedOne(_ nodes: [NodeEndpoint]) -> [NodeEndpoint: String] {
+    guard bearer != nil else { return [:] }
+    let responses: [HTTPResponse] = transport.send(
+      nodes.map {
+        HTTPRequest(.get, $0.base + KeyPermissions.path, bearer: bearer, timeout: timeout / 5)
+      })
+    let limited = zip(nodes, responses).filter { !KeyPermissions(JSONValue($1.body)).seesCluster }
+    return limited.isEmpty ? [:] : ownKeys(limited.map(\.0))
   }
 
   /// The own key of each node that refused a request, unless that key was sent.

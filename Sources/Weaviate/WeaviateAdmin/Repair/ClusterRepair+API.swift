@@ -36,10 +36,12 @@ extension ClusterRepair {
     let all: [String] = options.keys(node).distinct()
     guard node.hasRBAC, all.count > 1 else { return all }
     if let known = memory.keys.withLock({ $0[node.service] }) { return known }
-    let url: String = try base(of: node) + "/v1/cluster/statistics"
+    let url: String = try base(of: node) + KeyPermissions.path
     let response = transport.response(to: HTTPRequest(.get, url, bearer: all[0], timeout: 60))
     guard !response.isUnavailable else { return all }
-    let ordered: [String] = response.isDenied ? all.dropFirst() + [all[0]] : all
+    let info = JSONValue(response.body)
+    let isFit: Bool = info?["roles"]?.elements.isEmpty == false && KeyPermissions(info).seesCluster
+    let ordered: [String] = isFit ? all : all.dropFirst() + [all[0]]
     memory.keys.withLock { $0[node.service] = ordered }
     return ordered
   }

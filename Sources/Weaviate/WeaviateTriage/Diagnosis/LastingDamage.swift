@@ -1,3 +1,4 @@
+import Diagnosis
 import Basics
 package import Docker
 import Findings
@@ -114,9 +115,12 @@ struct LastingDamage {
 
   /// A kill at the memory limit stands while its damage does: filling the node would kill it again.
   private func unchangedLimit(_ service: String) -> Finding? {
-    guard var kill = seen("container/memory-limit-once-reached", service),
-      found.contains("weaviate/api/counts-differ") || seen("weaviate/api/index-gap", service) != nil
-    else { return nil }
+    guard var kill = seen("container/memory-limit-once-reached", service) else { return nil }
+    let isDamaged: Bool = found.all.contains { finding in
+      finding.kind == .api && finding.severity >= .error
+        && [nil, service].contains(finding.service)
+    }
+    guard isDamaged || !gaps(of: service).isEmpty else { return nil }
     (kill.id, kill.severity) = ("container/memory-limit-reached", .error)
     return kill
   }

@@ -5,7 +5,31 @@ import StackModel
 
 /// Checks a node's command, its published REST port and its lists of API keys.
 extension ClusterChecks {
-  var nodeAccess: [Finding] { eachNode(command, open, keys) }
+  var nodeAccess: [Finding] { eachNode(command, open, keys) + cluster.nodes.flatMap(httpsClients) }
+
+  /// The clients that ask with HTTPS at the port where a node serves plain HTTP, as its image does.
+  private func httpsClients(_ node: WeaviateNode) -> [Finding] {
+    let server: ComposeService = node.service
+    let isAsInImage: Bool = server.command == nil && server.entrypoint == nil
+    guard isAsInImage || server.option("--scheme", joining: true) == "http" else { return [] }
+    return stack.clients(of: server).flatMap { client in
+      stack.connections(of: client).filter { connection in
+        connection.endpoint.scheme == "https" && server.hasHostName(connection.endpoint.host)
+          && connection.requestedPort == node.restPort
+      }.map { connection in
+        let (setting, host) = (connection.host.setting, connection.endpoint.host)
+        let plain: String = setting.text.replacing("https://\(host):", with: "http://\(host):")
+        let isEditable: Bool =
+          client[environment: setting.name]?.origin.kind == .compose && setting.variables.isEmpty
+        return CheckRule("compose/tls-mode-differs").finding(
+          .error, client,
+          "\(setting.name) has https://, and \(server.name) serves plain HTTP there",
+          at: [setting.evidence], values: ["peer": [server.name]],
+          fixes: isEditable && plain != setting.text
+            ? [.environment(client.name, setting.name, plain)] : [])
+      }
+    }
+  }
 
   private func command(_ node: WeaviateNode) -> Finding? {
     guard let words = node.service.command?.value, !words.isEmpty else { return nil }

@@ -45,7 +45,7 @@ extension WeaviateErrorSettings {
   }
 
   private var modulesOff: [Finding] {
-    let errors = errors("request/module-not-enabled")
+    let errors = errors("request/module-not-enabled", "request/near-text-unknown")
     let named = errors.names("module")
     let wanted = named.isEmpty ? self.errors("api/module-not-loaded").names("module") : named
     return nodes(errors).compactMap { enabling(wanted, on: $0, "module-off") }

@@ -170,7 +170,7 @@ private typealias Replica = SimulatedCluster.Replica
   @Test(arguments: [("Faq", true), ("*", false)])
   func aKeyForSomeCollectionsLeavesTheOthersUnknown(pattern: String, isHidden: Bool) {
     let info =
-      #"{"roles":[{"name":"r","permissions":[{"collections":{"collection":"\#(pattern)"}}]}]}"#
+      #"{"roles":[{"name":"r","permissions":[{"action":"read_collections","collections":{"collection":"\#(pattern)"}}]}]}"#
     let nodes = SimulatedCluster([Replica()], bodies: ["/v1/users/own-info": info])
     #expect(readings(nodes).contains { $0.result == .unknown(.hidden) } == isHidden)
   }
