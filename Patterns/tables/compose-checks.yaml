@@ -323,8 +323,10 @@
 # GossipFounder
 - id: compose/weaviate/join-unset-everywhere
   summary: No node of a multi-node cluster has CLUSTER_JOIN, so gossip never unites them.
+  proves: 'A node without it joins nobody; unless another node joins it, it is alone: nodes do not find each other, whatever RAFT_JOIN says.'
 - id: compose/weaviate/join-unset
   summary: A node that nobody joins has no CLUSTER_JOIN, so it stays alone.
+  proves: 'A node without it joins nobody; unless another node joins it, it is alone: nodes do not find each other, whatever RAFT_JOIN says.'
 - id: compose/weaviate/join-self
   summary: CLUSTER_JOIN leads only to the node itself or to nodes that do the same.
   proves: Joining oneself succeeds and changes nothing, so the node forms its own cluster.

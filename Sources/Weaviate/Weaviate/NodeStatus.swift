@@ -14,7 +14,7 @@ package struct NodeStatus: Equatable, Sendable {
     package var queueLength: Int
     package var isCompressed: Bool
     /// nil before 1.24.2; false means that counts are meaningless zeros.
-    var isLoaded: Bool?
+    package var isLoaded: Bool?
     /// The replicas that the shard was assigned to; nil before 1.31.
     var assignedReplicas: Int?
     /// Objects in files: what was written in the last minutes may be missing.

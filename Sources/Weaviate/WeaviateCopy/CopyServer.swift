@@ -129,16 +129,7 @@ struct CopyServer: Sendable {
     }
   }
 
-  /// Sends a request once; the caller decides whether it may be retried.
-  func send(_ method: HTTPRequest.Method, _ path: String, _ body: String) throws(CopyError)
-    -> HTTPResponse
-  {
-    let response = copy.transport.response(to: request(method, path, body))
-    try expectAccess([response])
-    return response
-  }
-
-  /// Posts each body once, concurrently.
+  /// Posts each body once, concurrently; the caller decides whether one may be retried.
   func post(_ bodies: [String], to path: String) throws(CopyError) -> [HTTPResponse] {
     let responses = copy.transport.send(bodies.map { request(.post, path, $0) })
     try expectAccess(responses)

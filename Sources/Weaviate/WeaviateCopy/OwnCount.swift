@@ -11,7 +11,7 @@ package enum OwnCount {
   /// GraphQL may be off, and it refuses a key that may not read all collections.
   static func fetch(_ server: CopyServer, _ partition: CopyPartition) throws(CopyError) -> Int? {
     do {
-      return read(try server.send(.post, "/v1/graphql", query(partition)), partition)
+      return read(try server.post([query(partition)], to: "/v1/graphql")[0], partition)
     } catch {
       guard error.isDenied else { throw error }
       return nil

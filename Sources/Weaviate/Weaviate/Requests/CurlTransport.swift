@@ -24,7 +24,7 @@ struct CurlTransport: NodeTransport {
         attachment: Self.isLong(request.body) ? request.body.map { Array($0.utf8) } : nil,
         timeout: request.timeout + 2,
         maxOutputBytes: request.maxResponseBytes + Self.maxTrailerBytes,
-        group: String(request.host))
+        group: WebAddress(request.url)?.authority ?? "")
     }
     return ProcessBatch(environment: environment).run(jobs).map(Self.response)
   }

@@ -32,12 +32,6 @@ package struct HTTPRequest: Equatable, Sendable {
     self.timeout = timeout
     self.maxResponseBytes = maxResponseBytes
   }
-
-  /// `host:port` of the address; requests to one host are not sent all at once.
-  var host: Substring {
-    let rest = url.firstRange(of: "://").map { url[$0.upperBound...] } ?? url[...]
-    return rest.prefix { $0 != "/" && $0 != "?" }
-  }
 }
 
 /// The response to a request, or the reason why there is none.

@@ -15,7 +15,6 @@ package struct WebTransport: NodeTransport {
   package func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
     let isSecure = requests.map { WebAddress($0.url)?.isSecure == true }
     guard isSecure.contains(true) else { return plain.send(requests) }
-    guard isSecure.contains(false) else { return secure.send(requests) }
     var responses = Array(repeating: HTTPResponse(status: 0), count: requests.count)
     for (wanted, transport) in [(false, plain), (true, secure)] as [(Bool, any NodeTransport)] {
       let indices = requests.indices.filter { isSecure[$0] == wanted }

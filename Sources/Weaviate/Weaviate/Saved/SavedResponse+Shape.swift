@@ -90,8 +90,7 @@ extension SavedResponse {
     guard var request = APIRequest(key: address) else { return nil }
     if request == .schema, isLocal { request = .schemaLocal }
     let named = item["node"]?.string ?? item["service"]?.string ?? item["via"]?.string
-    let host = HTTPRequest(.get, address).host
-    let service = named ?? (address.contains("://") ? String(host) : words.service)
+    let service: String = named ?? WebAddress(address)?.authority ?? words.service
     return part(item, request, service, path)
   }
 

@@ -119,7 +119,7 @@ extension ClusterRepair {
     } else if let reason = reasons.first {
       verdict.next = "\(reason.advice) `\(command("verify"))`"
     }
-    if let note = journal.leftNote(command: command("serve-old --yes", journal.aside)) {
+    if let note = journal.leftNote(command: command("serve-old --yes")) {
       verdict.shortfalls.append(note)
     }
   }

@@ -139,10 +139,8 @@ final class OldData {
       return false
     }
     let list = JSONValue(try repair.send(node, "/v1/nodes/\(name)?output=verbose").body)
-    let shards: [JSONValue] = (list?["nodes"]?.elements ?? []).flatMap {
-      $0["shards"]?.elements ?? []
-    }
-    return !shards.isEmpty && shards.allSatisfy { $0["loaded"]?.bool == true }
+    let shards: [NodeStatus.Shard] = NodeStatus.all(in: list).flatMap { $0.shards ?? [] }
+    return !shards.isEmpty && shards.allSatisfy { $0.isLoaded == true }
   }
 
   // MARK: Collections that cannot be listed

@@ -41,18 +41,14 @@ struct RecoveryRounds {
     tried.formUnion(gone)
     var served: [ShardCopy] = []
     for source in sources {
+      try source.open()
+      if recovery.isShared { slots[source.owner.service] = try source.slots() }
+      try source.recordSettings()
+      try repair.recordShardsNeverStored(asking: source.node, owners: [source.owner])
       if recovery.isShared {
-        try source.open()
-        slots[source.owner.service] = try source.slots()
-        try source.recordSettings()
-        try repair.recordShardsNeverStored(asking: source.node, owners: [source.owner])
         source.close()
         served += try gather(into: source, from: unsettled, usesAnySlot: false)
-      }
-      try source.open()
-      if !recovery.isShared {
-        try source.recordSettings()
-        try repair.recordShardsNeverStored(asking: source.node, owners: [source.owner])
+        try source.open()
       }
       try source.makeReadable(orphans: recovery.hasOrphans, target: target)
       slots[source.owner.service] = try source.slots()

@@ -82,16 +82,11 @@ package struct RepairJournal: Equatable, Sendable {
     return gap.missing <= unmended[gap.name] ?? 0 || !gap.hasRebuild && !hasReplica
   }
 
-  /// Where the data is that was left on purpose, and how to read it; nil without any.
-  package var leftNote: String? {
-    leftNote(command: "logtriage cluster serve-old --yes \(ClusterRepair.shellLine(aside))")
-  }
-
-  /// The same with a command that has the options of the stack.
-  package func leftNote(command: String) -> String? {
+  /// Where the data is that was left on purpose, and the command that serves it; nil without any.
+  package func leftNote(command: String = "logtriage cluster serve-old --yes") -> String? {
     guard !left.isEmpty else { return nil }
     return "old objects of \(left.joined(separator: ", ")) were left in the volumes; "
-      + "`\(command)` serves them"
+      + "`\(command) \(ClusterRepair.shellLine(aside))` serves them"
   }
 
   /// Whether a collection, given by its name or its folder, is left in the old data.

@@ -120,9 +120,8 @@ struct ObjectWriter {
     var backoff = CopyServer.Backoff()
     var tries = 0
     while !waiting.isEmpty {
-      let response = try target.send(
-        .post, "/v1/batch/objects?consistency_level=ALL",
-        StoredObject.batch(waiting.map(\.replacement.withoutReferences), in: partition))
+      let batch = StoredObject.batch(waiting.map(\.replacement.withoutReferences), in: partition)
+      let response = try target.post([batch], to: "/v1/batch/objects?consistency_level=ALL")[0]
       if response.status == 200, let result = BatchResult(response.body, count: waiting.count) {
         let transient = try record(result, of: waiting)
         guard let message = transient.first?.message else { return }

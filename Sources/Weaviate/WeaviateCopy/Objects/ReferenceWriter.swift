@@ -70,7 +70,7 @@ struct ReferenceWriter {
     let start = Beacon(collection: partition.collection, id: object.id).text + "/" + property
     let body = JSONOutput.array(
       list.map { .members(["from": .string(start), "to": .string($0.text)]) })
-    let response = try target.send(.post, "/v1/batch/references?consistency_level=ALL", body.line)
+    let response = try target.post([body.line], to: "/v1/batch/references?consistency_level=ALL")[0]
     let failures = BatchResult(response.body, count: list.count)?.failures ?? [response.message]
     return failures.compactMap { $0 }.first
   }

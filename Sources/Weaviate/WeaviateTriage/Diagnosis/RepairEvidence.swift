@@ -14,8 +14,6 @@ package struct RepairEvidence: Sendable {
   var causeID: String? { unreadable == nil ? journal.causeID : "weaviate/journal-unreadable" }
   /// The clients that wait for the end of a rebuild.
   var pausedClients: Set<String> { journal.rebuilding.isEmpty ? [] : Set(journal.clients.values) }
-  /// The sentence on data that was left on purpose, with the command that serves it.
-  var leftNote: String? { journal.leftNote }
 
   /// The progress in a journal, or the fact that it cannot be read, as a response.
   package static func response(of bytes: [UInt8], named name: String, service: String)

@@ -114,7 +114,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     caveats = ["index-unproven", "compression-shared"].compactMap { name in
       findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
     }
-    if let left = repair?.leftNote { caveats.append("The \(left).") }
+    if let left = repair?.journal.leftNote() { caveats.append("The \(left).") }
     if !secure.allSatisfy(respondingServices.contains) {
       caveats.append(
         "The HTTPS API of \(secure.listed(max: 3)) was not asked; `logtriage cluster --node URL` "

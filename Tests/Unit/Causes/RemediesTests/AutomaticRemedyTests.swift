@@ -144,6 +144,17 @@ import Testing
     #expect(outcomes == [nil, outcome])
   }
 
+  @Test(arguments: [(true, RepairProgress.Outcome.otherFault), (false, .notShownYet)])
+  func aServiceThatStaysDownIsNoErrorOfTheRestart(isDown: Bool, outcome: RepairProgress.Outcome) {
+    var cause = FoundCause(
+      id: "c/d", confidence: .likely, title: "", explanation: "", last: Timestamp(nanoseconds: 0))
+    (cause.service, cause.failureClass) = ("job", .connectionRefused)
+    var faulty = Assessment(verdict: .faulty, summary: "", causes: [cause])
+    faulty.services = [ServiceStatus(name: "job", state: isDown ? .stopped : .failing, reason: "")]
+    var progress = Self.progress(timeout: 60)
+    #expect(progress.observe(faulty, after: 60) == outcome)
+  }
+
   @Test func aCrashLoopIsNotRepaired() {
     #expect(Self.outcome([.faulty, .healthy]) == .notRepaired)
   }

@@ -20,7 +20,7 @@ private final class CountingNodes: NodeTransport {
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] { requests.map(respond) }
 
   private func respond(_ request: HTTPRequest) -> HTTPResponse {
-    let node = String(request.host)
+    let node = WebAddress(request.url)?.authority ?? ""
     if request.url.hasSuffix("ready") { return HTTPResponse(status: 200) }
     guard let count = counts.withLock({ $0[node]?.first }) else {
       timedOut.withLock { $0 += 1 }

@@ -166,6 +166,15 @@ struct NodeQueryTests {
     #expect(!sent.contains { $0.headers["authorization"]?.contains("of-") == true })
   }
 
+  @Test(arguments: [("reader", "of-"), ("viewer", "k3y")])
+  func `A key is not sent where its roles would have it denied`(role: String, key: String) throws {
+    let info = #"{"roles":[{"name":"\#(role)","permissions":[{"action":"read_data"}]}]}"#
+    let sent = try query(key: "k3y", hasOwnKeys: true) { _, request in
+      request.path == KeyPermissions.path ? .init(200, text: info) : nil
+    }.cluster.requests.filter { $0.path == "/v1/cluster/statistics" }
+    #expect(sent.map { $0.headers["authorization"]?.contains(key) } == [true, true, true])
+  }
+
   // MARK: What is queried
 
   @Test func `Nothing that changes anything is sent`() throws {

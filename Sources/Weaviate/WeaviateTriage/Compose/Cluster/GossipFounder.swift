@@ -10,7 +10,10 @@ extension ClusterChecks {
     guard cluster.nodes.allSatisfy({ $0.setting("CLUSTER_JOIN") == nil }) else {
       return alone + founder
     }
-    return cluster.nodes.dropFirst().map { unset($0, isEverywhere: true) }
+    return cluster.nodes.dropFirst().map { node in
+      wrongJoin(
+        "compose/weaviate/join-unset-everywhere", node, "CLUSTER_JOIN is not set on any node")
+    }
   }
 
   /// Nodes outside the founder's gossip group although all their CLUSTER_JOIN entries are valid.
@@ -29,27 +32,23 @@ extension ClusterChecks {
     let apart = nodes.indices.filter { groups.representative(of: $0) != founders }
     return apart.map { index in
       nodes[index].setting("CLUSTER_JOIN") == nil
-        ? unset(nodes[index], isEverywhere: false) : selfOnly(nodes[index])
+        ? wrongJoin("compose/weaviate/join-unset", nodes[index], "CLUSTER_JOIN is not set")
+        : wrongJoin(
+          "compose/weaviate/join-self", nodes[index],
+          "CLUSTER_JOIN leads to no node of the rest of the cluster")
     }
   }
 
-  private func unset(_ node: WeaviateNode, isEverywhere: Bool) -> Finding {
-    let wanted = cluster.wantedJoin(of: node)
-    let id = isEverywhere ? "compose/weaviate/join-unset-everywhere" : "compose/weaviate/join-unset"
+  /// A finding about the CLUSTER_JOIN of a node, with the change that lets it join the founder.
+  func wrongJoin(
+    _ id: String, _ node: WeaviateNode, _ title: String, also: Evidence? = nil,
+    values: [String: [String]]? = nil
+  ) -> Finding {
+    let wanted: String? = cluster.wantedJoin(of: node)
     return CheckRule(id).finding(
-      .error, node.service,
-      "CLUSTER_JOIN is not set" + (isEverywhere ? " on any node" : ""),
-      proves: "A node without it joins nobody; unless another node joins it, it is alone: nodes do "
-        + "not find each other, whatever RAFT_JOIN says.",
-      at: [node.hostnameEvidence], values: ["wanted": wanted.map { [$0] } ?? []],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
-  }
-
-  private func selfOnly(_ node: WeaviateNode) -> Finding {
-    let wanted = cluster.wantedJoin(of: node)
-    return CheckRule("compose/weaviate/join-self").finding(
-      .error, node.service, "CLUSTER_JOIN leads to no node of the rest of the cluster",
-      at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["wanted": wanted.map { [$0] } ?? []],
+      .error, node.service, title,
+      at: [node.setting("CLUSTER_JOIN")?.evidence ?? node.hostnameEvidence, also],
+      values: values ?? ["wanted": wanted.map { [$0] } ?? []],
       fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 

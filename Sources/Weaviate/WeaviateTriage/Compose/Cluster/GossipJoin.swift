@@ -11,7 +11,8 @@ extension ClusterChecks {
   private func findings(_ node: WeaviateNode) -> [Finding] {
     guard let setting = node.setting("CLUSTER_JOIN") else { return [] }
     if let bad = setting.list.first(where: Self.isMalformed) {
-      return [malformed(node, bad)]
+      let title = "CLUSTER_JOIN has an entry that is not host:port: \"\(bad)\""
+      return [wrongJoin("compose/weaviate/join-malformed", node, title, values: ["entry": [bad]])]
     }
     let problems = node.joinEntries.map { problem($0, node) }
     let found = problems.compactMap { $0 }
@@ -33,20 +34,16 @@ extension ClusterChecks {
       })
   }
 
-  private func malformed(_ node: WeaviateNode, _ entry: String) -> Finding {
-    let wanted = cluster.wantedJoin(of: node)
-    return CheckRule("compose/weaviate/join-malformed").finding(
-      .error, node.service, "CLUSTER_JOIN has an entry that is not host:port: \"\(entry)\"",
-      at: [node.setting("CLUSTER_JOIN")?.evidence], values: ["entry": [entry]],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
-  }
-
   private func problem(_ entry: GossipEntry, _ node: WeaviateNode) -> Finding? {
     guard let target = stack.service(called: entry.host, by: node.service) else {
       return unknownHost(entry, node)
     }
     guard let peer = cluster.node(of: target) else {
-      return WeaviateNode(target) == nil ? otherProduct(entry, node, target) : nil
+      guard WeaviateNode(target) == nil else { return nil }
+      return wrongJoin(
+        "compose/weaviate/join-host-other-product", node,
+        "CLUSTER_JOIN names \(entry.host), which runs no Weaviate", also: target.evidence,
+        values: ["host": [entry.host]])
     }
     guard let gossip = peer.gossipPort, let used = entry.port ?? node.gossipPort, used != gossip
     else { return nil }
@@ -75,17 +72,6 @@ extension ClusterChecks {
       at: [node.setting("CLUSTER_JOIN")?.evidence, intended?.service.evidence],
       values: ["host": [entry.host], "wanted": wanted.map { [$0] } ?? []],
       fixes: wanted.map { replacing(entry, with: $0, node) } ?? [])
-  }
-
-  private func otherProduct(_ entry: GossipEntry, _ node: WeaviateNode, _ target: ComposeService)
-    -> Finding
-  {
-    let wanted = cluster.wantedJoin(of: node)
-    return CheckRule("compose/weaviate/join-host-other-product").finding(
-      .error, node.service, "CLUSTER_JOIN names \(entry.host), which runs no Weaviate",
-      at: [node.setting("CLUSTER_JOIN")?.evidence, target.evidence],
-      values: ["host": [entry.host]],
-      fixes: [wanted.flatMap { node.change("CLUSTER_JOIN", to: $0) }])
   }
 
   private func replacing(

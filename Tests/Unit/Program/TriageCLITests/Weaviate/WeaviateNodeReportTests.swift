@@ -92,6 +92,68 @@ import Testing
     #expect(cause?["id"] as? String == (isLost ? "weaviate/objects-lost" : nil))
   }
 
+  private static func firstCause(_ stack: MadeStack) throws -> String? {
+    (try stack.json()["causes"] as? [[String: Any]])?.first?["id"] as? String
+  }
+
+  @Test(arguments: [("read_nodes", false), ("create_data", true)])
+  func aDeniedQuestionAboutTheClusterBlamesNoClient(later: String, isFault: Bool) throws {
+    var stack = Self.countingStack()
+    for second in 30...60 {
+      stack.log(
+        "node", at: second,
+        #"{"action":"authorize","level":"error","msg":"authorization denied","user":"ann","#
+          + #""perm":"\#(second < 40 ? "read_cluster" : later)"}"#)
+    }
+    #expect(try (stack.verdict() == "FAULTY") == isFault)
+    #expect(try Self.firstCause(stack) == (isFault ? "weaviate/permission-missing" : nil))
+  }
+
+  @Test(arguments: [
+    (nil, "collection-without-vectorizer"), ("text2vec-ollama", "module-not-enabled"),
+  ])
+  func anUnknownNearTextBlamesOnlyAModuleThatTheSchemaNames(module: String?, cause: String) throws {
+    var stack = Self.countingStack()
+    stack.files["api/node/schema-local.json"] = module.map {
+      #"{"classes":[{"class":"Article","vectorizer":"\#($0)"}]}"#
+    }
+    for second in 30...60 {
+      stack.log("node", at: second, #"ERROR Unknown argument "nearText" on field "Article""#)
+    }
+    #expect(try Self.firstCause(stack) == "weaviate/\(cause)")
+  }
+
+  @Test(arguments: [(200, true), (50, false)])
+  func aRestartedNodeIsAloneOnlyWhileItRuns(end: Int, isAlone: Bool) throws {
+    var stack = MadeStack()
+    for node in ["one", "two"] { stack.add(node, image: "\(Self.image):1.32.5") }
+    stack.log("two", at: 5, #"{"action":"raft","level":"info","msg":"entering leader state"}"#)
+    stack.log("one", at: 10, #"{"hasState":true,"level":"info","msg":"raft init"}"#)
+    let line =
+      #"{"action":"raft","level":"error","msg":"dial tcp: address 99999999: invalid port"}"#
+    for second in stride(from: 20, through: 200, by: 10) {
+      for node in second <= end ? ["one", "two"] : ["two"] { stack.log(node, at: second, line) }
+    }
+    #expect(try (Self.firstCause(stack) == "weaviate/gossip-split") == isAlone)
+  }
+
+  @Test(arguments: [("http", true), ("https, --tls-port, '8080'", false)])
+  func aClientLosesHTTPSOnlyWhereTheNodeHasNone(scheme: String, isEdited: Bool) throws {
+    var stack = MadeStack()
+    stack.add("api")
+    stack.add("node", image: "\(Self.image):1.39.0")
+    stack.files["compose.yaml"] = """
+      services:
+        api: {image: shop, environment: {SEARCH_URL: 'https://node:8080'}}
+        node: {image: '\(Self.image):1.39.0', command: [--host, 0.0.0.0, --scheme, \(scheme)]}
+
+      """
+    for second in 30...60 {
+      stack.log("api", at: second, "ERROR [SSL: WRONG_VERSION_NUMBER] wrong version number")
+    }
+    #expect(try stack.report().contains("http://node:8080") == isEdited)
+  }
+
   @Test(arguments: [true, false])
   func aQuotedShardErrorEndsWhenAllCollectionsCanBeCounted(isCounted: Bool) throws {
     var stack = Self.countingStack()
