@@ -54,13 +54,19 @@ struct ComposeOutput: CauseSource {
       candidate = Candidate(
         .imageMissing, "The image \(name) cannot be pulled", failureClass: .engine)
       candidate.advise(stack.advice.correctPulledImage)
-      let images = (stack.project?.services ?? []).compactMap(\.image)
-      let wanted = ImageReference(name).repository
-      if let image = images.first(where: { ImageReference($0.value).repository == wanted }) {
-        let written = stack.line(image.origin.line, of: image.origin.file)
-        candidate.mark(image.value, in: written, "the registry lacks this image, or needs a login")
-        return candidate
+      // `docker run` takes any stray word for the image, and Compose builds what it cannot pull.
+      guard let project = stack.project else {
+        if line.text.hasPrefix("docker: ") { return nil }
+        break
       }
+      let images = project.services.filter { $0.build == nil }.compactMap(\.image)
+      let wanted = ImageReference(name).repository
+      guard let image = images.first(where: { ImageReference($0.value).repository == wanted })
+      else { return nil }
+      candidate.mark(
+        image.value, in: stack.line(at: image.origin),
+        "the registry lacks this image, or needs a login")
+      return candidate
     default: return nil
     }
     candidate.quote(line)

@@ -88,6 +88,8 @@ package final class ObservedStack {
     )
   }
 
+  func line(at origin: SettingOrigin) -> Evidence { line(origin.line, of: origin.file) }
+
   /// The words that start a service without a container; they replace none of its dependencies.
   package func starting(_ service: String) -> [String] {
     let isAlone = containers.isEmpty || project?[service: service]?.dependencies.isEmpty == true

@@ -80,10 +80,15 @@ struct ChangeFacts {
     return isNamed || mistake == .provenSpelling && !isAboutOther
   }
 
-  /// Whether the service rejects a typing error in the new text; one in the old text was corrected.
+  /// Whether the service fails at the new spelling or syntax, and was never seen to fail with the former.
+  ///
+  /// The number of a line is no proof: its spelling may have been corrected, and its value be wrong.
   var isRejectedTypingError: Bool {
-    change.mistake != nil && distance == .own && shown.commit == nil && !isAfterLastError
-      && (namedLine != nil || change.mistake == .syntax) && isNamed
+    guard let mistake = change.mistake, distance == .own, shown.commit == nil, !isAfterLastError,
+      failure.isFailing || failure.isDeviation, !failure.isErrorUsual, !hasEndedAnError,
+      change.failedBefore?.contains(failure.root) != true
+    else { return false }
+    return mistake == .syntax ? isNamed : !namedWords.isDisjoint(with: change.words(isAdded: true))
   }
 
   /// Tables that are missing after a change of storage are in the former place.

@@ -70,6 +70,7 @@ enum ChangeTable {
     var suspect = SuspectedChanges.Suspect(
       change: facts.change, line: facts.namedLine, isMistake: facts.isTypingError)
     if case .linked(let link) = relation { suspect.link = link }
+    suspect.hadWorked = facts.wasFormerGood
     if !facts.isOfGit {
       suspect.change.shown.isFormerInDoubt = !facts.wasFormerGood
       suspect.change.shown.isCleared = facts.hasSucceeded && facts.change.succeeded != nil

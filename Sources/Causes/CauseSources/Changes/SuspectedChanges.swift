@@ -15,6 +15,8 @@ package struct SuspectedChanges: CauseSource {
     var line: Int?
     /// Whether it is a typing error, so that the former text is what the user meant.
     var isMistake: Bool = false
+    /// Whether the service did work with the former text; only then can the change have broken it.
+    var hadWorked: Bool = false
   }
 
   let stack: ObservedStack
@@ -31,10 +33,12 @@ package struct SuspectedChanges: CauseSource {
       // Where the error does not name a change, all that is known is the order of the two.
       let changes =
         linked.count == 1 ? "the change of \(first.shown.place)" : "\(linked.count) changes"
+      let isConfirmed = first.link == .named && first.hadWorked
       let title =
-        first.link == .named
-        ? "The change of \(first.shown.place) broke it" : "It has failed since \(changes)"
-      let isConfirmed = first.link == .named && first.change.shown.workedUntil != nil
+        isConfirmed
+        ? "The change of \(first.shown.place) broke it"
+        : first.hadWorked
+          ? "It has failed since \(changes)" : "It rejects a typing error in \(first.shown.place)"
       var candidate = Candidate(
         .changed, title, link: first.link, service: root,
         confidence: isConfirmed ? .confirmed : .likely, failureClass: symptoms.classes.first)

@@ -91,6 +91,23 @@ import Testing
     #expect(!isBlamed { _, failure in failure.onset = Self.time(5) })
   }
 
+  @Test func withoutAGoodStateOnlyARejectedSpellingIsACause() {
+    func suspect(_ error: String, failedBefore: [String] = [], isFailing: Bool = true)
+      -> SuspectedChanges.Suspect?
+    {
+      ChangeTable.suspect(
+        Self.facts { change, failure in
+          (change.mistake, change.failedBefore) = (.spelling, failedBefore)
+          (failure.error, failure.hasWorked, failure.isFailing) = (error, false, isFailing)
+        })
+    }
+    let error = "unknown word backoff_time"
+    #expect(suspect(error)?.link == .named && suspect(error)?.hadWorked == false)
+    #expect(suspect("bad value in app.conf:3")?.link == nil)
+    #expect(suspect(error, failedBefore: ["api"])?.link == nil)
+    #expect(suspect(error, isFailing: false)?.link == nil)
+  }
+
   @Test func anEditAfterTheFirstRefusalIsAnAttemptedRepair() {
     let facts = Self.facts { _, failure in failure.refusedSince = Self.time(40) }
     #expect(ChangeTable.row(for: facts).relation == .hint)

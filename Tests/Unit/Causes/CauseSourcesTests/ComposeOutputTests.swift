@@ -21,6 +21,13 @@ import Testing
     #expect(causes(Self.noNetwork) == ["The external network edge does not exist"])
   }
 
+  @Test(arguments: [("image: shop", 1), ("image: till", 0), ("image: shop, build: .", 0)])
+  func onlyAnImageThatTheProjectPullsIsMissing(service: String, count: Int) {
+    var stack = SourceStack("api: {\(service)}")
+    stack.fail("api", "pull access denied for shop, repository does not exist", .engine)
+    #expect(stack.causes { ComposeOutput(stack: $0) }.count == count)
+  }
+
   @Test func aContainerShowsALaterState() {
     #expect(causes(Self.noNetwork, hasContainer: true) == [])
   }
