@@ -242,8 +242,8 @@ let package = Package(
     module(
       "Program/TriageKit",
       [
-        "Analysis", "Basics", "Diagnosis", "Essentials", "Findings", "Intake", "Platform",
-        "Rendering", "ReportModel", "Rules", "WeaviateTriage",
+        "Analysis", "Basics", "Collecting", "Diagnosis", "Essentials", "Findings", "Intake",
+        "Platform", "Rendering", "ReportModel", "Rules", "WeaviateTriage",
       ]),
     module(
       "Program/TriageCLI",

@@ -1,6 +1,7 @@
-import Basics
-import Essentials
 import Analysis
+import Basics
+import Collecting
+import Essentials
 import Intake
 import Platform
 import Rendering
@@ -26,6 +27,8 @@ public struct Analyzer: Sendable {
     /// The folder is looked for in or beside the inputs, else in the current folder. It comes with
     /// the input, so the commands in its fixes are not trusted: show them, and do not run them.
     public var usesProjectRules: Bool = false
+    /// The folder of a compose project, whose files are read too if the logs lie in it and fit its services.
+    public var projectFolder: String?
     /// Whether the HTML holds the log lines around each outage, for which the logs are read twice.
     public var includesLogLines: Bool = false
 
@@ -74,7 +77,7 @@ public struct Analyzer: Sendable {
   ///
   /// - Parameters:
   ///   - paths: Logs, compose files, saved `docker inspect` output, or folders and bundles of them.
-  ///   - options: Redaction, what to ignore, and whether to read `.logtriage`.
+  ///   - options: Redaction, what to ignore, and what to read of a project.
   ///   - progress: Is called from several threads while logs are read.
   /// - Returns: The report. Inputs that are damaged in part are named in its `problems`.
   /// - Throws: ``TriageError/noEvidence(_:)`` or ``TriageError/cancelled``.
@@ -107,7 +110,11 @@ public struct Analyzer: Sendable {
     analysis.isCancelled = { cancellation.isRequested.load(ordering: .relaxed) }
     analysis.progress = { progress?(Progress(bytesRead: $0.read, totalBytes: $0.total)) }
     do {
-      let reading = try knowledge.analyze(paths, analysis, product: WeaviateAnalyzer())
+      let inputs = options.projectFolder.map { folder in
+        SavedLogProject.sources(paths, [ReadableFolders.variable: folder], in: folder)
+      }
+      let reading = try knowledge.analyze(
+        inputs ?? paths.map(EvidenceSource.path), analysis, product: WeaviateAnalyzer())
       var redaction = OutputRedaction(
         isOn: options.redacts, hidesAddresses: options.redactsAddresses)
       redaction.learn(from: reading)

@@ -20,6 +20,7 @@ package struct SavedLogProject {
     let named = paths.map(EvidenceSource.path)
     guard paths.allSatisfy({ FileSystem.kind(of: $0) == .file }),
       let choice = ProjectChoice(from: start, environment),
+      ReadableFolders(environment).contains(choice.folder),
       paths.allSatisfy({ FolderProject.resolved($0).isWithin(choice.folder) }),
       !paths.contains(where: { path in [".tar", ".tgz", ".zip"].contains { path.contains($0) } }),
       case let intake = EvidenceIntake(named),

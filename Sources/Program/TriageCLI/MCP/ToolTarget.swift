@@ -82,8 +82,10 @@ struct ToolTarget {
       warnings.append("the project's files are outside of the server's folders and were not read")
     }
     func answer(_ live: CollectedStack?) throws -> ToolAnswer {
-      let source = live.map(EvidenceSource.collected) ?? .path(operand)
-      var bundle = try knowledge.analyze([source], terminal: terminal)
+      let sources =
+        live.map { [EvidenceSource.collected($0)] }
+        ?? SavedLogProject.sources([operand], terminal.environment, in: operand.folderPrefix)
+      var bundle = try knowledge.analyze(sources, terminal: terminal)
       if live != nil, isInsideFolders {
         bundle.reviewRemedies(terminal.environment, isStrict: false)
       }

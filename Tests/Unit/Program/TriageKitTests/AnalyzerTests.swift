@@ -55,6 +55,19 @@ import TriageKit
     #expect(report.causes.contains { $0.id == "behind" } == isRequested)
   }
 
+  @Test(arguments: [true, false])
+  func theProjectOfALogIsReadOnRequest(isRequested: Bool) async throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try folder.write("compose.yaml", "services: {api: {image: node, volumes: ['./api:/app']}}")
+    try folder.write("api/shop.js", "cart.open()\n")
+    try folder.write("api.log", "TypeError: no cart\n    at open (/app/shop.js:1:6)\n")
+    var options = Analyzer.Options()
+    options.projectFolder = isRequested ? folder.path : nil
+    let report = try await Self.analyzer.get().analyze([folder.path + "/api.log"], options: options)
+    #expect(report.text(.json).contains("cart.open()") == isRequested)
+  }
+
   @Test func progressCountsTheBytesOfLogs() async throws {
     let steps = Mutex<[Analyzer.Progress]>([])
     _ = try await Self.analyzer.get().analyze(Self.sample("postgres-wrong-password")) { step in

@@ -6,6 +6,16 @@ import Testing
 @Suite struct SavedLogTests {
   private static let trace = "TypeError: no cart\n    at open (/app/shop.js:1:6)\n"
 
+  @Test(arguments: [("", 2), ("/logs", 1)])
+  func aProjectAboveTheReadableFoldersIsNotRead(readable: String, sources: Int) throws {
+    let project = try MadeProject("services: {api: {image: node}}")
+    try project.save("logs/api.log", "ERROR no cart\n")
+    let (logs, limit) = (
+      project.path + "/logs", [ReadableFolders.variable: project.path + readable]
+    )
+    #expect(SavedLogProject.sources([logs + "/api.log"], limit, in: logs).count == sources)
+  }
+
   @Test(arguments: [
     ("out.txt", trace, true), ("api_logs.txt", "ERROR no cart\n", true),
     ("out.txt", "shop-api-1  | ERROR no cart\n", true), ("out.txt", "ERROR no cart\n", false),
