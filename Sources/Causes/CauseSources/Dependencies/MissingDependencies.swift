@@ -6,7 +6,7 @@ import Intake
 import Remedies
 import StackModel
 
-/// Compares a failed import with the project's modules, its manifests, its build and its mounts.
+/// Compares a failed import with the project's modules, its manifests, its image and its mounts.
 struct MissingDependencies: CauseSource {
   let stack: ObservedStack
 
@@ -16,55 +16,80 @@ struct MissingDependencies: CauseSource {
         incident.classes.contains(.moduleMissing) || stack.failing.contains(incident.root),
         failed.member == nil || !stack.isOfPublishedImage(line)
       else { return nil }
-      let folders = failed.isOfNode ? ["/node_modules"] : ["venv", "/site-packages"]
-      let mount = stack.project?[service: line.service]?.volumes.first { mount in
-        folders.contains(where: mount.target.hasSuffix)
+      let all = (stack.workspace?.services[line.service]?.manifests ?? []).filter {
+        $0.ecosystem?.name == failed.ecosystem.name
       }
-      guard let fault = fault(of: failed, line, isInMount: mount != nil) else { return nil }
+      let used = all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
+      let manifest = used.first { failed.entry(in: $0) != nil } ?? used.first
+      let mount = mount(holding: failed.ecosystem, of: manifest, in: line.service)
+      guard let fault = fault(of: failed, line, manifest, mount) else { return nil }
       let advice = DependencyAdvice(
-        fault, module: failed.module, mount: mount.map { ($0.target, $0.source) }, of: line.service,
+        fault, module: failed.module ?? "the packages", mount: mount, of: line.service,
         in: stack.known)
       var candidate = Candidate(
         .dependency, link: .named, fault.causeID, advice.title, service: line.service,
         confidence: .likely, failureClass: .moduleMissing)
-      candidate.cause.objects = [failed.module]
+      candidate.cause.objects = failed.module.map { [$0] } ?? line.objects
       candidate.quote(line.evidence)
       candidate.advise(advice.remedy)
       return candidate
     }
   }
 
-  /// Nil where the files decide nothing, or a cause file knows the fault.
-  private func fault(of failed: FailedImport, _ line: DecisiveLine, isInMount: Bool)
-    -> DependencyAdvice.Fault?
+  /// The mount from which the program takes its packages, in place of those of the image.
+  private func mount(holding ecosystem: Ecosystem, of manifest: Manifest?, in service: String)
+    -> DependencyAdvice.Mount?
   {
-    let known = stack.workspace?.services[line.service]
-    let all = (known?.manifests ?? []).filter { $0.isOfNode == failed.isOfNode }
-    let manifests = all.contains(where: \.isBuilt) ? all.filter(\.isBuilt) : all
-    let listed = manifests.lazy.compactMap { manifest in
-      manifest.entries.first { failed.isProvided(by: $0.name) }.map { (manifest, $0) }
-    }.first
-    guard let (manifest, entry) = listed, let service = stack.project?[service: line.service] else {
+    let mounts = stack.project?[service: service]?.volumes ?? []
+    if let own = mounts.first(where: { ecosystem[.folders].contains(where: $0.target.hasSuffix) }) {
+      return (own.target, own.source)
+    }
+    guard let name = ecosystem[.beside].first, let path = manifest?.path,
+      let outer = mounts.first(where: { $0.projectSource == ProjectPath.folder(of: path) })
+    else { return nil }
+    return (outer.target, "./" + path.folderPrefix + name)
+  }
+
+  /// Nil where the files decide nothing.
+  private func fault(
+    of failed: FailedImport, _ line: DecisiveLine, _ manifest: Manifest?,
+    _ mount: DependencyAdvice.Mount?
+  ) -> DependencyAdvice.Fault? {
+    let (known, ecosystem) = (stack.workspace?.services[line.service], failed.ecosystem)
+    let entry = manifest.flatMap(failed.entry)
+    guard let manifest, entry != nil || failed.isWanted,
+      let service = stack.project?[service: line.service]
+    else {
       if let member = failed.member {
-        let isInstalled = failed.isOfNode || line.evidence.text.contains("-packages/")
+        // Only the path of a module tells a package from one of the project's own modules.
+        let isInstalled = ecosystem[.source].isEmpty || line.evidence.text.contains("-packages/")
         return isInstalled ? .otherVersion(lacking: member, place: nil, range: "") : nil
       }
-      let own = known?.modules?.lazy.compactMap(failed.folder).first
-      // A package of Node may import its own files from the top of its source folder.
-      guard !["src", "app", "lib"].contains(failed.module) || own != nil else { return nil }
-      return own.map { .ownModule(folder: $0) } ?? manifests.first.map { .notListed(in: $0.path) }
+      if let own = known?.modules?.lazy.compactMap(failed.folder).first {
+        return .ownModule(folder: own, searchPath: ecosystem[.searchPath].joined())
+      }
+      // A program may import its own files from the top of its source folder.
+      return ["src", "app", "lib"].contains(failed.module)
+        ? nil : manifest.map { .notListed(in: $0.path) }
     }
-    let place = "\(manifest.path):\(entry.line)"
+    let place = manifest.path + (entry.map { ":\($0.line)" } ?? "")
     if let member = failed.member {
-      return .otherVersion(lacking: member, place: place, range: entry.version)
+      return .otherVersion(lacking: member, place: place, range: entry?.version ?? "")
     }
     // A start command may install the packages itself.
-    guard !service.commandWords.joined().contains("install") else { return nil }
-    guard manifest.isBuilt else { return .notInstalled(manifest: manifest.path) }
-    if entry.isForDevelopment, manifest.omitsDevelopment { return .forDevelopment(place: place) }
-    if isInMount { return .oldMount(place: place) }
-    let isCovered = service.volumes.compactMap(\.projectSource).contains(
-      ProjectPath.folder(of: manifest.path))
-    return failed.isOfNode && isCovered ? nil : .oldImage(place: place)
+    guard !ecosystem[.installers].isEmpty, !service.commandWords.joined().contains("install") else {
+      return nil
+    }
+    guard manifest.isBuilt || mount?.source != nil else {
+      return .notInstalled(manifest: manifest.path)
+    }
+    if entry?.isForDevelopment == true, manifest.omitsDevelopment {
+      return .forDevelopment(place: place)
+    }
+    if mount != nil { return .oldMount(place: place) }
+    guard let built = known?.imageTime, let saved = manifest.saved, saved < built,
+      known?.hasNewerImage == false
+    else { return .oldImage(place: place) }
+    return .lostInBuild(place: place)
   }
 }

@@ -77,7 +77,12 @@ enum CauseTable {
     case .noContainer: CauseRow(replaces: { $1.ground != .noContainer })
     // If the files are still wrong, a new container repairs nothing.
     case .pendingEdit: CauseRow(yields: { $1.restsOnFiles }, staysRisk: false)
-    case .oldImage: CauseRow(yields: { $1.cause.failureClass?.mayLieInSource == false })
+    // No build renews the packages in a mount.
+    case .oldImage:
+      CauseRow(yields: { _, lower in
+        lower.cause.failureClass?.mayLieInSource == false
+          || lower.ground == .dependency && lower.isOfHidingMount
+      })
     // A cause about that peer knows more, and an error of another class outweighs a mere setting.
     case .absentPeer:
       CauseRow(yields: { own, lower in
@@ -143,10 +148,12 @@ enum CauseTable {
             !$0.contains("{")
           }
         })
-    // The cause file of an own module knows its path in the container.
+    // The cause files know an own module's path in the container, and the edit that uncovers packages.
     case .dependency:
-      CauseRow(yields: { _, lower in
+      CauseRow(yields: { own, lower in
         lower.cause.supporting.contains("container/module-in-project")
+          || own.isOfHidingMount && lower.isOfHidingMount
+            && lower.cause.supporting.contains("node/module-missing")
           || lower.cause.failureClass?.mayLieInSource == false
       })
     // The rule of a product knows its way from one version to another.
@@ -211,6 +218,8 @@ extension Candidate {
   fileprivate var mayFollowFromLoad: Bool {
     !restsOnFiles && [.peerUnreachable, .connectionRefused].contains(cause.failureClass)
   }
+
+  fileprivate var isOfHidingMount: Bool { cause.id == "docker/mount-hides-files" }
 
   fileprivate var saysOnlyThatJobFailed: Bool {
     isMereCrash || ground == .lastResort && cause.failureClass == .databaseNotPrepared

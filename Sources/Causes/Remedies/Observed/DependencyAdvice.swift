@@ -5,11 +5,13 @@ package import StackModel
 package struct DependencyAdvice {
   /// A place is the line of a manifest that lists the module's package.
   package enum Fault: Equatable {
-    case ownModule(folder: String)
+    case ownModule(folder: String, searchPath: String)
     case notListed(in: String)
     case notInstalled(manifest: String)
     case forDevelopment(place: String)
     case oldImage(place: String)
+    /// The image is newer than the manifest, so the same build would lack the package again.
+    case lostInBuild(place: String)
     case oldMount(place: String)
     case otherVersion(lacking: String, place: String?, range: String)
 
@@ -25,30 +27,36 @@ package struct DependencyAdvice {
   package let title: String
   package let remedy: Remedy
 
-  /// `mount` holds the installed packages, and has no source if it is an anonymous volume.
+  /// What holds the installed packages; an anonymous volume has no source.
+  package typealias Mount = (target: String, source: String?)
+
   package init(
-    _ fault: Fault, module: String, mount: (target: String, source: String?)?, of name: String,
+    _ fault: Fault, module: String, mount: Mount?, of name: String,
     in stack: Deployment
   ) {
     var task: String?
     switch fault {
-    case .ownModule(let folder):
-      title = "Python does not find the project's own module \(module)"
+    case .ownModule(let folder, let searchPath):
+      title = "The program does not find the project's own module \(module)"
       task =
-        "Import \(module) by its full name, or add the container's path of ./\(folder) to PYTHONPATH"
+        "Import \(module) by its full name, or add the container's path of ./\(folder) to \(searchPath)"
     case .notListed(let manifest):
       title = "The package of \(module) is not in \(manifest)"
       task = "Add it to \(manifest)"
     case .notInstalled(let manifest):
-      title = "No build installs \(manifest), which lists \(module)"
+      title = "No build installs \(manifest), which asks for \(module)"
       task = "Copy and install \(manifest) in a Dockerfile of \(name)"
     case .forDevelopment(let place):
       title = "The build leaves out \(module), which \(place) lists only for development"
       task = "Move it to the dependencies"
     case .oldImage(let place):
-      title = "The image lacks \(module), although \(place) lists it"
+      title = "The image lacks \(module), which \(place) asks for"
+    case .lostInBuild(let place):
+      title = "The image is newer than \(place), and still lacks \(module)"
+      task =
+        "Make the Dockerfile install that file for the last stage, and for the user and the interpreter that run the program"
     case .oldMount(let place):
-      title = "The mount at \(mount?.target ?? "") lacks \(module), although \(place) lists it"
+      title = "The mount at \(mount?.target ?? "") lacks \(module), which \(place) asks for"
     case .otherVersion(let member, let place, let range):
       title = "The installed version of \(module) has no \(member)"
       let pinned = place.map { " (\($0) has \(range.isEmpty ? "no version" : range))" } ?? ""

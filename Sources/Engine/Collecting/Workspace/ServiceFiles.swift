@@ -20,8 +20,8 @@ struct ServiceFiles {
   private(set) var built: [String] = []
   /// The build's folder or Dockerfile, if it does not exist.
   private(set) var missingBuildFile: String?
-  /// The manifests in the build's folder, and the text of its Dockerfile.
-  private var buildManifests: [String] = []
+  /// All files in the build's folder, and the text of its Dockerfile.
+  private var buildFiles: [String] = []
   private var instructions = ""
 
   private static let maxFrames = 32
@@ -133,7 +133,7 @@ struct ServiceFiles {
         && (Self.manifests.contains(file.lastPathPart ?? "")
           || !others.contains(file) && !sources.contains(where: file.isWithin))
     }
-    (buildManifests, instructions) = (folder.files(below: context).filter(Manifest.matches), text)
+    (buildFiles, instructions) = (folder.files(below: context), text)
     built = ([dockerfile] + files).distinct()
     mounted.removeAll(where: Set(built).contains)
   }
@@ -174,18 +174,15 @@ struct ServiceFiles {
     }
     let copied = Self.copiedPaths(in: instructions)
     let context = Self.path(service.build?.context ?? ".") ?? ""
-    let paths = (buildManifests + mounted.filter(Manifest.matches)).distinct().prefix(
+    let paths = (buildFiles + mounted).filter(Manifest.matches).distinct().prefix(
       Self.maxRemembered)
     known.manifests = paths.compactMap { path in
       guard let bytes = folder.bytes(of: path, limit: 128 << 10) else { return nil }
       let text = String(decoding: PlainText.utf8(bytes).filter { $0 != 0x0D }, as: UTF8.self)
       var manifest = Manifest(path: path, text: text)
-      manifest.isBuilt =
-        copied.contains { Self.matches(path.trimmingPrefix(context), $0) }
-        || instructions.contains("type=bind")
-      manifest.omitsDevelopment = ["--omit=dev", "--prod", "=production"].contains {
-        instructions.contains($0)
-      }
+      manifest.saved = folder.timeOfSaving(path)
+      let isCopied = copied.contains { Self.matches(path.trimmingPrefix(context), $0) }
+      if isCopied || instructions.contains("type=bind") { manifest.note(dockerfile: instructions) }
       return manifest
     }
     return known
