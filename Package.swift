@@ -123,7 +123,7 @@ let package = Package(
       ]),
 
     module("Symptoms/Health", ["Basics", "BuiltInPatterns", "Findings", "Platform", "YAML"]),
-    module("Symptoms/Places", ["Basics", "Findings"]),
+    module("Symptoms/Places", ["Basics", "BuiltInPatterns", "Findings", "YAML"]),
     module(
       "Symptoms/Failures",
       [
@@ -284,7 +284,7 @@ let package = Package(
         "WeaviateTriage", "YAML",
       ], exclude: ["Goldens"]),
     tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
-    tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies"]),
+    tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies", "YAML"]),
     tests(
       "Causes/CauseSourcesTests",
       [
@@ -295,7 +295,7 @@ let package = Package(
       "Causes/RemediesTests",
       [
         "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Findings",
-        "Remedies", "StackModel",
+        "Remedies", "StackModel", "YAML",
       ]),
     tests(
       "Report/ReportTests",

@@ -54,6 +54,9 @@
 # MemoryLimits
 - id: compose/heap-above-memory-limit
   summary: A program may use more memory than its container's limit, so the kernel kills it first.
+  proves: >-
+    The program grows past the container's limit before it frees or refuses anything, and the kernel
+    kills it: exit 137 and nothing in its log.
 - id: compose/memory-limit-low
   summary: A container's memory limit is below what its server needs.
 - id: compose/redis-limit-without-maxmemory

@@ -136,7 +136,56 @@
   words: [hi, hello, dear, thanks, thank, regards, cheers, please, attached, i, we, my, our, us, me,
     hallo, danke, bitte, ich, wir, bonjour, merci, nous, hola, gracias, saludos]
 
-# OutageSymptoms
+# Wording
+- name: blame/rejecting
+  words: [unknown, unrecognized, unrecognised, invalid, unsupported, illegal, bad, unexpected,
+    malformed, incorrect, wrong, obsolete, unused, duplicate, parse, convert]
+- name: blame/rejecting-after-not
+  words: [a, an, allowed, valid, supported, recognized, recognised, understood, terminated]
+- name: blame/lacking
+  words: [missing, required, undefined, unset, empty, keyerror, nonexistent, non-existent, "no",
+    must, find, unconfigured, undeclared, resolve, open, load]
+- name: blame/lacking-after-not
+  words: [found, exist, set, defined, declared, specified, provided, configured, registered, bound]
+- name: blame/of-runtime
+  words: [password, credentials, login, request, response, gateway, status, eof, error, exception,
+    longer]
+- name: blame/places
+  words: [in, at, "on", for, from, of, to]
+- name: blame/circumstances
+  words: [client, server, host, referrer, upstream, caller, logger, component, module, source, ts,
+    time]
+- name: blame/common
+  words: [the, and, but, not, was, are, has, have, had, does, doesn, been, this, that, with, while,
+    when, such, any, can, cannot, could, will, should, may, you, your, did, mean, one, use, using,
+    used, please, see, try, err, fatal, warn, warning, info, alert, emerg, failed, failure, unable,
+    ignored, ignoring, msg, level, config, configuration, conf, config-key, file, files, directory,
+    folder, path, line, column, section, option, options, directive, keyword, key, field, parameter,
+    param, variable, setting, settings, property, attribute, argument, arguments, flag, command,
+    value, values, name, named, type, node, entry, environment, env, number, string, syntax, format,
+    token, element, item, block, module, class, server, service, host, port, user, database,
+    address, connection, protocol, scheme, data, default, "true", "false", "null", none, "yes",
+    "off", http, https, tcp, udp, yaml, yml, json, toml, xml, expected, matching, parsing, reading,
+    loading, starting, near]
+- name: blame/accepting
+  words: [valid, possible, allowed, expected, available, supported]
+
+# FindingRole
+- name: role/setting
+  words: [container/shared-volume, container/volume-handed-over, container/variable-not-set,
+    container/memory-limit, container/cpu-limit, container/cpu-limit-low, container/pids-limit,
+    container/nofile-limit, container/nofile-limit-low, container/shm-limit,
+    container/capabilities-dropped, container/user-set, container/read-only-rootfs,
+    container/read-only-mount, container/mount-over-workdir, container/shares-network-namespace,
+    container/healthcheck-port-not-exposed]
+- name: role/state
+  words: [container/crashes, container/exited-nonzero, container/restart-loop,
+    container/not-running, container/not-started, container/running, container/recreated]
+- name: role/proof
+  words: [container/published-port-on-loopback, check/published-port-on-loopback,
+    check/published-port-closed, check/data-not-writable, check/disk-full, check/memory-used-up]
+
+# CauseFile
 - name: outage/findings
   words: [app/refused, app/reset, app/unreachable, app/unresolved, container/exited-nonzero,
     container/not-running, container/peer-not-running, container/restart-loop,

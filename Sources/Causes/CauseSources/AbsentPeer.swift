@@ -30,7 +30,7 @@ struct AbsentPeer: CauseSource {
         confidence: link == .named ? .confirmed : .likely, failureClass: .nameNotResolved)
       if let profile {
         candidate.mark(
-          profile.value, in: stack.line(profile.origin.line, of: profile.origin.file),
+          profile.value, in: stack.line(at: profile.origin),
           "compose starts \(peer.name) only with this profile")
       }
       let words = ["up", "-d", "--no-recreate", peer.name, client]

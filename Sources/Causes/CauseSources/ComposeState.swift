@@ -5,7 +5,7 @@ package import Findings
 ///
 /// Facts show such a state directly, so it is not scored. The raw value is the id of its cause or
 /// risk, and of its finding.
-package enum ComposeState: String, CaseIterable, Sendable {
+package enum ComposeState: String, ObservedCause {
   case fileRefused = "compose/file-refused"
   case notStarted = "compose/not-started"
   case profileInactive = "compose/profile-inactive"
@@ -19,25 +19,6 @@ package enum ComposeState: String, CaseIterable, Sendable {
   case jobFailed = "compose/job-failed"
   case changed = "compose/changed"
   case upgraded = "compose/image-upgraded"
-
-  /// What the state means, for `logtriage explain`.
-  package var summary: String {
-    switch self {
-    case .fileRefused: "Compose refuses the project's files, so it starts and changes nothing"
-    case .notStarted: "The project, or a service of it, has no container"
-    case .profileInactive: "A service is started only with a profile that is not active"
-    case .imageMissing: "The engine does not have an image and cannot pull it"
-    case .externalMissing: "A network or volume that the file declares external does not exist"
-    case .nameTaken: "Another container has the name that container_name asks for"
-    case .buildFailed: "A step of a Dockerfile failed, or the build lacks its files"
-    case .notRecreated: "The files were edited, and the container still has the old settings"
-    case .imageOutdated: "A container runs an image that is older than its source files"
-    case .orphan: "A container belongs to a service that the files no longer have"
-    case .changed: "A file or an image differs from the last state in which the service worked"
-    case .upgraded: "The failure began when the service got another version of its image"
-    case .jobFailed: "A service that others wait for ended with an error"
-    }
-  }
 
   /// The row of the table in which the state competes with other causes.
   fileprivate var ground: CauseGround {

@@ -80,8 +80,7 @@ package final class ObservedStack {
 
   /// A line of a project file as evidence; its text is empty if the file cannot be read.
   package func line(_ number: Int, of file: String) -> Evidence {
-    let lines = (evidence.readFile(file) ?? []).split(
-      separator: 0x0A, omittingEmptySubsequences: false)
+    let lines = (evidence.readFile(file) ?? []).splitAtLineFeeds()
     let bytes = lines.dropFirst(max(0, number - 1)).first ?? []
     return Evidence(
       source: file, line: number, text: String(decoding: bytes.filter { $0 != 0x0D }, as: UTF8.self)
@@ -95,9 +94,6 @@ package final class ObservedStack {
     let isAlone = containers.isEmpty || project?[service: service]?.dependencies.isEmpty == true
     return ["up", "-d"] + (isAlone ? [] : ["--no-recreate"]) + [service]
   }
-
-  /// `docker compose` with the project's options and some more; nil if a word is unsafe.
-  package func compose(_ words: String...) -> String? { advice.compose(words) }
 
   package var advice: ProjectAdvice {
     let planned = workspace?.plan.map { ["docker", "compose"] + $0.options }

@@ -68,18 +68,19 @@ package struct OwnCode: CauseSource {
     let cause = FoundCause(
       observed: Self.causeID, code.error, service: service, failureClass: .programBug)
     var candidate = Candidate(.ownCode, link: .named, cause)
-    let advice = CodeRemedy(stack: stack.known, service: service, cause: cause.id)
     let isMounted = written?.projectFile(mountedAt: code.path) != nil
     // An error such as a refused connection is raised in code that may be right.
     let isMistake =
       trace.isMistakeInCode
       || stack.findings.finding(FailureID.of(.programBug), about: .service(service)) != nil
-    candidate.remedy =
-      isOwn
-      ? advice.remedy(
-        at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
-        isBuilt: !isMounted && written?.build != nil)
-      : isMistake ? advice.remedy(ofUnknownAuthorAt: code.location) : nil
+    if isOwn {
+      candidate.advise(
+        stack.advice.correctOwnCode(
+          of: service, at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
+          isBuilt: !isMounted && written?.build != nil))
+    } else if isMistake {
+      candidate.advise(stack.advice.correctOrReport(code.location))
+    }
     return candidate
   }
 }

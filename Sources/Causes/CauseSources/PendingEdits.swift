@@ -11,6 +11,7 @@ import StackModel
 /// Finds the edits of settings and source files that a service's container has not got yet.
 struct PendingEdits: CauseSource {
   private let stack: ObservedStack
+  private let project: ComposeProject
   private let service: ComposeService
   private let container: ContainerInspection
   private let known: Workspace.Service?
@@ -26,16 +27,10 @@ struct PendingEdits: CauseSource {
     guard let container = stack.container(of: service.name), stack.isOfTheseFiles(container) else {
       return nil
     }
-    (self.stack, self.service, self.container) = (stack, service, container)
+    (self.stack, self.service, self.container, self.project) = (stack, service, container, project)
     known = stack.workspace?.services[service.name]
-    var edited: [PendingChanges.Change] = []
-    for mismatch in stack.model.mismatches.ofRunning
-    where mismatch.container.name == container.name {
-      switch mismatch.kind {
-      case .edited(let changes): edited = changes
-      case .olderImage(let sources): newerSources = sources
-      case .orphan: break
-      }
+    if service.node["develop"] == nil, let known, let built = known.imageTime {
+      newerSources = known.files.filter { $0.role == .built && $0.saved > built }.map(\.path)
     }
     guard known == nil || isEdited else { return }
     // The shell that started the container may have set what the files leave open.
@@ -47,7 +42,7 @@ struct PendingEdits: CauseSource {
       }
     }
     let unknown = open.map(\.path) + service.unsetPassThroughs.map { "environment." + $0.value }
-    changes = edited.filter { change in
+    changes = PendingChanges(of: container, in: project).changes.filter { change in
       !unknown.contains { $0 == Self.path(change) || $0.hasPrefix(Self.path(change) + ".") }
     }
   }
@@ -79,12 +74,13 @@ struct PendingEdits: CauseSource {
     }
     guard isEdited, !changes.isEmpty || known?.hasOtherSettings == true else { return nil }
     let list = changes.isEmpty ? "its settings" : changes.map(\.setting).listed(max: 3)
-    let older = remedy("", "", .recreate(.named))?.obstacles.first { $0.kind == .olderImage }
+    let renewal = stack.advice.renew(container, in: project)
+    let older = renewal.obstacles.first { $0.kind == .olderImage }
     return Candidate(
       risk: .notRecreated, of: name,
       "\(name) was not recreated after your edit of \(list)"
         + (older.map { ". \($0.warning)" } ?? "; a restart does not apply it."),
-      command: safeCommand(.recreate(.named)))
+      command: safeCommand(of: renewal))
   }
 
   private func image(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Candidate? {
@@ -105,9 +101,10 @@ struct PendingEdits: CauseSource {
         ? "The image was built again after the container was created."
         : "The image was built before that file was saved, and neither restart nor up builds it again."
     ]
-    candidate.remedy = remedy(candidate.cause.id, "Build and recreate \(name)", .recreate(.built))
+    let renewal = stack.advice.renew(container, in: project, image: .built)
+    candidate.advise(renewal)
     candidate.risk = Risk(
-      pending: candidate.cause.id, title + ".", command: safeCommand(.recreate(.built)))
+      pending: candidate.cause.id, title + ".", command: safeCommand(of: renewal))
     return candidate
   }
 
@@ -123,7 +120,7 @@ struct PendingEdits: CauseSource {
     return Candidate(
       risk: .notRecreated, of: name,
       "\(saved.path) was saved after that error, and \(name) has not started since.",
-      command: stack.compose("restart", "--no-deps", name))
+      command: stack.advice.compose(["restart", "--no-deps", name]))
   }
 
   /// Whether the failure names the old value or the setting, or is of the setting's kind.
@@ -163,11 +160,9 @@ struct PendingEdits: CauseSource {
       let shown = Self.shown(change)
       let note = change.old == nil ? "lacks this" : "has \(shown?.old ?? "another value")"
       candidate.mark(
-        shown?.new ?? "", in: stack.line(origin.line, of: origin.file), "the container \(note)")
+        shown?.new ?? "", in: stack.line(at: origin), "the container \(note)")
     }
-    candidate.remedy = remedy(
-      candidate.cause.id, "Recreate \(name); a restart does not apply the file", .recreate(.named),
-      intended: change)
+    candidate.advise(stack.advice.renew(container, in: project, intended: change))
     if candidate.remedy?.isApplicable == true, !keepsTarget(change) {
       candidate.remedy?.effect.add(.init("The new \(change.setting) may not be meant to run yet."))
     }
@@ -183,22 +178,10 @@ struct PendingEdits: CauseSource {
       || stack.model.service(named: old) == nil && stack.model.service(named: new) != nil
   }
 
-  private func remedy(
-    _ cause: String, _ title: String, _ action: ContainerOperation.Action,
-    intended: PendingChanges.Change? = nil
-  ) -> Remedy? {
-    stack.project.map { project in
-      RenewalRemedy(of: container, in: project, stack.known)
-        .remedy(cause, title, action, intended: intended)
-    }
-  }
-
   /// The command for a risk, which has no room for a danger; nil if data could be lost by it.
-  private func safeCommand(_ action: ContainerOperation.Action) -> String? {
-    guard let remedy = remedy("", "", action), !changes.contains(where: \.isOfVolume),
-      !remedy.isDestructive
-    else { return nil }
-    return remedy.steps.first?.command
+  private func safeCommand(of remedy: Remedy) -> String? {
+    remedy.isDestructive || changes.contains(where: \.isOfVolume)
+      ? nil : remedy.steps.first?.command
   }
 
   /// The path of a change among the resolved settings, which number the mounts.

@@ -89,13 +89,9 @@ struct StartObstacles: CauseSource {
     var candidate = Candidate(
       .profileInactive, "\(name) was not started: its profile is not active", service: name)
     candidate.mark(
-      profile.value, in: line(profile.origin), "compose starts it only with this profile")
+      profile.value, in: stack.line(at: profile.origin), "compose starts it only with this profile")
     candidate.advise(stack.advice.start(name, profile: profile.value, by: stack.starting(name)))
     return candidate
-  }
-
-  private func line(_ origin: SettingOrigin) -> Evidence {
-    stack.line(origin.line, of: origin.file)
   }
 
   private func image(_ service: ComposeService) -> Candidate? {
@@ -103,7 +99,7 @@ struct StartObstacles: CauseSource {
     guard known?.lacksImage == true else { return nil }
     if let file = known?.missingBuildFile, let origin = service.node["build"]?.origin {
       var candidate = Candidate(.buildFailed, "\(name) cannot be built", service: name)
-      candidate.mark("build", in: line(origin), "\(file) does not exist")
+      candidate.mark("build", in: stack.line(at: origin), "\(file) does not exist")
       candidate.advise(stack.advice.provideBuildFile(file))
       return candidate
     }
@@ -112,7 +108,8 @@ struct StartObstacles: CauseSource {
     else { return nil }
     var candidate = Candidate(.imageMissing, "\(name) has no image", service: name)
     candidate.mark(
-      image.value, in: line(image.origin), "not on this machine, and pull_policy is never")
+      image.value, in: stack.line(at: image.origin), "not on this machine, and pull_policy is never"
+    )
     candidate.advise(stack.advice.provideImage(image.value, similar: known?.similarImage))
     return candidate
   }
@@ -126,7 +123,7 @@ struct StartObstacles: CauseSource {
       guard let name = absent[resource.name], used.contains(resource.name) else { return nil }
       var candidate = stack.missingExternal(name, isNetwork: areNetworks, thenStarts: true)
       let origin = (resource.node["external"] ?? resource.node).origin
-      candidate.mark("external", in: line(origin), "compose does not create \(name)")
+      candidate.mark("external", in: stack.line(at: origin), "compose does not create \(name)")
       return candidate
     }
   }
@@ -139,7 +136,8 @@ struct StartObstacles: CauseSource {
       .nameTaken, "\(service.name) cannot be created: its container name is taken",
       service: service.name)
     let owner = holder.project.map { "of the project \($0)" } ?? "outside of compose"
-    candidate.mark(name.value, in: line(name.origin), "a container \(owner) has this name")
+    candidate.mark(
+      name.value, in: stack.line(at: name.origin), "a container \(owner) has this name")
     candidate.advise(stack.advice.renameContainer)
     return candidate
   }

@@ -35,7 +35,7 @@ struct StartupCauses: CauseSource {
         "The health check asks the wrong port", service: service.name, confidence: .likely,
         failureClass: .settingInvalid)
       candidate.mark(
-        "\(probed)", in: stack.line(test.line, of: test.file), "\(service.name) listens on \(port)")
+        "\(probed)", in: stack.line(at: test), "\(service.name) listens on \(port)")
       candidate.advise(stack.advice.probe(port: port, of: service.name))
       return candidate
     }

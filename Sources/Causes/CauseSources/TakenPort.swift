@@ -13,11 +13,7 @@ package struct TakenPort: CauseSource {
   private static let causeID = "docker/host-port-taken"
 
   /// The running containers of services that the compose files no longer have.
-  var orphans: [ContainerInspection] {
-    stack.model.mismatches.ofRunning.compactMap { mismatch in
-      if case .orphan = mismatch.kind { mismatch.container } else { nil }
-    }.filter(stack.isOfTheseFiles)
-  }
+  var orphans: [ContainerInspection] { stack.model.orphans.filter(stack.isOfTheseFiles) }
 
   /// The holder of each port at which a start failed, and the other orphans as risks.
   package func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
@@ -103,7 +99,7 @@ package struct TakenPort: CauseSource {
       $0.published.map { "\($0.lowerBound)" } == port
     }
     if let origin = mapping?.origin {
-      candidate.mark(port, in: stack.line(origin.line, of: origin.file), "in use")
+      candidate.mark(port, in: stack.line(at: origin), "in use")
     }
     guard isOrphan(holder) else {
       let words = stack.starting(service)
@@ -118,9 +114,7 @@ package struct TakenPort: CauseSource {
       stack.advice.removeOrphans(
         orphans.map(\.name), of: serviceName(holder), thenStart: service, isRecreated: isNew))
     if isNew, let project = stack.project, let container = stack.container(of: service) {
-      candidate.remedy?.obstacles +=
-        RenewalRemedy(of: container, in: project, stack.known)
-        .remedy("", "", .recreate(.named), intended: nil).obstacles
+      candidate.remedy?.obstacles += stack.advice.renew(container, in: project).obstacles
     }
     return candidate
   }

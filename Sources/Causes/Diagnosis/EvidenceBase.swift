@@ -4,20 +4,20 @@ package import StackModel
 
 /// The input of a diagnosis.
 package struct EvidenceBase: Sendable {
-  package var findings: FindingSet
-  package var coverage: [Coverage]
-  package var services: [ServiceIdentity]
-  package var logs: [ServiceLog]
+  package var findings: FindingSet = FindingSet()
+  package var coverage: [Coverage] = []
+  package var services: [ServiceIdentity] = []
+  package var logs: [ServiceLog] = []
   /// The products that the stack runs (`weaviate`, `postgres`), each with the versions seen.
-  package var products: [String: [SoftwareVersion]]
+  package var products: [String: [SoftwareVersion]] = [:]
   /// What kinds of input were there: `logs`, `api`, `compose`, `inspect`, `events`.
-  package var inputs: Set<String>
+  package var inputs: Set<String> = []
   /// Texts for the placeholders of causes, such as `weaviate.endpoints`.
-  package var facts: [String: String]
+  package var facts: [String: String] = [:]
   /// The ids of all log signatures, matched or not.
-  var lineIDs: Set<String>
+  var lineIDs: Set<String> = []
   /// The lowest log level of each log finding's line.
-  var lineLevels: LineLevels
+  var lineLevels: LineLevels = LineLevels { _ in nil }
   /// The lines that the baseline lacks, in order of first occurrence; empty without a baseline.
   package var novel: [NovelLine] = []
   /// Whether the logs are unfiltered, so that the absence of a line counts as evidence.
@@ -39,23 +39,10 @@ package struct EvidenceBase: Sendable {
   /// The names and settings that remedies can use.
   package var stack: Deployment = Deployment()
   package var values: StepValues = StepValues()
+}
 
-  package init(
-    findings: FindingSet = FindingSet(), coverage: [Coverage] = [],
-    services: [ServiceIdentity] = [], logs: [ServiceLog] = [],
-    products: [String: [SoftwareVersion]] = [:], inputs: Set<String> = [],
-    facts: [String: String] = [:],
-    lineIDs: Set<String> = [],
-    lineLevels: LineLevels = LineLevels { _ in nil }
-  ) {
-    self.findings = findings
-    self.coverage = coverage
-    self.services = services
-    self.logs = logs
-    self.products = products
-    self.inputs = inputs
-    self.facts = facts
-    self.lineIDs = lineIDs
-    self.lineLevels = lineLevels
+extension EvidenceBase {
+  package init(_ findings: FindingSet, lineIDs: Set<String>, lineLevels: LineLevels) {
+    self.init(findings: findings, lineIDs: lineIDs, lineLevels: lineLevels)
   }
 }

@@ -88,9 +88,7 @@ struct Activation {
     -> Remedy.Step?
   {
     guard !names.isEmpty else { return nil }
-    let operations = names.map {
-      evidence.stack.operation(action, on: evidence.stack[$0] ?? DeployedService($0))
-    }
+    let operations = names.map { evidence.stack.operation(action, on: $0) }
     return Remedy.Step("\(verb) \(names.joined(separator: ", "))", operations: operations)
   }
 }

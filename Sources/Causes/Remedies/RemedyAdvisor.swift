@@ -123,7 +123,7 @@ package struct RemedyAdvisor {
       result.remedy.referToDiffAbove()
       (result.remedy.patch, result.remedy.file, result.remedy.edits) = (nil, nil, [])
     }
-    if untrusted.contains(cause.id) { result.remedy.isAutomatic = false }
+    if untrusted.contains(cause.id) { result.remedy.isApplicable = false }
     return result
   }
 

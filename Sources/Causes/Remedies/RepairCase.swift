@@ -14,7 +14,7 @@ struct RepairCase {
   var project: ComposeProject { text.project }
 
   /// The mismatch of the stack that the cause rests on.
-  var mismatch: SettingMismatch? { cause.mismatch.map { evidence.model.mismatches.ofSettings[$0] } }
+  var mismatch: SettingMismatch? { cause.mismatch.map { evidence.model.mismatches[$0] } }
 
   /// The findings that support the cause.
   var findings: [Finding] { cause.supporting.flatMap { evidence.findings.all($0) } }
@@ -49,12 +49,6 @@ struct RepairCase {
   /// The lines of a service's settings that its program reads.
   func programLines(of service: ComposeService) -> [SettingLine] {
     text.lines(of: service).filter(\.isProgramSetting)
-  }
-
-  /// The ports on which a service listens; empty where that is not known.
-  func ports(of service: ComposeService) -> Set<Int> {
-    let observed = evidence.model.directory.observedPorts(of: service.name)
-    return observed.isEmpty ? service.certainPorts : observed
   }
 }
 

@@ -26,29 +26,19 @@ package struct RepairProgress {
     case otherFault
   }
 
-  /// What the analyses have shown without a break; times are seconds after the repair.
   private enum State {
     /// A service is starting, or shows neither work nor a new fault.
     case undecided
-    case healthy(since: Double)
-    case failing(since: Double)
-
-    var isFailing: Bool { if case .failing = self { true } else { false } }
-
-    /// Enters the next state; one that goes on keeps its start.
-    mutating func enter(_ next: State) {
-      switch (self, next) {
-      case (.healthy, .healthy), (.failing, .failing): break
-      default: self = next
-      }
-    }
+    case healthy, failing
   }
 
   private let cause: RepairedCause
   private let since: Timestamp
   private let timeout: Double
   private let startTimeout: Double
+  /// What the analyses have shown without a break, and since which second after the repair.
   private var state = State.undecided
+  private var stateSince = 0.0
   /// The seconds after the repair since which no service has been starting.
   private var startedAfter = 0.0
 
@@ -80,28 +70,23 @@ package struct RepairProgress {
     let hasSettled = !hasCrashed && seconds >= startedAfter + Self.minFailingSeconds
     let remaining = hasSettled ? assessment.flatMap(withoutRestartErrors) : assessment
     // An analysis that failed does not end a failure.
-    let showsFault = assessment == nil ? state.isFailing : remaining.map(hasNewFault) ?? false
+    let showsFault = assessment == nil ? state == .failing : remaining.map(hasNewFault) ?? false
     // A service may crash before the command that started it has ended.
     let isFailing = hasCrashed || showsFault
 
-    if isStarting {
-      // Clients fail while their server starts, so that time does not count.
-      startedAfter = seconds
-      state.enter(.undecided)
-    } else if isFailing {
-      state.enter(.failing(since: seconds))
-    } else {
-      state.enter(isHealthy ? .healthy(since: seconds) : .undecided)
-    }
-
+    // Clients fail while their server starts, so that time does not count.
+    if isStarting { startedAfter = seconds }
+    let shown: State = isFailing ? .failing : isHealthy ? .healthy : .undecided
+    let next = isStarting ? .undecided : shown
+    if next != state { (state, stateSince) = (next, seconds) }
     let causes = remaining?.causes.filter { $0.confidence >= .likely } ?? []
     let failure: Outcome =
       causes.isEmpty || causes.contains(where: cause.matches) ? .notRepaired : .otherFault
     switch state {
-    case .healthy(let start):
+    case .healthy:
       // The timeout is extended for a stack that has just become healthy.
-      return seconds - start >= Self.minHealthySeconds ? .repaired : nil
-    case .failing(let start) where seconds - start >= Self.minFailingSeconds:
+      return seconds - stateSince >= Self.minHealthySeconds ? .repaired : nil
+    case .failing where seconds - stateSince >= Self.minFailingSeconds:
       return failure
     case .failing, .undecided:
       let deadline = isStarting ? startTimeout : min(startedAfter + timeout, startTimeout)

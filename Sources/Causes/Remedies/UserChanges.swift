@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Findings
 import StackModel
@@ -41,9 +42,8 @@ package struct UserChanges {
       remedy.caution = [warning, remedy.caution].compactMap { $0 }.joined(separator: " ")
     }
     if remedy.effect.kinds.contains(.reverts) {
-      let count = remedy.edits.count
       remedy.effect.removedLines = replaced.count
-      remedy.effect.summary = "changes \(count) line\(count == 1 ? "" : "s") of your settings"
+      remedy.effect.summary = "changes \(remedy.edits.count.counting("line")) of your settings"
     }
     // A port or a login also depends on what the server has opened or stored.
     remedy.effect.isProvenByFiles =

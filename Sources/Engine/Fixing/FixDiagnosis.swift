@@ -81,13 +81,9 @@ package struct FixDiagnosis {
   package var crashed: Set<String> {
     let ended = containers.filter { container in
       !container.isOneOff && container.state.status != "running"
-        && (container.state.exitCode != 0 || !isFinishedJob(container.service))
+        && (container.state.exitCode != 0 || status(of: container.service)?.state != .completed)
     }
     return Set(ended.map(\.service))
-  }
-
-  private func isFinishedJob(_ service: String) -> Bool {
-    assessment.services.contains { $0.name == service && $0.state == .completed }
   }
 
   /// The services that fail, or wait for one that does.
@@ -102,7 +98,7 @@ package struct FixDiagnosis {
     let hasLogged =
       container.state.started.flatMap { lastRecords[service]?.seconds(since: $0) } ?? -.infinity
       > -2
-    if isFinishedJob(service) { return "\(service) exited with code 0." }
+    if status(of: service)?.state == .completed { return "\(service) exited with code 0." }
     guard container.state.status == "running" else { return nil }
     if container.state.health?.status == "healthy" { return "\(service) passes its health check." }
     if checks.contains(where: { $0.container == container.name && $0.listeners?.isEmpty == false })

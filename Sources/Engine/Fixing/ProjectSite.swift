@@ -17,7 +17,7 @@ package struct ProjectSite {
   let environment: [String: String]
 
   /// Long enough for a build, or for a dependency to become healthy.
-  private static let commandSeconds = 600.0
+  package static let commandSeconds: Double = 600.0
 
   /// `planned` stands in where `docker compose down` has removed the containers.
   package init(
@@ -65,12 +65,9 @@ package struct ProjectSite {
   }
 
   /// Runs `docker` with the variables of the user's shell, which compose reads.
-  package func run(_ arguments: [String]) -> DockerProgram.Result {
-    run(arguments, seconds: Self.commandSeconds)
-  }
-
-  func run(_ arguments: [String], seconds: Double, limit: Int = 16 << 20) -> DockerProgram.Result {
-    program.run(arguments, environment: environment, seconds: seconds, limit: limit)
+  package func run(_ arguments: [String], seconds: Double = commandSeconds) -> DockerProgram.Result
+  {
+    program.run(arguments, environment: environment, seconds: seconds, limit: 16 << 20)
   }
 
   /// The standard output of `docker` alone; nil if it fails.

@@ -22,11 +22,9 @@ package struct RepairReview {
     self.isStrict = isStrict
   }
 
-  /// The remedies with the obstacles that the running stack shows, and steps that save files.
-  package func reviewed(_ remedies: [Remedy]) -> [Remedy] { review(remedies).remedies }
-
-  /// The same, with a sentence on each question that was left open and is no obstacle.
-  func review(_ remedies: [Remedy]) -> (remedies: [Remedy], unanswered: [String]) {
+  /// The remedies with the obstacles that the running stack shows and steps that save files, and a
+  /// sentence on each question that was left open and is no obstacle.
+  package func review(_ remedies: [Remedy]) -> (remedies: [Remedy], unanswered: [String]) {
     var services: [[String?]: ServiceReview] = [:]
     lazy var surroundings = Surroundings(site, seconds: seconds)
     var unanswered: [String] = []

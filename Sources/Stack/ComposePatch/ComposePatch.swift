@@ -31,18 +31,11 @@ package struct ComposePatch: Sendable {
   /// - Complexity: Reads the project a few times per change.
   package init(
     _ changes: [SettingChange], files: [String] = [], environment: [String: String] = [:],
-    environmentFiles: [String]? = nil, readFile: ComposeProject.FileReader
+    environmentFiles: [String]? = nil, readFile: @escaping ComposeProject.FileReader
   ) throws(ComposePatchError) {
-    let result = withoutActuallyEscaping(readFile) { readFile in
-      let edited = EditedFiles(
-        files: files, environment: environment, environmentFiles: environmentFiles,
-        readFile: readFile)
-      return Result { () throws(ComposePatchError) in try ComposePatch(changes, edited) }
-    }
-    self = try result.get()
-  }
-
-  private init(_ changes: [SettingChange], _ original: EditedFiles) throws(ComposePatchError) {
+    let original = EditedFiles(
+      files: files, environment: environment, environmentFiles: environmentFiles, readFile: readFile
+    )
     let wanted = try Self.parse(changes)
     let first = original.first
     guard !first.services.isEmpty else {
@@ -69,7 +62,7 @@ package struct ComposePatch: Sendable {
     -> [WantedSetting]
   {
     var wanted: [WantedSetting] = []
-    for change in changes where !wanted.contains(where: { $0.isSame(as: change) }) {
+    for change in changes.distinct(by: { [$0.service, $0.path, $0.value] }) {
       let setting = try WantedSetting(change)
       let isContradicted = wanted.contains {
         $0.service == setting.service && $0.target == setting.target && $0.value != setting.value
@@ -85,11 +78,5 @@ package struct ComposePatch: Sendable {
       wanted.append(setting)
     }
     return wanted
-  }
-}
-
-extension WantedSetting {
-  fileprivate func isSame(as change: SettingChange) -> Bool {
-    service == change.service && path == change.path && value == change.value
   }
 }

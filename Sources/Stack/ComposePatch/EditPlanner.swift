@@ -24,7 +24,7 @@ struct EditPlanner {
     _ wanted: WantedSetting, _ value: String, in service: ComposeService,
     _ list: inout PatchCandidates
   ) {
-    let written = wanted.isReference ? value : ScalarText.escapingVariables(value)
+    let written = wanted.isReference ? value : value.replacing("$", with: "$$")
     let new: NewSetting =
       wanted.isNameOnly ? .null : wanted.flow == nil ? .scalar(written) : .verbatim(written)
     if let node = wanted.written(in: service) {
@@ -82,12 +82,11 @@ struct EditPlanner {
     switch use.outcome {
     case .set(let origin) where origin.kind == .environmentFile:
       list.attempt(note) { () throws(EditError) in
-        try settingVariable(use.name, wanted, value, in: origin.file)
+        try settingVariable(use.name, value, in: origin.file)
       }
     case .unset, .required:
       list.attempt(note) { () throws(EditError) in
-        try settingVariable(
-          use.name, wanted, value, in: project.environmentFiles.last ?? ".env")
+        try settingVariable(use.name, value, in: project.environmentFiles.last ?? ".env")
       }
     case .defaulted where !value.contains { "${}".contains($0) }:
       list.attempt(note) { () throws(EditError) in
@@ -105,7 +104,7 @@ struct EditPlanner {
   }
 
   private func settingVariable(
-    _ name: String, _ wanted: WantedSetting, _ value: String, in file: String
+    _ name: String, _ value: String, in file: String
   ) throws(EditError) -> [String: [TextEdit]] {
     guard agreement.isWanted(variable: name, value) else {
       throw EditError("${\(name)} is used where it should stay as it is")

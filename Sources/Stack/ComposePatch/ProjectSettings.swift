@@ -35,10 +35,8 @@ struct ProjectSettings {
 
   /// The paths that are not the same in both.
   func differences(from other: ProjectSettings) -> [Difference] {
-    var paths: [[String]] = []
-    for (path, value) in leaves where other.leaves[path] != value { paths.append(path) }
-    for path in other.leaves.keys where leaves[path] == nil { paths.append(path) }
-    return paths.map { path in
+    Set(leaves.keys).union(other.leaves.keys).filter { leaves[$0] != other.leaves[$0] }.map {
+      path in
       let values = [leaves[path], other.leaves[path]].compactMap { $0 }
       return Difference(path: path, isEmpty: values.allSatisfy { !$0.hasPrefix("=") })
     }

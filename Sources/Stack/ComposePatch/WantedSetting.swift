@@ -100,12 +100,8 @@ struct WantedSetting {
 extension WantedSetting {
   /// The node that writes the setting; nil when nothing in the service does.
   func written(in service: ComposeService) -> ComposeNode? {
-    switch target {
-    case .assignment(let section, let name): service.node[section]?[name]
-    case .setting(let keys): service.node[path: keys]
-    case .item(let list, let identity):
-      service.node[list]?.items.last { Self.identity($0, list: list) == identity }
-    }
+    guard case .item(let list, let identity) = target else { return service.node[path: keys] }
+    return service.node[list]?.items.last { Self.identity($0, list: list) == identity }
   }
 
   /// Whether a project has the setting as wanted.

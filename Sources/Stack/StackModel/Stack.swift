@@ -15,15 +15,15 @@ package final class Stack {
   package let site: Site
   /// The services that others wait to complete.
   package let awaitedToEnd: Set<String>
-  /// All pairs of values that must agree and do not.
-  package private(set) var mismatches: [Mismatch] = []
+  /// The written values that must agree with others and do not.
+  package private(set) var mismatches: [SettingMismatch] = []
   package let directory: ServiceDirectory
   let engine: EngineRecords
   private let observations: [String: ServiceObservation]
   /// The active services by their DNS names.
   private let byHost: [String: ComposeService]
   /// All services, the inactive too.
-  private let byName: [String: ComposeService]
+  let byName: [String: ComposeService]
   private var mounted: [String: [MountedFile]] = [:]
   private var settings: [String: [Setting]] = [:]
   private var connections: [String: [Connection]] = [:]
@@ -39,12 +39,11 @@ package final class Stack {
   ///   - engine: The containers and their checks.
   ///   - logged: The findings of the logs, which have the "listening on" lines.
   ///   - loggedServices: The services that have a log.
-  ///   - builds: The builds of the services' images, by service.
   ///   - site: Where the stack runs.
   package init(
     _ written: ComposeProject?, files: InputFiles = InputFiles(),
     engine: EngineRecords = EngineRecords(), logged: [Finding] = [], loggedServices: [String] = [],
-    builds: [String: ImageBuild] = [:], site: Site = Site()
+    site: Site = Site()
   ) {
     self.site = site
     let project = written ?? ComposeProject { _ in nil }
@@ -68,7 +67,7 @@ package final class Stack {
     sharedFiles = Set(readers.filter { $0.value.count > 1 }.keys)
     let hosts = Set(byHost.keys)
     for service in services { fill(service, hosts: hosts) }
-    mismatches = Mismatch.all(in: self, builds: builds)
+    mismatches = SettingMismatch.all(in: self)
   }
 
   private func fill(_ service: ComposeService, hosts: Set<String>) {
@@ -83,9 +82,6 @@ package final class Stack {
       service.product == nil || !isShared($0.host.setting)
     }
   }
-
-  package var readFile: ComposeProject.FileReader? { files.readFile }
-  package var hasAllFiles: Bool { files.isComplete }
 
   /// The service of a name, active or not.
   package func service(named name: String) -> ComposeService? { byName[name] }
@@ -131,6 +127,21 @@ package final class Stack {
     return servers(of: name).union(declared).subtracting([name])
   }
 
+  /// A service and all that it needs, directly or through others, the nearest first.
+  package func reach(of service: String) -> [String] {
+    reach(of: service, limit: 64, by: dependencies)
+  }
+
+  func reach(of service: String, limit: Int = .max, by needs: (String) -> Set<String>) -> [String] {
+    var found = [service]
+    var index = 0
+    while index < min(found.count, limit) {
+      found += needs(found[index]).subtracting(found).sorted()
+      index += 1
+    }
+    return found
+  }
+
   /// The services that the connections, variables and command of a client name as hosts.
   ///
   /// The values of its container count where it has one.
@@ -164,19 +175,23 @@ package final class Stack {
   /// Whether a host name may resolve outside the project: by `extra_hosts` or an external network.
   package func mayResolve(_ host: String, _ client: ComposeService) -> Bool {
     if host == "host.docker.internal", site.virtualMachine != nil { return true }
+    let external = project.networks.filter(\.isExternal).map(\.name)
     return client.extraHosts.contains { $0.name == host } || client.externalLinks.contains(host)
-      || client.networks.contains { isExternalNetwork($0.name) }
+      || client.networks.contains { external.contains($0.name) }
       || client.networkMode.map { $0.value != .bridge } ?? false
-  }
-
-  private func isExternalNetwork(_ name: String) -> Bool {
-    project.networks.contains { $0.name == name && $0.isExternal }
   }
 
   /// Whether two services can reach each other: a network in common, or one network namespace.
   package func canReach(_ one: ComposeService, _ other: ComposeService) -> Bool {
     guard one.networkMode == nil, other.networkMode == nil else { return true }
     return !Set(one.networks.map(\.name)).isDisjoint(with: other.networks.map(\.name))
+  }
+
+  /// Whether a service listens on the port that a connection asks for, or publishes it.
+  func hasPort(of connection: Connection?, _ service: ComposeService) -> Bool {
+    guard let port = connection?.requestedPort else { return false }
+    return ports(of: service).contains(port)
+      || service.ports.contains { $0.published?.contains(port) == true }
   }
 
   /// The ports on which a service is seen to listen, or else those that its files suggest.

@@ -18,48 +18,42 @@ enum ChangeTable {
     let name: String
     let relation: Relation
     let holds: (ChangeFacts) -> Bool
-
-    init(_ name: String, _ relation: Relation, when holds: @escaping (ChangeFacts) -> Bool) {
-      self.name = name
-      self.relation = relation
-      self.holds = holds
-    }
   }
 
   static var rows: [Row] {
     [
       // `fix --apply` corrected a port.
-      Row("own-repair", .unrelated) { $0.change.isOwn == true },
+      Row(name: "own-repair", relation: .unrelated) { $0.change.isOwn == true },
       // The application was edited, and its database crashes.
-      Row("of-a-client", .unrelated) { !$0.isRelated && $0.isOfClient },
+      Row(name: "of-a-client", relation: .unrelated) { !$0.isRelated && $0.isOfClient },
 
       // Git has a file of a service that the failing one does not need, or one saved after the failure.
-      Row("git-elsewhere", .unrelated) {
+      Row(name: "git-elsewhere", relation: .unrelated) {
         $0.isOfGit && ($0.distance == .other || $0.isAfterLastError)
       },
       // `unknown variable 'max_alowed_packet'`: the error is the proof, and the change has the spelling.
-      Row("rejected-typing-error", .linked(.named)) { facts in
+      Row(name: "rejected-typing-error", relation: .linked(.named)) { facts in
         facts.mayBeCause && facts.isRejectedTypingError
       },
       // Git knows the former lines, and not that they worked.
-      Row("git", .hint) { $0.isOfGit },
+      Row(name: "git", relation: .hint) { $0.isOfGit },
       // A directive was added, and the program refuses its line.
-      Row("named", .linked(.named)) { $0.isCause && $0.isNamed },
+      Row(name: "named", relation: .linked(.named)) { $0.isCause && $0.isNamed },
       // The program crashed on a keyword, the user corrected it, and now a module is missing.
-      Row("ended-an-error", .unrelated) { $0.hasEndedAnError },
+      Row(name: "ended-an-error", relation: .unrelated) { $0.hasEndedAnError },
       // A mount was added, the image was upgraded, and now a module is missing.
-      Row("beside-new-image", .hint) { $0.isBesideNewImage },
+      Row(name: "beside-new-image", relation: .hint) { $0.isBesideNewImage },
       // A volume was dropped, and tables are missing.
-      Row("hides-data", .linked(.sameClass)) { $0.isCause && $0.hidesData },
+      Row(name: "hides-data", relation: .linked(.sameClass)) { $0.isCause && $0.hidesData },
       // A line of haproxy.cfg was deleted, and every request gets 503.
-      Row("precedes-failure", .linked(.followsChange)) { $0.isCause },
+      Row(name: "precedes-failure", relation: .linked(.followsChange)) { $0.isCause },
       // A label was added yesterday, and the stack has served requests since.
-      Row("has-worked", .unrelated) { $0.hasRetired },
+      Row(name: "has-worked", relation: .unrelated) { $0.hasRetired },
     ]
   }
 
   /// Any other change: uploads got 413, the user raised the limit, and they still get it.
-  static var otherwise: Row { Row("other", .hint) { _ in true } }
+  static var otherwise: Row { Row(name: "other", relation: .hint) { _ in true } }
 
   static func row(for facts: ChangeFacts) -> Row { rows.first { $0.holds(facts) } ?? otherwise }
 

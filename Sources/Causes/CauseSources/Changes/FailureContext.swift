@@ -40,10 +40,11 @@ struct FailureContext {
 
 extension FailureContext {
   /// Nil for a service that somebody has stopped or paused, or that has no container.
-  init?(of root: String, in stack: ObservedStack, servers: (String) -> Set<String>) {
+  init?(of root: String, in stack: ObservedStack) {
     guard let container = stack.evidence.engine.timelines[root], !container.wasStopped,
       container.phase != .paused
     else { return nil }
+    func servers(_ name: String) -> Set<String> { Set(stack.model.reach(of: name).dropFirst()) }
     self.init(root: root)
     let incident = stack.incidents.first { $0.root == root }
     let departure = stack.difference.departure.flatMap { $0.service == root ? $0 : nil }

@@ -107,8 +107,7 @@ struct Reverts {
       )
     }
     func phrase(_ verb: String, _ part: (count: Int, names: String)) -> [String] {
-      part.count == 0
-        ? [] : ["\(verb) \(part.count) line\(part.count == 1 ? "" : "s")\(part.names)"]
+      part.count == 0 ? [] : ["\(verb) \(part.count.counting("line"))\(part.names)"]
     }
     let (removed, restored) = (part(isAdded: true), part(isAdded: false))
     let phrases =

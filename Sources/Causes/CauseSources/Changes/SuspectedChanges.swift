@@ -70,22 +70,13 @@ package struct SuspectedChanges: CauseSource {
   /// The changes that may concern the incident of a root, the likeliest first.
   package func suspects(of root: String) -> [Suspect] {
     guard !difference.changes.isEmpty,
-      let failure = FailureContext(of: root, in: stack, servers: servers(of:))
+      let failure = FailureContext(of: root, in: stack)
     else { return [] }
     let all = difference.changes.prefix(ChangePolicy.maxChanges).map { ChangeFacts($0, failure) }
     let ranked = all.sorted { $1.precedence.lexicographicallyPrecedes($0.precedence) }
       .compactMap(ChangeTable.suspect)
     let linked = ranked.filter { $0.link != nil }
     return (linked.isEmpty ? ranked : linked).distinct(by: \.change.shown.place)
-  }
-
-  /// The services that one needs, directly or not.
-  package func servers(of client: String) -> Set<String> {
-    var (found, waiting): (Set<String>, [String]) = ([], [client])
-    while let next = waiting.popLast() {
-      waiting += stack.model.dependencies(of: next).filter { found.insert($0).inserted }
-    }
-    return found
   }
 }
 

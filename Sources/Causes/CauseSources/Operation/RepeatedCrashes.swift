@@ -40,7 +40,8 @@ struct RepeatedCrashes {
   /// A limit that is too low ends a run at its start or at one large item, not after steady work.
   private var growingMemory: Candidate? {
     let kills = timeline.crashes.filter { $0.exitCode == 137 }
-    guard has("container/oom-killed"), !has(LimitMismatch.heapID), container.restartCount > 0,
+    guard has("container/oom-killed"), !has("compose/heap-above-memory-limit"),
+      container.restartCount > 0,
       max(kills.count, container.restartCount) >= OperationPolicy.minRepeats
     else { return nil }
     // The growth may have begun at any time in the first run.
@@ -87,8 +88,9 @@ struct RepeatedCrashes {
       observed:
         "A run that is killed leaves this file behind. No other container of the stack can write there",
       confidence: .likely)
-    let removal = stack.compose(
-      "run", "--rm", "--no-deps", "--entrypoint", "rm", name, String(path))
+    let removal = stack.advice.compose([
+      "run", "--rm", "--no-deps", "--entrypoint", "rm", name, String(path),
+    ])
     candidate.advise(stack.advice(for: name).removeStaleFile(by: mount == nil ? nil : removal))
     return candidate
   }

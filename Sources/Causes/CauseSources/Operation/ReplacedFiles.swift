@@ -55,7 +55,7 @@ struct ReplacedFiles: CauseSource {
     let loss = candidate.remedy?.caution
     candidate.risk = Risk(
       pending: candidate.cause.id, "\(title). \(fact)." + (loss.map { " " + $0 } ?? ""),
-      command: holdsData ? nil : stack.compose("restart", "--no-deps", name))
+      command: holdsData ? nil : stack.advice.compose(["restart", "--no-deps", name]))
     return candidate
   }
 }

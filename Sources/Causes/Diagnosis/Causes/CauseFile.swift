@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Findings
 package import YAML
 
@@ -17,21 +18,7 @@ package struct CauseFile {
   /// The value of `applies-to`.
   let product: String?
 
-  /// Reads a cause.
-  ///
-  /// - Parameters:
-  ///   - bytes: The YAML text.
-  ///   - id: The path below `Patterns/causes` without `.yaml`.
-  ///   - path: The path that error messages name.
-  /// - Returns: The cause.
-  /// - Throws: A `CauseFileError` for the first thing that is not understood.
-  package static func read(_ bytes: [UInt8], id: String, path: String) throws(CauseFileError)
-    -> Cause
-  {
-    try read(try root(of: bytes, path: path), id: id, path: path)
-  }
-
-  /// Reads a cause from its parsed file.
+  /// Reads a cause from its parsed file; `id` is its path below `Patterns/causes` without `.yaml`.
   package static func read(_ root: YAMLNode, id: String, path: String) throws(CauseFileError)
     -> Cause
   {
@@ -40,21 +27,13 @@ package struct CauseFile {
     return try file.cause(root, id: id)
   }
 
-  /// Parses the first YAML document of a file.
-  static func root(of bytes: [UInt8], path: String) throws(CauseFileError) -> YAMLNode {
-    var limits = YAMLStream.Limits()
-    limits.depth = 32  // Files are read on threads with small stacks.
-    do {
-      if let document = try YAMLStream(bytes, limits: limits).documents.first { return document }
-    } catch {
-      throw CauseFileError(path: path, line: error.line, message: error.message)
-    }
-    throw CauseFileError(path: path, line: 1, message: "the file is empty")
-  }
-
   func error(at node: YAMLNode, _ message: String) -> CauseFileError {
     CauseFileError(path: path, line: node.line, message: message)
   }
+
+  /// Under `explains`, it stands for the findings of a stopped service and of its clients.
+  static let stoppedService: String = "a-stopped-service"
+  private static let outage: [String] = BuiltInPatterns.words("outage/findings")
 
   private static let keys = [
     "title", "explanation", "prior", "applies-to", "evidence", "requires", "refuted-by",
@@ -76,7 +55,9 @@ package struct CauseFile {
       riskWhen: try list(root["risk-when"]).map(riskLink), leadsTo: strings(root["leads-to"]),
       title: try required(root, "title"), explanation: try passages(root["explanation"]),
       afterwards: try passages(root["afterwards"]),
-      explains: OutageSymptoms.spelledOut(strings(root["explains"])),
+      explains: strings(root["explains"]).flatMap {
+        $0 == Self.stoppedService ? Self.outage : [$0]
+      },
       confusedWith: try list(root["confused-with"]).map(confusion),
       missing: try list(root["missing"]).map(gap),
       nextCheck: try root["next-check"].map(check), remedy: try root["remedy"].map(remedy))

@@ -1,4 +1,4 @@
-import YAML
+package import YAML
 
 /// Something that a cause file refers to and that must exist elsewhere.
 package struct CauseReference: Equatable, Sendable {
@@ -16,10 +16,8 @@ package struct CauseReference: Equatable, Sendable {
   /// The 1-based line on which the value with the reference begins.
   package var line: Int
 
-  /// All references of a cause file; none where it is no valid YAML.
-  package static func all(in bytes: [UInt8]) -> [CauseReference] {
-    (try? CauseFile.root(of: bytes, path: "")).map { all(in: $0, key: "") } ?? []
-  }
+  /// All references of a parsed cause file.
+  package static func all(in root: YAMLNode) -> [CauseReference] { all(in: root, key: "") }
 
   /// The keys whose values are ids of findings.
   private static let findingKeys: Set<String> = [
@@ -43,7 +41,7 @@ package struct CauseReference: Equatable, Sendable {
     }
     if findingKeys.contains(key) { return [reference(.finding, text)] }
     if key == "explains" || key == "leads-to" {
-      return text == OutageSymptoms.name ? [] : [reference(.consequence, text)]
+      return text == CauseFile.stoppedService ? [] : [reference(.consequence, text)]
     }
     return (key == "for-each" ? [text] : StepText(text).names).map { name in
       // `{finding/id:value}`; the program of `{run:/bin/sh}` may have slashes, too.

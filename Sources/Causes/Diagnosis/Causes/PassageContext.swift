@@ -33,23 +33,12 @@ package struct PassageContext {
 
   /// Replaces the placeholders of a text; line breaks of prose become blanks.
   package func filled(_ text: String) -> String {
-    var result = ""
-    var rest = Substring(text)
-    while let open = rest.firstIndex(of: "{") {
-      result += rest[..<open]
-      rest = rest[open...]
-      guard let close = rest.firstIndex(of: "}") else { break }
-      let name = rest[rest.index(after: open)..<close]
-      // A shell's `${VAR}`, curl's `%{time_total}` and JSON are no placeholders.
-      let isName = name.allSatisfy { $0.isLetter || $0.isNumber || "./-_:".contains($0) }
-      if isName, !name.isEmpty, !result.hasSuffix("$"), !result.hasSuffix("%") {
-        result += values(String(name))?.joined(separator: ", ") ?? "…"
-      } else {
-        result += rest[open...close]
+    let result = StepText(text).parts.map { part in
+      switch part {
+      case .text(let text): text
+      case .name(let name): values(name)?.joined(separator: ", ") ?? "…"
       }
-      rest = rest[rest.index(after: close)...]
-    }
-    result += rest
+    }.joined()
     return result.split(whereSeparator: \.isNewline).map(\.trimmingBlanks).joined(separator: " ")
   }
 

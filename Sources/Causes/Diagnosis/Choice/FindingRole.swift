@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Findings
 
 /// What a finding can show about a failure.
@@ -12,28 +13,10 @@ enum FindingRole: String {
   case proof
 
   /// The findings of the engine whose level does not give their role; an error is a proof.
-  fileprivate static let ofContainer: [String: FindingRole] = {
-    let settings = [
-      "shared-volume", "volume-handed-over", "variable-not-set", "memory-limit", "cpu-limit",
-      "cpu-limit-low", "pids-limit", "nofile-limit", "nofile-limit-low", "shm-limit",
-      "capabilities-dropped", "user-set", "read-only-rootfs", "read-only-mount",
-      "mount-over-workdir", "shares-network-namespace", "healthcheck-port-not-exposed",
-    ]
-    let states = [
-      "crashes", "exited-nonzero", "restart-loop", "not-running", "not-started", "running",
-      "recreated",
-    ]
-    let proofs = [
-      "container/published-port-on-loopback", "check/published-port-on-loopback",
-      "check/published-port-closed", "check/data-not-writable", "check/disk-full",
-      "check/memory-used-up",
-    ]
-    var roles: [String: FindingRole] = [:]
-    for name in settings { roles["container/" + name] = .setting }
-    for name in states { roles["container/" + name] = .state }
-    for id in proofs { roles[id] = .proof }
-    return roles
-  }()
+  fileprivate static let ofContainer: [String: FindingRole] = [setting, state, proof].reduce(
+    into: [:]) { roles, role in
+      for id in BuiltInPatterns.words("role/" + role.rawValue) { roles[id] = role }
+    }
 }
 
 extension Finding {

@@ -3,9 +3,9 @@ import Findings
 /// The findings of a run, split by whether they still hold at the end of the evidence.
 struct Observations {
   /// Findings that are not known to have ended.
-  let current: [String: [Finding]]
+  private(set) var current: [String: [Finding]]
   /// Findings that the health table shows to be over.
-  let ended: [String: [Finding]]
+  private(set) var ended: [String: [Finding]]
 
   init(_ base: EvidenceBase) {
     let all = base.findings.all
@@ -13,14 +13,11 @@ struct Observations {
     ended = Dictionary(grouping: all.filter(base.ended.contains), by: \.id)
   }
 
-  private init(current: [String: [Finding]], ended: [String: [Finding]]) {
-    self.current = current
-    self.ended = ended
-  }
-
   /// The same findings with the ended ones counted as if they still held.
   var includingEnded: Observations {
-    Observations(current: current.merging(ended) { $0 + $1 }, ended: [:])
+    var all = self
+    (all.current, all.ended) = (current.merging(ended, uniquingKeysWith: +), [:])
+    return all
   }
 
   /// The ids of current findings that a pattern names, sorted.

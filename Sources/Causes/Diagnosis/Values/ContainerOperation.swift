@@ -91,4 +91,9 @@ extension Deployment {
       action: action, service: service,
       invocation: service.isComposed ? invocation(of: service) : nil, client: site.client)
   }
+
+  package func operation(_ action: ContainerOperation.Action, on name: String) -> ContainerOperation
+  {
+    operation(action, on: self[name] ?? DeployedService(name))
+  }
 }

@@ -140,10 +140,7 @@ package struct Remedy: Equatable, Sendable {
   }
 
   /// Whether `fix --apply` carries it out.
-  package var isAutomatic: Bool {
-    get { isApplicable && obstacles.isEmpty }
-    set { isApplicable = newValue }
-  }
+  package var isAutomatic: Bool { isApplicable && obstacles.isEmpty }
 
   /// Whether its commands are unsafe to paste, so that a short report leaves them out.
   package var isDestructive: Bool { obstacles.contains(where: \.isDestructive) }

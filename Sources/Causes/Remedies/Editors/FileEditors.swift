@@ -104,7 +104,7 @@ enum MountTargetEditor: Editor {
   /// The step that runs an init script by hand, since the data folder is no longer empty.
   private static func runOnce(_ target: String, _ service: ComposeService) -> StepTemplate {
     let action = "Run the init script once; the server runs it only when its data folder is empty"
-    guard service.productKind == "postgres", target.hasSuffix(".sql"),
+    guard service.product?.kind == "postgres", target.hasSuffix(".sql"),
       let file = ShellWord.quoted(target), !file.contains("{")
     else { return StepTemplate(action) }
     // The container has only just been created.

@@ -1,4 +1,5 @@
 import Basics
+import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Docker
@@ -10,12 +11,8 @@ enum HealthCheckEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.cause.id == "docker/healthcheck-broken" else { return nil }
     for service in fault.services {
-      let words: [String]
-      switch service.healthcheck?.test {
-      case .arguments(let all)?: words = all.flatMap { $0.split(separator: " ").map(String.init) }
-      case .shell(let text)?: words = text.split(separator: " ").map(String.init)
-      default: continue
-      }
+      let words = service.healthcheck?.text.split(separator: " ").map(String.init) ?? []
+      guard !words.isEmpty else { continue }
       let lines = fault.text.lines(of: service).filter { $0.key == "healthcheck" }
       let found =
         fault.isAbout(
@@ -80,7 +77,8 @@ enum HealthCheckEditor: Editor {
   private static func port(_ lines: [SettingLine], _ service: ComposeService, _ fault: RepairCase)
     -> Proposal?
   {
-    let listening = fault.ports(of: service)
+    let observed = fault.evidence.model.directory.observedPorts(of: service.name)
+    let listening = observed.isEmpty ? service.certainPorts : observed
     guard listening.count == 1, let right = listening.first else { return nil }
     let probed = lines.flatMap { line in
       ["localhost", "127.0.0.1", "0.0.0.0"].flatMap(line.ports(after:))
@@ -180,7 +178,7 @@ enum StartOrderEditor: Editor {
             value: "service_healthy")
         ]
         if peer.healthcheck == nil {
-          guard let test = peer.productKind.flatMap({ checks[$0] }), peer.command == nil else {
+          guard let test = checks[peer.product?.kind ?? ""], peer.command == nil else {
             continue
           }
           changes += [("test", test), ("interval", "5s"), ("start_period", "60s")].map {
@@ -192,13 +190,11 @@ enum StartOrderEditor: Editor {
           action: "Let \(client.name) wait until \(peer.name) is healthy",
           note: "does not wait until \(peer.name) is ready", changes: changes)
         // A health check would take a new container of the server, which is ready by now.
-        if peer.healthcheck == nil, fault.evidence.isUp(peer.name),
-          let known = fault.evidence.stack[client.name]
-        {
+        if peer.healthcheck == nil, fault.evidence.isUp(peer.name) {
           proposal.action += " (a healthcheck, and depends_on with condition: service_healthy)"
           proposal.withoutEdit = Remedy.Step(
             "Start \(client.name) again",
-            operations: [fault.evidence.stack.operation(.start, on: known)])
+            operations: [fault.evidence.stack.operation(.start, on: client.name)])
         }
         return proposal
       }

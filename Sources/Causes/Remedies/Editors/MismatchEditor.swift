@@ -7,7 +7,7 @@ import StackModel
 enum MismatchEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard let mismatch = fault.mismatch, !mismatch.corrections.isEmpty else { return nil }
-    let all = fault.evidence.model.mismatches.ofSettings.filter { other in
+    let all = fault.evidence.model.mismatches.filter { other in
       other.isSame(as: mismatch)
         && (other.service == mismatch.service
           || fault.evidence.standing(of: other.service).mayChange)

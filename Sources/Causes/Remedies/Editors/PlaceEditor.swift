@@ -25,12 +25,10 @@ enum PlaceEditor: Editor {
     else { return }
     if fault.cause.group == .failureClass, fault.values("fix").isEmpty {
       let name = fault.cause.incident ?? fault.cause.service ?? ""
-      let stack = fault.evidence.stack
       let isMounted = fault.services.flatMap(fault.text.mountedFiles).contains {
         $0.path == place.file
       }
-      let start = stack.operation(
-        isMounted ? .restart : .recreate(.named), on: stack[name] ?? DeployedService(name))
+      let start = fault.evidence.stack.operation(isMounted ? .restart : .recreate(.named), on: name)
       let isVariable =
         ["$", "${"].contains { place.text.contains($0 + place.marked) } && !isMounted
       remedy.title =

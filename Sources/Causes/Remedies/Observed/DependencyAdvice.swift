@@ -73,7 +73,7 @@ package struct DependencyAdvice {
       steps.append(Remedy.Step("Build \(name) and renew \(mount.target)", command: command))
       danger = "This replaces all anonymous volumes of \(name). Copy out any data in them first."
     } else {
-      let build = stack.operation(.recreate(.built), on: stack[name] ?? DeployedService(name))
+      let build = stack.operation(.recreate(.built), on: name)
       steps.append(Remedy.Step("Build and recreate the service", operations: [build]))
     }
     remedy = Remedy(steps, danger: danger)

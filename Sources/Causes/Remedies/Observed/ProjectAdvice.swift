@@ -1,5 +1,7 @@
 import Basics
+package import ComposeFile
 package import Diagnosis
+package import Docker
 package import Findings
 package import StackModel
 
@@ -24,6 +26,23 @@ package struct ProjectAdvice {
 
   /// The correction that the parser or a check of the compose files has worded.
   package func correct(_ correction: String) -> Remedy { Remedy(correction) }
+
+  /// `location` is nil where the error may also come from a setting or another service.
+  package func correctOwnCode(
+    of service: String, at location: String?, isEdited: Bool, isBuilt: Bool
+  ) -> Remedy {
+    let verb = isBuilt ? "Build and recreate" : "Restart"
+    let start = Remedy.Step(
+      "\(verb) \(service)" + (isEdited ? ", so that it runs the saved file" : ""),
+      operations: [stack.operation(isBuilt ? .recreate(.built) : .restart, on: service)])
+    let correction =
+      location.map { "Correct \($0)" } ?? "Check the values that reach this line, or else the code"
+    return Remedy(isEdited ? [start] : [Remedy.Step(correction), start])
+  }
+
+  package func correctOrReport(_ location: String) -> Remedy {
+    Remedy("Correct \(location) if the code is yours, or else report the error to its authors")
+  }
 
   // MARK: Starts
 
@@ -75,6 +94,34 @@ package struct ProjectAdvice {
     Remedy([Remedy.Step("Remove container_name, or choose another name"), startMissing()])
   }
 
+  /// A new container for files that are right already, with what else it would get or lose.
+  ///
+  /// Only that for a variable is automatic: the user alone knows whether other edits are finished.
+  package func renew(
+    _ container: ContainerInspection, in project: ComposeProject,
+    image: ContainerOperation.Image = .named, intended: PendingChanges.Change? = nil
+  ) -> Remedy {
+    let name = container.service
+    let operations =
+      [stack.operation(.recreate(image), on: name)]
+      + project.sharers(of: name).map { stack.operation(.recreate(.named), on: $0) }
+    let task =
+      image == .built
+      ? "Build and recreate \(name)" : "Recreate \(name); a restart does not apply the file"
+    var remedy = Remedy([Remedy.Step(task, operations: operations)])
+    let evidence = RemedyEvidence(stack: stack, findings: FindingSet(), containers: [container])
+    let risk = RecreationRisk(project: project, evidence: evidence)
+    var others = PendingChanges(of: container, in: project)
+    others.changes.removeAll { $0 == intended && !$0.isOfVolume }
+    remedy.obstacles =
+      risk.obstacles(to: operations, edited: project).filter { $0.kind != .otherChanges }
+      + others.obstacles.filter { $0.kind == .otherChanges }
+    remedy.deployedSetting = intended?.path
+    remedy.isApplicable =
+      intended?.path.hasPrefix("environment.") == true && remedy.steps[0].kind == .automatic
+    return remedy
+  }
+
   // MARK: Ports
 
   package func freePort(of service: String, heldBy holder: String, start words: [String]) -> Remedy
@@ -122,13 +169,10 @@ package struct ProjectAdvice {
   package func rerun(job: String, failedAt code: CodeLocation?, isBuilt: Bool, awaitedBy: [String])
     -> Remedy
   {
-    func operation(_ action: ContainerOperation.Action, _ name: String) -> ContainerOperation {
-      stack.operation(action, on: stack[name] ?? DeployedService(name))
-    }
-    let build = isBuilt ? [operation(.recreate(.built), job)] : []
+    let build = isBuilt ? [stack.operation(.recreate(.built), on: job)] : []
     let again = Remedy.Step(
       "Run \(job) again and start what waits for it",
-      operations: build + awaitedBy.map { operation(.create, $0) })
+      operations: build + awaitedBy.map { stack.operation(.create, on: $0) })
     let correction = code.map { "Correct \($0.location)" } ?? "Correct what \(job) reports"
     return Remedy([Remedy.Step(correction), again])
   }

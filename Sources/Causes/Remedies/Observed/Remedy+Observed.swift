@@ -13,7 +13,6 @@ extension Remedy {
 extension Deployment {
   /// A step that restarts a service.
   func restarting(_ service: String, _ task: String? = nil) -> Remedy.Step {
-    let restart = operation(.restart, on: self[service] ?? DeployedService(service))
-    return Remedy.Step(task ?? "Restart \(service)", operations: [restart])
+    Remedy.Step(task ?? "Restart \(service)", operations: [operation(.restart, on: service)])
   }
 }

@@ -67,13 +67,8 @@ extension StepScope {
       return Self.volumeCommands.contains(verb) ? each(.useVolumes, .update, where: isNode) : []
     }
     let parts = name.split(separator: ".", maxSplits: 1).map(String.init)
-    let actions: [String: ContainerOperation.Action] = [
-      "up": .recreate(.named), "recreate": .recreate(.named, isForced: true),
-      "rebuild": .recreate(.built), "start": .start, "restart": .restart, "stop": .stop,
-      "run:sh": .useVolumes, "run:tar": .useVolumes, "root:sh": .useVolumes,
-      "root:tar": .useVolumes,
-    ]
-    guard let action = parts.last.flatMap({ actions[$0] }),
+    let usesVolumes = ["run:sh", "run:tar", "root:sh", "root:tar"].contains(parts.last)
+    guard let action = usesVolumes ? .useVolumes : ServiceCommands.actions[parts.last ?? ""],
       let service = service(as: parts.count == 2 ? parts[0] : nil)
     else { return [] }
     return [stack.operation(action, on: service)]

@@ -42,7 +42,7 @@ struct EditReach {
     let all = text.project.mainFiles
     return all.indices.dropFirst().compactMap { end in
       let counts = [[:], files].map { edited in
-        text.stack(with: edited, from: Array(all[..<end])).mismatches.ofSettings
+        text.stack(with: edited, from: Array(all[..<end])).mismatches
           .count { $0.certainty > .doubtful }
       }
       guard counts[1] > counts[0] else { return nil }
@@ -52,7 +52,7 @@ struct EditReach {
 
   /// The programs outside of containers, if an edited `.env` has an address that is right for them.
   private static func hostPrograms(_ files: [String: [UInt8]], _ stack: Stack) -> [String] {
-    stack.mismatches.ofSettings.filter(\.isRightOnHost).compactMap { mismatch in
+    stack.mismatches.filter(\.isRightOnHost).compactMap { mismatch in
       let setting = mismatch.wrong.setting
       let edited = ([setting.origin] + setting.definitions).first { origin in
         stack.project.environmentFiles.contains(origin.file) && files[origin.file] != nil

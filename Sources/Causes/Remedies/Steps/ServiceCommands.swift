@@ -10,6 +10,12 @@ struct ServiceCommands {
   let stack: Deployment
   let service: DeployedService
 
+  /// The placeholders that stand for one operation.
+  static let actions: [String: ContainerOperation.Action] = [
+    "up": .recreate(.named), "recreate": .recreate(.named, isForced: true),
+    "rebuild": .recreate(.built), "start": .start, "restart": .restart, "stop": .stop,
+  ]
+
   /// The shell text for a placeholder; nil for an unknown one.
   subscript(name: String) -> ShellPiece? { text(name).map(ShellPiece.command) }
 
@@ -18,17 +24,12 @@ struct ServiceCommands {
     if name.hasPrefix("root:") {
       return run(String(name.dropFirst("root:".count)), ["--user", "root"])
     }
+    if let action = Self.actions[name] { return command(action) }
     switch name {
     case "exec": return exec([])
     case "logs": return verb("logs", "--tail", "50")
     case "all-logs": return verb("logs")
-    case "start": return command(.start)
     case "create": return command(.create)
-    case "stop": return command(.stop)
-    case "restart": return command(.restart)
-    case "up": return command(.recreate(.named))
-    case "recreate": return command(.recreate(.named, isForced: true))
-    case "rebuild": return command(.recreate(.built))
     case "up-all": return upAll([])
     case "start-all": return upAll(["--no-recreate"])
     case "container": return container

@@ -49,10 +49,9 @@ package struct StepScope {
       return ShellWord.line(stack.compose).map(ShellPiece.command)
     }
     if let service = service(as: nil), let value = self[name, of: service] { return value }
-    return piece(values.names[name] ?? (name == "compose-file" ? file : nil) ?? other(name) ?? [])
+    let file = name == "compose-file" ? stack.composeFile.map { [$0] } : nil
+    return piece(values.names[name] ?? file ?? other(name) ?? [])
   }
-
-  private var file: [String]? { stack.composeFile.map { [$0] } }
 
   private func piece(_ words: some Collection<String>) -> ShellPiece? {
     words.isEmpty ? nil : .words(Array(words))

@@ -94,7 +94,7 @@ struct PresentService {
   /// Whether it may be a job, whose earlier command must not run again.
   func mayBeJob(by good: GoodState?) -> Bool {
     if let hasEnded = good?.hasEnded { return hasEnded }
-    return good?.isProven != true && service.declaredPorts.isEmpty && service.productKind == nil
+    return good?.isProven != true && service.declaredPorts.isEmpty && service.product?.kind == nil
       && !["always", "unless-stopped"].contains(container.restartPolicy)
   }
 

@@ -97,7 +97,7 @@ extension LiveEvidence {
       evidence.described?.project, files: input, engine: evidence.engine, site: evidence.site)
     var (found, open) = (Set(names), names)
     while let next = open.popLast() {
-      let meant = model.mismatches.ofSettings.filter { $0.client == next }.compactMap(\.server)
+      let meant = model.mismatches.filter { $0.client == next }.compactMap(\.server)
       open += model.servers(of: next).union(meant).filter { found.insert($0).inserted }
     }
     return found

@@ -48,7 +48,7 @@ struct LocalRepairSite: RepairSite {
     guard renews || remedy.isApplicable else { return remedy }
     let now: FixDiagnosis = try diagnose(isTrial: true)
     let present = try ProjectSite(now.containers, planned: now.planned, commandContext.environment)
-    return RepairReview(present, isStrict: true).reviewed([remedy])[0]
+    return RepairReview(present, isStrict: true).review([remedy]).remedies[0]
   }
 
   func warnings(about remedy: Remedy) -> [String] {

@@ -1,4 +1,5 @@
 import Analysis
+import Basics
 import Intake
 import JSON
 import Redaction
@@ -25,7 +26,7 @@ extension MCPTool {
   static func numberedLines(of path: MountedPath, _ reading: inout ToolTarget.Reading) -> [String] {
     reading.redactor.learn(file: path.name, path.bytes, isSecret: false)
     let bytes = reading.redactor.redact(file: path.name, path.bytes)
-    let lines = bytes.split(separator: 0x0a, omittingEmptySubsequences: false)
+    let lines = bytes.splitAtLineFeeds()
     return lines.dropLast(lines.last?.isEmpty == true ? 1 : 0).enumerated().map {
       "\($0.offset + 1) | \(String(decoding: $0.element, as: UTF8.self))"
     }

@@ -52,9 +52,7 @@ extension MCPTool {
   private static func mismatches(in report: TriageReport) -> [StackOutline.Line] {
     let findings = report.findings.filter { $0.kind == .compose && $0.severity >= .warning }
     return findings.sorted { $0.severity > $1.severity }.map { finding in
-      let place = finding.samples.first.map { sample in
-        "  # \(sample.source)\(sample.line.map { ":\($0)" } ?? "")"
-      }
+      let place = finding.samples.first.map { "  # \($0.location)" }
       return StackOutline.Line(
         services: finding.subject.map { [$0.name] } ?? [],
         text: (finding.subject.map { $0.name + ": " } ?? "")

@@ -3,6 +3,7 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
+import StackModel
 
 /// The readings of the services in an incident and of their neighbours, as a ticket shows them.
 enum ReadingsTable {

@@ -5,6 +5,7 @@ import Docker
 import Findings
 import Intake
 import ReportModel
+import StackModel
 
 /// Selects the changes that a report shows: for each incident, or the last ones of a working stack.
 struct RecentChanges {
@@ -53,7 +54,7 @@ struct RecentChanges {
   private func hints(for root: String, before failures: [Timestamp], code: String?)
     -> [RecentChange]
   {
-    let names = [root] + SuspectedChanges(stack: stack).servers(of: root).sorted()
+    let names = [root] + stack.model.reach(of: root).dropFirst().sorted()
     let containers = names.filter { !difference.comparedServices.contains($0) }
       .compactMap(stack.container)
     let files = containers.flatMap { self.files(of: $0, before: failures, code: code) }

@@ -70,7 +70,7 @@ final class ExaminedStack {
     let inspections = engine.inspections.values
     let misplaced = DataBesideVolume.findings(
       in: project, library, inspections: inspections, readFile: evidence.readFile)
-    let outdated = model.mismatches.ofRunning.compactMap(\.finding)
+    let outdated = model.outdatedContainers
     findings.merge(FindingSet(misplaced))
     findings.merge(FindingSet(outdated))
     if inspections.isEmpty { findings.merge(FindingSet(model.services.compactMap(hidingMount))) }

@@ -108,7 +108,7 @@ final class ServicePlaces {
 
   /// Where the server's port is set, for a cause about a closed port: either side may be wrong.
   func facts(on cause: FoundCause) -> [String] {
-    let mismatch = cause.mismatch.map { model.mismatches.ofSettings[$0] }
+    let mismatch = cause.mismatch.map { model.mismatches[$0] }
     let isClosed =
       mismatch?.kind == .port || cause.supporting.contains("check/published-port-closed")
     guard isClosed, let server = mismatch?.server ?? cause.service,

@@ -18,18 +18,17 @@ extension TriageConclusion {
     let (evidence, logs, findings) = (stack.evidence, stack.pass.logs, assessed.weighed)
     let isPart = evidence.selection != nil
     var base = EvidenceBase(
-      findings: findings,
-      coverage: coverage(stack.product.coverage, stack.facts, logs, isPart: isPart)
-        + stack.uncheckedCoverage(assessed),
-      services: stack.facts.services, logs: logs,
-      products: products(stack.facts, stack.pass, findings, loggingVersions: stack.product.name),
-      inputs: kinds(evidence, logs), lineIDs: Set(library.index.ids),
-      lineLevels: lineLevels(findings))
+      findings, lineIDs: Set(library.index.ids), lineLevels: lineLevels(findings))
+    base.coverage =
+      coverage(stack.product.coverage, stack.facts, logs, isPart: isPart)
+      + stack.uncheckedCoverage(assessed)
+    base.products = products(stack.facts, stack.pass, findings, loggingVersions: stack.product.name)
+    (base.services, base.logs, base.inputs) = (stack.facts.services, logs, kinds(evidence, logs))
     (base.health, base.ended, base.incidental) = (
       assessed.health, assessed.ended, assessed.incidental
     )
     (base.clusterNodes, base.isStopExpected) = (stack.clusterNodes, evidence.isStopExpected)
-    (base.mismatches, base.decisive) = (stack.model.mismatches.ofSettings, assessed.decisive)
+    (base.mismatches, base.decisive) = (stack.model.mismatches, assessed.decisive)
     (base.hasWholeLogs, base.novel) = (!isPart, novelty?.new ?? [])
     base.stack = stack.model.deployment(
       of: base.services, unnamedLogs: stack.facts.unnamedLogs, assessed.all)

@@ -16,15 +16,13 @@ extension StackChecks {
     else { return nil }
     return CheckRule("compose/healthcheck-command-missing").finding(
       .error, service, "The health check calls \(program), which the image does not have",
-      at: [check.evidence], values: ["program": [program]], fixes: weaviateFix(service))
+      at: [check.evidence], values: ["program": [program]], fixes: weaviateFix(check, service))
   }
 
-  private func weaviateFix(_ service: ComposeService) -> [SettingChange] {
+  private func weaviateFix(_ check: Healthcheck, _ service: ComposeService) -> [SettingChange] {
     guard let node = WeaviateNode(service), let port = node.restPort else { return [] }
     // A check of readiness must not become one of mere liveness.
-    let test = service.node["healthcheck"]?["test"]
-    let words = [test?.text].compactMap { $0 } + (test?.items.compactMap(\.text) ?? [])
-    let state = words.contains { $0.contains("/.well-known/ready") } ? "ready" : "live"
+    let state = check.text.contains("/.well-known/ready") ? "ready" : "live"
     let url = "http://127.0.0.1:\(port)/v1/.well-known/\(state)"
     return [
       SettingChange(
@@ -101,7 +99,7 @@ extension Healthcheck {
   }
 
   /// What the check runs, as text.
-  private var text: String {
+  package var text: String {
     switch test {
     case .arguments(let words): words.joined(separator: " ")
     case .shell(let text): text
@@ -126,15 +124,9 @@ extension Healthcheck {
 
   /// The only local port that the check probes, as in `http://localhost:8000/`; otherwise nil.
   package var probedPort: Int? {
-    var found: Set<Int> = []
-    for host in ["localhost:", "127.0.0.1:", "0.0.0.0:"] {
-      var rest = text[...]
-      while let range = rest.firstRange(of: host) {
-        let digits = rest[range.upperBound...].prefix { $0.isASCII && $0.isNumber }
-        if let port = Int(digits) { found.insert(port) }
-        rest = rest[range.upperBound...]
-      }
-    }
+    let text = text
+    let hosts = ["localhost:", "127.0.0.1:", "0.0.0.0:"].flatMap { text.ranges(of: $0) }
+    let found = Set(hosts.compactMap { Int(text[$0.upperBound...].prefix(while: \.isNumber)) })
     return found.count == 1 ? found.first : nil
   }
 }

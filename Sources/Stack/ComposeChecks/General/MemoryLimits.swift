@@ -4,8 +4,17 @@ import StackModel
 
 /// Compares container memory limits with the heap sizes and needs of their programs.
 extension StackChecks {
-  var memoryLimits: [Finding] {
-    stack.mismatches.ofLimits.compactMap(\.writtenFinding) + eachService(low, redis, order, small)
+  var memoryLimits: [Finding] { eachService(large, low, redis, order, small) }
+
+  private func large(_ service: ComposeService) -> Finding? {
+    guard let limit = service.memoryLimit, limit.value > 0, let heap = service.heapLimit,
+      heap.bytes >= limit.value
+    else { return nil }
+    return CheckRule("compose/heap-above-memory-limit").finding(
+      .warning, service,
+      "\(heap.name) allows \(RuntimeSize.text(heap.bytes)), the container \(RuntimeSize.text(limit.value))",
+      at: [heap.evidence, limit.evidence],
+      values: ["heap": ["\(heap.bytes)"], "limit": ["\(limit.value)"]])
   }
 
   private func small(_ service: ComposeService) -> Finding? {

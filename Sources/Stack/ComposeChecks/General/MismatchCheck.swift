@@ -6,7 +6,7 @@ import StackModel
 extension StackChecks {
   /// Leaves out unknown hosts in the variables that the check of a product reports.
   func mismatches(skippingHostsIn skippedVariables: Set<String>) -> [Finding] {
-    stack.mismatches.ofSettings.filter {
+    stack.mismatches.filter {
       $0.certainty >= .possible
         && !($0.kind == .unknownHost && skippedVariables.contains($0.wrong.setting.name))
     }.map(\.finding)

@@ -24,13 +24,12 @@ extension StackChecks {
     else { return nil }
     var sum = 0
     var samples: [Evidence] = []
-    for client in stack.services where client.name != server.name {
-      let isClient = stack.connections(of: client).contains { server.hasHostName($0.endpoint.host) }
+    for client in stack.clients(of: server) {
       let pools = client.environment.filter { variable in
         Self.poolWords.contains { variable.name.uppercased().hasSuffix($0) }
       }
       let sizes = pools.compactMap { Int($0.value) }.filter { (1...100_000).contains($0) }
-      guard isClient, let size = sizes.max() else { continue }
+      guard let size = sizes.max() else { continue }
       sum += size * min(client.replicaCount, 10_000)
       samples += pools.map(\.evidence)
     }

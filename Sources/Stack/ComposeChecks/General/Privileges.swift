@@ -24,8 +24,7 @@ extension StackChecks {
   }
 
   private static func name(_ text: String) -> String {
-    let upper = text.uppercased()
-    return upper.hasPrefix("CAP_") ? String(upper.dropFirst(4)) : upper
+    String(text.uppercased().trimmingPrefix("CAP_"))
   }
 
   private func readOnlyRoot(_ service: ComposeService) -> Finding? {

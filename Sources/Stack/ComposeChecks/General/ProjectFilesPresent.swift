@@ -5,9 +5,9 @@ import StackModel
 /// Checks the scripts, mount sources and env files that services need.
 extension StackChecks {
   var projectFilesPresent: [Finding] {
-    guard let readFile = stack.readFile else { return [] }
+    guard let readFile = stack.files.readFile else { return [] }
     let isComplete =
-      stack.hasAllFiles
+      stack.files.isComplete
       || stack.services.contains { service in
         service.expectedFiles.contains { readFile($0) != nil }
       }
@@ -43,8 +43,7 @@ extension StackChecks {
     _ service: ComposeService, _ readFile: ComposeProject.FileReader
   ) -> [Finding] {
     service.volumes.compactMap { mount in
-      guard mount.kind == .bind, let source = mount.source,
-        let path = ProjectPath.joined("", source), Self.looksLikeFile(path),
+      guard let path = mount.projectSource, Self.looksLikeFile(path),
         Self.looksLikeFile(mount.target), readFile(path) == nil
       else { return nil }
       return CheckRule("compose/bind-source-missing").finding(
@@ -66,7 +65,7 @@ extension StackChecks {
     func missing(_ files: [EnvironmentFile], _ key: String, _ remedy: String) -> [Finding] {
       files.filter { !$0.exists && $0.isRequired }.map { file in
         CheckRule("compose/env-file-missing").finding(
-          stack.hasAllFiles ? .error : .warning, service,
+          stack.files.isComplete ? .error : .warning, service,
           "\(file.path) (\(key)) was not found beside the compose file",
           proves: "Compose refuses the whole file. " + remedy,
           at: [file.origin.evidenceWithColumn("\(key): \(file.path)")],
@@ -82,10 +81,7 @@ extension StackChecks {
 extension ComposeService {
   /// The mounted paths and the Dockerfile, which can be read when the whole project is available.
   fileprivate var expectedFiles: [String] {
-    let mounted = volumes.compactMap { mount in
-      mount.kind == .bind ? mount.source.flatMap { ProjectPath.joined("", $0) } : nil
-    }
-    return mounted + (dockerfilePath.map { [$0] } ?? [])
+    volumes.compactMap(\.projectSource).filter { !$0.isEmpty } + (dockerfilePath.map { [$0] } ?? [])
   }
 
   private var buildFolder: String? {

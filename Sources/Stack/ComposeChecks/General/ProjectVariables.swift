@@ -6,7 +6,7 @@ import StackModel
 /// Checks for unset variables and unescaped dollar signs.
 extension StackChecks {
   var projectVariables: [Finding] {
-    eachService(unset, passThrough) + stack.services.flatMap(dollar) + required
+    eachService(unset, passThrough) + stack.services.flatMap(dollar) + eachService(required)
       + elsewhere(stack.project)
   }
 
@@ -69,24 +69,18 @@ extension StackChecks {
       at: [first.origin.evidence(text: first.value)], values: ["variable": names])
   }
 
-  private var required: [Finding] {
-    let wanted = stack.project.variables.compactMap { use -> (VariableUse, String)? in
-      guard case .required(let message) = use.outcome else { return nil }
-      return (use, message)
-    }
-    return stack.services.compactMap { service in
-      var uses: [VariableUse] = []
-      service.node.collect(&uses)
-      let lookups = Set(uses)
-      let own = wanted.filter { lookups.contains($0.0) }
-      guard let (first, message) = own.first else { return nil }
-      return CheckRule("compose/variable-required").finding(
-        .warning, service, "\(first.name) is required and not set",
-        proves: "compose stops before it starts anything"
-          + (message.isEmpty ? "." : ": \"\(message)\"."),
-        at: own.map { $0.0.origin.evidence(text: "${\($0.0.name):?}") },
-        values: ["variable": own.map(\.0.name)])
-    }
+  private func required(_ service: ComposeService) -> Finding? {
+    var uses: [VariableUse] = []
+    service.node.collect(&uses)
+    let wanted = Set(uses.filter { if case .required = $0.outcome { true } else { false } })
+    let own = wanted.isEmpty ? [] : stack.project.variables.filter(wanted.contains)
+    guard let first = own.first, case .required(let message) = first.outcome else { return nil }
+    return CheckRule("compose/variable-required").finding(
+      .warning, service, "\(first.name) is required and not set",
+      proves: "compose stops before it starts anything"
+        + (message.isEmpty ? "." : ": \"\(message)\"."),
+      at: own.map { $0.origin.evidence(text: "${\($0.name):?}") },
+      values: ["variable": own.map(\.name)])
   }
 }
 

@@ -56,7 +56,7 @@ extension StackChecks {
     let hosts = stack.connections(of: client).filter { connection in
       guard let server = stack.server(of: connection) else { return false }
       return connection.endpoint.scheme?.hasPrefix("http") == true
-        && !Self.ownChecks.contains(server.productKind)
+        && !Self.ownChecks.contains(server.product?.kind)
     }.map(\.endpoint.host).filter { $0 != proxy.host && !proxy.exempts($0) }
     return hosts.isEmpty
       ? nil : proxy.finding(CheckRule("compose/client-proxied"), missing: Set(hosts).sorted())

@@ -82,11 +82,6 @@ struct ScalarText {
     return "'" + text.replacing("'", with: "''") + "'"
   }
 
-  /// Escapes each `$` as `$$`, so that compose does not interpolate it.
-  static func escapingVariables(_ text: String) -> String {
-    text.replacing("$", with: "$$")
-  }
-
   /// Whether YAML 1.1 or 1.2 reads a plain scalar as null, a Boolean, a number or a date.
   static func isTyped(_ text: String) -> Bool {
     switch text.lowercased() {

@@ -7,10 +7,7 @@ extension ComposeService {
   }
 
   /// Whether the engine's DNS gives this service for a host name.
-  package func hasHostName(_ host: String) -> Bool {
-    name == host || containerName?.value == host || hostname?.value == host
-      || networks.contains { $0.aliases.contains(host) }
-  }
+  package func hasHostName(_ host: String) -> Bool { hostNames.contains(host) }
 
   /// The service that a link calls `host`, from `links: ["db:database"]`.
   package func linkTarget(of host: String) -> String? {

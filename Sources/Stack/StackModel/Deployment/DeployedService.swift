@@ -57,11 +57,6 @@ package struct DeployedService: Equatable, Sendable {
     package var published: String
     package var inner: String
     package var networkProtocol: String
-
-    package init(address: String?, published: String, inner: String, networkProtocol: String) {
-      (self.address, self.published) = (address, published)
-      (self.inner, self.networkProtocol) = (inner, networkProtocol)
-    }
   }
 
   /// A volume or bind mount, as written in the compose file.
@@ -93,11 +88,6 @@ package struct DeployedService: Equatable, Sendable {
       package var isOpenToOwner: Bool
 
       package var lacksOnlyMode: Bool { owner == writer && !isOpenToOwner }
-
-      package init(owner: UInt32, writer: UInt32, isWritable: Bool, isOpenToOwner: Bool) {
-        (self.owner, self.writer) = (owner, writer)
-        (self.isWritable, self.isOpenToOwner) = (isWritable, isOpenToOwner)
-      }
     }
 
     /// Whether the source is a host path, such as `./init.sql`, and not a volume name.

@@ -6,7 +6,6 @@ package import Findings
 
 extension Stack {
   private var inspections: [ContainerInspection] { engine.inspections.values }
-  private var checks: [ContainerCheck] { engine.checks.values }
 
   /// The user that a service is set to work as, as chown takes it; nil for root.
   package func user(of service: String) -> String? { storage(of: service).user }
@@ -15,7 +14,7 @@ extension Stack {
     let container = inspections.first { $0.service == name }
     return ServiceStorage(
       site.hasFiles ? service(named: name) : nil, container,
-      check: checks.first { $0.container == container?.name })
+      check: engine.checks.values.first { $0.container == container?.name })
   }
 
   /// Describes services by the compose file, then by inspect, then by their logs and API.
@@ -25,9 +24,7 @@ extension Stack {
     of services: [ServiceIdentity], unnamedLogs: Set<String>, _ findings: FindingSet
   ) -> Deployment {
     let containers = Dictionary(inspections.map { ($0.service, $0) }) { first, _ in first }
-    let written = Dictionary((site.hasFiles ? project.services : []).map { ($0.name, $0) }) {
-      first, _ in first
-    }
+    let written = site.hasFiles ? byName : [:]
     // Clients quote a server's errors, so an image identifies a product better than log lines.
     let images = written.values.compactMap { $0.image?.value } + inspections.map(\.ownImage)
     let named = Set(images.compactMap(Product.family(ofImage:)))
@@ -53,14 +50,15 @@ extension Stack {
         service.isNamed = !unnamedLogs.contains(name)
         service.keepsDataInMemory =
           written[name].map(project.keepsDataInMemory) ?? false
-        service.dependencies = Self.dependencies(of: name, in: written)
+        let needed = reach(of: name) { Set(written[$0]?.dependencies.map(\.service) ?? []) }
+        service.dependencies = Set(needed.dropFirst())
           .filter { written[$0]?.isActive != false || written[name]?.isActive == false }
         service.finishedJobs = service.dependencies.intersection(jobs)
         service.sharers = project.sharers(of: name).filter { containers[$0] != nil }
         service.providers = (written[name]?.dependencies.map(\.service) ?? [])
           .filter { written[$0]?.node["provider"] != nil }
         service.sizedMount = written[name].flatMap(sizedMount)
-        service.maxOpenFiles = checks.compactMap(\.engineOpenFiles).min()
+        service.maxOpenFiles = engine.checks.values.compactMap(\.engineOpenFiles).min()
         (service.node, service.endpoint) = (identity.node, identity.endpoint)
         return service
       })
@@ -81,19 +79,6 @@ extension Stack {
       let own = service.image.flatMap({ Product(image: $0.value, atLeast: .repackaged) })
     else { return false }
     return project.services.contains { $0.product?.kind == own.kind }
-  }
-
-  private static func dependencies(of name: String, in services: [String: ComposeService])
-    -> Set<String>
-  {
-    var found: Set<String> = []
-    var open = [name]
-    while let next = open.popLast() {
-      open += (services[next]?.dependencies.map(\.service) ?? []).filter {
-        found.insert($0).inserted
-      }
-    }
-    return found
   }
 
   private func sizedMount(of service: ComposeService) -> String? {
@@ -153,7 +138,7 @@ extension Stack {
     let system = ["run", "var/run", "etc", "usr", "bin", "lib", "proc", "sys", "dev", "boot"]
     return all.filter { mount in
       mount.source != "/" && !mount.source.hasSuffix(".sock")
-        && !system.contains { mount.source == "/\($0)" || mount.source.hasPrefix("/\($0)/") }
+        && !system.contains { mount.source.isWithin("/" + $0) }
     }
   }
 }

@@ -18,11 +18,7 @@ struct IntendedServer {
     func agreement(_ server: ComposeService) -> Int {
       stack.accounts(of: server)?.agreement(with: endpoint) ?? 0
     }
-    func hasPort(_ server: ComposeService) -> Bool {
-      guard let port = connection.requestedPort else { return false }
-      return stack.ports(of: server).contains(port)
-        || server.ports.contains { $0.published?.contains(port) == true }
-    }
+    func hasPort(_ server: ComposeService) -> Bool { stack.hasPort(of: connection, server) }
     func isNeeded(_ server: ComposeService) -> Bool {
       client.dependencies.contains { $0.service == server.name }
     }

@@ -12,7 +12,7 @@ package struct SettingMismatch: Sendable {
   }
 
   /// How much it takes to make the mismatch the cause of a failure.
-  package enum Certainty: Int, Comparable, Sendable {
+  package enum Certainty: Comparable, Sendable {
     /// The value is often right as it is, so only a log line about it brings it up.
     case doubtful
     /// A risk, and a cause where a log line is about it.
@@ -21,10 +21,6 @@ package struct SettingMismatch: Sendable {
     case likely
     /// The kernel shows that the work cannot be done, whether or not a log says so.
     case proven
-
-    package static func < (left: Certainty, right: Certainty) -> Bool {
-      left.rawValue < right.rawValue
-    }
   }
 
   /// The right text for the place of a wrong value.

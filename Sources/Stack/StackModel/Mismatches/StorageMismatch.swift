@@ -4,21 +4,21 @@ import Docker
 /// A path whose owner and mode keep a service's user from reading or writing it.
 ///
 /// Only mode bits count: files further down, access control lists and SELinux are not seen.
-package struct StorageMismatch: Sendable {
-  package enum Kind: Sendable {
+struct StorageMismatch: Sendable {
+  enum Kind: Sendable {
     /// Most programs never write to their mounted code, so these need a log line about the mount.
     case unwritableMount, unreadableMount
     /// The product cannot work unless its workers write there, whether or not a log says so.
     case unwritableData
   }
 
-  package let kind: Kind
-  package let path: String
+  let kind: Kind
+  let path: String
   let container: ContainerInspection
   let user: ProcessUser
   let status: FileStatus
 
-  package var service: String { container.service }
+  var service: String { container.service }
 
   static func all(in stack: Stack) -> [StorageMismatch] {
     stack.engine.checked.flatMap { mounts(of: $0, $1) + dataFolders(of: $0, $1) }

@@ -103,9 +103,7 @@ struct TargetChange {
   }
 
   private func hasPort(_ service: ComposeService) -> Bool {
-    guard let port = mismatch.connection?.requestedPort else { return false }
-    return stack.ports(of: service).contains(port)
-      || service.ports.contains { $0.published?.contains(port) == true }
+    stack.hasPort(of: mismatch.connection, service)
   }
 
   /// The other services with the server's product, also those of an inactive profile.

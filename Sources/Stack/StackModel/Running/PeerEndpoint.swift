@@ -5,12 +5,9 @@ struct PeerEndpoint: Hashable {
   /// A name or address in lower case, without brackets; empty for a bare port.
   var host: String
   var port: Int?
+}
 
-  init(host: String, port: Int?) {
-    self.host = host
-    self.port = port
-  }
-
+extension PeerEndpoint {
   init?(_ text: String) {
     var rest = Substring(text.trimmingBlanks.lowercased())
     let schemes = ["http://", "https://", "tcp://", "amqp://", "redis://", "unix:", "fcgi://"]
@@ -47,16 +44,14 @@ struct PeerEndpoint: Hashable {
 
   /// Whether the host is the client's own container.
   var isLoopback: Bool {
-    host == "localhost" || host == "::1" || (host.hasPrefix("127.") && host.allSatisfy(\.isAddress))
+    host == "localhost" || host == "::1" || host.hasPrefix("127.") && isNumeric
   }
 
   /// Whether the host is an address and no name.
-  var isAddress: Bool { host.contains(":") || (!host.isEmpty && host.allSatisfy(\.isAddress)) }
+  var isAddress: Bool { host.contains(":") || isNumeric }
+
+  private var isNumeric: Bool { !host.isEmpty && host.allSatisfy("0123456789.".contains) }
 
   /// Whether a listener on it is reached on every address of its container.
   var isAnyAddress: Bool { ["", "0.0.0.0", "::", "*"].contains(host) }
-}
-
-extension Character {
-  fileprivate var isAddress: Bool { ("0"..."9").contains(self) || self == "." }
 }

@@ -12,7 +12,7 @@ extension ServiceDirectory {
   package func services(in text: String, acceptsBareNames: Bool) -> [String] {
     let bytes = Array(text.utf8.prefix(Self.maxBytes))
     var found: Set<String> = []
-    for word in bytes.split(whereSeparator: { !Self.isOfName($0) }) {
+    for word in bytes.split(whereSeparator: { !$0.isAlphanumeric(or: "._-") }) {
       let name = String(decoding: word.last == 0x2E ? word.dropLast() : word, as: UTF8.self)
       guard let service = services[name.lowercased()] else { continue }
       let (before, after) = (bytes[..<word.startIndex].suffix(2), bytes[word.endIndex...].prefix(2))
@@ -44,8 +44,4 @@ extension ServiceDirectory {
     "HOST", "HOSTS", "SERVER", "SERVERS", "ADDR", "ADDRESS", "BROKER", "ENDPOINT", "UPSTREAM",
   ]
   private static let maxBytes = 4096
-
-  private static func isOfName(_ byte: UInt8) -> Bool {
-    byte.isAlphanumeric || "._-".utf8.contains(byte)
-  }
 }

@@ -9,7 +9,7 @@ extension Stack {
   /// - Parameter findings: The current findings, including those of `connectionFindings`.
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
-    let limits = mismatches.ofLimits.compactMap { finding(of: $0, findings) }
+    let limits = engine.checked.flatMap { usedUpLimits(of: $0.service, $1, findings) }
     return FindingSet(engine.checkFindings(for: findings) + storageFindings(findings) + limits).all
   }
 
@@ -20,7 +20,7 @@ extension Stack {
   /// Only one data folder is given, so that the values of its finding belong to one service.
   private func storageFindings(_ findings: [Finding]) -> [Finding] {
     let errors = findings.filter { $0.condition == .deniedPath }
-    let all = mismatches.ofStorage
+    let all = StorageMismatch.all(in: self)
     let named = all.filter { $0.kind != .unwritableData }.flatMap { mismatch in
       let container = mismatch.container
       return errors.filter { $0.subject?.name == mismatch.service }.flatMap { error in
@@ -58,28 +58,15 @@ extension Stack {
 
   // MARK: Limits
 
-  /// The finding of a limit that is used up: a cause where an error confirms it, or else a risk.
-  private func finding(of mismatch: LimitMismatch, _ findings: [Finding]) -> Finding? {
-    let service = mismatch.service
-    switch mismatch.kind {
-    case .heap: return nil
-    case .memory(let use):
-      // A program with a fixed heap may work well just below its limit.
-      let timeout = findings.first { isTimeout($0, of: service) }
-      return engine.checkFinding(
-        timeout == nil ? "memory-nearly-full" : "memory-used-up",
-        "It uses \(use.used >> 20) of the \(use.limit >> 20) MiB that its limit allows",
-        service: service,
-        values: [
-          "used": ["\(use.used >> 20)"], "limit": ["\(use.limit >> 20)"], "service": [service],
-        ],
-        confirming: timeout)
-    case .openFiles(let use):
-      return engine.checkFinding(
-        "open-files-used-up",
-        "A process has \(use.used) of the \(use.limit) open files that its limit allows",
-        service: service, values: ["used": ["\(use.used)"], "limit": ["\(use.limit)"]])
-    case .space(let space, let path):
+  /// The share of a limit from which it counts as used up.
+  private static let fullShare = 0.9
+
+  /// The findings of the limits that are used up: causes where an error confirms them, or else risks.
+  private func usedUpLimits(of service: String, _ check: ContainerCheck, _ findings: [Finding])
+    -> [Finding]
+  {
+    let disks = check.paths.sorted { $0.key < $1.key }.map { path, result -> Finding? in
+      guard let space = result.space, space.isFull else { return nil }
       let error = failedWrite(to: path, of: service, findings)
       let free =
         space.freeInodes == 0
@@ -88,6 +75,24 @@ extension Stack {
         error == nil ? "disk-nearly-full" : "disk-full", "\(path) has \(free)", service: service,
         values: ["mount": [path]], confirming: error)
     }
+    let memory = check.memory.flatMap { use -> Finding? in
+      guard use.share >= Self.fullShare else { return nil }
+      // A program with a fixed heap may work well just below its limit.
+      let timeout = findings.first { isTimeout($0, of: service) }
+      let (used, limit) = ("\(use.used >> 20)", "\(use.limit >> 20)")
+      return engine.checkFinding(
+        timeout == nil ? "memory-nearly-full" : "memory-used-up",
+        "It uses \(used) of the \(limit) MiB that its limit allows", service: service,
+        values: ["used": [used], "limit": [limit], "service": [service]], confirming: timeout)
+    }
+    let files = check.openFiles.flatMap { use -> Finding? in
+      guard use.share >= Self.fullShare else { return nil }
+      return engine.checkFinding(
+        "open-files-used-up",
+        "A process has \(use.used) of the \(use.limit) open files that its limit allows",
+        service: service, values: ["used": ["\(use.used)"], "limit": ["\(use.limit)"]])
+    }
+    return (disks + [memory, files]).compactMap { $0 }
   }
 
   /// The error that a full file system explains.
@@ -95,9 +100,9 @@ extension Stack {
   /// Only the client may log that its server is full. All containers share the root disk.
   private func failedWrite(to path: String, of service: String, _ findings: [Finding]) -> Finding? {
     let errors = findings.filter { $0.condition == .fullDisk }
-    let isFullAtReporter = mismatches.ofLimits.contains { other in
-      guard case .space = other.kind else { return false }
-      return errors.contains { $0.subject?.name == other.service }
+    let isFullAtReporter = engine.checked.contains { container, check in
+      check.paths.values.contains { $0.space?.isFull == true }
+        && errors.contains { $0.subject?.name == container.service }
     }
     return errors.first { $0.subject?.name == service }
       ?? (isFullAtReporter || path == "/" ? nil : errors.first)

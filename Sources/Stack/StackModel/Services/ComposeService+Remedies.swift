@@ -11,9 +11,6 @@ extension ComposeService {
   /// The ports that the file or its image suggest that it listens on.
   package var likelyPorts: Set<Int> { ListeningPorts(self)?.ports ?? [] }
 
-  /// The family of its product: `postgres`, `mysql`, `redis`, `rabbitmq` and so on.
-  package var productKind: String? { product?.kind }
-
   /// The option that sets the program's memory limit, with its value in bytes.
   package var programMemory: (option: String, bytes: Int)? {
     if let limit = heapLimit { return (limit.name, limit.bytes) }

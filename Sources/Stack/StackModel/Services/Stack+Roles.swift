@@ -49,9 +49,7 @@ extension Stack {
   package func savesNothing(_ name: String) -> Bool {
     guard let service = service(named: name), let kind = service.product?.kind else { return false }
     guard kind == "redis" else { return kind == "memcached" }
-    let lines = mountedFiles(of: service).flatMap { file in
-      String(decoding: file.bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
-    }
+    let lines = mountedFiles(of: service).flatMap(\.lines).map(\.text)
     func isSet(_ setting: String, to value: String) -> Bool {
       service.commandWords.contains(["--" + setting, value])
         || lines.contains { $0.filter { !" \t\"'".contains($0) } == setting + value }
@@ -65,9 +63,7 @@ extension Stack {
       .compactMap(\.check.reading?.answer)
     return answers.flatMap(\.sessions).count { $0.state == .idleInTransaction }
   }
-}
 
-extension Stack {
   /// The servers of a client whose client library has raised an error: `amqp.exceptions.…`.
   package func servers(of client: String, raising error: String) -> [String] {
     let library = error.prefix { $0.isLetter || $0.isNumber || $0 == "_" }

@@ -44,7 +44,7 @@ struct FileSettings {
 
   private func readLines(_ result: inout [Setting]) {
     var section: [String] = []
-    let lines = file.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+    let lines = file.bytes.splitAtLineFeeds()
     for (offset, whole) in lines.enumerated() where whole.count <= 4096 {
       guard result.count < Self.maxSettings else { return }
       let line = Self.withoutComment(whole)

@@ -72,7 +72,7 @@ package struct Setting: Sendable {
     let addresses = Address.all(in: text[...], allowsBareHost: false)
     var shown = text
     if let password = addresses.first?.password {
-      shown = SettingValue(password, in: self).settingText(with: "(hidden)")
+      shown.replaceSubrange(password.startIndex..<password.endIndex, with: "(hidden)")
     } else if SecretName.isSecret(name) || SettingRole.password.families(of: words).first != nil {
       shown = "(hidden)"
     }
@@ -100,13 +100,6 @@ package struct SettingValue: Sendable {
   package var raw: String { String(decoding: Array(setting.text.utf8)[range], as: UTF8.self) }
 
   package var isWhole: Bool { range.count == setting.text.utf8.count }
-
-  /// The setting's text with another text in this place.
-  package func settingText(with new: String) -> String {
-    var bytes = Array(setting.text.utf8)
-    bytes.replaceSubrange(range, with: new.utf8)
-    return String(decoding: bytes, as: UTF8.self)
-  }
 
   /// Whether the text is the value itself, and not a placeholder that the program fills in.
   var isLiteral: Bool {

@@ -26,6 +26,19 @@ import Testing
     #expect(found.first?.link == .named)
   }
 
+  @Test(arguments: [(40, []), (60, ["api still runs the old main.py"])])
+  func anImageIsOlderThanTheSourcesSavedAfterIt(saved: Int, titles: [String]) {
+    var stack = SourceStack("api: {build: .}")
+    stack.add("api")
+    var known = Workspace.Service()
+    known.files = [.init(path: "main.py", role: .built, saved: SourceStack.time(saved))]
+    known.imageTime = SourceStack.time(50)
+    stack.workspace?.services["api"] = known
+    stack.fail("api", "division by zero")
+    let project = stack.project
+    #expect(stack.causes { PendingEdits(of: project.services[0], in: project, $0) } == titles)
+  }
+
   @Test func anotherErrorLeavesItARisk() {
     let found = candidates(error: "division by zero")
     #expect(found.count == 1 && found[0].link == nil && found[0].risk != nil)

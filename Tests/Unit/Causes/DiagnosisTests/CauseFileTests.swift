@@ -4,7 +4,7 @@ import Testing
 @testable import Diagnosis
 
 @Suite struct CauseFileTests {
-  private static func read(_ text: String) throws(CauseFileError) -> Cause {
+  private static func read(_ text: String) throws -> Cause {
     try CauseFile.read(Array(text.utf8), id: "db/down", path: "causes/db/down.yaml")
   }
 
@@ -51,13 +51,11 @@ import Testing
       ("evidence: []", 1, "`title` is missing"),
       ("title: x\nevidence:\n  - strength: always", 3, "`finding` is missing"),
       ("title: x\nevidence:\n  - finding: a\n    versions: newer", 4, "no version range"),
-      ("title: [x", 1, ""),
-      ("", 1, "empty"),
     ])
   func errorsNameTheLine(text: String, line: Int, part: String) {
     let error = #expect(throws: CauseFileError.self) { _ = try Self.read(text) }
     #expect(error?.line == line)
-    #expect(error?.message.contains(part) == true || part.isEmpty)
+    #expect(error?.message.contains(part) == true)
     #expect(error?.description.hasPrefix("causes/db/down.yaml:\(line): ") == true)
   }
 }

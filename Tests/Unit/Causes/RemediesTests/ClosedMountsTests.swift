@@ -1,8 +1,7 @@
-import StackModel
-import Testing
-
 @testable import Diagnosis
 @testable import Remedies
+@testable import StackModel
+import Testing
 
 @Suite struct ClosedMountsTests {
   typealias Mount = DeployedService.Mount

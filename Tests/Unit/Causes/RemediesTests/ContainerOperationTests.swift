@@ -1,8 +1,8 @@
-import StackModel
-import Testing
-
 @testable import Diagnosis
 @testable import Remedies
+import StackModel
+import Testing
+import YAML
 
 @Suite struct ContainerOperationTests {
   private static func invocation(_ labels: [String: String]) -> ComposeInvocation? {
@@ -117,7 +117,8 @@ import Testing
   private static func steps(_ keys: String) throws -> [StepTemplate] {
     let text =
       "title: t\nevidence: [{finding: a/b, strength: always}]\nremedy: {title: t, steps: [{do: d, \(keys)}]}"
-    return try CauseFile.read(Array(text.utf8), id: "a/b", path: "a.yaml").remedy?.steps ?? []
+    return try CauseFile.read(YAMLStream(Array(text.utf8)).documents[0], id: "a/b", path: "a.yaml")
+      .remedy?.steps ?? []
   }
 
   @Test(arguments: [("shop_api_1", true), ("shop-api-1", false)])

@@ -11,7 +11,7 @@ import Testing
   private static func repaired(_ files: [String: String]) throws -> [String: String] {
     var stack = PlannedStack("")
     stack.files = files
-    let found = stack.model.mismatches.ofSettings
+    let found = stack.model.mismatches
     try #require(found.first?.certainty == .likely, "\(found.map(\.headline))")
     let remedy = stack.remedy(try #require(found[0].kind.failureClasses.first), of: "app")
     return stack.files(after: remedy)
@@ -44,7 +44,7 @@ import Testing
   func rightValuesAreNoMismatch(server: WiredStack.Server, place: WiredStack.Place) {
     var stack = PlannedStack("")
     stack.files = WiredStack(server, place).files
-    #expect(stack.model.mismatches.ofSettings.map(\.headline) == [])
+    #expect(stack.model.mismatches.map(\.headline) == [])
   }
 
   /// The lines that the edit brings into the files.
@@ -92,7 +92,7 @@ import Testing
       store: {image: relay, command: uvicorn main:app --port 8000 \(option)}
       app: {image: shop, environment: {API_URL: 'http://store:8001'}}
       """)
-    #expect(stack.model.mismatches.ofSettings.count == count)
+    #expect(stack.model.mismatches.count == count)
   }
 
   @Test func aValueInAnAnchorIsMendedThere() throws {

@@ -107,7 +107,7 @@ struct PlannedStack {
       id: id, confidence: .likely, title: "", explanation: "",
       subjects: [.service(service)], supporting: findings.map(\.id), failureClass: failureClass)
     let model = model
-    cause.mismatch = model.mismatches.ofSettings.firstIndex {
+    cause.mismatch = model.mismatches.firstIndex {
       $0.kind.failureClasses.contains(failureClass)
     }
     cause.group = Cause.Group(ofPath: id)

@@ -173,7 +173,7 @@ import Testing
     let stack = PlannedStack(
       "cache: {image: redis}\napp: {image: shop, environment: {REDIS_URL: 'redis://cache:1234'}}")
     let line = "refused, upstream: \"http://\(upstream)/\", host: \"127.0.0.1:8080\""
-    #expect(stack.model.mismatches.ofSettings.map { $0.mention(in: line) } == [mention])
+    #expect(stack.model.mismatches.map { $0.mention(in: line) } == [mention])
   }
 
   @Test(arguments: [("/upload/a?b", [6]), ("/login", [4]), ("/", [2])])

@@ -58,7 +58,8 @@ import Testing
     ]
     let remedy = Remedy(cause: "a/b", title: "", steps: [step])
     return withExtendedLifetime(folder) {
-      RepairReview(site, isStrict: isStrict).reviewed([remedy]).flatMap(\.obstacles).map(\.kind)
+      RepairReview(site, isStrict: isStrict).review([remedy]).remedies.flatMap(\.obstacles).map(
+        \.kind)
     }
   }
 

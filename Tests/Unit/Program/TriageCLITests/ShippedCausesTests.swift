@@ -11,7 +11,7 @@ import Testing
 @Suite struct ShippedCausesTests {
   private static let files = PatternFolder.builtIn.causes
   private static let causes: [Cause] = files.compactMap {
-    try? CauseFile.read($0.bytes, id: $0.id, path: $0.path)
+    try? CauseFile.read($0.root(), id: $0.id, path: $0.path)
   }
 
   @Test func thereAreCauses() {

@@ -147,7 +147,7 @@ extension TriageReport {
   @Test(arguments: [true, false], [true, false])
   func applyIsOfferedForAnAutomaticFixOfARunningStack(isAutomatic: Bool, isRunning: Bool) {
     var report = TriageReport.twoIncidents
-    report.assessment.remedies[0].isAutomatic = isAutomatic
+    report.assessment.remedies[0].isApplicable = isAutomatic
     var renderer = TerminalRenderer()
     (renderer.fixCommand, renderer.canApply) = ("logtriage fix shop", isRunning)
     let text = renderer.render(report)

@@ -22,8 +22,7 @@ import Testing
     container.service = "db"
     container.image = image
     container.environment = environment
-    return Stack(project, engine: EngineRecords(inspections: .init([container]))).mismatches
-      .ofRunning.compactMap(\.finding)
+    return Stack(project, engine: EngineRecords(inspections: .init([container]))).outdatedContainers
   }
 
   @Test func aContainerThatRunsAsWrittenGivesNothing() {
@@ -44,7 +43,7 @@ import Testing
     environment: [String], image: String, settings: [String]
   ) {
     let findings = Self.findings(environment: environment, image: image)
-    #expect(findings.map(\.id) == [RunningMismatch.editedID])
+    #expect(findings.map(\.id) == [Stack.outdatedID])
     #expect(findings.first?.values["setting"] == settings)
     #expect(findings.first?.samples.first?.line != nil)
   }
@@ -55,35 +54,20 @@ import Testing
     #expect(!text.contains("first\"") && !text.contains("=first") && !text.contains("second"))
   }
 
-  private static func kinds(of service: String, isRunning: Bool = true, saved: Int64 = 0)
-    -> [String]
-  {
+  private static func orphans(beside service: String, isRunning: Bool) -> [String] {
     let project = ComposeProject(files: ["compose.yaml"]) { _ in
       Array("services: {app: {build: .}}".utf8)
     }
     var container = ContainerInspection()
     (container.service, container.state.isRunning) = (service, isRunning)
-    let build = ImageBuild(
-      time: Timestamp(nanoseconds: 5), sources: [("main.py", Timestamp(nanoseconds: saved))])
     let engine = EngineRecords(inspections: .init([container]))
-    return Stack(project, engine: engine, builds: ["app": build]).mismatches.ofRunning.map {
-      mismatch in
-      switch mismatch.kind {
-      case .edited: "edited"
-      case .orphan: "orphan"
-      case .olderImage(let sources): sources.joined()
-      }
-    }
+    return Stack(project, engine: engine).orphans.map(\.service)
   }
 
   @Test(arguments: [true, false]) func onlyARunningContainerWithoutAServiceIsAnOrphan(
     isRunning: Bool
   ) {
-    #expect(Self.kinds(of: "old", isRunning: isRunning) == (isRunning ? ["orphan"] : []))
-  }
-
-  @Test(arguments: [(4, []), (6, ["main.py"])])
-  func anImageIsOlderThanTheSourcesSavedAfterIt(saved: Int, sources: [String]) {
-    #expect(Self.kinds(of: "app", saved: Int64(saved)) == sources)
+    #expect(Self.orphans(beside: "old", isRunning: isRunning) == (isRunning ? ["old"] : []))
+    #expect(Self.orphans(beside: "app", isRunning: isRunning).isEmpty)
   }
 }

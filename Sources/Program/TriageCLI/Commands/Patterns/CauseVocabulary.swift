@@ -26,7 +26,7 @@ struct CauseVocabulary {
       FailureClass.allCases.map { "failure/\($0.rawValue)" } + Self.listed("findings"))
     causes = Set((builtIn.causes + library.causeFiles).map(\.id))
     names = Set(Self.listed("names") + StepScope.products + ClusterVerb.allCases.map(\.name))
-    for reference in builtIn.causes.flatMap({ CauseReference.all(in: $0.bytes) }) {
+    for reference in builtIn.causes.flatMap(Self.references) {
       switch reference.kind {
       case .name: names.insert(Self.withoutRole(reference.text))
       case .consequence where causes.contains(reference.text): break
@@ -37,7 +37,7 @@ struct CauseVocabulary {
 
   /// One message for each unknown reference in a file.
   func problems(of file: PatternFile) -> [String] {
-    CauseReference.all(in: file.bytes).compactMap { reference in
+    Self.references(in: file).compactMap { reference in
       problem(of: reference).map { "\(file.path):\(reference.line): \($0)" }
     }
   }
@@ -71,5 +71,9 @@ struct CauseVocabulary {
 
   private static func listed(_ key: String) -> [String] {
     BuiltInPatterns.table("cause-vocabulary").flatMap { $0[key]?.texts ?? [] }
+  }
+
+  private static func references(in file: PatternFile) -> [CauseReference] {
+    (try? file.root()).map(CauseReference.all) ?? []
   }
 }

@@ -23,7 +23,7 @@ extension WeaviateErrorSettings {
     func isSame(_ name: String) -> Bool {
       name == variable || WeaviateVariables.intended(by: name) == variable
     }
-    let bytes = stack.readFile?(".env") ?? []
+    let bytes = stack.files.readFile?(".env") ?? []
     let dotEnv = DotEnvFile(bytes, file: ".env", scope: VariableScope(shell: [:])).variables
     if let entry = dotEnv.first(where: { isSame($0.name) && $0.value?.isEmpty == false }) {
       return .reference(node.service.name, variable, to: entry.name)
