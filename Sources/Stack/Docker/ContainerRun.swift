@@ -25,6 +25,16 @@ struct ContainerRun: Equatable {
   }
   /// The line of the event that ended it.
   var endLine: Int?
+
+  /// Takes a `kill`, an `oom` or a `die`.
+  fileprivate mutating func take(ending event: ContainerEvent) {
+    switch event.action {
+    // Podman omits the signal; its `kill` defaults to KILL.
+    case "kill": signals.append(event.signal ?? 9)
+    case "oom": (wasOutOfMemory, lastOutOfMemory) = (true, event.time)
+    default: (end, exitCode, endLine) = (event.time, event.exitCode, event.line)
+    }
+  }
 }
 
 /// The runs of all containers of an event stream.
@@ -54,10 +64,7 @@ struct ContainerHistory {
   }
 
   private mutating func take(_ event: ContainerEvent, _ open: inout [String: Position]) {
-    func change(_ body: (inout ContainerRun) -> Void) {
-      guard let position = open[event.container] else { return }
-      body(&runs[position.service, default: []][position.index])
-    }
+    let new = ContainerRun(container: event.container, service: event.service, image: event.image)
     switch event.action {
     case "create": created[event.service, default: []].append(event)
     case "destroy": destroyed.insert(event.container)
@@ -68,26 +75,14 @@ struct ContainerHistory {
       else { return }
       runs[event.service]?[index].hasStopEvent = true
     case "start":
-      open[event.container] = begin(
-        ContainerRun(
-          container: event.container, service: event.service, image: event.image,
-          start: event.time))
+      var run = new
+      run.start = event.time
+      open[event.container] = begin(run)
     case "kill", "oom", "die":
-      if open[event.container] == nil {
-        // The stream starts in the middle of a run.
-        open[event.container] = begin(
-          ContainerRun(container: event.container, service: event.service, image: event.image))
-      }
-      change { run in
-        // Podman omits the signal; its `kill` defaults to KILL.
-        if event.action == "kill" { run.signals.append(event.signal ?? 9) }
-        if event.action == "oom" { (run.wasOutOfMemory, run.lastOutOfMemory) = (true, event.time) }
-        guard event.action == "die" else { return }
-        run.end = event.time
-        run.exitCode = event.exitCode
-        run.endLine = event.line
-      }
-      if event.action == "die" { open[event.container] = nil }
+      // The stream may start in the middle of a run.
+      let position = open[event.container] ?? begin(new)
+      runs[position.service]?[position.index].take(ending: event)
+      open[event.container] = event.action == "die" ? nil : position
     default: break
     }
   }

@@ -83,18 +83,9 @@ package struct EngineMessage: Equatable, Sendable {
   }
 
   package static func withoutColours(_ text: String) -> String {
-    guard text.contains("\u{1B}") else { return text }
-    var plain = ""
-    var isEscape = false
-    for character in text {
-      if character == "\u{1B}" {
-        isEscape = true
-      } else if isEscape {
-        if character.isLetter { isEscape = false }
-      } else {
-        plain.append(character)
-      }
-    }
-    return plain
+    let parts = text.split(separator: "\u{1B}", omittingEmptySubsequences: false)
+    // An escape sequence ends with its first letter.
+    return parts[0]
+      + parts.dropFirst().map { part in part.drop { !$0.isLetter }.dropFirst() }.joined()
   }
 }

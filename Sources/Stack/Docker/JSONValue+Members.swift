@@ -4,18 +4,12 @@ import JSON
 extension JSONValue {
   /// The member of an object; `.null` where there is none.
   subscript(name: String) -> JSONValue {
-    if case .object(let members) = self { return members[name] ?? .null }
-    return .null
+    members[name] ?? .null
   }
 
   /// The first non-null member of several names; engines and compose differ in spelling.
   subscript(names: String...) -> JSONValue {
-    for name in names {
-      let value = self[name]
-      if case .null = value { continue }
-      return value
-    }
-    return .null
+    names.lazy.map { self[$0] }.first { $0 != .null } ?? .null
   }
 
   /// The text; numbers and flags as they are written.
@@ -28,20 +22,10 @@ extension JSONValue {
     }
   }
 
-  var flag: Bool {
-    switch self {
-    case .bool(let flag): flag
-    case .string(let text): text == "true"
-    default: false
-    }
-  }
+  var flag: Bool { text == "true" }
 
   /// The strings of an array, or a single string as an array.
   var texts: [String] {
-    switch self {
-    case .array(let elements): elements.compactMap(\.text)
-    case .string(let text): [text]
-    default: []
-    }
+    string.map { [$0] } ?? elements.compactMap(\.text)
   }
 }

@@ -157,11 +157,8 @@ package struct ListedContainer: Equatable, Sendable {
     case "Dead": status = "dead"
     default: status = ""
     }
-    for (mark, name) in [
-      ("(healthy)", "healthy"), ("(unhealthy)", "unhealthy"), ("(health: starting)", "starting"),
-    ] where text.contains(mark) {
-      health = name
-    }
+    let marks = ["healthy", "unhealthy", "health: starting"].filter { text.contains("(\($0))") }
+    if let mark = marks.last { health = String(mark.trimmingPrefix("health: ")) }
     if status == "exited" || status == "restarting" {
       exitCode = words.dropFirst().first.flatMap { Int($0.filter { $0.isNumber || $0 == "-" }) }
     }

@@ -28,14 +28,6 @@ extension ServiceDecoder {
 
   /// One of the words, or `every_` and a time such as `1d12h`.
   private static func isPullPolicy(_ text: String) -> Bool {
-    guard text.hasPrefix("every_") else { return pullPolicies.contains(text) }
-    var rest = text.dropFirst(6)
-    repeat {
-      let digits = rest.prefix { $0.isASCII && $0.isNumber }
-      guard !digits.isEmpty, let unit = rest.dropFirst(digits.count).first, "wdhms".contains(unit)
-      else { return false }
-      rest = rest.dropFirst(digits.count + 1)
-    } while !rest.isEmpty
-    return true
+    pullPolicies.contains(text) || text.wholeMatch(of: #/every_(?:[0-9]+[wdhms])+/#) != nil
   }
 }

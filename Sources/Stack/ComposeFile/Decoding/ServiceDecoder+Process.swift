@@ -38,10 +38,9 @@ extension ServiceDecoder {
 
   /// The texts of a map by key; nulls are empty.
   func named(_ node: ComposeNode?) -> [String: Sourced<String>] {
-    var result: [String: Sourced<String>] = [:]
-    for entry in node?.entries ?? [] {
-      result[entry.key] = Sourced(entry.value.text ?? "", entry.value.origin)
+    let pairs = (node?.entries ?? []).map {
+      ($0.key, Sourced($0.value.text ?? "", $0.value.origin))
     }
-    return result
+    return Dictionary(pairs) { _, last in last }
   }
 }

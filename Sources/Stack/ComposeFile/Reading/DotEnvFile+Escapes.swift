@@ -1,15 +1,4 @@
 extension DotEnvFile {
-  /// A single-quoted text: a backslash means something before the quote only.
-  static func withoutEscapedQuotes(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    var output: [UInt8] = []
-    var rest = bytes
-    while let byte = rest.popFirst() {
-      if byte == UInt8(ascii: "\\"), rest.first == UInt8(ascii: "'") { continue }
-      output.append(byte)
-    }
-    return output[...]
-  }
-
   /// A double-quoted text without its escapes; `\$` becomes `$$` so that it is not interpolated.
   static func unescaped(_ bytes: ArraySlice<UInt8>) -> String {
     var output: [UInt8] = []

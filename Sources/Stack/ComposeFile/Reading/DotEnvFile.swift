@@ -82,8 +82,8 @@ package struct DotEnvFile: Sendable {
     }
     let assignment = Assignment(name: name, line: line, start: head.startIndex)
     if format == .raw {
-      let text = bytes[(separator + 1)..<Self.withoutCarriageReturn(bytes, separator + 1, lineEnd)]
-      addLiteral(assignment, range: text.startIndex..<text.endIndex, text: text)
+      let text = bytes[(separator + 1)..<lineEnd].dropLast(bytes[lineEnd - 1] == 0x0D ? 1 : 0)
+      add(assignment, String(decoding: text, as: UTF8.self), at: text.indices)
       return next
     }
     return readValue(assignment, after: separator + 1, lineEnd: lineEnd)
@@ -116,36 +116,30 @@ package struct DotEnvFile: Sendable {
       scope: scope, origin: origin(assignment.line, assignment.start..<end))
     let text = expansion.expanded(String(decoding: value, as: UTF8.self))
     let range = value.isEmpty ? start..<start : value.startIndex..<value.endIndex
-    add(
-      Variable(
-        name: assignment.name, value: text,
-        origin: origin(assignment.line, assignment.start..<range.upperBound),
-        valueRange: range, variables: expansion.variables))
+    add(assignment, text, at: range, using: expansion.variables)
     return min(lineEnd + 1, bytes.count)
   }
 
   private mutating func addQuoted(_ assignment: Assignment, quote: UInt8, range: Range<Int>) {
     let inner = bytes[(range.lowerBound + 1)..<(range.upperBound - 1)]
     guard quote == UInt8(ascii: "\"") else {
-      addLiteral(assignment, range: range, text: Self.withoutEscapedQuotes(inner))
-      return
+      // In single quotes, only the quote itself can be escaped.
+      let text = inner.replacing("\\'".utf8, with: "'".utf8)
+      return add(assignment, String(decoding: text, as: UTF8.self), at: range)
     }
     let location = origin(assignment.line, assignment.start..<range.upperBound)
     var expansion = Interpolation(scope: scope, origin: location)
     let text = expansion.expanded(Self.unescaped(inner))
-    add(
-      Variable(
-        name: assignment.name, value: text, origin: location, valueRange: range,
-        variables: expansion.variables))
+    add(assignment, text, at: range, using: expansion.variables)
   }
 
-  private mutating func addLiteral(
-    _ assignment: Assignment, range: Range<Int>, text: ArraySlice<UInt8>
+  private mutating func add(
+    _ assignment: Assignment, _ value: String, at range: Range<Int>, using uses: [VariableUse] = []
   ) {
+    let place = origin(assignment.line, assignment.start..<range.upperBound)
     add(
       Variable(
-        name: assignment.name, value: String(decoding: text, as: UTF8.self),
-        origin: origin(assignment.line, assignment.start..<range.upperBound), valueRange: range))
+        name: assignment.name, value: value, origin: place, valueRange: range, variables: uses))
   }
 
   private mutating func add(_ variable: Variable) {
@@ -181,15 +175,7 @@ extension DotEnvFile {
     !text.isEmpty && text.utf8.allSatisfy { $0.isAlphanumeric(or: "_.-[]") }
   }
 
-  private static func isBlank(_ byte: UInt8) -> Bool {
-    byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: "\r")
-  }
-
   private static func trimmed(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    bytes.trimming(while: isBlank)
-  }
-
-  private static func withoutCarriageReturn(_ bytes: [UInt8], _ start: Int, _ end: Int) -> Int {
-    end > start && bytes[end - 1] == UInt8(ascii: "\r") ? end - 1 : end
+    bytes.trimming { $0.isBlank || $0 == UInt8(ascii: "\r") }
   }
 }

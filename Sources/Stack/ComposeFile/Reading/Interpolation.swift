@@ -80,24 +80,16 @@ struct Interpolation {
     case _ where name.isEmpty:
       problems.append("\"${\(String(decoding: expression, as: UTF8.self))}\" names no variable")
       return Array("${".utf8) + expression + [UInt8(ascii: "}")]
-    case nil where !needsText:
+    case nil where !needsText, UInt8(ascii: "-") where isTaken, UInt8(ascii: "?") where isTaken:
       use(name, found.map { .set($0.origin) } ?? .unset)
       return Array((found?.text ?? "").utf8)
     case UInt8(ascii: "-"):
-      guard let found, isTaken else {
-        use(name, .defaulted)
-        return expanded(operand, depth: depth + 1)
-      }
-      use(name, .set(found.origin))
-      return Array(found.text.utf8)
+      use(name, .defaulted)
+      return expanded(operand, depth: depth + 1)
     case UInt8(ascii: "?"):
-      guard let found, isTaken else {
-        let message = expanded(operand, depth: depth + 1)
-        use(name, .required(String(decoding: message.prefix(200), as: UTF8.self)))
-        return []
-      }
-      use(name, .set(found.origin))
-      return Array(found.text.utf8)
+      let message = expanded(operand, depth: depth + 1)
+      use(name, .required(String(decoding: message.prefix(200), as: UTF8.self)))
+      return []
     case UInt8(ascii: "+"):
       use(name, .replaced)
       return isTaken ? expanded(operand, depth: depth + 1) : []

@@ -13,15 +13,10 @@ package enum ShellWords {
         // Inside double quotes a backslash only escapes these.
         let isEscape = quote == nil || ["\"", "\\", "$", "`"].contains(next)
         word = (word ?? "") + (isEscape ? "" : "\\") + String(next)
-      case "'", "\"":
-        if quote == nil {
-          quote = character
-          word = word ?? ""
-        } else if quote == character {
-          quote = nil
-        } else {
-          word?.append(character)
-        }
+      case quote: quote = nil
+      case "'" where quote == nil, "\"" where quote == nil:
+        quote = character
+        word = word ?? ""
       case _ where quote == nil && character.isWhitespace:
         if let done = word { words.append(done) }
         word = nil

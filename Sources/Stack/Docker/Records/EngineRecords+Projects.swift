@@ -11,18 +11,15 @@ extension EngineRecords {
       return "\(project)/\(service)"
     }
     var records = self
-    for index in records.inspections.values.indices {
-      let container = records.inspections.values[index]
+    for (index, container) in inspections.values.enumerated() {
       records.inspections.values[index].service = name(container.service, container.project)
     }
     let byID = Dictionary(inspections.values.map { ($0.id, $0.project) }) { first, _ in first }
-    for index in records.events.values.indices {
-      let event = records.events.values[index]
+    for (index, event) in events.values.enumerated() {
       let project = event.project ?? byID[event.container] ?? nil
       records.events.values[index].service = name(event.service, project)
     }
-    for index in records.listed.values.indices {
-      let row = records.listed.values[index]
+    for (index, row) in listed.values.enumerated() {
       records.listed.values[index].service = name(row.service, row.project)
     }
     return records
