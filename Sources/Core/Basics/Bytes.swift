@@ -25,4 +25,9 @@ extension String {
     return wanted.isEmpty
       || text.indices.contains { text[$0] == wanted[0] && text[$0...].starts(with: wanted) }
   }
+
+  /// The text with each scalar for which `escape` gives a text replaced by that.
+  package func escaping(_ escape: (Unicode.Scalar) -> String?) -> String {
+    unicodeScalars.reduce(into: "") { result, scalar in result += escape(scalar) ?? String(scalar) }
+  }
 }

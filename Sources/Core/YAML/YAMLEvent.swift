@@ -1,3 +1,5 @@
+import Basics
+
 /// One step of reading a YAML text, as YAML 1.2 (3.1) serialises a stream.
 package struct YAMLEvent: Sendable {
   /// What was read; starts and ends come in pairs.
@@ -74,6 +76,6 @@ extension YAMLEvent: CustomStringConvertible {
     let escapes: [Unicode.Scalar: String] = [
       "\\": "\\\\", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\u{8}": "\\b",
     ]
-    return text.unicodeScalars.map { escapes[$0] ?? String($0) }.joined()
+    return text.escaping { escapes[$0] }
   }
 }

@@ -20,9 +20,7 @@ struct YAMLTreeBuilder {
     /// The entries of a mapping, and the key whose value comes next.
     var entries: [YAMLNode.Entry] = []
     var key: YAMLNode?
-    var count = 1
-    var bytes = 0
-    var depth = 0
+    var measure = Measure(count: 1, bytes: 0, depth: 1)
 
     mutating func add(_ node: consuming YAMLNode) {
       if !isMapping {
@@ -84,9 +82,7 @@ struct YAMLTreeBuilder {
     guard let frame = frames.popLast() else { return }
     let node = node(
       frame.start, frame.content, upTo: event.range.upperBound, isFlow: frame.isFlow)
-    try finish(
-      node, Measure(count: frame.count, bytes: frame.bytes, depth: frame.depth + 1),
-      at: frame.start)
+    try finish(node, frame.measure, at: frame.start)
   }
 
   private func resolve(
@@ -117,16 +113,16 @@ struct YAMLTreeBuilder {
     }
     let last = frames.count - 1
     frames[last].add(node)
-    frames[last].count += measure.count
-    frames[last].bytes += measure.bytes
-    frames[last].depth = max(frames[last].depth, measure.depth)
-    guard frames[last].count <= limits.nodes else {
+    frames[last].measure.count += measure.count
+    frames[last].measure.bytes += measure.bytes
+    frames[last].measure.depth = max(frames[last].measure.depth, measure.depth + 1)
+    guard frames[last].measure.count <= limits.nodes else {
       throw failure(
         "more than \(limits.nodes) nodes, aliases expanded",
         advice: "split the text or use fewer aliases",
         at: event)
     }
-    guard frames[last].bytes <= limits.expandedBytes else {
+    guard frames[last].measure.bytes <= limits.expandedBytes else {
       throw failure(
         "more than \(limits.expandedBytes) bytes of text, aliases expanded",
         advice: "use fewer aliases",

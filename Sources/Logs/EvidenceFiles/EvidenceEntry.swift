@@ -2,7 +2,7 @@ package import LogStream
 package import LogImport
 
 /// One file of the evidence, or a member of an archive.
-package struct EvidenceEntry: Sendable, Equatable {
+package struct EvidenceEntry: Sendable {
   /// The path below the input, without `..`; the file's own name where the input is one file.
   package var path: String
   /// The size in bytes as stored, which for a compressed file is before unpacking.
@@ -54,7 +54,7 @@ extension EvidenceEntry {
   }
 
   /// A text that a program prints while it is read.
-  package init(path: String, stream: RepeatableStream) {
+  package init(path: String, stream: @escaping RepeatableStream) {
     self.init(path: path, size: 0, location: .stream(stream))
   }
 
@@ -99,7 +99,7 @@ extension EvidenceEntry {
   }
 
   /// The nested containers and encodings of an entry's bytes.
-  indirect enum Location: Sendable, Equatable {
+  indirect enum Location: Sendable {
     case file(String)
     /// Standard input, or a pipe that the user named.
     case pipe(PipeSource)
@@ -157,7 +157,7 @@ extension EvidenceEntry.Location {
     case .file(let name): return try DescriptorSource(path: name)
     case .pipe(let pipe): return pipe
     case .copy(let copy): return copy.source()
-    case .stream(let stream): return stream.open()
+    case .stream(let stream): return stream()
     case .piece(let piece): return piece.source()
     case .memory(let bytes): return MemorySource(bytes)
     case .headed(let head, let rest):
@@ -195,3 +195,6 @@ extension EvidenceEntry.Location {
     (0..<4).map { UInt8(truncatingIfNeeded: value >> (8 * UInt32($0))) }
   }
 }
+
+/// A text of any size that is stored nowhere, and is requested anew for each reader.
+package typealias RepeatableStream = @Sendable () -> any ByteSource

@@ -3,7 +3,7 @@ package import Platform
 import Synchronization
 
 /// A pipe that may never end: an interruption ends it, and an observer sees its bytes.
-package final class PipeSource: ByteSource, Sendable, Equatable {
+package final class PipeSource: ByteSource, Sendable {
   /// How far the reader keeps up with the writer.
   package struct Pace: Sendable {
     /// How long the reader has waited for the writer, in all.
@@ -55,8 +55,6 @@ package final class PipeSource: ByteSource, Sendable, Equatable {
     self.isInterrupted = isInterrupted
     self.observer = observer
   }
-
-  package static func == (left: PipeSource, right: PipeSource) -> Bool { left === right }
 
   package var pace: Pace { state.withLock { $0 } }
 

@@ -4,7 +4,7 @@ import Platform
 /// A private temporary file without a name, written once and then read any number of times.
 ///
 /// It is gone with the last reference, and after any signal.
-package final class UnnamedFile: Sendable, Equatable {
+package final class UnnamedFile: Sendable {
   private let descriptor: FileDescriptor
   /// The length in bytes.
   package let size: Int
@@ -27,8 +27,6 @@ package final class UnnamedFile: Sendable, Equatable {
     descriptor = file
     size = written
   }
-
-  package static func == (left: UnnamedFile, right: UnnamedFile) -> Bool { left === right }
 
   /// The bytes from an offset on; several threads may each read a source at once.
   package func source(from offset: Int = 0) -> any ByteSource { Source(self, offset: offset) }

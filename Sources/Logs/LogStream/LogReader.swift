@@ -62,7 +62,7 @@ package final class LogReader {
     let format = sniffed(head)
     guard format.binary == nil, format.wrapper == nil, format.refusal == nil, !format.hasDetails
     else { return nil }
-    return LineDivision(rule: format.prefixRule)
+    return LineDivision(namesContainers: format.hasComposePrefix, blanks: format.prefixBlanks)
   }
 
   /// The wrapper format of a source, from its first 64 KiB; nil for text, json-file and compose.

@@ -32,16 +32,10 @@ package enum SanitizedText {
   /// `\u202e`, which is also what JSON wants within a string; line ends and tabs stay.
   package static func lines(_ text: String) -> String {
     if text.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7f || $0 == 0x0a || $0 == 0x09 }) { return text }
-    var result = ""
-    result.reserveCapacity(text.utf8.count)
-    for scalar in text.unicodeScalars {
-      if scalar == "\n" || scalar == "\t" || visible(scalar) == nil {
-        result.unicodeScalars.append(scalar)
-      } else {
-        for unit in String(scalar).utf16 { result += "\\u" + unit.zeroPadded(to: 4, radix: 16) }
-      }
+    return text.escaping { scalar in
+      guard scalar != "\n", scalar != "\t", visible(scalar) != nil else { return nil }
+      return scalar.utf16.map { "\\u" + $0.zeroPadded(to: 4, radix: 16) }.joined()
     }
-    return result
   }
 
   /// Returns the escaped lines of a block; tabs stay, because a diff needs them.

@@ -11,15 +11,10 @@ extension YAMLParser {
       let start = mark
       var (anchor, tag) = (properties?.anchor, properties?.tag)
       if byte == .ampersand {
-        guard anchor == nil else {
-          throw failure("a node has two anchors", advice: "remove one of the two", at: start)
-        }
-        position += 1
+        guard anchor == nil else { throw doubled("anchors") }
         anchor = try readAnchorName()
       } else {
-        guard tag == nil else {
-          throw failure("a node has two tags", advice: "remove one of the two", at: start)
-        }
+        guard tag == nil else { throw doubled("tags") }
         tag = try readTag()
       }
       let lower = properties?.range?.lowerBound ?? start.position
@@ -38,15 +33,15 @@ extension YAMLParser {
   ) throws(YAMLError) -> YAMLProperties? {
     guard let outer, let outerRange = outer.range else { return inner }
     guard let inner, let innerRange = inner.range else { return outer }
-    guard outer.anchor == nil || inner.anchor == nil else {
-      throw failure("a node has two anchors", advice: "remove one of the two")
-    }
-    guard outer.tag == nil || inner.tag == nil else {
-      throw failure("a node has two tags", advice: "remove one of the two")
-    }
+    guard outer.anchor == nil || inner.anchor == nil else { throw doubled("anchors") }
+    guard outer.tag == nil || inner.tag == nil else { throw doubled("tags") }
     return YAMLProperties(
       anchor: outer.anchor ?? inner.anchor, tag: outer.tag ?? inner.tag,
       range: outerRange.lowerBound..<innerRange.upperBound)
+  }
+
+  private func doubled(_ properties: String) -> YAMLError {
+    failure("a node has two \(properties)", advice: "remove one of the two")
   }
 
   /// Gives properties to the event at an index.
@@ -63,13 +58,13 @@ extension YAMLParser {
   /// Reads `*name`.
   mutating func parseAlias() throws(YAMLError) {
     let start = mark
-    position += 1
     let name = try readAnchorName()
     endContent()
     emit(.alias(name), from: start, to: position)
   }
 
   private mutating func readAnchorName() throws(YAMLError) -> String {
+    position += 1  // `&` or `*`
     let start = position
     while !isBlankOrEnd(at: position), !byte.isFlowIndicator { position += 1 }
     guard position > start else { throw failure("a name must follow '&' and '*' at once") }

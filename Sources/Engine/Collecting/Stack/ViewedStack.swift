@@ -33,7 +33,7 @@ struct ViewedStack {
       }
     }
     let logs = chosen.map { container in
-      let stream = RepeatableStream { WholeLog(of: container.id, program) }
+      let stream: RepeatableStream = { WholeLog(of: container.id, program) }
       return SupportBundle.Member(
         name: ContainerLogs.path(of: container, among: containers), bytes: [],
         content: .unreadLog(stream))

@@ -24,12 +24,10 @@ package struct BundleLayout {
 
   package init(paths: [String]) {
     var found: [String: BundleTool] = [:]
-    for path in paths {
-      for tool in BundleTool.allCases {
-        for marker in tool.markers {
-          guard let root = Self.root(of: path, marker) else { continue }
-          if found[root].map({ tool.rawValue < $0.rawValue }) ?? true { found[root] = tool }
-        }
+    // The first tool of the list wins a folder.
+    for tool in BundleTool.allCases.reversed() {
+      for marker in tool.markers {
+        for root in paths.compactMap({ Self.root(of: $0, marker) }) { found[root] = tool }
       }
     }
     roots = found.map { ($0.key, $0.value) }.sorted {

@@ -1,7 +1,7 @@
 /// A tool that collects support bundles.
 ///
 /// The order of the cases decides if a folder has the markers of two tools.
-enum BundleTool: Int, CaseIterable {
+enum BundleTool: CaseIterable {
   case sos, troubleshoot, rancher, elastic
 
   /// Names that the tool always writes, relative to the top of its bundle.

@@ -86,11 +86,8 @@ package struct LogOwners {
       defer { previous = character }
       guard character.isLetter || character.isNumber else { continue }
       let continues = character.isLetter ? previous.isLetter : previous.isNumber
-      if continues {
-        words[words.count - 1].append(character)
-      } else {
-        words.append(String(character))
-      }
+      if !continues { words.append("") }
+      words[words.count - 1].append(character)
     }
     return words
   }

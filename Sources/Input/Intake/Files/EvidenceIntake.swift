@@ -193,13 +193,10 @@ package struct EvidenceIntake {
 
   private mutating func list(_ source: EvidenceSource) -> EvidenceTree? {
     let path = source.name
+    if path == "-", let input { return EvidenceTree(input) }
     let tree: EvidenceTree
     do {
-      if path == "-", let kept = input {
-        tree = EvidenceTree(kept)
-      } else {
-        tree = try source.tree(limits: limits)
-      }
+      tree = try source.tree(limits: limits)
     } catch {
       problems.append("\(path): \(error.reason); name a folder, a log, a bundle or -")
       refused.append(Self.unused(path, "missing", error.reason))
@@ -208,7 +205,7 @@ package struct EvidenceIntake {
     for skipped in tree.skipped {
       refused.append(Self.unused(skipped.path, "refused", skipped.reason))
     }
-    problems += LeftOut(tree).problems
+    problems += LeftOut.problems(of: tree)
     if tree.entries.isEmpty, tree.skipped.isEmpty {
       problems.append("\(path): the folder is empty; name a folder with logs, or a log file")
     }

@@ -93,11 +93,8 @@ extension EvidenceSource {
     guard case .collected(let stack) = self else { return [:] }
     var contents: [String: CollectedStack.Content] = [:]
     for member in stack.members {
-      if case .unreadLog = member.content {
-        contents[member.path] = member.content
-      } else {
-        contents[member.path] = member.bytes.isEmpty ? .unknown : member.content
-      }
+      let isUnread = if case .unreadLog = member.content { true } else { false }
+      contents[member.path] = member.bytes.isEmpty && !isUnread ? .unknown : member.content
     }
     return contents
   }

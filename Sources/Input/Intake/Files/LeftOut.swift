@@ -2,18 +2,14 @@ import Basics
 import EvidenceFiles
 
 /// Unreadable parts of an input that may contain the fault.
-struct LeftOut {
-  private let skipped: [SkippedEntry]
-
+enum LeftOut {
   private static let maxNames = 5
 
-  init(_ tree: EvidenceTree) {
-    skipped = tree.skipped.filter { $0.isLost && Self.mayHoldLogs($0.path) }
-  }
-
   /// One message for each reason, with the number of files and the first names.
-  var problems: [String] {
-    Dictionary(grouping: skipped, by: \.reason).sorted { $0.key < $1.key }.map { reason, group in
+  static func problems(of tree: EvidenceTree) -> [String] {
+    let skipped = tree.skipped.filter { $0.isLost && mayHoldLogs($0.path) }
+    return Dictionary(grouping: skipped, by: \.reason).sorted { $0.key < $1.key }.map {
+      reason, group in
       let names = group.map(\.path).sorted()
       let list = names.listed(max: Self.maxNames)
       return names.count == 1

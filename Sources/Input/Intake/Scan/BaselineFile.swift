@@ -8,18 +8,15 @@ package enum BaselineFile {
   private static let maxBytes = 64 << 20
 
   package static func read(_ path: String) throws(InvalidRequest) -> TemplateBaseline {
-    let bytes: [UInt8]
-    do throws(LogStreamError) {
-      bytes = try DescriptorSource(path: path).bytes(limit: maxBytes + 1)
-    } catch {
-      throw InvalidRequest("\(path): \(error.reason)")
-    }
-    guard bytes.count <= maxBytes else { throw InvalidRequest("\(path): too large") }
-    do throws(TemplateBaselineError) {
+    do {
+      let bytes = try DescriptorSource(path: path).bytes(limit: maxBytes + 1)
+      guard bytes.count <= maxBytes else { throw PlainError("too large") }
       return try TemplateBaseline(parsing: bytes)
-    } catch {
+    } catch let error as TemplateBaselineError {
       throw InvalidRequest(
         "\(path):\(error.line): not as logtriage baseline writes it: \(error.reason.rawValue)")
+    } catch {
+      throw InvalidRequest("\(path): \(error)")
     }
   }
 }

@@ -90,7 +90,7 @@ package struct LogReading: Sendable {
     }
     let fresh = read(merged.filter { $0.found == nil }.map(\.piece), of: sets)
     let queue = Queue([], minShared: minShared)
-    for (piece, found) in merged { if let found { queue.finish(piece, found) } }
+    for case (let piece, let found?) in merged { queue.finish(piece, found) }
     for (piece, found) in fresh { queue.finish(piece, found) }
     return queue.results
   }

@@ -1,6 +1,6 @@
+package import Findings
 package import Basics
 import Essentials
-import Findings
 package import Rules
 
 /// The file that `scan` writes and `merge` reads: log parts and input errors.
@@ -24,11 +24,8 @@ package struct PartFile: Codable {
     package var note: String
     package var bytes: Int
 
-    package init(path: String, format: String, note: String, bytes: Int) {
-      self.path = path
-      self.format = format
-      self.note = note
-      self.bytes = bytes
+    package init(_ input: InputSummary) {
+      (path, format, note, bytes) = (input.path, input.format, input.note ?? "", input.bytes)
     }
   }
 

@@ -22,29 +22,27 @@ final class ReadingQueue<Found: Sendable>: Sendable {
 
   private struct State {
     /// The index of the first piece that is not started.
-    var next = 0
+    var waiting: ArraySlice<Piece>
     /// Pieces that are being read.
     var running: [Piece] = []
     var done: [(piece: Piece, found: Found)] = []
   }
 
-  private let pieces: [Piece]
-  private let state = Mutex(State())
+  private let state: Mutex<State>
   /// The minimum of unread bytes for which a piece is split.
   private let minShared: Int
 
   init(_ pieces: [Piece], minShared: Int) {
-    self.pieces = pieces
+    state = Mutex(State(waiting: pieces[...]))
     self.minShared = minShared
   }
 
   /// The next piece for a thread, possibly split off a running one; nil if none is left.
   func next() -> Piece? {
     let waiting = state.withLock { state -> Piece? in
-      guard state.next < pieces.count else { return nil }
-      state.next += 1
-      state.running.append(pieces[state.next - 1])
-      return pieces[state.next - 1]
+      guard let piece = state.waiting.popFirst() else { return nil }
+      state.running.append(piece)
+      return piece
     }
     if let waiting { return waiting }
     let longest = state.withLock { state in

@@ -4,14 +4,11 @@ import LogStream
 package import Rules
 
 /// A byte range of one log that is scanned separately.
-package struct ScanRange {
-  private let file: EvidenceFile
-  /// The path on disk.
-  private let path: String
-  private let bounds: Range<Int>
-
-  /// Parses `START-END` as 0-based byte offsets; END is exclusive and defaults to the file's size.
-  package init(_ text: String, _ intake: EvidenceIntake) throws(InvalidRequest) {
+package enum ScanRange {
+  /// Reads `START-END`, in 0-based byte offsets; END is exclusive and defaults to the file's size.
+  package static func part(_ text: String, of intake: EvidenceIntake, _ index: RuleIndex)
+    throws(InvalidRequest) -> LogPart
+  {
     let logs = intake.files.filter { $0.kind == .log || $0.kind == .composeLog }
     guard logs.count == 1, let file = logs.first else {
       throw InvalidRequest("--range is for one log; \(logs.count) were named")
@@ -30,12 +27,7 @@ package struct ScanRange {
     else {
       throw InvalidRequest("--range \(text): expected two byte offsets, as in 0-500000000")
     }
-    self.file = file
-    self.path = path
-    bounds = start..<min(max(start, end), max(start, file.entry.size))
-  }
-
-  package func part(_ index: RuleIndex) throws(InvalidRequest) -> LogPart {
+    let bounds = start..<min(end, max(start, file.entry.size))
     do throws(LogStreamError) {
       let head = try file.contents(limit: EvidenceKind.headBytes).bytes
       guard let division = LogReader.division(head: head) else {

@@ -50,19 +50,15 @@ package enum TimeBound: Equatable {
   /// Seconds of `90s`, `10m`, `1h30m`, `2d`.
   private static func span(_ text: String) -> Int64? {
     let units: [Character: Int64] = ["s": 1, "m": 60, "h": 3600, "d": 86_400]
-    var (sum, number): (Int64, Int64?) = (0, nil)
-    for character in text {
-      if let digit = character.isASCII ? character.wholeNumberValue : nil {
-        number = (number ?? 0) * 10 + Int64(digit)
-      } else if let unit = units[character], let count = number {
-        sum += count * unit
-        number = nil
-      } else {
-        return nil
-      }
-      guard sum <= maxSeconds, number ?? 0 <= maxSeconds else { return nil }
+    var (sum, rest): (Int64, Substring) = (0, text[...])
+    while !rest.isEmpty {
+      let digits = rest.prefix { $0.isASCII && $0.isNumber }
+      rest = rest[digits.endIndex...]
+      guard let count = UInt32(digits), let unit = units[rest.popFirst() ?? " "] else { return nil }
+      sum += Int64(count) * unit
+      guard sum <= maxSeconds else { return nil }
     }
-    return number == nil && sum > 0 ? sum : nil
+    return sum > 0 ? sum : nil
   }
 
   /// Resolves the bound against the end of the logs.

@@ -1,13 +1,5 @@
 import Basics
 
-/// The rule for recognising compose prefixes in a source.
-struct PrefixRule {
-  /// Whether lines have a prefix; if not, a similar text belongs to the application.
-  var isExpected: Bool
-  /// The minimum number of blanks before the bar.
-  var blanks: Int
-}
-
 /// The container prefix that `docker-compose logs` and `docker compose logs` write.
 ///
 /// The name is padded to the longest name plus one, then follow a blank, a bar and a blank: so two

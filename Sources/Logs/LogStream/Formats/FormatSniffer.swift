@@ -14,8 +14,6 @@ package struct SniffedFormat {
   package var wrapper: ContainerFormat?
   /// Why the source is not a log, if it is none.
   package var refusal: String?
-
-  var prefixRule: PrefixRule { PrefixRule(isExpected: hasComposePrefix, blanks: prefixBlanks) }
 }
 
 /// Detects the format of a source from its first bytes, independent of chunk sizes.

@@ -1,15 +1,15 @@
 /// The rule for splitting a log into parts that are read independently.
 package struct LineDivision: Sendable {
-  let rule: PrefixRule
-
   /// Whether each line names its container; `PartEdges` then detects other containers' records that
   /// span a boundary.
-  package var namesContainers: Bool { rule.isExpected }
+  package let namesContainers: Bool
+  /// The least number of blanks between a name and its bar.
+  let blanks: Int
 
   /// Whether the log can be split between two lines.
   func isBetween(_ before: ByteText, _ line: ByteText) -> Bool {
-    guard rule.isExpected else { return RecordStart.isBetween(before, line) }
-    guard let prefix = ComposePrefix.parse(line, blanks: rule.blanks) else { return false }
+    guard namesContainers else { return RecordStart.isBetween(before, line) }
+    guard let prefix = ComposePrefix.parse(line, blanks: blanks) else { return false }
     return RecordStart.isBetween(before, line.dropping(prefix.payload))
   }
 }

@@ -15,6 +15,17 @@ extension RuleIndex {
       return entry.signature.versions?.admits(version) ?? true && entry.captures(of: record) != nil
     }.map(\.signature)
   }
+
+  /// The signatures some literal of which stands in a record, whether they match it or not.
+  package func near(_ record: Record) -> [Rule] {
+    Set(candidates(record).map(\.number)).sorted().map { self[$0].signature }
+  }
+
+  private func candidates(_ record: Record) -> [SignatureCandidate] {
+    var search = RecordSearch(table.value)
+    search.search(record, SearchedTexts(record))
+    return search.candidates
+  }
 }
 
 extension Rule {
@@ -39,22 +50,7 @@ extension Rule {
     return CompiledSignature(self).captures(of: record) == nil
       ? "a template of unless is found in it" : "its version"
   }
-}
 
-extension RuleIndex {
-  /// The signatures some literal of which stands in a record, whether they match it or not.
-  package func near(_ record: Record) -> [Rule] {
-    Set(candidates(record).map(\.number)).sorted().map { self[$0].signature }
-  }
-
-  private func candidates(_ record: Record) -> [SignatureCandidate] {
-    var search = RecordSearch(table.value)
-    search.search(record, SearchedTexts(record))
-    return search.candidates
-  }
-}
-
-extension Rule {
   /// What its placeholders take of a record; empty when it does not match.
   package func captured(from record: Record) -> [(name: String, value: String)] {
     CompiledSignature(self).captures(of: record) ?? []

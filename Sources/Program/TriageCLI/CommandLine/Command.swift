@@ -108,7 +108,7 @@ extension Command {
     switch error {
     case let error as UsageError: usageError(error.description)
     case let error as AnalysisError: error.outcome
-    case let error as FixFailure: error.status.error(error.reason)
+    case let error as FixFailure: error.kind.status.error(error.reason)
     case let error as InvalidRequest: ExitStatus.usage.error(error.reason)
     case let error as DockerProgram.Failure: ExitStatus.incomplete.error(error.reason)
     default: ExitStatus.incomplete.error("\(error)")

@@ -101,11 +101,10 @@ package struct CommandWords: Sendable {
       let extra = operands[bounds.upperBound]
       throw UsageError("\(syntax.title): unexpected argument `\(extra)`")
     }
-    if case .choice(let label, let known) = syntax.operands, !known.contains(operands[0]) {
-      let hint = Spelling.hint(operands[0], among: known)
-      throw UsageError(
-        "unknown \(label.lowercased()) `\(operands[0])`\(hint); valid values: "
-          + known.joined(separator: ", "))
+    if case .choice(let label, let known) = syntax.operands,
+      let problem = ValueSyntax.choice(label, known).problem(of: operands[0], for: label)
+    {
+      throw UsageError(problem)
     }
   }
 

@@ -29,12 +29,10 @@ struct InspectInputCommand: Command {
     do {
       let tree = try source.tree()
       let layout = BundleLayout(paths: tree.entries.map(\.path))
-      let rows = RotatedSet.groups(of: tree.entries).flatMap { group in
-        group.map { entry in
-          var row = read(entry, linesOnly: linesOnly)
-          if case .foreign(let why) = layout.role(of: entry.path) { row.leftAside = why }
-          return row
-        }
+      let rows = RotatedSet.groups(of: tree.entries).joined().map { entry in
+        var row = read(entry, linesOnly: linesOnly)
+        if case .foreign(let why) = layout.role(of: entry.path) { row.leftAside = why }
+        return row
       }
       return rows + tree.skipped.map { Row(path: $0.path, size: 0, problem: $0.reason) }
     } catch {
@@ -88,31 +86,23 @@ extension InspectInputCommand {
 
   /// The byte totals of some files.
   struct Sum {
-    var (bytes, lines, records) = (0, 0, 0)
-    var (read, damaged, cut, skipped, unread) = (0, 0, 0, 0, 0)
+    var all = SourceStatistics()
+    var unread = 0
 
     init(_ rows: [Row]) {
-      for row in rows {
-        unread += row.unreadBytes
-        bytes += row.unreadBytes
-        guard let statistics = row.statistics else { continue }
-        bytes += statistics.bytes
-        lines += statistics.lines
-        records += statistics.records
-        read += statistics.readBytes
-        damaged += statistics.damagedBytes
-        cut += statistics.cutBytes
-        skipped += statistics.skippedBytes
-      }
+      for statistics in rows.compactMap(\.statistics) { all.append(statistics) }
+      for row in rows { unread += row.unreadBytes }
+      all.bytes += unread
     }
 
     /// The totals as text; zeros are omitted, except for the bytes read.
     var text: String {
       let others = [
-        (damaged, "damaged"), (cut, "cut"), (skipped, "skipped"), (unread, "not reached"),
+        (all.damagedBytes, "damaged"), (all.cutBytes, "cut"), (all.skippedBytes, "skipped"),
+        (unread, "not reached"),
       ]
       let parts = others.filter { $0.0 > 0 }.map { ", \($0.0) \($0.1)" }
-      return "\(bytes) bytes: \(read) read" + parts.joined()
+      return "\(all.bytes) bytes: \(all.readBytes) read" + parts.joined()
     }
   }
 }

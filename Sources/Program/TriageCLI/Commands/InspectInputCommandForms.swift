@@ -20,7 +20,10 @@ extension InspectInputCommand {
     let sum = Sum(rows)
     let hasRecords = rows.allSatisfy(\.hasRecords)
     cells.append(
-      ["total", "\(sum.bytes)", "\(sum.lines)", hasRecords ? "\(sum.records)" : "-", ""])
+      [
+        "total", "\(sum.all.bytes)", "\(sum.all.lines)", hasRecords ? "\(sum.all.records)" : "-",
+        "",
+      ])
     let header = ["file", "bytes", "lines", "records", "format"]
     let widths = header.indices.map { column in
       ([header] + cells).map { $0[column].count }.max() ?? 0
@@ -46,11 +49,7 @@ extension InspectInputCommand {
 
   /// Removes control characters, since file names are untrusted.
   private static func plain(_ text: String) -> String {
-    String(
-      String.UnicodeScalarView(
-        text.unicodeScalars.map { scalar in
-          scalar.value < 0x20 || (0x7F..<0xA0).contains(scalar.value) ? "\u{FFFD}" : scalar
-        }))
+    text.escaping { $0.value < 0x20 || (0x7F..<0xA0).contains($0.value) ? "\u{FFFD}" : nil }
   }
 
   /// The remarks on a file.
@@ -126,22 +125,16 @@ extension InspectInputCommand {
       return JSONOutput.object(members).line
     }
     let sum = Sum(rows)
-    var total = counts([
-      "bytes": sum.bytes, "readBytes": sum.read, "damagedBytes": sum.damaged, "cutBytes": sum.cut,
-      "skippedBytes": sum.skipped, "unreadBytes": sum.unread, "lines": sum.lines,
-    ])
-    if rows.allSatisfy(\.hasRecords) { total += counts(["records": sum.records]) }
+    var total = sizes(sum.all, unread: sum.unread)
+    if rows.allSatisfy(\.hasRecords) { total += counts(["records": sum.all.records]) }
     let files = items.joined(separator: ",\n")
     return "{\"files\":[\n\(files)\n],\n\"total\":\(JSONOutput.object(total).line)}\n"
   }
 
   private static func members(_ row: Row, _ statistics: SourceStatistics) -> Members {
-    var members = counts([
-      "bytes": statistics.bytes, "readBytes": statistics.readBytes,
-      "damagedBytes": statistics.damagedBytes,
-      "cutBytes": statistics.cutBytes, "skippedBytes": statistics.skippedBytes,
-      "unreadBytes": row.unreadBytes,
-      "lines": statistics.lines, "joinedPieces": statistics.joinedPieces,
+    var members = sizes(statistics, unread: row.unreadBytes)
+    members += counts([
+      "joinedPieces": statistics.joinedPieces,
       "cutLines": statistics.cutLines,
       "nulBytes": statistics.nulBytes,
     ])
@@ -174,5 +167,13 @@ extension InspectInputCommand {
 
   private static func counts(_ counts: KeyValuePairs<String, Int>) -> Members {
     counts.map { ($0.key, .integer($0.value)) }
+  }
+
+  private static func sizes(_ statistics: SourceStatistics, unread: Int) -> Members {
+    counts([
+      "bytes": statistics.bytes, "readBytes": statistics.readBytes,
+      "damagedBytes": statistics.damagedBytes, "cutBytes": statistics.cutBytes,
+      "skippedBytes": statistics.skippedBytes, "unreadBytes": unread, "lines": statistics.lines,
+    ])
   }
 }

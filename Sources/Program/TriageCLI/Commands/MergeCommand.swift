@@ -31,12 +31,12 @@ struct MergeCommand: Command {
     var problems: [String] = []
     var notices: [String] = []
     for path in words.operands {
-      do throws(PlainError) {
+      do {
         let file = try part(path)
         read.append(file)
         notices += file.losses(index, patterns: knowledge.library.digest).map { "\(path): \($0)" }
       } catch {
-        problems.append("\(path): \(error.reason)")
+        problems.append("\(path): \(error)")
       }
     }
     guard !read.isEmpty else { throw AnalysisError.noEvidence(problems) }
@@ -60,13 +60,8 @@ struct MergeCommand: Command {
     return report(cover.parts, refused, (scanProblems + problems, notices), terminal)
   }
 
-  private func part(_ path: String) throws(PlainError) -> PartFile {
-    let bytes: [UInt8]
-    do throws(LogStreamError) {
-      bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
-    } catch {
-      throw PlainError(error.reason)
-    }
+  private func part(_ path: String) throws -> PartFile {
+    let bytes = try DescriptorSource(path: path).bytes(limit: Self.maxPartBytes + 1)
     guard bytes.count <= Self.maxPartBytes else {
       throw PlainError("larger than \(Self.maxPartBytes) bytes")
     }

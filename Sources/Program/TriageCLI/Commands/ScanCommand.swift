@@ -21,13 +21,10 @@ enum ScanCommand: Command {
       words.sources, root: words["--root"], takesPastesApart: range == nil)
     var problems = intake.problems
     let parts =
-      try range.map { [try ScanRange($0, intake).part(index)] }
+      try range.map { [try ScanRange.part($0, of: intake, index)] }
       ?? LogSet.all(of: intake.files).sets.map { LogPart.read($0, index) }
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
-    let refused = intake.refused.map { input in
-      PartFile.UnusedInput(
-        path: input.path, format: input.format, note: input.note ?? "", bytes: input.bytes)
-    }
+    let refused = intake.refused.map(PartFile.UnusedInput.init)
     let file = PartFile(
       parts, patterns: knowledge.library.digest, refused: refused,
       problems: intake.problems)

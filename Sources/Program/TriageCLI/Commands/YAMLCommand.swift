@@ -6,20 +6,17 @@ enum YAMLCommand: Command {
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let file = words.operands[0]
-    let bytes: [UInt8]
     do {
-      bytes = try commandContext.readFile(file)
-    } catch {
-      return ExitStatus.incomplete.error("\(file): \(error)")
-    }
-    do throws(YAMLError) {
+      let bytes = try commandContext.readFile(file)
       let stream = try YAMLStream(bytes)
       guard words.has("--events") else {
         return (stream.documents.map { $0.json() + "\n" }.joined(), "", 0)
       }
       return (try YAMLStream.events(of: bytes).map { "\($0)\n" }.joined(), "", 0)
+    } catch let error as YAMLError {
+      return ("", "\(file):\(error)\n", ExitStatus.incomplete.rawValue)
     } catch {
-      return ("", "\(file):\(error.line):\(error.column): \(error.message)\n", 3)
+      return ExitStatus.incomplete.error("\(file): \(error)")
     }
   }
 }

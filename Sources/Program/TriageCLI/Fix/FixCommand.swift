@@ -47,10 +47,6 @@ struct FixCommand: Command {
   }
 }
 
-extension FixFailure {
-  var status: ExitStatus { kind.status }
-}
-
 extension FixFailure.Kind {
   var status: ExitStatus {
     switch self {

@@ -20,12 +20,10 @@ struct HTMLClusterMap: Drawing {
     let order = map.groups.enumerated().reduce(into: [String: Int]()) { order, group in
       for name in group.element { order[name] = group.offset }
     }
-    return Array(
-      map.nodes.enumerated().sorted { left, right in
-        let one = (order[left.element.name] ?? .max, isLeader(left.element) ? 0 : 1, left.offset)
-        let two = (order[right.element.name] ?? .max, isLeader(right.element) ? 0 : 1, right.offset)
-        return one < two
-      }.map(\.element).prefix(Self.maxNodes))
+    func rank(_ node: ClusterMap.Node) -> (Int, Int) {
+      (order[node.name] ?? .max, isLeader(node) ? 0 : 1)
+    }
+    return Array(map.nodes.sorted { rank($0) < rank($1) }.prefix(Self.maxNodes))
   }
 
   private func isLeader(_ node: ClusterMap.Node) -> Bool {

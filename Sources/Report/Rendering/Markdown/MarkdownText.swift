@@ -58,12 +58,12 @@ enum MarkdownText {
 
   /// A table's cell: prose or code whose bars do not end it.
   static func cell(_ markdown: String) -> String {
-    mapped(markdown) { $0 == "|" ? "\\|" : nil }
+    markdown.escaping { $0 == "|" ? "\\|" : nil }
   }
 
   /// Text inside an HTML tag such as `<summary>`, where Markdown is not read.
   static func html(_ text: String) -> String {
-    mapped(SanitizedText.line(text)) { scalar in
+    SanitizedText.line(text).escaping { scalar in
       switch scalar {
       case "&": "&amp;"
       case "<": "&lt;"
@@ -153,23 +153,6 @@ enum MarkdownText {
   }
 
   private static func longestTicks(in text: String) -> Int {
-    var (longest, run) = (0, 0)
-    for byte in text.utf8 {
-      run = byte == UInt8(ascii: "`") ? run + 1 : 0
-      longest = max(longest, run)
-    }
-    return longest
-  }
-
-  private static func mapped(_ text: String, _ change: (Unicode.Scalar) -> String?) -> String {
-    var result = ""
-    for scalar in text.unicodeScalars {
-      if let replacement = change(scalar) {
-        result += replacement
-      } else {
-        result.unicodeScalars.append(scalar)
-      }
-    }
-    return result
+    text.utf8.split { $0 != UInt8(ascii: "`") }.map(\.count).max() ?? 0
   }
 }

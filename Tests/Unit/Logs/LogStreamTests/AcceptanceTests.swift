@@ -141,7 +141,7 @@ struct AcceptanceTests {
     let reader = LogReader()
     var found: [String] = []
     for entry in groups.first ?? [] {
-      try reader.read(from: try entry.open(), isLast: entry == groups.first?.last) {
+      try reader.read(from: try entry.open(), isLast: entry.path == groups.first?.last?.path) {
         found.append($0.text.string)
       }
     }

@@ -43,7 +43,7 @@ import Testing
     let folder = try TemporaryFolder()
     try folder.write("my/jam.yaml", signature)
     try folder.write("causes/my/jammed.yaml", cause)
-    return PatternsCheck.run(folder.path, []).output.replacing(folder.path, with: "")
+    return PatternsCheckCommand.check(folder.path, []).output.replacing(folder.path, with: "")
   }
 
   @Test func knownFindingsAndNamesPass() throws {

@@ -35,9 +35,7 @@ struct ComposeCheckCommand: Command {
   private static func text(
     _ findings: [Finding], in project: ComposeProject, showsAll: Bool
   ) -> String {
-    let ordered = findings.enumerated().sorted {
-      ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset)
-    }.map(\.element)
+    let ordered = findings.sorted { $0.severity > $1.severity }
     let shown = ordered.filter { showsAll || $0.severity != .neutral }
     let hidden = ordered.count - shown.count
     let note = hidden == 0 ? "" : "\(hidden.counting("neutral note")) (--all)\n"

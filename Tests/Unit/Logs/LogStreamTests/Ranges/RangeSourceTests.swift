@@ -4,7 +4,7 @@ import Testing
 
 /// Ranges of a file hold its bytes once, and begin where records begin.
 @Suite struct RangeSourceTests {
-  private static let division = LineDivision(rule: PrefixRule(isExpected: false, blanks: 2))
+  private static let division = LineDivision(namesContainers: false, blanks: 2)
 
   private static let stamped = (0..<200).map { number in
     let stamp = "2026-11-23T00:00:00.\(String(100_000_000 + number))Z "
