@@ -26,9 +26,7 @@ package final class LogCursor {
     reader = LogReader(options: options)
   }
 
-  var isForeign: Bool {
-    files.contains { $0.entry.isRewritten && $0.entry.untranslated != $0.entry }
-  }
+  var isForeign: Bool { files.contains(where: \.entry.isTranslated) }
 
   /// A message for each way in which lines were lost.
   var problems: [String] {

@@ -82,6 +82,11 @@ extension EvidenceEntry {
     EvidenceEntry(path: path, size: size, location: .saved(location, form))
   }
 
+  /// Whether reading turns messages of another language into English.
+  package var isTranslated: Bool {
+    if case .saved(_, let form) = location { form.isTranslated } else { false }
+  }
+
   /// The entry that reads the messages in the language in which they were written.
   package var untranslated: EvidenceEntry {
     guard case .saved(let base, var form) = location else { return self }

@@ -93,6 +93,7 @@ package struct SavedForm: Sendable, Equatable {
 
   /// Whether a log server exported it, whatever the file is called.
   package var isExport: Bool { changes.contains(.export) }
+  package var isTranslated: Bool { changes.contains(.language) }
 
   package mutating func keepLanguage() { changes.removeAll { $0 == .language } }
 

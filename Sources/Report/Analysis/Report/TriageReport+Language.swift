@@ -10,8 +10,7 @@ extension TriageReport {
   /// Quotes lines as they were written, where the rules have read a log in translation.
   mutating func restoreLanguage(of files: [EvidenceFile]) {
     for file in files
-    where file.entry.isRewritten && file.entry.isRereadable && file.entry.untranslated != file.entry
-    {
+    where file.entry.isTranslated && file.entry.isRereadable {
       var wanted: Set<Int> = []
       changeQuotes { quote in
         if quote.source == file.path, let line = quote.line { wanted.insert(line) }
