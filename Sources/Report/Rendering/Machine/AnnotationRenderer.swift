@@ -10,11 +10,10 @@ package struct AnnotationRenderer: Sendable {
 
   /// Returns one command per line; empty where nothing is wrong.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemLocations(report)
-    return results.all.prefix(Self.maxAnnotations).map { problem in
+    report.problems.prefix(Self.maxAnnotations).map { problem in
       let command = problem.level == .note ? "notice" : problem.level.rawValue
       var properties: [String] = []
-      if let location = results.locations(of: problem).first(where: \.isCompose)?.evidence {
+      if let location = problem.locations.first(where: \.isCompose)?.evidence {
         properties.append("file=\(Self.property(location.source))")
         if let line = location.line { properties.append("line=\(line)") }
       }

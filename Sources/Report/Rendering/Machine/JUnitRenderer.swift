@@ -5,17 +5,16 @@ package import ReportModel
 /// Writes a report as JUnit XML, so that a pipeline shows causes as failed tests.
 ///
 /// A confirmed or likely cause is a failure, a possible one and a risk are skipped tests with a
-/// reason; what was ruled out passes.
+/// reason; what was ruled out passes. A faulty stack fails without a cause too.
 package struct JUnitRenderer: Sendable {
   package init() {}
 
   /// Returns the document, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemLocations(report)
     var cases: [String] = []
     var (failures, skipped) = (0, 0)
-    for problem in results.all {
-      let locations = results.locations(of: problem).prefix(6).map(\.evidence.location)
+    for problem in report.problems {
+      let locations = problem.locations.prefix(6).map(\.evidence.location)
       let text = HTMLText.block(([problem.text] + locations).joined(separator: "\n"))
         .joined(separator: "\n")
       let message = "message=\"\(HTMLText.escaped(problem.title))\""
@@ -28,6 +27,11 @@ package struct JUnitRenderer: Sendable {
           testCase(
             problem.id, "<failure \(message) type=\"\(problem.level.rawValue)\">\(text)</failure>"))
       }
+    }
+    if failures == 0, report.assessment.verdict == .faulty {
+      failures = 1
+      let message = HTMLText.escaped(Answer(report).headline)
+      cases.append(testCase("verdict/faulty", "<failure message=\"\(message)\" type=\"error\"/>"))
     }
     cases += report.assessment.ruledOut.map { testCase($0.id, "") }
     if cases.isEmpty { cases = [testCase("verdict/\(report.assessment.verdict.rawValue)", "")] }

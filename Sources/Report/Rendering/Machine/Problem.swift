@@ -15,15 +15,22 @@ struct Problem {
   var text: String
   var level: Level
   var subjects: [Subject]
-  var evidence: [String]
+  var evidence: [FindingGroup]
   var properties: KeyValuePairs<String, JSONOutput>
   /// The lines of the user's files that its error is about.
   var places: [Place] = []
+
+  /// Where it was seen, the strongest evidence first.
+  var locations: [(evidence: Evidence, isCompose: Bool)] {
+    evidence.flatMap { group in group.samples.map { ($0, group.kind == .compose) } }
+      + places.map { (Evidence(source: $0.file, line: $0.line, text: $0.text), true) }
+  }
 }
 
 extension TriageReport {
   /// Causes and risks, the most probable first, for formats that list problems.
   var problems: [Problem] {
+    let byID = groups.byID
     let located = decisive.filter { !$0.places.isEmpty }
     let causes = assessment.causes.map { cause in
       Problem(
@@ -31,7 +38,7 @@ extension TriageReport {
         text: cause.explanation.isEmpty ? cause.title : "\(cause.title)\n\n\(cause.explanation)",
         level: cause.confidence == .confirmed
           ? .error : cause.confidence == .likely ? .warning : .note,
-        subjects: cause.subjects, evidence: cause.supporting,
+        subjects: cause.subjects, evidence: cause.supporting.compactMap { byID[$0] },
         properties: [
           "confidence": .string(cause.confidence.rawValue),
           "probability": .number(cause.probability),
@@ -47,7 +54,7 @@ extension TriageReport {
       + assessment.risks.map { risk in
         Problem(
           id: risk.id, title: risk.explanation, text: risk.explanation, level: .note, subjects: [],
-          evidence: risk.evidence, properties: ["kind": "risk"])
+          evidence: risk.evidence.compactMap { byID[$0] }, properties: ["kind": "risk"])
       }
   }
 }

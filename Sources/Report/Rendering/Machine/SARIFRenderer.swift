@@ -16,7 +16,8 @@ package struct SARIFRenderer: Sendable {
 
   /// Returns the log as indented JSON, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let results = ProblemLocations(report)
+    let problems = report.problems
+    let rules = problems.distinct(by: \.id)
     return JSONOutput.members([
       "$schema": .string("https://json.schemastore.org/sarif-2.1.0.json"),
       "version": .string("2.1.0"),
@@ -25,7 +26,7 @@ package struct SARIFRenderer: Sendable {
           "tool": .members([
             "driver": .members([
               "name": .string("logtriage"), "version": .string(report.toolVersion),
-              "rules": .array(results.rules.map(rule)),
+              "rules": .array(rules.map(rule)),
             ])
           ]),
           "columnKind": .string("unicodeCodePoints"),
@@ -34,7 +35,7 @@ package struct SARIFRenderer: Sendable {
               "description": .members(["text": .string("the folder that was analysed")])
             ])
           ]),
-          "results": .array(results.all.map { result($0, in: results) }),
+          "results": .array(problems.map { result($0, rules: rules) }),
           "properties": .members([
             "verdict": .string(report.assessment.verdict.rawValue),
             "patterns": .string(report.patternsDigest), "redacted": .bool(report.isRedacted),
@@ -52,13 +53,13 @@ package struct SARIFRenderer: Sendable {
     ])
   }
 
-  private func result(_ problem: Problem, in results: ProblemLocations) -> JSONOutput {
-    let locations = results.locations(of: problem)
+  private func result(_ problem: Problem, rules: [Problem]) -> JSONOutput {
+    let locations = problem.locations
     let primary = locations.first { $0.isCompose }?.evidence ?? locations.first?.evidence
     // SARIF 2.1.0 section 3.27.22: no two related locations are alike.
     let related = locations.map(\.evidence).filter { $0 != primary }
       .distinct { "\($0.location)\n\($0.text)" }.prefix(Self.maxLocations)
-    let index = results.rules.firstIndex { $0.id == problem.id } ?? 0
+    let index = rules.firstIndex { $0.id == problem.id } ?? 0
     let identity = [problem.id, primary?.source ?? ""] + problem.subjects.map(\.name)
     let fingerprint = FNV.hash(identity.joined(separator: "\u{0}").utf8)
     return .members([
