@@ -83,7 +83,8 @@ extension Fault {
       quotes[0].error = error
     }
     if let quote = quotes.first, quote.evidence.around == nil {
-      quotes[0].isInHeadline = text == error.text && quote.evidence.text.hasSuffix(error.message)
+      quotes[0].isInHeadline =
+        text == error.text && quote.evidence.text.trimmingBlanks.hasSuffix(error.message)
     }
   }
 }

@@ -20,7 +20,13 @@ extension Fault {
     }
     if isTakenBack { return excerpts.removeAll() }
     let code = report.code.first { $0.service == status.name } ?? errors.first?.code
-    nameError(of: status, raisedAt: code)
+    // A line that came with none of the failing work is quoted, but does not speak for it.
+    let isAside =
+      cause == nil && code == nil && status.basis == nil && errors.allSatisfy(\.work.isEmpty)
+      && report.assessment.incidents.contains {
+        $0.root == status.name && $0.outage != nil && $0.outage?.line == nil
+      }
+    if !isAside { nameError(of: status, raisedAt: code) }
     // Where a client fails to reach its server or to log in, the call that tried says nothing.
     guard let code, excerpts.isEmpty, !Self.ofConnections.contains(cause?.failureClass) else {
       return

@@ -35,7 +35,7 @@ package struct ErrorTable {
     let room = (Self.screenLines - page.lineCount) / 2
     let rows = all.filter { isAlone || !$0.isWarning }
       .prefix(min(Self.maxRows.short, max(faults.contains { $0.cause == nil } ? 3 : 1, room)))
-    guard !rows.isEmpty else { return false }
+    guard !rows.isEmpty || !all.isEmpty && room > 0 else { return false }
     page.blank()
     write(Array(rows), title: shown.isEmpty ? "Errors" : "Other errors", isWhole: false, on: &page)
     let rest = all.filter { !rows.contains($0) }

@@ -1,5 +1,7 @@
 import Findings
 import Health
+import Interpretation
+import Redaction
 import Rules
 
 /// One line of a record, with its failure class, score and objects.
@@ -73,6 +75,12 @@ struct ClassifiedLine: Sendable {
     }
   }
 
+  /// The message as a symptom has it.
+  var text: String {
+    SecretCut.text(messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength))
+  }
+  var knownClass: FailureClass? { quality >= .knownMessage ? failureClass : nil }
+  var isException: Bool { LineForm(messageText[...]).isException || ErrorChain.hasTrace(candidate) }
   var count: Int { candidate.count }
   /// The numbers of the first and last such record in the container's log.
   var first: Int { candidate.first }

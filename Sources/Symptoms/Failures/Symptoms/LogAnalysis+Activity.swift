@@ -1,7 +1,5 @@
 package import Findings
 package import Health
-import Interpretation
-import Redaction
 
 /// The rules' reading of the kinds of lines that an activity holds.
 extension LogAnalysis {
@@ -21,22 +19,11 @@ extension LogAnalysis {
 
   /// The line of a record that says most, with its class; nil if none reports a failure.
   package func symptom(of kind: Activity.Kind, in burst: Burst) -> Symptom? {
-    let level: LineLevel =
-      kind.role == .error ? .error : kind.role == .warning ? .warning : .unknown
-    let candidate = CandidateLine(
-      source: kind.source, line: 1, recordLevel: level, isHarmless: kind.isHarmless,
-      written: String(kind.text.prefix { $0 != "\n" }), messageText: kind.text, first: 1, last: 1,
-      namedLevel: kind.first.namedLevel)
-    let lines = classifier.lines(of: candidate).filter { !$0.isFrame }
+    let lines = classifier.lines(of: CandidateLine(kind.first)).filter { !$0.isFrame }
     guard let best = lines.max(by: { $0.score < $1.score }), !best.isPlain else { return nil }
-    let isKnown = best.quality >= .knownMessage
-    let isException = LineForm(best.messageText[...]).isException || ErrorChain.hasTrace(candidate)
-    let text = best.messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)
-    var symptom = Symptom(.line, SecretCut.text(text), in: burst)
-    symptom.level =
-      best.isError || level == .unknown && (isKnown || isException) ? .error : .warning
-    symptom.failureClass = isKnown ? best.failureClass : nil
-    symptom.isException = isException
+    var symptom = Symptom(.line, best.text, in: burst)
+    symptom.level = best.symptomLevel >= .error ? .error : .warning
+    (symptom.failureClass, symptom.isException) = (best.knownClass, best.isException)
     symptom.isRoutine = kind.isHarmless || best.isHarmless
     return symptom
   }

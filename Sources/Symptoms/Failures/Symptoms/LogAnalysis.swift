@@ -119,7 +119,9 @@ package struct LogAnalysis: Sendable {
     let refusals = Set(
       activity.lastRequests.all.filter { $0.status / 100 == 4 }.map(\.record))
     for (index, entry) in entries.enumerated() where refusals.contains(entry.symptom.last.record) {
-      if entry.symptom.failureClass == nil { entries[index].symptom.level = .warning }
+      let isKnownError =
+        entry.symptom.failureClass != nil && entry.lines[0].candidate.level >= .error
+      if !isKnownError { entries[index].symptom.level = .warning }
     }
     // A server may log such an answer as an error, or warn in the record before it.
     entries.removeAll { entry in
@@ -149,9 +151,7 @@ package struct LogAnalysis: Sendable {
 
   private func symptom(of line: ClassifiedLine, in activity: Activity) -> Symptom {
     var symptom = Symptom(
-      line.symptomLevel,
-      SecretCut.text(line.messageText.drop(while: \.isWhitespace).prefix(Evidence.maxTextLength)),
-      count: line.count,
+      line.symptomLevel, line.text, count: line.count,
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
     // PostgreSQL calls each refused login fatal.
@@ -164,11 +164,10 @@ package struct LogAnalysis: Sendable {
     }
     if line.isGivenUp { symptom.kind = .gaveUp }
     symptom.group = activity.errors.all.first { $0.key == line.candidate.errorKey }
-    symptom.failureClass = line.quality >= .knownMessage ? line.failureClass : nil
+    symptom.failureClass = line.knownClass
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
-    symptom.isException =
-      LineForm(line.messageText[...]).isException || ErrorChain.hasTrace(line.candidate)
+    symptom.isException = line.isException
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)
     }

@@ -85,14 +85,42 @@ struct RequestSymptoms {
     // The 404s of a missing icon come all day, and must not date a series of 401s back.
     let usualStatus = groups.max { ($0.count, $0[0].record) < ($1.count, $1[0].record) }?[0].status
     for group in groups where kind == .failedRequests || group[0].status == usualStatus {
-      guard let series = FailedSeries(ending: group, in: activity) else {
+      let ofRoute = activity.lastRequests.all.filter { $0.kind == group[0].kind }
+      guard activity.lastRequests.isFull, !ofRoute.contains(where: \.isSuccess),
+        let newest = group.last
+      else { continue }
+      guard let burst = Self.burst(endingWith: newest, in: activity) else {
         symptom.isCountPartial = true
         continue
       }
-      symptom.count += series.count - group.count
-      if series.first.record < symptom.first.record { symptom.first = series.first }
+      // A route counts its server errors, its 404s and its other refusals apart.
+      let seen = ofRoute.count { request in
+        (request.status >= 500, request.status == 404) == (
+          newest.status >= 500, newest.status == 404
+        )
+      }
+      guard burst.count > seen else { continue }
+      symptom.count += burst.count - seen
+      if burst.first.record < symptom.first.record { symptom.first = Moment(burst.first) }
     }
     symptoms.append((symptom, line))
+  }
+
+  /// The failures of a request's route since its last success; nil if their start is unknown.
+  ///
+  /// That is so for a route that the activity had no room for, in a part of an earlier release, and
+  /// for 404s that came both before and after the route's last success.
+  private static func burst(endingWith request: Activity.Request, in activity: Activity) -> Burst? {
+    let entries = activity.lastRequests.hasGaps ? [] : activity.routes(hash: request.kind)
+    let open = entries.flatMap { [$0.openFailures, $0.openRefusals] }.compactMap { $0 }
+    guard let burst = open.first(where: { $0.last.record == request.record }) else { return nil }
+    // The 404s of a route have an entry of their own, which its successes do not interrupt.
+    let successes = entries.flatMap(\.responses).filter { $0.status < 400 && request.status == 404 }
+    let isAfterSuccesses = successes.allSatisfy { success in
+      guard let end = success.last, let start = burst.first.time else { return false }
+      return end <= start
+    }
+    return isAfterSuccesses ? burst : nil
   }
 }
 

@@ -14,7 +14,9 @@ extension SymptomFacts {
 
   /// Whether it is infrequent while the service works; a rarer one needs less activity.
   var isOccasional: Bool {
-    guard !isStored, !isOpenRoute, requestsBeside != .current else { return false }
+    guard !isStored, !isOpenRoute, symptom.kind != .gaveUp || service.hasServed,
+      requestsBeside != .current
+    else { return false }
     // A developer tries a broken route a few times, minutes apart.
     let isOpen = symptom.kind == .failedRequests || symptom.isException && isWithoutWorkSince
     guard !isOpen || symptom.count >= HealthPolicy.longSeries && isAllAlong && ordinarySince > 0

@@ -56,6 +56,18 @@ import Testing
     #expect(try Self.report(lines).hasPrefix("FAULTY  app: GET /a fails with the drawer is jammed"))
   }
 
+  @Test(arguments: [500, 200])
+  func aFaultWithoutACauseFailsInJUnit(status: Int) throws {
+    let report = try Self.report(Self.requests("/a", status), format: "junit")
+    #expect(report.contains("<failure ") == (status == 500))
+  }
+
+  @Test(arguments: [("10.0.0.1:4000 [404]: GET /a.php -", true), ("open /a.php:", false)])
+  func theReasonOfARefusalIsNoError(start: String, isWell: Bool) throws {
+    let report = try Self.report(Self.requests("/b", 200) + [start + " No such file or directory"])
+    #expect(report.hasPrefix("HEALTHY") == isWell)
+  }
+
   @Test(arguments: [(2, true), (50, false)])
   func oneFailureAfterMuchOfTheSameWorkIsStray(successes: Int, isFault: Bool) throws {
     #expect(
