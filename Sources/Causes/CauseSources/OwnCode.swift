@@ -1,4 +1,3 @@
-import Basics
 import ComposeFile
 package import Diagnosis
 import Failures

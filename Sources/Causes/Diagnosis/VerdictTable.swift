@@ -1,6 +1,5 @@
 import Basics
 import Findings
-import Health
 
 /// Folds the states of the services and the causes into the verdict of the stack.
 struct VerdictTable {

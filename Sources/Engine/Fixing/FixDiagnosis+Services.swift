@@ -1,4 +1,3 @@
-import Collecting
 import Diagnosis
 import Docker
 import Findings

@@ -1,6 +1,5 @@
 package import StackModel
 import Collecting
-import Analysis
 package import Diagnosis
 package import Docker
 package import Live

@@ -3,7 +3,6 @@ import Findings
 import Intake
 package import Interpretation
 import LogStream
-import Rules
 
 /// Writes records as text, without control characters, into a buffer that the caller empties.
 package final class RecordWriter {

@@ -1,11 +1,7 @@
 package import Basics
-import Diagnosis
-import EvidenceFiles
 package import Intake
 package import Redaction
-import ReportModel
 package import Rules
-import StackModel
 
 /// An analysed bundle: its files and the outcome, not yet redacted.
 package struct BundleReading {

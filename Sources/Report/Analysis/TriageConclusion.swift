@@ -11,7 +11,6 @@ import Remedies
 import ReportModel
 import Rules
 import StackModel
-import Templates
 
 /// Turns evidence into a report; it reads further files only through `StackEvidence.readFile`.
 package struct TriageConclusion {

@@ -5,7 +5,6 @@ import Diagnosis
 import EvidenceFiles
 import LogStream
 import Rules
-import YAML
 
 extension TriageKnowledge {
   /// Analyses the files, folders and bundles at some paths; `-` is standard input.

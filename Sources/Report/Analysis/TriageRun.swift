@@ -3,10 +3,8 @@ import ComposeFile
 import Diagnosis
 package import Docker
 import EvidenceFiles
-import Failures
 package import Findings
 package import Intake
-import LogStream
 package import ReportModel
 import Rules
 import Templates

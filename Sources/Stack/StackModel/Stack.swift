@@ -1,4 +1,3 @@
-import Basics
 package import ComposeFile
 package import Docker
 package import Findings

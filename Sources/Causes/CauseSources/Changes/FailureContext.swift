@@ -1,4 +1,3 @@
-import Basics
 import Diagnosis
 import Docker
 import Findings

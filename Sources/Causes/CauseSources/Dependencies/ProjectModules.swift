@@ -1,4 +1,3 @@
-import Basics
 import ComposeFile
 import Diagnosis
 package import Findings

@@ -1,7 +1,5 @@
 import Failures
 import Intake
-import ReportModel
-import Analysis
 import Findings
 
 /// Finds what a service does since a change, and did not do in its good state.

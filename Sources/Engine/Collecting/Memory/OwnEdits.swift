@@ -1,4 +1,3 @@
-import Analysis
 import Basics
 package import Diagnosis
 import Findings

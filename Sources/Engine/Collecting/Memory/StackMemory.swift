@@ -1,4 +1,3 @@
-import Analysis
 import Basics
 import ComposeFile
 import Diagnosis
@@ -6,7 +5,6 @@ import Docker
 import Failures
 import Findings
 import Intake
-import ReportModel
 import Rules
 
 /// Compares a running project with its good states, and keeps the present ones once they are judged.

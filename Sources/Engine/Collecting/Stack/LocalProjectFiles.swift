@@ -1,9 +1,7 @@
 import Essentials
 package import Intake
 package import StackModel
-import Analysis
 import Basics
-import Diagnosis
 import EvidenceFiles
 import LogStream
 

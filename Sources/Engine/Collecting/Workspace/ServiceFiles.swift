@@ -1,9 +1,7 @@
-import Analysis
 import Basics
 import CauseSources
 import ComposeFile
 import EvidenceFiles
-import Failures
 import Findings
 import Intake
 import Interpretation

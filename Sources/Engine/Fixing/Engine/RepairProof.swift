@@ -2,7 +2,6 @@ import Diagnosis
 import Docker
 import Findings
 import Remedies
-import ReportModel
 
 /// The work that failed before a repair, and that has to succeed after it.
 struct RepairProof {

@@ -4,8 +4,6 @@ import Collecting
 import Diagnosis
 import Findings
 import Platform
-import ReportModel
-import StackModel
 
 /// Restoring the user's text, for a rollback and for `fix --undo`.
 extension FixJournal {

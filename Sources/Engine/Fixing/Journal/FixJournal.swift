@@ -1,7 +1,6 @@
 package import Essentials
 import Basics
 import Collecting
-import Live
 import Platform
 
 /// The record of all repairs, and the only writer of the user's files.

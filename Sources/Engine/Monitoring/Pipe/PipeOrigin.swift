@@ -1,7 +1,6 @@
 package import Collecting
 import Docker
 import Findings
-import Intake
 import Live
 import Platform
 import Synchronization

@@ -3,7 +3,6 @@ import Collecting
 package import EvidenceFiles
 import Findings
 import LogStream
-import Platform
 package import Redaction
 import Rendering
 package import Rules

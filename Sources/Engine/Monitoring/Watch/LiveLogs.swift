@@ -1,5 +1,4 @@
 import Collecting
-import Analysis
 import Docker
 import Failures
 import Findings
@@ -7,7 +6,6 @@ import Intake
 import LogImport
 import LogStream
 import Redaction
-import ReportModel
 import Rules
 import Viewing
 

@@ -1,6 +1,5 @@
 import Basics
 import Docker
-import Failures
 import Findings
 import Interpretation
 import LogImport

@@ -4,7 +4,6 @@ import Interpretation
 package import LogStream
 package import Rules
 package import Templates
-import YAML
 
 /// The mergeable summary of one log, or of one byte range of it.
 ///

@@ -1,6 +1,4 @@
-import Analysis
 import Basics
-import ComposeChecks
 import ComposeFile
 import Diagnosis
 import Docker
@@ -9,7 +7,6 @@ import Findings
 import Intake
 import Live
 import Collecting
-import Rules
 import StackModel
 import Weaviate
 import WeaviateTriage

@@ -1,6 +1,5 @@
 import Findings
 import Platform
-import ReportModel
 import Weaviate
 import WeaviateAdmin
 import WeaviateTriage

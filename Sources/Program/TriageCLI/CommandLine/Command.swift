@@ -1,6 +1,5 @@
 import Basics
 import Collecting
-import Analysis
 import Intake
 import Live
 import Fixing

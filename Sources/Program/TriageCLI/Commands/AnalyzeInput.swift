@@ -4,7 +4,6 @@ import Basics
 import Docker
 import Live
 import Collecting
-import WeaviateTriage
 
 /// The input of `analyze`: files, standard input or containers.
 enum AnalyzeInput {

@@ -1,5 +1,4 @@
 import Basics
-import Analysis
 import Intake
 import Templates
 

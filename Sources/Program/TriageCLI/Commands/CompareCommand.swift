@@ -2,7 +2,6 @@ import Analysis
 import Intake
 import Rendering
 import ReportModel
-import Rules
 
 /// `logtriage compare BEFORE AFTER`: whether the fix helped.
 struct CompareCommand: Command {

@@ -1,7 +1,5 @@
-import Analysis
 import Findings
 import Rendering
-import Rules
 
 /// `logtriage explain ID`: the page of a cause or a finding.
 enum ExplainCommand: Command {

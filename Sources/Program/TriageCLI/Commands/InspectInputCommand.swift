@@ -1,4 +1,3 @@
-import Analysis
 import EvidenceFiles
 import Intake
 import LogStream

@@ -1,5 +1,4 @@
 import Basics
-import Live
 import Platform
 
 /// `logtriage install-docs DIR`: the manual page and the completions, below a prefix.

@@ -1,7 +1,6 @@
 import Basics
 import Collecting
 import Findings
-import ReportModel
 
 /// `logtriage memory`: lists and forgets the good states.
 enum MemoryCommand: Command {

@@ -1,8 +1,6 @@
 import EvidenceFiles
 import Basics
-import Analysis
 import Intake
-import Live
 import LogStream
 import Platform
 import Redaction

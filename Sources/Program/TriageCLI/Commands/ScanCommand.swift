@@ -1,7 +1,6 @@
 import Analysis
 import Findings
 import Intake
-import ReportModel
 import Rules
 
 /// `logtriage scan`: summarises some of a stack's logs for a later `merge`.

@@ -1,11 +1,9 @@
-import Analysis
 import Collecting
 import Diagnosis
 import EvidenceFiles
 import Findings
 import Intake
 import LogStream
-import Platform
 import Viewing
 
 /// `logtriage view`: the log lines of anything that `analyze` reads.

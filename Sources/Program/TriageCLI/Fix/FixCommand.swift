@@ -3,7 +3,6 @@ import Collecting
 import Findings
 import Fixing
 import Redaction
-import ReportModel
 
 /// `logtriage fix`: prints the repair as a script, applies it, or takes its edits back.
 struct FixCommand: Command {

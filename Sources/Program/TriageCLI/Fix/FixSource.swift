@@ -7,8 +7,6 @@ import Live
 import Collecting
 import Fixing
 import Remedies
-import ReportModel
-import Rules
 
 /// The input of `fix`, which can be analysed repeatedly.
 struct FixSource {

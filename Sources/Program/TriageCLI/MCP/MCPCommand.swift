@@ -1,5 +1,4 @@
 import Essentials
-import Analysis
 import Intake
 import Platform
 

@@ -8,7 +8,6 @@ import Redaction
 import Rendering
 import ReportModel
 import Viewing
-import WeaviateTriage
 
 extension MCPTool {
   static let diagnose = MCPTool("diagnose") { call in

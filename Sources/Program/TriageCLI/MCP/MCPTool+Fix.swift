@@ -1,5 +1,4 @@
 import Essentials
-import Analysis
 import Basics
 import Diagnosis
 import Fixing

@@ -5,7 +5,6 @@ import Findings
 import Intake
 import JSON
 import Viewing
-import WeaviateTriage
 
 extension MCPTool {
   static let logLines = MCPTool("log_lines") { call in

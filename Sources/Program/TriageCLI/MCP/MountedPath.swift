@@ -3,7 +3,6 @@ import Analysis
 import Basics
 import ComposeFile
 import Docker
-import Failures
 import Findings
 import Intake
 import Interpretation

@@ -3,7 +3,6 @@ import Findings
 import Intake
 import Interpretation
 import LogStream
-import Redaction
 package import ReportModel
 package import Rules
 package import Viewing

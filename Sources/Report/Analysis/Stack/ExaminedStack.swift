@@ -4,7 +4,6 @@ import Diagnosis
 import Docker
 import Findings
 import Intake
-import ReportModel
 import Rules
 import StackModel
 

@@ -3,7 +3,6 @@ import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
-import Failures
 import Findings
 import Health
 

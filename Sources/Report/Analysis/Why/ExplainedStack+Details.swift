@@ -1,4 +1,3 @@
-import Basics
 import CauseSources
 import ComposeFile
 import Diagnosis

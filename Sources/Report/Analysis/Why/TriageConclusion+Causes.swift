@@ -2,7 +2,6 @@ import CauseSources
 import ComposeFile
 import Diagnosis
 import Findings
-import ReportModel
 
 /// The answer to why a stack fails: its diagnosis, with the lines and places that show the causes.
 struct ExplainedStack {

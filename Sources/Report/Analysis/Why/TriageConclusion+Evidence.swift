@@ -8,7 +8,6 @@ import Intake
 import LogStream
 import Rules
 import StackModel
-import Templates
 
 extension TriageConclusion {
   /// The input of the diagnosis: the findings that still count, and what could be observed.

@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// Shortens a log line to the clauses that name the failure.
 enum DecidingWords {

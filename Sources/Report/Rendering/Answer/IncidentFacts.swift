@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// The sentences about an incident that follow the evidence of its cause.
 struct IncidentFacts {

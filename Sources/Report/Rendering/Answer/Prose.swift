@@ -1,5 +1,4 @@
 import Findings
-import ReportModel
 
 /// Text helpers that fit titles and explanations into other sentences.
 enum Prose {

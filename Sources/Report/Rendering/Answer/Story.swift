@@ -1,7 +1,5 @@
-import Basics
 import Diagnosis
 import Findings
-import ReportModel
 
 /// What happened, in the order of time: the past faults, the interruptions and the present outages.
 struct Story {

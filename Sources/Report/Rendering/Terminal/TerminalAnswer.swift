@@ -1,6 +1,5 @@
 import Diagnosis
 import Findings
-import ReportModel
 
 /// Lays out the short answer: one block for each fault, as a compiler prints its errors.
 struct TerminalAnswer {

@@ -1,6 +1,5 @@
 import Diagnosis
 package import Findings
-import ReportModel
 
 /// Writes watch events as lines of text.
 package struct WatchPage: Sendable {

@@ -1,4 +1,3 @@
-import Basics
 package import Findings
 package import Interpretation
 package import LogStream

@@ -1,7 +1,5 @@
 import Basics
 import JSON
-import Weaviate
-import WeaviateCopy
 
 /// What the users of emptied nodes lack in the cluster, and the requests that give it back.
 ///

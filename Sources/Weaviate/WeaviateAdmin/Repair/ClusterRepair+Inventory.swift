@@ -1,4 +1,3 @@
-import WeaviateCopy
 import JSON
 import Weaviate
 

@@ -1,5 +1,4 @@
 import Basics
-import ComposeChecks
 import Diagnosis
 import Findings
 import StackModel

@@ -1,6 +1,4 @@
-import Analysis
 import Basics
-import ComposeChecks
 import Diagnosis
 import Docker
 import Findings

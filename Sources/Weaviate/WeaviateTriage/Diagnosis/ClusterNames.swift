@@ -1,4 +1,3 @@
-import Analysis
 import ComposeFile
 import Diagnosis
 import Docker

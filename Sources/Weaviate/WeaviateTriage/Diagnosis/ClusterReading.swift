@@ -1,4 +1,3 @@
-import Analysis
 import Diagnosis
 import Findings
 import Weaviate

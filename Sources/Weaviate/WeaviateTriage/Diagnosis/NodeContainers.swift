@@ -1,5 +1,4 @@
 import Basics
-import ComposeChecks
 import Docker
 import Findings
 import StackModel

@@ -1,4 +1,3 @@
-import Analysis
 import Findings
 import Intake
 package import Weaviate

@@ -1,4 +1,3 @@
-import Analysis
 import Basics
 import ComposeFile
 import ComposePatch
@@ -6,7 +5,6 @@ import EvidenceFiles
 import Findings
 import Intake
 import Redaction
-import ReportModel
 
 /// `logtriage compose fix`: prints a diff that corrects settings; it writes no file.
 struct ComposeFixCommand: Command {

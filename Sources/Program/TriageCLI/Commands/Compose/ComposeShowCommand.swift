@@ -1,8 +1,6 @@
-import Analysis
 import ComposeFile
 import Findings
 import Intake
-import ReportModel
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 struct ComposeShowCommand: Command {

@@ -8,7 +8,6 @@ import Findings
 import Matching
 import Rendering
 import Rules
-import YAML
 
 /// Everything that has an ID: causes, signatures, compose checks and the checks that are code.
 struct IDCatalog {

@@ -1,5 +1,4 @@
 import Interpretation
-import Failures
 import BuiltInPatterns
 import Basics
 import Analysis

@@ -1,4 +1,3 @@
-import Analysis
 import LogStream
 import Matching
 import Rules

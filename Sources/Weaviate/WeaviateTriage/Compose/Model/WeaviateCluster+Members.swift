@@ -1,4 +1,3 @@
-import ComposeChecks
 import ComposeFile
 import StackModel
 
