@@ -73,7 +73,9 @@ package struct DependencyAdvice {
       steps.append(Remedy.Step("Build \(name) and renew \(mount.target)", command: command))
       danger = "This replaces all anonymous volumes of \(name). Copy out any data in them first."
     } else {
-      let build = stack.operation(.recreate(.built), on: name)
+      // Compose keeps a container whose image has stayed the same.
+      let isForced = mount != nil || stack[name]?.isBuilt == false
+      let build = stack.operation(.recreate(.built, isForced: isForced), on: name)
       steps.append(Remedy.Step("Build and recreate the service", operations: [build]))
     }
     remedy = Remedy(steps, danger: danger)
