@@ -65,9 +65,7 @@ package struct Diagnostician {
 
 extension [FoundCause] {
   /// The faults that the accepted causes prove.
-  var provenFaults: [ProvenFault] {
-    filter(\.isAccepted).compactMap { cause in
-      cause.incident.map { ProvenFault(cause.title, of: $0, since: cause.first) }
-    }
+  var provenFaults: [Incident] {
+    filter(\.isAccepted).compactMap { cause in cause.incident.map(cause.incident(at:)) }
   }
 }

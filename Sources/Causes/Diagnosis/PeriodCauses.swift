@@ -24,10 +24,8 @@ struct PeriodCauses {
       let root = cause.service ?? cause.subjects.first { $0.kind == .service }?.name
       let isEcho =
         cause.isEcho && base.health.outages.contains { $0.meets(cause.first, cause.last, of: root) }
-      var incident = Incident(root: root ?? "", since: cause.first, until: cause.last)
-      (incident.cause.id, incident.cause.text) = (cause.id, cause.title)
-      (incident.cause.isTitle, incident.cause.evidence) = (true, cause.supporting)
-      return isEcho || told.contains { $0.cause.id == cause.id } ? nil : incident
+      return isEcho || told.contains { $0.cause.id == cause.id }
+        ? nil : cause.incident(at: root ?? "")
     }
     // The errors of clients outlast the crash of their server, which stays first.
     guard told.contains(where: { $0.outage != nil }) else { return told + others }
@@ -49,40 +47,46 @@ struct PeriodCauses {
         && matched.evidence(of: candidate.cause).contains(where: \.isSymptom)
     }
     var result = incident
-    (result.cause.id, result.cause.text, result.cause.isTitle) =
-      words(for: incident, CauseChoice(among: candidates).chosen.first?.cause)
+    result.cause = summary(of: incident, CauseChoice(among: candidates).chosen.first?.cause)
     result.cause.evidence = candidates.flatMap(\.cause.supporting).distinct()
     return result
   }
 
   /// The chosen cause; else a crash, the class of its line, or what the period shows of the root.
-  private func words(for incident: Incident, _ cause: FoundCause?) -> (
-    id: String, text: String, isTitle: Bool
-  ) {
-    let (root, trouble) = (incident.root, base.health.services[incident.root]?.pastTrouble)
+  private func summary(of incident: Incident, _ cause: FoundCause?) -> Incident.Cause {
     if let cause, !cause.isEcho || incident.outage?.countsRequests != true {
-      return (cause.id, cause.title, true)
+      return .init(cause.id, cause.title, isTitle: true)
     }
-    let hasCrashed =
-      trouble?.wasCrash == true
-      && incident.outage?.meets(trouble?.first, trouble?.last, of: root) != false
-    guard let outage = incident.outage, !hasCrashed else {
-      let id = hasCrashed ? "container/crashes" : FailureID.unexplained
-      return (id, "\(root) \(trouble?.text ?? "failed")", false)
+    let root = incident.root
+    guard let outage = incident.outage else {
+      return .init(incident.cause.id, "\(root) \(incident.cause.text)")
+    }
+    if let crash = base.health.services[root]?.pastTrouble, crash.kind == .down,
+      outage.meets(crash.since, crash.until, of: root)
+    {
+      return summary(of: crash, nil)
     }
     // An echo is no cause, and neither is what a server logs while it is stopped.
     let isOfStop = outage.restarted.contains(root) && outage.line?.service == root
     if let shown = outage.line?.failureClass, let known = library.cause(FailureID.of(shown)),
       incident.basis == .logged || !shown.isAboutPeer && !isOfStop
     {
-      return (known.id, known.title, true)
+      return .init(known.id, known.title, isTitle: true)
     }
     let id = outage.countsRequests ? cause?.id ?? outage.id : FailureID.unexplained
-    return (id, outage.explanation(in: incident), false)
+    return .init(id, outage.explanation(in: incident))
   }
 }
 
 extension FoundCause {
+  /// The incident that only this cause shows.
+  func incident(at root: String) -> Incident {
+    var incident = Incident(root: root, since: first, until: last)
+    incident.cause = .init(id, title, isTitle: true)
+    incident.cause.evidence = supporting
+    return incident
+  }
+
   /// Whether it only says that a peer did not respond, or was stopped.
   fileprivate var isEcho: Bool { failureClass?.isAboutPeer == true || isAboutStop }
 

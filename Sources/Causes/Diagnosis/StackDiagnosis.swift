@@ -27,7 +27,7 @@ package struct StackDiagnosis {
   /// The choice of the table, which `--explain` prints.
   var choice = CauseChoice()
 
-  init(_ base: EvidenceBase, proving faults: [ProvenFault] = []) {
+  init(_ base: EvidenceBase, proving faults: [Incident] = []) {
     let health = base.health.including(faults)
     (self.base, services) = (base, health.statuses)
     incidents = health.incidents.map(base.withCollections)

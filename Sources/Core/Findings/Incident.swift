@@ -30,14 +30,18 @@ package struct Incident: Equatable, Sendable {
     case unknown
   }
 
-  /// What a report says of an incident that is over; the causes of an open one have remedies too.
-  package struct PastCause: Equatable, Sendable {
-    package var id: String = ""
-    package var text: String = ""
+  /// Why it happened, in short; the diagnosis has the causes of an open incident in full.
+  package struct Cause: Equatable, Sendable {
+    package var id: String
+    package var text: String
     /// Whether the text is the title of a cause, which does not name the root.
-    package var isTitle: Bool = false
+    package var isTitle: Bool
     /// The ids of its findings.
     package var evidence: [String] = []
+
+    package init(_ id: String, _ text: String, isTitle: Bool = false) {
+      (self.id, self.text, self.isTitle) = (id, text, isTitle)
+    }
   }
 
   package var kind: Kind = .failed
@@ -57,7 +61,7 @@ package struct Incident: Equatable, Sendable {
   package var server: String?
   /// Its period and its size, where the work or a series of errors shows them.
   package var outage: Outage?
-  package var cause: PastCause = PastCause()
+  package var cause: Cause = Cause("", "")
 
   package init(
     root: String, affected: [String] = [], since: Timestamp? = nil, until: Timestamp? = nil

@@ -52,6 +52,8 @@ package struct ErrorList: Equatable, Sendable {
     package let unit: WorkUnit
     package let count: Int
     package let failed: Int
+    /// The service nearer to the clients whose log has the same requests.
+    package var countedIn: String?
 
     package init(_ service: String, _ activity: Activity) {
       (self.service, unit) = (service, activity.unit)

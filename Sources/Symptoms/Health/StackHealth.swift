@@ -7,15 +7,6 @@ package struct SymptomDecision: Equatable, Sendable {
   package let rule: String
 }
 
-/// Crashes or a series of errors that are over.
-package struct PastTrouble: Equatable, Sendable {
-  /// A phrase that follows the name of the service.
-  package let text: String
-  package let wasCrash: Bool
-  package let first: Timestamp?
-  package let last: Timestamp?
-}
-
 /// The health of one service.
 package struct ServiceHealth: Equatable, Sendable {
   package internal(set) var status: ServiceStatus
@@ -29,21 +20,10 @@ package struct ServiceHealth: Equatable, Sendable {
   package let isDead: Bool
   /// Whether its leading symptom is a failure to reach another service.
   package let blamesPeer: Bool
-  package let pastTrouble: PastTrouble?
+  /// Its last crashes or series of errors that are over.
+  package let pastTrouble: Incident?
   /// The root of the incident that the service takes part in.
   package internal(set) var incident: String?
-}
-
-/// A fault that a cause proves although its service may show no symptom of it, such as a cluster
-/// whose nodes each work alone.
-package struct ProvenFault: Equatable, Sendable {
-  package let title: String
-  package let service: String
-  package let since: Timestamp?
-
-  package init(_ title: String, of service: String, since: Timestamp?) {
-    (self.title, self.service, self.since) = (title, service, since)
-  }
 }
 
 /// Where each fault begins, and which services only follow from it.
@@ -64,9 +44,8 @@ package struct StackHealth: Equatable, Sendable {
     services = states.services
     let periods = states.periods.map { $0.ofWork + $0.ofErrors(states.services) } ?? []
     var open: [OutageOnset] = []
-    for var period in periods.sorted(by: {
-      $0.outage.first?.nanoseconds ?? .max < $1.outage.first?.nanoseconds ?? .max
-    }) {
+    func start(_ period: OutageOnset) -> Int64 { period.outage.first?.nanoseconds ?? .max }
+    for var period in periods.sorted(by: { start($0) < start($1) }) {
       let outage = period.outage
       switch outage.status {
       case .interruption: interruptions.append(RootSearch.incident(of: period))
@@ -80,19 +59,19 @@ package struct StackHealth: Equatable, Sendable {
       }
     }
     apply(RootSearch(states.troubled, in: open))
-    past += statuses.filter { $0.state == .recovered }.map(\.name).compactMap(untoldTrouble)
+    let recovered = statuses.filter { $0.state == .recovered }
+    past += recovered.compactMap { services[$0.name]?.pastTrouble }.filter { !hasPeriod($0) }
   }
 
   /// The periods of all incidents and interruptions.
   package var outages: [Outage] { (past + incidents + interruptions).compactMap(\.outage) }
 
-  /// The crashes or errors from which a service has recovered, unless a period has them.
-  private func untoldTrouble(of name: String) -> Incident? {
-    guard let trouble = services[name]?.pastTrouble else { return nil }
-    let told = trouble.wasCrash ? past.filter { $0.root == name }.compactMap(\.outage) : outages
-    var incident = Incident(root: name, since: trouble.first, until: trouble.last)
-    if trouble.wasCrash { incident.kind = .down }
-    return told.contains { $0.meets(trouble.first, trouble.last, of: name) } ? nil : incident
+  /// Whether a period has the crashes or the errors from which a service has recovered.
+  private func hasPeriod(_ trouble: Incident) -> Bool {
+    let own = past.filter { $0.root == trouble.root }.compactMap(\.outage)
+    return (trouble.kind == .down ? own : outages).contains { outage in
+      outage.meets(trouble.since, trouble.until, of: trouble.root)
+    }
   }
 
   /// The services, sorted by name.
@@ -108,8 +87,8 @@ package struct StackHealth: Equatable, Sendable {
   /// The root of a service's incident; the service itself if it takes part in none.
   package func root(of name: String) -> String { services[name]?.incident ?? name }
 
-  /// The health together with the faults that causes prove, as a report lists it.
-  package func including(_ faults: [ProvenFault]) -> StackHealth {
+  /// The health together with the faults that causes prove without a symptom, as of a split cluster.
+  package func including(_ faults: [Incident]) -> StackHealth {
     var result = self
     for fault in faults { result.add(fault) }
     // A proven fault ranks above a suspect or recovering service, unless that one is dying.
@@ -122,8 +101,8 @@ package struct StackHealth: Equatable, Sendable {
     return result
   }
 
-  private mutating func add(_ fault: ProvenFault) {
-    let (name, title, since) = (fault.service, fault.title, fault.since)
+  private mutating func add(_ fault: Incident) {
+    let (name, title, since) = (fault.root, fault.cause.text, fault.since)
     guard var service = services[name] else { return }
     let root = root(of: name)
     if service.incident == nil { incidents.append(Incident(root: name, since: since)) }

@@ -13,6 +13,8 @@ struct ErrorListing {
 
   /// The seconds around a start in which services miss each other.
   private static let startPeriod = 60.0
+  /// The services with whose routes each other one is compared.
+  private static let maxFronts = 8
 
   var list: ErrorList {
     var list = ErrorList()
@@ -24,14 +26,25 @@ struct ErrorListing {
       list.entries += logged + failedWork(of: service, besides: Set(logged.flatMap(\.work)))
       list.omitted += service.activity.errors.omitted
       list.records += service.log.end.record
-      if service.activity.requests > 0 { list.work.append(.init(service.name, service.activity)) }
     }
     list.entries.sort { Self.rank($0) > Self.rank($1) }
     list.services = timelines.count
-    list.work.sort { $0.count > $1.count }
+    list.work = work.sorted { $0.count > $1.count }
     list.first = timelines.compactMap(\.log.start).min()
     list.last = timelines.compactMap(\.log.end.time).max()
     return list
+  }
+
+  /// The work of each service; requests that were passed on count where they came in.
+  private var work: [ErrorList.Work] {
+    var fronts: [ServiceTimeline] = []
+    let working = timelines.filter { $0.activity.requests > 0 }
+    return working.nearestToClientsFirst(by: \.activity.requests).map { service in
+      var work = ErrorList.Work(service.name, service.activity)
+      work.countedIn = fronts.prefix(Self.maxFronts).first { $0.passesRequests(to: service) }?.name
+      if work.countedIn == nil { fronts.append(service) }
+      return work
+    }
   }
 
   private static func rank(_ entry: ErrorList.Entry) -> (Int, Int64, Int) {

@@ -100,7 +100,7 @@ struct AssessedFindings {
     guard finding.kind == .container, finding.severity == .error,
       let service = finding.service.flatMap({ health.services[$0] })
     else { return false }
-    return service.incident == nil && service.pastTrouble?.wasCrash == true
+    return service.incident == nil && service.pastTrouble?.kind == .down
   }
 
   /// Adds findings derived from engine data on the hosts and paths in log findings.

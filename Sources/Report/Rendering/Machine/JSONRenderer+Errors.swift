@@ -41,6 +41,7 @@ extension JSONRenderer {
     .members([
       "service": .string(work.service), "unit": .string(work.unit.rawValue),
       "count": .integer(work.count), "failed": .integer(work.failed),
+      "countedIn": .optional(work.countedIn),
     ])
   }
 }

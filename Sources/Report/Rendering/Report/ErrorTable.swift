@@ -76,13 +76,14 @@ package struct ErrorTable {
   var work: String? {
     guard list.records > 0 else { return nil }
     let period = Phrase.period(list.first, list.last).map { " (\($0))" } ?? ""
-    var parts = list.work.prefix(2).map { work in
+    let fronts = list.work.filter { $0.countedIn == nil }
+    var parts = fronts.prefix(2).map { work in
       let name = list.services == 1 ? "" : " in \(work.service)"
       return
         "\(Phrase.count(work.count, work.unit.rawValue))\(name), \(work.failed == 0 ? "none" : Phrase.number(work.failed)) failed"
     }
-    if list.work.count > parts.count {
-      parts.append("\(list.work.count - parts.count) more")
+    if fronts.count > parts.count {
+      parts.append("\(fronts.count - parts.count) more")
     }
     let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
     return parts.count > 1 ? parts.joined(separator: "; ") : (parts.first ?? idle) + period

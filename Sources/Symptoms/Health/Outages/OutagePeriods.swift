@@ -78,7 +78,7 @@ package struct OutagePeriods {
     let known = ofWork.map(\.outage)
     let all = services.flatMap { service -> [Outage] in
       guard let health = health[service.name], health.status.state == .recovered,
-        health.pastTrouble?.wasCrash == false
+        health.pastTrouble?.kind == .failed
       else { return [] }
       let ended = zip(service.symptoms, health.symptoms).compactMap { symptom, decision in
         decision.status == .past && symptom.level >= .error ? symptom : nil
@@ -160,16 +160,11 @@ package struct OutagePeriods {
   /// The outage as the service nearest to the clients saw it.
   private func atFront(_ group: [Outage]) -> Outage? {
     let names = Set(group.map(\.front))
-    let failing = services.filter { names.contains($0.name) }
-    let needed = Set(failing.flatMap(\.dependencies))
-    func rank(_ service: ServiceTimeline) -> (Int, Int, Int) {
+    let front = services.filter { names.contains($0.name) }.nearestToClientsFirst { service in
       let failed = group.filter { $0.front == service.name }.reduce(0) { $0 + $1.failures.count }
-      let nearness = service.isProxy ? 2 : service.activity.unit == .job ? 0 : 1
       // A caller is as often slow as its server, but has other work too.
-      let size = group[0].kind == .slow ? service.activity.requests : failed
-      return (nearness, needed.contains(service.name) ? 0 : 1, size)
-    }
-    let front = failing.max { rank($0) < rank($1) }
+      return group[0].kind == .slow ? service.activity.requests : failed
+    }.first
     let own = group.filter { $0.front == front?.name }
     guard var outage = own.first else { return nil }
     // The replicas of the front have bursts of their own.

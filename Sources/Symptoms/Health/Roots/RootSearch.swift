@@ -92,6 +92,16 @@ struct RootSearch {
         link(service, to: origin, .blocked, isKnown: true)
       }
     }
+    // A server only reports a refused login of its client, or what that one's restart has ended.
+    let isRepaired =
+      basis == .restarted && (origin.isOnlyOrigin || period.outage.status != .ongoing)
+    for line in period.lines where line.blamesClient {
+      let isLogin =
+        line.symptom.failureClass == .wrongCredentials && origin.dependencies.contains(line.name)
+      if let server = services[line.name], server.isUp, isLogin || isRepaired {
+        link(server, to: origin, .witness)
+      }
+    }
   }
 
   /// The incident with the kind, the times and the line of the period whose front belongs to it.
@@ -108,8 +118,10 @@ struct RootSearch {
     incident.replica = period.onlyReplica(of: name)
     if origin.name == name {
       incident.basis = origin.basis
-    } else if name != outage.front || links[origin.name] != nil {
-      incident.basis = services[name]?.isUp == true ? .logged : .ended
+    } else if services[name]?.isUp == false {
+      incident.basis = .ended
+    } else if period.lines.contains(where: { $0.name == name && !$0.passesOn }) {
+      incident.basis = .logged
     }
     return incident
   }

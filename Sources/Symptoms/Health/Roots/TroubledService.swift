@@ -80,10 +80,10 @@ struct TroubledService {
       let own = period.lines.filter { $0.name == service.name }.map(\.symptom).filter { symptom in
         symptom.isSeries && (!hasEnded || symptom.isException || !symptom.peers.isEmpty)
       }
-      guard hasEnded || !own.isEmpty || period.outage.services.contains(service.name),
-        period.mayCause(service.name)
-      else { return nil }
-      let isDown = hasEnded && !period.outage.services.contains(service.name)
+      let hasWork = period.outage.services.contains(service.name)
+      guard hasEnded || hasWork || !own.isEmpty, period.mayCause(service.name) else { return nil }
+      // One that has logged its failed work ran again, unless the period began with its end.
+      let isDown = hasEnded && (!hasWork || service.name == period.endedServer)
       return TroubledService(service, isDown ? .crashed : .failing, own, leading: own.first)
     }
   }

@@ -136,7 +136,7 @@ struct Reason {
 
   static func recovered(_ facts: ServiceFacts) -> Reason {
     let trouble = facts.pastTrouble
-    return Reason("\(trouble?.text ?? "failed"), and works again", since: trouble?.last)
+    return Reason("\(trouble?.cause.text ?? "failed"), and works again", since: trouble?.until)
   }
 
   static func healthy(_ facts: ServiceFacts) -> Reason {

@@ -155,13 +155,20 @@ struct ServiceFacts {
   }
 
   /// The last trouble that is over: crashes, or a series of errors after the first start.
-  var pastTrouble: PastTrouble? {
+  var pastTrouble: Incident? {
+    func past(_ kind: Incident.Kind, _ text: String, _ first: Timestamp?, _ last: Timestamp?)
+      -> Incident
+    {
+      var incident = Incident(root: timeline.name, since: first, until: last)
+      incident.kind = kind
+      incident.cause = .init(kind == .down ? "container/crashes" : FailureID.unexplained, text)
+      return incident
+    }
     if let container, container.hasCrashedAfterStartup || !container.pastCrashes.isEmpty {
       let crashes = container.pastCrashes
       let status = crashes.last?.exitCode.map { " with exit status \($0)" } ?? ""
-      return PastTrouble(
-        text: "crashed\(status)", wasCrash: true, first: crashes.first?.end,
-        last: crashes.last?.end ?? container.finished)
+      return past(
+        .down, "crashed\(status)", crashes.first?.end, crashes.last?.end ?? container.finished)
     }
     if let end = timeline.log.earlierRunEnd,
       let last = symptoms(.past).first(where: { symptom in
@@ -169,9 +176,7 @@ struct ServiceFacts {
           && (0..<HealthPolicy.lastRecords).contains(end - symptom.last.record)
       })
     {
-      return PastTrouble(
-        text: "ended its earlier run with an error", wasCrash: true, first: last.first.time,
-        last: last.last.time)
+      return past(.down, "ended its earlier run with an error", last.first.time, last.last.time)
     }
     let series = symptoms(.past).filter { symptom in
       let age = timeline.log.start.flatMap { symptom.last.time?.seconds(since: $0) }
@@ -182,9 +187,7 @@ struct ServiceFacts {
         && age ?? .infinity >= HealthPolicy.startPeriod
     }
     return series.max { $0.last.record < $1.last.record }.map { symptom in
-      PastTrouble(
-        text: "logged an error \(symptom.count) times", wasCrash: false, first: symptom.first.time,
-        last: symptom.last.time)
+      past(.failed, "logged an error \(symptom.count) times", symptom.first.time, symptom.last.time)
     }
   }
 }

@@ -143,6 +143,14 @@ import Testing
     #expect(open.incidents.map(\.root) == [root] && over.past.map(\.root) == [root])
   }
 
+  @Test(arguments: [(FailureClass.wrongCredentials, "api"), (.diskFull, "db")])
+  func onlyARefusedLoginIsTheFaultOfAClientThatLogsNoReason(error: FailureClass, root: String) {
+    let client = MadeTimeline.running("api", since: 131).needs("db")
+    let proxy = MadeTimeline.running("proxy").needs("api").fails(100...130, .over)
+    let server = Self.failing("db", .bad("refused", .error, error))
+    #expect(MadeTimeline.health([proxy, client, server], at: 900).past.first?.root == root)
+  }
+
   @Test func aServerThatRefusesAFailingClientIsHealthyAndPartOfItsIncident() {
     let server = MadeTimeline.health([Self.login.0, Self.login.1], at: 130).services["db"]
     #expect(server?.status.state == .healthy && server?.incident == "api")

@@ -43,11 +43,17 @@ import Testing
       struct Details: Decodable { var basis: String }
 
       var kind, root: String
-      var last: String?
+      var first, last: String?
       var outage: Details?
     }
 
+    struct Activity: Decodable {
+      var service: String
+      var starts: [String]
+    }
+
     var incidents, recovered: [Incident]
+    var activity: [Activity]
 
     init(_ json: String) throws {
       self = try JSONDecoder().decode(Told.self, from: Data(json.utf8))
@@ -83,6 +89,18 @@ import Testing
     let report = try log.report()
     #expect(report.hasPrefix("FAULTY  \(root) is slow"))
     #expect(report.contains(/api GET \/checkout +50 +450ms +18s/))
+  }
+
+  @Test(arguments: [true, false]) func aRequestInThreeLogsCountsOnce(isPassedOn: Bool) throws {
+    var log = Log()
+    for second in 0..<60 {
+      for name in ["cart", "shop", "stock"] {
+        log.request(isPassedOn ? "/items" : "/" + name, to: name + "-1", at: second)
+      }
+    }
+    let report = try log.report("--format", "markdown")
+    #expect(report.contains("60 requests in cart"))
+    #expect(report.contains("60 requests in shop") != isPassedOn)
   }
 
   @Test(arguments: [[2], [1, 2, 3]]) func onlyAFaultOfOneReplicaNamesIt(broken: [Int]) throws {
@@ -132,6 +150,28 @@ import Testing
     log.add("api-1", at: 100, "INFO Shutting down")
     log.add("db-1", at: end, "LOG:  checkpoint starting: time")
     #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [true, false]) func aCutShowsThatTimePassedOnlyIfTheLogGoesOn(goesOn: Bool)
+    throws
+  {
+    var log = Log()
+    for second in 0..<100 { log.request(at: second) }
+    log.add("api-1", at: 100, "INFO Shutting down")
+    if goesOn { log.add("api-1", at: 900, "Server listening on 0.0.0.0:8000") }
+    let report = try log.report(
+      "--since", "2026-03-09T00:00:05Z", "--until", "2026-03-09T00:04:00Z")
+    #expect(report.hasPrefix("FAULTY  api is down") == goesOn)
+  }
+
+  @Test(arguments: [(159, "api"), (120, "proxy")])
+  func aRestartShowsTheRootUnlessTheFailuresGoOn(restart: Int, root: String) throws {
+    var log = Log()
+    for second in 0..<160 {
+      log.request(to: "proxy-1", at: second, status: second < 100 ? 200 : 500)
+    }
+    log.add("api-1", at: restart, "Server listening on 0.0.0.0:8000")
+    #expect(try log.told() == ["\(root) is failed"])
   }
 
   @Test(arguments: [true, false]) func aWorkerStallsOnlyWhileJobsArrive(arrive: Bool) throws {
@@ -190,6 +230,7 @@ import Testing
   private static let nights: [String] = [
     "nights/shop-1", "nights/shop-2", "nights/links-1", "nights/links-2", "nights-2/api-1",
     "nights-2/caddy-1", "nights-2/cron-1", "nights-2/queue-1", "nights-weaviate/weaviate-1",
+    "nights-weaviate/weaviate-2",
   ]
 
   @Test(arguments: nights) func anOutageKeepsItsRootWhenTheLogIsCutNearItsEnd(night: String) throws
@@ -198,16 +239,19 @@ import Testing
     func told(_ options: String...) throws -> Told {
       try Told(AnalyzeCommand.run(arguments: [log, "--json"] + options).output)
     }
-    let outages = try told().recovered
+    let whole = try told()
+    let outages = whole.recovered + whole.incidents
     #expect(!outages.isEmpty)
-    // A log that is cut while its only busy service is down just ends with a stop, as after Ctrl-C.
-    for outage in outages where outage.kind != "down" {
-      let last = try #require(outage.last).prefix { $0 != "." && $0 != "Z" }
-      let cut = try Date(last + "Z", strategy: .iso8601).addingTimeInterval(-3)
-      let open = try #require(try told("--until", cut.ISO8601Format()).incidents.first)
-      #expect(open.kind == outage.kind)
-      // The restart that ended an outage lies after the cut, and may be all that shows its root.
-      if outage.outage?.basis != "restarted" { #expect(open.root == outage.root, "until \(last)") }
+    for outage in outages {
+      let end = try outage.last.map { try Date($0.prefix(19) + "Z", strategy: .iso8601) }
+      var cut = end?.addingTimeInterval(-3).ISO8601Format() ?? "3s"
+      // Where only its restart shows the root, the cut lies between that and the next success.
+      if outage.outage?.basis == "restarted" {
+        let starts = whole.activity.filter { $0.service == outage.root }.flatMap(\.starts)
+        cut = try #require(starts.first { $0 > outage.first ?? "" })
+      }
+      let open = try told("--until", cut).incidents
+      #expect(open.map { [$0.root, $0.kind] } == [[outage.root, outage.kind]], "until \(cut)")
     }
   }
 }
