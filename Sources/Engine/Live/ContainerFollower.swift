@@ -4,6 +4,7 @@ import Platform
 /// Follows the log of one container through its runs: each line once, none left out.
 final class ContainerFollower {
   let id: String
+  private let program: DockerProgram
   private var command: LogCommand?
   /// Until a line was read: how many of the last lines are wanted, and the earliest time.
   private var tail: Int?
@@ -16,7 +17,7 @@ final class ContainerFollower {
   /// When to read again after the stream broke; nil if it did not.
   private(set) var retryAt: ContinuousClock.Instant?
   /// How often the stream broke since the last new line.
-  private(set) var breaks = 0
+  private var breaks = 0
   /// Whether the container restarted while its last run was still being read.
   private var isDue = false
 
@@ -24,12 +25,12 @@ final class ContainerFollower {
 
   /// - Parameters:
   ///   - id: The container.
+  ///   - program: The engine's client.
   ///   - driver: Its log driver; empty if unknown.
   ///   - tail: How many of the last lines are wanted; nil for all.
   ///   - since: The earliest time that is wanted.
-  init(id: String, driver: String, tail: Int?, since: String?) {
-    self.id = id
-    self.since = since
+  init(id: String, _ program: DockerProgram, driver: String, tail: Int?, since: String?) {
+    (self.id, self.program, self.since) = (id, program, since)
     if let tail, tail > 0, !TailSearch.isTailSafe(driver: driver) {
       search = TailSearch(lines: tail)
     } else {
@@ -38,7 +39,7 @@ final class ContainerFollower {
   }
 
   /// Starts or resumes reading; while a run is still read, only notes that the next one is due.
-  func start(_ program: DockerProgram) {
+  func start() {
     guard child == nil else { return isDue = true }
     (isDue, retryAt) = (false, nil)
     let resumeTime = window.resume()
@@ -48,52 +49,45 @@ final class ContainerFollower {
       .logs(id, since: resumeTime ?? since, tail: wanted, isFollowed: search == nil), program)
   }
 
-  /// The result of one read.
-  enum Outcome {
-    case more
-    /// The start of the last lines is known; the log is to be followed now.
-    case searched
-    /// The log has ended: the container stopped, or the engine did.
-    case ended
-    /// The stream ended with an error, and is read again at `retryAt`.
-    case broken(why: String, losesLines: Bool)
-  }
-
-  /// Reads at most one chunk, and lends its new lines as one buffer.
-  func read(_ body: (UnsafeRawBufferPointer) -> Void) -> Outcome {
-    guard let command else { return .ended }
+  /// Reads at most one chunk, and passes on its new lines and the end of the log.
+  func read(_ body: (StackEvent) -> Void) {
+    guard let command else { return }
     let lines = command.read { line in
       search?.take(line)
       return search == nil && window.admits(line)
     }
     if !lines.isEmpty {
       breaks = 0
-      lines.withBytes(body)
+      lines.withBytes { body(.lines(container: id, $0)) }
     }
-    guard command.hasEnded else { return .more }
+    guard command.hasEnded else { return }
     self.command = nil
-    guard let search = search.take() else { return end(of: command) }
-    // An error that ended the search recurs when the log is followed, and is reported then.
-    since = search.since ?? since
-    return .searched
+    if let search = search.take() {
+      // An error that ended the search recurs when the log is followed, and is reported then.
+      (since, isDue) = (search.since ?? since, true)
+    } else if let event = end(of: command) {
+      body(event)
+    }
+    if isDue { start() }
   }
 
-  private func end(of command: LogCommand) -> Outcome {
+  /// A log ends when its container or the engine stops; after an error it is read again at `retryAt`.
+  private func end(of command: LogCommand) -> StackEvent? {
     let status = command.child.status
     // The container is gone, or its driver keeps no log:
     // `Error response from daemon: No such container`.
     let isFinal = ["Error response from daemon", "Error: "].contains {
       command.message?.hasPrefix($0) == true
     }
-    guard command.isDamaged || status != 0 && !isFinal else { return .ended }
+    guard command.isDamaged || status != 0 && !isFinal else { return .runEnded(container: id) }
     isDamaged = isDamaged || command.isDamaged
     retryAt = .now + .milliseconds(250 << min(breaks, 6))
     breaks += 1
-    return .broken(why: command.message ?? "exit status \(status ?? 0)", losesLines: isDamaged)
+    // Only the first of repeated breaks is reported.
+    guard isDamaged || breaks == 1 else { return nil }
+    let why = command.message ?? "exit status \(status ?? 0)"
+    return .logBroken(container: id, why: why, losesLines: isDamaged)
   }
-
-  /// Whether it must be started again at once, because the next run has begun.
-  var needsRestart: Bool { child == nil && isDue }
 
   /// Stops the child process.
   func stop() {

@@ -8,6 +8,9 @@ extension DockerProgram {
     ListedContainer.list(try query(.list(choice), seconds: seconds))
   }
 
+  /// Nil if the engine does not answer soon.
+  package var info: EngineInfo? { (try? query(.info, seconds: 5)).map(EngineInfo.init) }
+
   /// Empty if the engine does not describe all of the containers.
   package func inspections(of ids: [String]) -> [ContainerInspection] {
     (try? ContainerInspection.list(json: query(.inspect(ids)))) ?? []

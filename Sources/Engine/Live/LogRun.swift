@@ -42,24 +42,27 @@ final class LogRun: ByteSource {
   }
 
   /// Reads the rest.
-  func finish() -> (part: LogTail.Part, end: End) {
+  func finish() -> LogTail.Part {
     while receive() {}
     guard let command else {
-      return (LogTail.Part(problem: "the program `\(program)` cannot be run"), .failure)
+      return LogTail.Part(end: .failure, problem: "the program `\(program)` cannot be run")
     }
     LogTail.keepNewest(&part.bytes, limit)
-    var end = End.complete
     if command.isDamaged {
-      (end, part.problem) = (.damage, "damaged, so lines are missing: \(command.message ?? "")")
+      (part.end, part.problem) = (
+        .damage, "damaged, so lines are missing: \(command.message ?? "")"
+      )
     } else if !command.hasEnded {
-      end = .timeout
+      part.end = .timeout
       part.problem = "not read to its end within the time limit, so its newest lines are missing"
     } else if command.child.status != 0 {
-      (end, part.problem) = (.failure, DockerProgram.errorMessage(command.lastUnstamped, program))
+      (part.end, part.problem) = (
+        .failure, DockerProgram.errorMessage(command.lastUnstamped, program)
+      )
     }
-    part.isStreamed = end == .complete && delivered == part.total
+    part.isStreamed = part.end == .complete && delivered == part.total
     command.child.end()
-    return (part, end)
+    return part
   }
 
   /// Waits briefly for more; false when no more will come.

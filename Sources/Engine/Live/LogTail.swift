@@ -10,6 +10,7 @@ package enum LogTail {
     package var total = 0
     /// The lines in those bytes.
     var lines = 0
+    var end: LogRun.End = .complete
     /// Why it is not complete; nil where it is.
     package var problem: String?
     /// Whether `stream` was given exactly these bytes.
@@ -40,21 +41,21 @@ package enum LogTail {
     stream: (any ByteSource) -> Void = { _ in }
   ) -> Part {
     let deadline = ContinuousClock.now + .seconds(seconds)
-    func run(tail: Int?) -> (part: Part, end: LogRun.End) {
+    func run(tail: Int?) -> Part {
       let logs = DockerInvocation.logs(id, since: since, tail: tail, isFollowed: false)
       let run = LogRun(logs, program, limit: limit, deadline: deadline, progress: progress)
       stream(run)
       return run.finish()
     }
-    guard TailSearch.isTailSafe(driver: driver) else { return run(tail: nil).part }
-    var (part, end) = newest(limit: limit) { run(tail: $0) }
-    guard end == .damage, driver == "json-file" else { return part }
+    guard TailSearch.isTailSafe(driver: driver) else { return run(tail: nil) }
+    var part = newest(limit: limit) { run(tail: $0) }
+    guard part.end == .damage, driver == "json-file" else { return part }
     // The longest tail that does not reach back to the damage.
     for tail in [firstTail, 1000, 100, 10, 1] {
       let rest = run(tail: tail)
       guard rest.end == .complete else { continue }
-      part.bytes += rest.part.bytes
-      part.total += rest.part.total
+      part.bytes += rest.bytes
+      part.total += rest.total
       break
     }
     keepNewest(&part.bytes, limit)
@@ -62,24 +63,21 @@ package enum LogTail {
   }
 
   /// Reads longer and longer tails, until one fills the limit or is the whole log.
-  private static func newest(limit: Int, _ run: (Int) -> (part: Part, end: LogRun.End))
-    -> (part: Part, end: LogRun.End)
-  {
+  private static func newest(limit: Int, _ run: (Int) -> Part) -> Part {
     var shorter: Part?
     var tail = firstTail
     while true {
-      let (part, end) = run(tail)
-      if end == .timeout || end == .failure, var shorter {
+      let part = run(tail)
+      if part.end == .timeout || part.end == .failure, var shorter {
         shorter.problem =
-          Coverage.shortenedLog
-          + (end == .timeout ? " in time" : ": \(part.problem ?? "")")
+          Coverage.shortenedLog + (part.end == .timeout ? " in time" : ": \(part.problem ?? "")")
         shorter.isStreamed = false
-        return (shorter, end)
+        return shorter
       }
       // `--tail` counts records, and the engine stores a long line in records of 16 KiB.
-      guard end == .complete, part.total <= limit,
+      guard part.end == .complete, part.total <= limit,
         part.lines + part.bytes.count / (16 << 10) >= tail
-      else { return (part, end) }
+      else { return part }
       shorter = part
       tail = max(limit / max(1, part.bytes.count / tail) * 9 / 8, tail * 2)
     }

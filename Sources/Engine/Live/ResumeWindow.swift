@@ -22,12 +22,8 @@ struct ResumeWindow {
 
   /// How long before the latest line a line may still arrive.
   private static let span: Int64 = 1_000_000_000
-  private let maxLines: Int
-
-  /// - Parameter maxLines: The maximum number of lines that are remembered.
-  init(maxLines: Int = 1 << 16) {
-    self.maxLines = maxLines
-  }
+  /// The maximum number of lines that are remembered.
+  var maxLines: Int = 1 << 16
 
   /// Whether a line is new; it is remembered then.
   mutating func admits(_ line: UnsafeRawBufferPointer) -> Bool {

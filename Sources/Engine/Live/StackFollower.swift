@@ -73,7 +73,7 @@ package final class StackFollower {
     let inspections = tail == nil ? [] : program.inspections(of: ids)
     for id in ids where !id.isEmpty {
       let driver = inspections.first { $0.id == id }?.logDriver ?? ""
-      followers[id] = ContainerFollower(id: id, driver: driver, tail: tail, since: since)
+      followers[id] = ContainerFollower(id: id, program, driver: driver, tail: tail, since: since)
       follow(id)
     }
     return listed
@@ -120,9 +120,10 @@ package final class StackFollower {
   private func follow(_ id: String) {
     guard !id.isEmpty else { return }
     // A container that was made during the watch has no earlier lines to leave out.
-    let follower = followers[id] ?? ContainerFollower(id: id, driver: "", tail: nil, since: since)
+    let follower =
+      followers[id] ?? ContainerFollower(id: id, program, driver: "", tail: nil, since: since)
     followers[id] = follower
-    follower.start(program)
+    follower.start()
   }
 
   // MARK: Polling
@@ -141,7 +142,7 @@ package final class StackFollower {
     // While the engine is away, its return restarts every log.
     for follower in followers.values where retryAt == nil {
       guard let time = follower.retryAt, ContinuousClock.now >= time else { continue }
-      follower.start(program)
+      follower.start()
     }
     let open = followers.values.filter { $0.child != nil }
     let outputs = (open.map(\.child) + [events]).compactMap { $0?.output }
@@ -150,23 +151,19 @@ package final class StackFollower {
       if let child = follower.child, ready.contains(child.output) { read(follower, body) }
     }
     if let events, ready.contains(events.output) { readEvents(body) }
+    for id in leaving where followers[id]?.child == nil {
+      followers[id] = nil
+      leaving.remove(id)
+    }
     return others.filter(ready.contains)
   }
 
   private func read(_ follower: ContainerFollower, _ body: (StackEvent) -> Void) {
-    let outcome = follower.read { body(.lines(container: follower.id, $0)) }
-    switch outcome {
-    case .more: return
-    case .searched: return follower.start(program)
-    case .ended: body(.runEnded(container: follower.id))
-    case .broken(let why, let losesLines):
-      // Only the first of repeated breaks is reported, and none while the engine is unreachable.
-      if losesLines || follower.breaks == 1 && retryAt == nil {
-        body(.logBroken(container: follower.id, why: why, losesLines: losesLines))
-      }
+    follower.read { event in
+      // A break says nothing while the engine is unreachable.
+      if case .logBroken(_, _, losesLines: false) = event, retryAt != nil { return }
+      body(event)
     }
-    if leaving.remove(follower.id) != nil { followers[follower.id] = nil }
-    if follower.needsRestart { follower.start(program) }
   }
 
   // MARK: Events
@@ -195,14 +192,7 @@ package final class StackFollower {
     for event in ContainerEvent.list(lines: line).events where isWanted(event.identity) {
       if event.action == "start" { follow(event.container) }
       body(.event(event, line: line))
-      if event.action == "destroy", let follower = followers[event.container] {
-        // Its remaining output is read first; the end of its log removes it.
-        if follower.child == nil {
-          followers[event.container] = nil
-        } else {
-          leaving.insert(event.container)
-        }
-      }
+      if event.action == "destroy" { leaving.insert(event.container) }
     }
   }
 

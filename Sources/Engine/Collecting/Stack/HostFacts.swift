@@ -61,9 +61,5 @@ struct HostFacts: Encodable {
   }
 
   /// The text of a small file, without the blanks around it.
-  private static func text(_ path: String) -> String? {
-    guard let bytes = FileManager.default.contents(atPath: path) else { return nil }
-    let text = String(decoding: bytes.prefix(64 << 10), as: UTF8.self)
-    return text.trimmingBlanks.isEmpty ? nil : text.trimmingBlanks
-  }
+  private static func text(_ path: String) -> String? { HostFiles.text(path)?.trimmingBlanks }
 }

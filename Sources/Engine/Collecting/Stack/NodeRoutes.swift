@@ -55,7 +55,7 @@ extension NodeRoutes {
   /// The routes to the engine that an environment chooses.
   init(_ program: DockerProgram, _ environment: [String: String]) {
     self.init(location: EngineLocation(environment: environment)) {
-      EngineInfo(json: (try? program.query(.info, seconds: 5)) ?? [])
+      program.info ?? EngineInfo(json: [])
     }
   }
 }

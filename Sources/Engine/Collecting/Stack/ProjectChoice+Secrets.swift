@@ -6,12 +6,12 @@ extension ProjectChoice {
   /// Teaches a redactor the secrets of the project's settings, without asking the engine.
   package func learn(into redactor: inout Redactor, _ environment: [String: String]) {
     let project = self.project(environment)
-    let files = LocalProjectFiles(folder: folder + "/", limit: ReadableFolders(environment))
+    let read = reader(environment)
     for name in project.files + project.environmentFiles {
-      redactor.learn(file: name, files.read(name) ?? [], isSecret: false)
+      redactor.learn(file: name, read(name) ?? [], isSecret: false)
     }
     // The same mounted and secret files as in a bundle.
-    for member in ProjectMembers.all(of: project, folder: folder + "/", read: files.read) {
+    for member in ProjectMembers.all(of: project, folder: folder + "/", read: read) {
       redactor.learn(file: member.name, member.bytes, isSecret: member.isSecret)
     }
     redactor.keep(project.services.map(\.name))

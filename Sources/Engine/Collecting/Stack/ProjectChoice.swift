@@ -5,9 +5,7 @@ import Basics
 package import ComposeFile
 import Diagnosis
 package import Docker
-import EvidenceFiles
 import Live
-import LogStream
 
 /// The compose project that a command line means, found as `docker compose` finds it.
 package struct ProjectChoice: Equatable, Sendable {
@@ -92,7 +90,7 @@ package struct ProjectChoice: Equatable, Sendable {
   package func nameInEngine(_ environment: [String: String]) -> String {
     if let name { return name }
     let listed = try? DockerProgram(environment: environment).containers()
-    return name(among: listed ?? [], environment) ?? defaultName(project(environment))
+    return name(among: listed ?? [], environment) ?? defaultName(environment)
   }
 
   /// The path of a project file from any folder.
@@ -115,11 +113,11 @@ package struct ProjectChoice: Equatable, Sendable {
       profiles: options.profiles,
       environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
       folder: folder.lastPathPart,
-      readFile: { ReadableFolders(environment).contains(path($0)) ? read($0) : nil })
+      readFile: reader(environment))
   }
 
-  private func read(_ file: String) -> [UInt8]? {
-    (try? DescriptorSource(path: path(file)).bytes(limit: 4 << 20)).map(PlainText.utf8)
+  func reader(_ environment: [String: String]) -> ComposeProject.FileReader {
+    LocalProjectFiles(folder: folder + "/", limit: ReadableFolders(environment)).read
   }
 
   /// The project among the engine's containers; nil if it has none.
@@ -130,7 +128,7 @@ package struct ProjectChoice: Equatable, Sendable {
     let names = own.compactMap(\.project).distinct()
     if names.isEmpty { return deployedElsewhere(among: listed, environment) }
     guard names.count > 1 else { return names.first }
-    let usual = defaultName(project(environment))
+    let usual = defaultName(environment)
     return names.contains(usual) ? usual : names.first
   }
 
@@ -140,15 +138,15 @@ package struct ProjectChoice: Equatable, Sendable {
   private func deployedElsewhere(among listed: [ListedContainer], _ environment: [String: String])
     -> String?
   {
-    let name = defaultName(project(environment))
+    let name = defaultName(environment)
     guard let folder = listed.first(where: { $0.project == name })?.folder else { return nil }
     let isTunnel = EngineLocation.usesNetwork(environment) && !FolderProject.isProject(folder)
     return isTunnel || EngineLocation(environment: environment) != .local ? name : nil
   }
 
-  private func defaultName(_ project: ComposeProject) -> String {
-    let variable = "COMPOSE_PROJECT_NAME="
-    let lines = project.environmentFiles.compactMap(read).flatMap {
+  private func defaultName(_ environment: [String: String]) -> String {
+    let (project, variable) = (project(environment), "COMPOSE_PROJECT_NAME=")
+    let lines = project.environmentFiles.compactMap(reader(environment)).flatMap {
       String(decoding: $0, as: UTF8.self).split(whereSeparator: \.isNewline)
     }
     let assigned = lines.last { $0.hasPrefix(variable) }.map {
@@ -159,9 +157,8 @@ package struct ProjectChoice: Equatable, Sendable {
 
   /// How compose would start the project.
   func plan(beside listed: [ListedContainer], _ environment: [String: String]) -> Workspace.Plan {
-    let project = project(environment)
     var plan = Workspace.Plan(
-      project: name ?? defaultName(project), files: project.mainFiles,
+      project: name ?? defaultName(environment), files: project(environment).mainFiles,
       environmentFiles: options.environmentFiles.isEmpty ? nil : options.environmentFiles,
       options: options.words)
     plan.otherFolder = listed.first { $0.project == plan.project && !$0.isOneOff }?.folder

@@ -5,30 +5,21 @@ import Live
 
 /// The images that the engine has; they are listed in the background.
 struct EngineImages {
-  private let listing: Background<[String]?>
-  private let details: Background<[String]?>
+  private let listing: Background<[Substring]?>
+  private let details: Background<[Substring]?>
 
   /// Starts the requests.
   init(_ source: LiveEvidence, of containers: [ContainerInspection]) {
-    let (program, environment) = (source.program, source.environment)
-    @Sendable func lines(_ arguments: [String]) -> [String]? {
-      let result = program.run(arguments, environment: environment, seconds: 10, joinsErrors: false)
-      // `image inspect` fails if one image is gone, and still describes the others.
-      return result.status == 0 || result.status != nil && !result.output.isEmpty
-        ? result.output.split(separator: UInt8(ascii: "\n")).map {
-          String(decoding: $0, as: UTF8.self)
-        } : nil
-    }
     listing = Background {
-      lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
+      source.lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
     }
     let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
       .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
     let names = containers.filter { $0.manifestDigest != nil }.map(\.image).distinct()
     let format = "{{.Id}} {{json .Created}} {{json .Metadata}}"
-    details = Background {
-      ids.isEmpty ? nil : lines(["image", "inspect", "--format", format, "--"] + ids + names)
-    }
+    let request = ["image", "inspect", "--format", format, "--"] + ids + names
+    // `image inspect` fails if one image is gone, and still describes the others.
+    details = Background { ids.isEmpty ? nil : source.lines(request, mayFail: true) }
   }
 
   /// The id of each image by its full name; nil if the engine does not list them.
@@ -54,5 +45,14 @@ struct EngineImages {
     let name = image.trimmingPrefix("localhost/").trimmingPrefix("docker.io/").trimmingPrefix(
       "library/")
     return String(name.lastPathPart?.contains(":") == true ? name : name + ":latest")
+  }
+}
+
+extension LiveEvidence {
+  /// The lines that `docker` prints; nil if it fails, unless it may.
+  func lines(_ arguments: [String], mayFail: Bool = false) -> [Substring]? {
+    let result = program.run(arguments, environment: environment, seconds: 10, joinsErrors: false)
+    guard result.status == 0 || mayFail else { return nil }
+    return String(decoding: result.output, as: UTF8.self).split(separator: "\n")
   }
 }

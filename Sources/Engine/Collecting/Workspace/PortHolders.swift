@@ -2,7 +2,7 @@ import Basics
 import ComposeFile
 import Docker
 import Intake
-import LogStream
+import Live
 import Platform
 
 /// Finds the container or program that listens on a port of the engine's host.
@@ -47,7 +47,8 @@ struct PortHolders {
 
   /// The inode of the listening socket, from the kernel's table.
   private static func socket(on port: Int, _ mapping: PortMapping) -> Substring? {
-    let rows = ["tcp", "tcp6"].flatMap { text("/proc/net/\($0)").split(separator: "\n") }
+    let rows = ["tcp", "tcp6"].compactMap { HostFiles.text("/proc/net/\($0)") }.joined().split(
+      separator: "\n")
     return rows.lazy.map { $0.split(separator: " ") }.first { row in
       guard row.count > 9, row[3] == "0A" else { return false }
       let local = row[1].split(separator: ":")
@@ -68,10 +69,6 @@ struct PortHolders {
         FileSystem.target(ofLink: "/proc/\(id)/fd/\($0)") == "socket:[\(socket)]"
       }
     }
-    return id.map { "\(text("/proc/\($0)/comm").trimmingBlanks) (pid \($0))" }
-  }
-
-  private static func text(_ path: String) -> String {
-    String(decoding: (try? DescriptorSource(path: path).bytes(limit: 4 << 20)) ?? [], as: UTF8.self)
+    return id.map { "\(HostFiles.text("/proc/\($0)/comm")?.trimmingBlanks ?? "") (pid \($0))" }
   }
 }

@@ -13,13 +13,13 @@ extension WorkspaceSurvey {
     let title: [String] = container.labels[key].map { ["--filter", "label=\(key)=\($0)"] } ?? []
     let filters: [[String]] = [["reference=\(image.repository)"], ["dangling=true"] + title]
     let ids = filters.flatMap { filter in
-      (lines(["images", "--quiet", "--filter"] + filter) ?? []).prefix(Self.maxImages)
+      (source.lines(["images", "--quiet", "--filter"] + filter) ?? []).prefix(Self.maxImages)
     }
     let all = [container.imageID] + ids.map(String.init).distinct()
-    let json = (lines(["image", "inspect", "--"] + all) ?? []).joined(separator: "\n")
+    let json = (source.lines(["image", "inspect", "--"] + all) ?? []).joined(separator: "\n")
     let volumes = container.mounts.filter(\.isWritable).compactMap(\.name)
     let request = ["volume", "inspect", "--format", "{{json .CreatedAt}}", "--"] + volumes
-    let created = (volumes.isEmpty ? [] : lines(request) ?? []).compactMap {
+    let created = (volumes.isEmpty ? [] : source.lines(request) ?? []).compactMap {
       Timestamp(rfc3339: String($0.trimming { $0 == "\"" }))
     }
     return ImageHistory(of: container, images: Array(json.utf8), dataSince: created.min())

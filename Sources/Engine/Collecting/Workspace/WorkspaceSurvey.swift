@@ -45,14 +45,6 @@ struct WorkspaceSurvey {
     containers.first { $0.service == service && !$0.isOneOff }
   }
 
-  /// The lines that `docker` prints; nil if it fails.
-  func lines(_ arguments: [String]) -> [Substring]? {
-    let result = source.program.run(
-      arguments, environment: source.environment, seconds: 10, joinsErrors: false)
-    return result.status == 0
-      ? String(decoding: result.output, as: UTF8.self).split(separator: "\n") : nil
-  }
-
   // MARK: Files
 
   private func files(of service: ComposeService) -> Workspace.Service {
@@ -78,7 +70,7 @@ struct WorkspaceSurvey {
   // MARK: Engine
 
   func hasImage(_ name: String) -> Bool {
-    !name.hasPrefix("-") && lines(["image", "inspect", "--format", "{{.Id}}", name]) != nil
+    !name.hasPrefix("-") && source.lines(["image", "inspect", "--format", "{{.Id}}", name]) != nil
   }
 
   private func addImages(to workspace: inout Workspace) {
@@ -124,7 +116,7 @@ struct WorkspaceSurvey {
 
   private func missing(_ resources: [TopLevelResource], _ kind: String) -> [String: String] {
     let external = resources.filter(\.isExternal)
-    guard !external.isEmpty, let names = lines([kind, "ls", "--format", "{{.Name}}"]) else {
+    guard !external.isEmpty, let names = source.lines([kind, "ls", "--format", "{{.Name}}"]) else {
       return [:]
     }
     return external.reduce(into: [:]) { missing, resource in
@@ -156,7 +148,7 @@ struct WorkspaceSurvey {
     let result = source.program.run(
       ["compose"] + options + ["config", "--quiet"], environment: source.environment, seconds: 10)
     guard result.status == 0 else {
-      guard result.status != nil, lines(["compose", "version"]) != nil else { return }
+      guard result.status != nil, source.lines(["compose", "version"]) != nil else { return }
       workspace.isAccepted = false
       workspace.refusal = String(result.lastLine.trimmingPrefix("docker: "))
         .replacing(folder.path + "/", with: "")
@@ -164,9 +156,9 @@ struct WorkspaceSurvey {
     }
     workspace.isAccepted = true
     let hashes =
-      containers.isEmpty ? nil : lines(["compose"] + options + ["config", "--hash", "*"])
+      containers.isEmpty ? nil : source.lines(["compose"] + options + ["config", "--hash", "*"])
     let hasProvider = project.services.contains { $0.node["provider"] != nil }
-    let version = hashes == nil ? nil : lines(["compose", "version", "--short"])?.first
+    let version = hashes == nil ? nil : source.lines(["compose", "version", "--short"])?.first
     for words in (hashes ?? []).map({ $0.split(separator: " ").map(String.init) })
     where words.count == 2 {
       let label = container(of: words[0])?.labels["com.docker.compose.config-hash"]

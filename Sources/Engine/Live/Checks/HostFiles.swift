@@ -1,13 +1,13 @@
 import Docker
 import Platform
 
-/// File access for `HostCheck`; each function returns nil where access is denied.
-enum HostFiles {
+/// Access to the host's files; each function returns nil where access is denied.
+package enum HostFiles {
   /// The longest text that is read; a busy server's socket table takes 150 bytes a connection.
   private static let maxBytes = 16 << 20
   private static let maxEntries = 256
 
-  static func text(_ path: String) -> String? {
+  package static func text(_ path: String) -> String? {
     let bytes = try? FileDescriptor(reading: path, isBlocking: false).contents(limit: maxBytes)
     return bytes.flatMap { $0.count <= maxBytes ? String(decoding: $0, as: UTF8.self) : nil }
   }

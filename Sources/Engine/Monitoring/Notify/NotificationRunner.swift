@@ -45,7 +45,7 @@ final class NotificationRunner {
       guard !waiting.isEmpty, starts.count < Self.maxInMinute else { continue }
       let text = waiting.removeFirst()
       starts.append(now)
-      _ = run.begin { [command] in command.send(text, seconds: Self.runSeconds) }
+      run.begin { [command] in command.send(text, seconds: Self.runSeconds) }
     }
   }
 

@@ -88,12 +88,12 @@ final class Notifier {
     for text in written ?? [] { outbox.add(text) }
     drafts.removeFirst(written?.count ?? 0)
     if !drafts.isEmpty, !wasWriting || written != nil {
-      _ = writing.begin { [drafts, host, analyzeProject] in
+      writing.begin { [drafts, host, analyzeProject] in
         MessageDraft.texts(of: drafts, host: host, analyzeProject)
       }
     }
     takeResult()
-    if let text = outbox.begin(at: now) { _ = delivery.begin { [command] in command.send(text) } }
+    if let text = outbox.begin(at: now) { delivery.begin { [command] in command.send(text) } }
     save()
   }
 
@@ -139,8 +139,6 @@ final class Notifier {
 }
 
 extension LiveEvidence {
-  var engineInfo: EngineInfo? { (try? program.query(.info, seconds: 5)).map(EngineInfo.init) }
-
   /// The name of the engine's machine, which inside a container is not that of this one.
-  var hostName: String { engineInfo?.hostName ?? Machine.hostName }
+  var hostName: String { program.info?.hostName ?? Machine.hostName }
 }

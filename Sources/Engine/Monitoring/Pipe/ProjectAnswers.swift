@@ -57,7 +57,7 @@ struct ProjectAnswers {
     guard agrees || latest.began >= lines?.since ?? now else { return nil }
     reviewed = reviewing.take()?.reading ?? reviewed
     if reviewed?.outcome.gist == reading.outcome.gist { return reviewed }
-    _ = reviewing.begin { [review] in Result(reading: latest.reading.map(review), began: now) }
+    reviewing.begin { [review] in Result(reading: latest.reading.map(review), began: now) }
     return reading
   }
 

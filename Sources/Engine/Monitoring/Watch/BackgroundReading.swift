@@ -3,16 +3,20 @@ import Synchronization
 
 /// Runs one read at a time on a background thread.
 final class BackgroundReading<Value: Sendable>: Sendable {
-  private let state = Mutex((isBusy: false, result: Value?.none))
+  private let state = Mutex((isBusy: false, result: Value?.none, next: ContinuousClock.now))
 
   var isBusy: Bool { state.withLock { $0.isBusy } }
 
-  /// Starts a read, unless one is running.
-  func begin(_ read: @escaping @Sendable () -> Value) -> Bool {
-    guard state.withLock({ !exchange(&$0.isBusy, with: true) }) else { return false }
+  /// Starts a read, unless one is running, or the last one began less than `pause` ago.
+  @discardableResult
+  func begin(pause: Duration = .zero, _ read: @escaping @Sendable () -> Value) -> Bool {
+    guard state.withLock({ .now >= $0.next && !exchange(&$0.isBusy, with: true) }) else {
+      return false
+    }
+    let next = ContinuousClock.now + pause
     Threads.detach { [self] in
       let value = read()
-      state.withLock { $0 = (false, value) }
+      state.withLock { $0 = (false, value, next) }
     }
     return true
   }

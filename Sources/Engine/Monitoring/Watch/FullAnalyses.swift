@@ -41,7 +41,7 @@ struct FullAnalyses {
   mutating func poll(projects: @autoclosure () -> [String]) -> [String]? {
     if due <= .now {
       let names = Set(projects()).sorted().prefix(Self.maxProjects)
-      _ = analysis.begin { [source, knowledge] in
+      analysis.begin { [source, knowledge] in
         names.compactMap { source.analysis(ofProject: $0, knowledge).map(Self.result) }
       }
       (due, pause) = (.now + pause, min(pause * 2, Self.maxPause))

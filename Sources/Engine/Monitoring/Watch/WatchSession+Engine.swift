@@ -12,6 +12,9 @@ import WeaviateTriage
 
 /// Engine input: containers, their events and their resource usage.
 extension WatchSession {
+  /// A response about containers, with those that it shows to be removed.
+  typealias Inspection = (reading: LiveEvidence.Reading, requestedAt: Timestamp, gone: [String])
+
   /// The minimum interval between inspections.
   private static let inspectEvery = Duration.seconds(1)
   /// The delay of one more inspection after the last event, since a failed start has no event.
@@ -38,8 +41,7 @@ extension WatchSession {
     // Containers that were removed before the watch began are no part of this stack.
     let existing = Set(listed.map(\.id))
     for event in follower.history() where existing.contains(event.container) { keep(event) }
-    let requestedAt = now
-    take(source.read(follower.containers, queriesNodes: false), requestedAt: requestedAt)
+    take(Self.inspect(follower.containers, source, at: now))
     wantsInspection = true
     return nil
   }
@@ -57,10 +59,7 @@ extension WatchSession {
   /// Collects the results of background requests, and starts those that are due.
   func readEngine(_ moment: ContinuousClock.Instant) {
     guard !options.readsInput else { return }
-    if let read = inspecting.take() {
-      stack.drop(read.gone)
-      take(read.reading, requestedAt: read.requestedAt)
-    }
+    if let inspection = inspecting.take() { take(inspection) }
     if let read = nodeQuery.take() {
       product = WeaviateAnalyzer(responses: read.responses)
       markStale()
@@ -73,40 +72,38 @@ extension WatchSession {
     if let time = lastEventTime, moment - time >= Self.inspectBehind {
       (lastEventTime, wantsInspection) = (nil, true)
     }
-    if wantsInspection, moment - inspected >= Self.inspectEvery {
-      let requestedAt = now
-      let isBegun = inspecting.begin { [source] in
-        let reading = source.read(containers, queriesNodes: false)
-        guard reading.inspections.isEmpty, let listed = try? source.program.containers()
-        else { return (reading, requestedAt, []) }
-        // One removed container makes the engine reject the whole request.
-        let existing = Set(listed.map(\.id))
-        let left = containers.filter(existing.contains)
-        return (
-          source.read(left, queriesNodes: false), requestedAt,
-          containers.filter { !existing.contains($0) }
-        )
+    if wantsInspection {
+      wantsInspection = !inspecting.begin(pause: Self.inspectEvery) { [source, now] in
+        Self.inspect(containers, source, at: now)
       }
-      if isBegun { (inspected, wantsInspection) = (moment, false) }
     }
-    let isHealthy = present?.assessment.verdict == .healthy
-    if options.queriesNodes, wantsNodes || !isHealthy,
-      lastNodeQuery.map({ moment - $0 >= Self.nodesEvery }) ?? true,
-      nodeQuery.begin({ [source] in source.read(containers, queriesNodes: true) })
-    {
-      (lastNodeQuery, wantsNodes) = (moment, false)
+    if options.queriesNodes, wantsNodes || present?.assessment.verdict != .healthy {
+      wantsNodes = !nodeQuery.begin(pause: Self.nodesEvery) { [source] in
+        source.read(containers, queriesNodes: true)
+      }
     }
-    if display.showsLoad, measured.map({ moment - $0 >= Self.loadEvery }) ?? true {
+    guard display.showsLoad else { return }
+    measuring.begin(pause: Self.loadEvery) { [source, stack] in
       let running = stack.inspections.filter(\.state.isUp).map(\.id)
-      let isBegun = measuring.begin { [source] in
-        (try? source.program.query(.load(running), seconds: 8)).map { ContainerLoad.list($0) } ?? []
-      }
-      if isBegun { measured = moment }
+      return ContainerLoad.list((try? source.program.query(.load(running), seconds: 8)) ?? [])
     }
   }
 
-  /// Applies a response about containers.
-  func take(_ reading: LiveEvidence.Reading, requestedAt: Timestamp) {
+  private static func inspect(_ ids: [String], _ source: LiveEvidence, at time: Timestamp)
+    -> Inspection
+  {
+    let reading = source.read(ids, queriesNodes: false)
+    guard reading.inspections.isEmpty, let listed = try? source.program.containers() else {
+      return (reading, time, [])
+    }
+    // One removed container makes the engine reject the whole request.
+    let gone = Set(ids).subtracting(listed.map(\.id))
+    return (source.read(ids.filter { !gone.contains($0) }, queriesNodes: false), time, Array(gone))
+  }
+
+  func take(_ inspection: Inspection) {
+    let (reading, requestedAt, gone) = inspection
+    stack.drop(gone)
     guard !reading.inspections.isEmpty else {
       evidence.problems = reading.problems
       return

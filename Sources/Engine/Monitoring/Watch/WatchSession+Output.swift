@@ -1,11 +1,14 @@
 import Analysis
+import Collecting
 import Diagnosis
 import Docker
 import Findings
 import Health
 import Intake
 import Live
+import Redaction
 import Rendering
+package import ReportModel
 
 /// Output of a watch: findings, the diagnosis, the current state and the report.
 extension WatchSession {
@@ -170,6 +173,16 @@ extension WatchSession {
 
   // MARK: The report
 
+  /// The report of the last diagnosis, redacted.
+  package var report: TriageReport? {
+    guard let report = present?.outcome.report, var active = redactor else {
+      return present?.outcome.report
+    }
+    defer { redactor = active }
+    active.keep(report.meaningfulNames)
+    return report.redacted(by: &active)
+  }
+
   /// Writes the report that a key press requested.
   func writeRequestedReport() {
     let stamp = now.description.prefix(19).filter { $0 != ":" }
@@ -180,16 +193,31 @@ extension WatchSession {
   func writeReport() { if let path = options.report { writeReport(to: path) } }
 
   private func writeReport(to path: String) {
-    if !options.readsInput { evidence.engineInfo = source.engineInfo }
+    if !options.readsInput { evidence.engineInfo = source.program.info }
     conclude()
-    guard let report = present?.outcome.report else { return }
+    guard let report else { return }
     do {
-      try WatchReport.text(report, records: logs.lastRecords, for: path, redactor).writeDefused(
-        to: path)
+      try text(of: report, for: path).writeDefused(to: path)
       display.note("the report is in \(path)")
     } catch {
       problem = "\(path): the report cannot be written"
       display.note("\(path): the report cannot be written")
+    }
+  }
+
+  /// The report in the format that the extension of a path selects.
+  private func text(of report: TriageReport, for path: String) -> String {
+    switch path.split(separator: ".").last?.lowercased() {
+    case "md", "markdown":
+      return MarkdownRenderer(budget: MarkdownRenderer.defaultBudget).render(report)
+    case "html", "htm":
+      let lines = HTMLRenderer.outages(of: report).addingLines(from: logs.lastRecords) {
+        redactor?.redact($0) ?? $0
+      }
+      return HTMLRenderer().render(report, lines: lines)
+    case "json": return JSONRenderer().render(report)
+    case "sarif": return SARIFRenderer().render(report)
+    default: return TerminalRenderer(columns: 80, detail: .verbose).render(report)
     }
   }
 

@@ -35,19 +35,14 @@ package final class WatchSession {
   /// The record counts of services that compose reported as exited and that have not written since.
   var recordsAtExit: [String: Int] = [:]
 
-  let inspecting = BackgroundReading<
-    (reading: LiveEvidence.Reading, requestedAt: Timestamp, gone: [String])
-  >()
+  let inspecting = BackgroundReading<Inspection>()
   let nodeQuery = BackgroundReading<LiveEvidence.Reading>()
   let measuring = BackgroundReading<[ContainerLoad]>()
   var fullAnalyses: FullAnalyses?
-  var inspected = ContinuousClock.now
   /// The time of the last event, until the inspection that follows it.
   var lastEventTime: ContinuousClock.Instant?
   /// When the first container ended since the last diagnosis.
   var undiagnosedExit: ContinuousClock.Instant?
-  var lastNodeQuery: ContinuousClock.Instant?
-  var measured: ContinuousClock.Instant?
   var loads: [String: ContainerLoad] = [:]
   /// What is lost of each container's log, by id.
   var damagedLogs: [String: String] = [:]
@@ -217,7 +212,7 @@ package final class WatchSession {
   }
 
   private func finish() {
-    if let read = inspecting.take() { take(read.reading, requestedAt: read.requestedAt) }
+    if let inspection = inspecting.take() { take(inspection) }
     conclude()
     display.close()
     notifications?.finish()

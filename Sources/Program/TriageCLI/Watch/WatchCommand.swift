@@ -63,13 +63,10 @@ enum WatchCommand: Command {
   }
 
   private static func outcome(_ session: WatchSession, _ terminal: Terminal) -> Outcome {
-    guard let last = session.present else { return ("", "", ExitStatus.incomplete.rawValue) }
-    var report = last.outcome.report
-    var redactor = session.redactor ?? Redactor()
-    if session.redactor != nil {
-      redactor.keep(report.meaningfulNames)
-      report = report.redacted(by: &redactor)
+    guard let last = session.present, let report = session.report else {
+      return ("", "", ExitStatus.incomplete.rawValue)
     }
+    var redactor = session.redactor ?? Redactor()
     let problems = last.outcome.problems.map { "warning: \(redactor.redact($0))\n" }.joined()
     let status: ExitStatus = report.assessment.isBroken ? .found : .nothingFound
     let final = session.problem == nil ? status : .incomplete

@@ -60,7 +60,8 @@ import Testing
   func everyLineComesOnce(seed: UInt64) throws {
     var random = Seeded(state: seed)
     let maxLines = [8, 40, 1 << 16].randomElement(using: &random) ?? 8
-    var window = ResumeWindow(maxLines: maxLines)
+    var window = ResumeWindow()
+    window.maxLines = maxLines
     // The log as the engine keeps it: times rise, many are equal, texts repeat.
     var time: Int64 = 0
     var log: [[UInt8]] = []

@@ -23,6 +23,18 @@ import Testing
     #expect(try !Self.isNoted(options, firstLine: "09:00:00", bytes: 900_000))
   }
 
+  @Test(arguments: [(true, 5, true), (false, 5, false), (true, -60, false)])
+  func aRecreationCutsALogUnlessTheFormerLinesAreThere(
+    isReplacement: Bool, firstLine: Int, isCut: Bool
+  ) {
+    var container = ContainerInspection()
+    container.created = Timestamp(rfc3339: "2026-01-01T00:00:00Z")
+    if isReplacement { container.labels["com.docker.compose.replace"] = "api-1" }
+    #expect(
+      container.lacksFormerLog(first: container.created?.adding(seconds: Int64(firstLine))) == isCut
+    )
+  }
+
   @Test func oneFileHasLostLinesIfItBeginsLate() throws {
     #expect(try Self.isNoted(#""max-size":"1m""#, firstLine: "09:00:00"))
     #expect(try !Self.isNoted(#""max-size":"1m""#))

@@ -29,6 +29,38 @@ import Testing
     #expect(lines.map { String($0.prefix { $0 != " " }) } == ["build", "build", "compose", "web"])
   }
 
+  private static let powerShell = """
+    docker : ERROR no login at postgres://shop:Kx93hiddenPw@db/shop
+    At line:1 char:1
+    + docker logs api > saved.log 2>&1
+        + CategoryInfo          : NotSpecified: (ERROR no login a...hiddenPw@db/shop:String) [], RemoteException
+        + FullyQualifiedErrorId : NativeCommandError
+
+    ready
+
+    """
+
+  @Test func theHeaderOfPowerShellIsTheTerminalsAndShowsNoPartOfASecret() throws {
+    let text = try Self.viewed(Self.powerShell)
+    #expect(text.contains("terminal | + docker logs api") && !text.contains("hiddenPw"))
+  }
+
+  @Test(arguments: ["--errors", "--service=saved", "--where=level=error"])
+  func thatHeaderIsNoErrorAndNoLineOfTheService(option: String) throws {
+    let text = try Self.viewed(Self.powerShell, option)
+    #expect(text.contains("no login") && !text.contains("NativeCommandError"))
+  }
+
+  @Test func eachLogOfAStackIsAskedForOnce() throws {
+    let line = "\(MadeStack.time(1)) first\n"
+    let engine = try FakeEngine(["web": line, "db": line])
+    defer { try? FileManager.default.removeItem(at: engine.folder) }
+    let terminal = Terminal(environment: engine.environment, outputIsTerminal: false)
+    _ = ViewCommand.run(arguments: ["web", "db"], terminal: terminal)
+    let asked = try String(contentsOf: engine.folder.appending(path: "asked"), encoding: .utf8)
+    #expect(asked.ranges(of: "logs --timestamps").count == 2, "\(asked)")
+  }
+
   @Test func anErasedLineKeepsItsService() throws {
     #expect(
       try Self.viewed("\u{1b}[2Kweb-1  | one\n\u{1b}[2Kdb-1   | two\n") == "web | one\ndb  | two\n")
