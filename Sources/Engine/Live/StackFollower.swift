@@ -31,7 +31,7 @@ package final class StackFollower {
   private let since: String?
   /// In a container it is the start of the container's id.
   private let ownHostName = Machine.hostName
-  private var followers: [String: ContainerFollower] = [:]
+  private(set) var followers: [String: ContainerFollower] = [:]
   /// Containers that are gone while their logs are still read.
   private var leaving: Set<String> = []
   private var events: ChildProcess?
@@ -59,8 +59,6 @@ package final class StackFollower {
 
   /// The containers that are followed, whether they run or not.
   package var containers: [String] { followers.keys.sorted() }
-  /// How many of them are read at the moment.
-  var active: Int { followers.values.count { $0.child != nil } }
 
   /// Starts following the existing containers, without missing events from before the listing.
   ///

@@ -5,10 +5,7 @@ import Redaction
 extension SupportBundle {
   /// The evidence with its secrets, to compare the written bundle with; nil if none is hidden.
   package var original: CollectedStack? {
-    let parts = unredacted.map {
-      CollectedStack.Member(path: $0.name, bytes: $0.bytes, content: $0.content)
-    }
-    return isRedacted ? CollectedStack(name: "the stack", members: parts, problems: problems) : nil
+    isRedacted ? CollectedStack(name: "the stack", members: unredacted, problems: problems) : nil
   }
 
   /// The names of the members that were valid JSON or YAML before redaction, and are not after it.

@@ -4,7 +4,7 @@ import Basics
 import Diagnosis
 import Docker
 import Findings
-import Intake
+package import Intake
 package import Live
 import Redaction
 import StackModel
@@ -14,19 +14,7 @@ import Weaviate
 ///
 /// Each member is read independently; a failure is recorded in the manifest.
 package struct SupportBundle {
-  /// One file of the archive.
-  package struct Member: Sendable {
-    package var name: String
-    package var bytes: [UInt8]
-    /// What the bytes were read as, before any redaction.
-    var content = CollectedStack.Content.unknown
-    /// Why the member is incomplete or missing.
-    var problem: String?
-    /// Bytes of the source before older ones were left out; nil where it is whole.
-    var total: Int?
-    /// Whether all of it is a secret, such as a password file.
-    var isSecret = false
-  }
+  package typealias Member = CollectedStack.Member
 
   private(set) var source: LiveEvidence
   /// Narrowed to the folder's project where there is a folder.

@@ -97,11 +97,8 @@ package struct RunningStack {
     (collection.acceptsUnstarted, collection.isTemporary) = (acceptsUnstarted, true)
     collection.isForViewing = isForViewing
     try collection.read(progress: progress)
-    let members = collection.members.map {
-      CollectedStack.Member(
-        path: $0.name, bytes: $0.bytes, content: $0.content)
-    }
-    var stack = CollectedStack(name: title, members: members, problems: collection.problems)
+    var stack = CollectedStack(
+      name: title, members: collection.members, problems: collection.problems)
     if let viewed = collection.viewed {
       stack.formerTexts = viewed.formerTexts
       stack.gaps = viewed.gaps

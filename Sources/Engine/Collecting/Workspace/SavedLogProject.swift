@@ -47,12 +47,9 @@ package struct SavedLogProject {
     let files = ProjectMembers.all(of: project, folder: folder.path + "/") { name in
       folder.bytes(of: name, limit: 4 << 20).map(PlainText.utf8)
     }
-    let members = files.map {
-      CollectedStack.Member(path: $0.name, bytes: $0.bytes, content: .unknown)
-    }
     let survey = CollectedStack.Member(
-      path: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
-    var stack = CollectedStack(name: folder.path, members: members + [survey], problems: [])
+      name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
+    var stack = CollectedStack(name: folder.path, members: files + [survey], problems: [])
     stack.logOwners = owners
     return stack
   }

@@ -61,30 +61,29 @@ package struct ProjectHistory: Sendable {
 
   /// Adds the forgotten events, and the log of a replaced container as an older part of the new one.
   package func complete(_ stack: inout CollectedStack) {
-    let listed = ListedContainer.list(stack.members.first { $0.path == "ps.jsonl" }?.bytes ?? [])
-    let paths = Set(stack.members.map(\.path))
+    let listed = ListedContainer.list(stack.members.first { $0.name == "ps.jsonl" }?.bytes ?? [])
+    let paths = Set(stack.members.map(\.name))
     for present in listed {
       let earlier = containers.filter { $0.name == present.name }.prefix { $0.id != present.id }
       let lines = earlier.flatMap(\.log.bytes)
       let names = [present.name, present.service].map { "logs/\($0).log" }
       guard !lines.isEmpty, let path = names.first(where: paths.contains) else { continue }
-      stack.members.append(.init(path: path + ".1", bytes: lines, content: .log(nil)))
+      stack.members.append(.init(name: path + ".1", bytes: lines, content: .log(nil)))
     }
-    guard let index = stack.members.firstIndex(where: { $0.path == "events.jsonl" }) else { return }
+    guard let index = stack.members.firstIndex(where: { $0.name == "events.jsonl" }) else { return }
     let known = stack.members[index].bytes
     let lines = (events.bytes + known).split(separator: 0x0A).distinct().map { line in
       (text: line + [0x0A], time: ContainerEvent.list(lines: Array(line)).events.first?.time)
     }
     let sorted = lines.sorted { $0.time?.nanoseconds ?? 0 < $1.time?.nanoseconds ?? 0 }
-    stack.members[index] = .init(
-      path: "events.jsonl", bytes: sorted.flatMap(\.text), content: .kind(.events))
+    stack.members[index].bytes = sorted.flatMap(\.text)
   }
 
   /// Teaches the secrets of all containers whose lines it has.
   package func learn(into redactor: inout Redactor) {
     let members = containers.map { container in
       CollectedStack.Member(
-        path: "\(container.id)/inspect.json", bytes: container.inspection, content: .kind(.inspect))
+        name: "\(container.id)/inspect.json", bytes: container.inspection, content: .kind(.inspect))
     }
     EvidenceIntake([.collected(CollectedStack(name: "", members: members, problems: []))])
       .learn(into: &redactor)

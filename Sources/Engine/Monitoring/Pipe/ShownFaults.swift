@@ -9,7 +9,7 @@ import ReportModel
 struct ShownFaults {
   private struct Entry {
     let roots: [String]
-    /// The causes that only the project showed.
+    /// The causes that a reading or a setting showed.
     let causes: [String]
     let time: Timestamp
     let summary: (text: String, change: String?)
@@ -42,10 +42,11 @@ struct ShownFaults {
       since = entries.removeLast().time
     }
     let roots = assessment.incidents.map(\.root)
-    let causes = assessment.causes.filter { isOfProject && $0.confidence > .possible }.map(\.id)
+    let causes = assessment.causes.filter { $0.isMeasured || $0.mismatch != nil }.map(\.id)
     let open = entries.filter { !$0.isOver }
     let isKnown =
       !open.isEmpty && Set(open.flatMap { $0.roots + $0.causes }).isSuperset(of: roots + causes)
+      && (summary.change == nil || open.contains { $0.summary.change != nil })
     guard !isKnown else { return }
     entries.append(
       Entry(roots: roots, causes: causes, time: since, summary: summary, isOfProject: isOfProject))

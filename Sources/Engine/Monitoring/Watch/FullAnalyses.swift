@@ -64,7 +64,7 @@ struct FullAnalyses {
     let report = outcome.report.redacted(by: &redactor)
     let causes = report.assessment.causes
     var result = Result()
-    if causes.flatMap(\.supporting).contains(where: { OperatingFault(rawValue: $0) != nil }) {
+    if causes.contains(where: \.isMeasured) {
       result.readings = outcome.checks
     } else if outcome.composeSettings == nil, let cause = causes.first, cause.mismatch != nil {
       // Without files, only this analysis compares the settings of the containers.
@@ -76,4 +76,9 @@ struct FullAnalyses {
     }
     return result
   }
+}
+
+extension FoundCause {
+  /// Whether a reading of a running container shows it.
+  var isMeasured: Bool { supporting.contains { OperatingFault(rawValue: $0) != nil } }
 }

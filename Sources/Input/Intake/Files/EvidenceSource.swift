@@ -21,7 +21,7 @@ package enum EvidenceSource: Sendable {
     switch self {
     case .path(let path): try EvidenceTree(path: path, limits: limits)
     case .collected(let stack):
-      EvidenceTree(members: stack.members.map { ($0.path, $0.bytes) }, limits: limits)
+      EvidenceTree(members: stack.members.map { ($0.name, $0.bytes) }, limits: limits)
     }
   }
 }
@@ -43,12 +43,23 @@ package struct CollectedStack: Sendable {
 
   /// One file of the bundle.
   package struct Member: Sendable {
-    package let path: String
-    package let bytes: [UInt8]
+    package let name: String
+    package var bytes: [UInt8]
+    /// What the bytes were read as, before any redaction.
     let content: Content
+    /// Why the member is incomplete or missing.
+    package var problem: String?
+    /// Bytes of the source before older ones were left out; nil where it is whole.
+    package let total: Int?
+    /// Whether all of it is a secret, such as a password file.
+    package let isSecret: Bool
 
-    package init(path: String, bytes: [UInt8], content: Content) {
-      (self.path, self.bytes, self.content) = (path, bytes, content)
+    package init(
+      name: String, bytes: [UInt8], content: Content = .unknown, problem: String? = nil,
+      total: Int? = nil, isSecret: Bool = false
+    ) {
+      (self.name, self.bytes, self.content) = (name, bytes, content)
+      (self.problem, self.total, self.isSecret) = (problem, total, isSecret)
     }
   }
 
@@ -94,7 +105,7 @@ extension EvidenceSource {
     var contents: [String: CollectedStack.Content] = [:]
     for member in stack.members {
       let isUnread = if case .unreadLog = member.content { true } else { false }
-      contents[member.path] = member.bytes.isEmpty && !isUnread ? .unknown : member.content
+      contents[member.name] = member.bytes.isEmpty && !isUnread ? .unknown : member.content
     }
     return contents
   }

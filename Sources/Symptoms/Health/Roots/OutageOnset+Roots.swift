@@ -135,7 +135,9 @@ extension OutageOnset {
   var unlogged: [String] {
     guard let last = outage.last else { return [] }
     return services.filter { service in
-      guard let start = service.log.start, mayCause(service.name) else { return false }
+      // A followed pipe also has the lines of the containers before the present one.
+      let first = service.activity.log(of: service.name)?.first
+      guard let start = first ?? service.log.start, mayCause(service.name) else { return false }
       return start.seconds(since: last) > -OutagePolicy.lag && service.log.ready != nil
     }.map(\.name)
   }

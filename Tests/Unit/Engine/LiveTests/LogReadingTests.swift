@@ -169,3 +169,7 @@ struct LogReadingTests {
     #expect(log.text == "before\n" && log.breaks.isEmpty)
   }
 }
+
+extension StackFollower {
+  fileprivate var active: Int { followers.values.count { $0.child != nil } }
+}

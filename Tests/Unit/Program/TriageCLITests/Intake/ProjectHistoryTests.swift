@@ -33,11 +33,11 @@ import Testing
       "logs/web.log": "ready", "events.jsonl": event("unpause", at: 2),
     ]
     let members = files.map {
-      CollectedStack.Member(path: $0, bytes: Array(($1 + "\n").utf8), content: .unknown)
+      CollectedStack.Member(name: $0, bytes: Array(($1 + "\n").utf8), content: .unknown)
     }
     var stack = CollectedStack(name: "shop", members: members, problems: [])
     history.complete(&stack)
-    return stack.members.first { $0.path == path }.map { String(decoding: $0.bytes, as: UTF8.self) }
+    return stack.members.first { $0.name == path }.map { String(decoding: $0.bytes, as: UTF8.self) }
   }
 
   @Test func theLogOfAReplacedContainerPrecedesTheNewOne() {

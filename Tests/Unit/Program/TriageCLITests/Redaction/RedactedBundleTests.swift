@@ -64,7 +64,7 @@ import Testing
 
   private static func answer(_ members: [Collecting.SupportBundle.Member]) throws -> [String] {
     let stack = CollectedStack(
-      name: "s", members: members.map { .init(path: $0.name, bytes: $0.bytes, content: .unknown) },
+      name: "s", members: members,
       problems: [])
     let outcome = try #require(knowledge).analyze(
       [.collected(stack)], terminal: Terminal(environment: [:], outputIsTerminal: false)

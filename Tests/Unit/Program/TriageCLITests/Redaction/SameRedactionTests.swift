@@ -3,6 +3,7 @@
 @testable import TriageCLI
 import Redaction
 import TestSupport
+import Intake
 import Testing
 
 /// Every output hides what `view` hides.
