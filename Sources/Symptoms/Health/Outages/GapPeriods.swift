@@ -16,6 +16,13 @@ struct GapPeriods {
     return gap?.seconds ?? 0 > OutagePolicy.minStall ? gap : nil
   }
 
+  /// When it repeated one of its first lines, which is how a program without a ready line starts.
+  private var banners: [Timestamp] {
+    activity.kinds.map(\.bursts.kept).filter { bursts in
+      bursts.first.map { $0.last.record <= HealthPolicy.firstRecords } == true
+    }.joined().compactMap(\.first.time)
+  }
+
   /// The gaps from which a start of the program brought the work back, or that follow its stop.
   var down: [Outage] {
     // Nobody misses a service that mostly answers its health check.
@@ -24,7 +31,7 @@ struct GapPeriods {
     let gaps = (activity.gaps?.kept ?? []).compactMap(missedWork)
     let starts = gaps.isEmpty ? [] : log.starts
     var stops = gaps.filter { gap in
-      starts.contains { start in
+      (starts + (stopLine(in: gap) == nil ? [] : banners)).contains { start in
         let delay = gap.last.time?.seconds(since: start) ?? .infinity
         return (0...min(gap.seconds ?? 0, Self.slack(of: gap))).contains(delay)
       } && !ranOn(in: gap) && !isServed(gap)
@@ -151,13 +158,22 @@ struct GapPeriods {
     return delays.filter((0...(gap.seconds ?? 0)).contains).min() ?? 0 > Self.slack(of: gap)
   }
 
-  /// Whether work that is usually quick began with the gap and ended with it.
+  /// Whether work that is usually quick began with the gap, or piled up in it, and ended with it.
   private func isSpannedByWork(_ gap: Burst) -> Bool {
-    activity.routes.contains { route in
-      let long = route.timing?.longWork.last { $0.limit <= (gap.seconds ?? 0) / 2 }
-      return (long?.bursts.kept ?? []).contains { burst in
-        abs(burst.first.seconds(since: gap.first) ?? .infinity) <= OutagePolicy.lead
-          && burst.first.record >= gap.last.record && !WorkSign.heldOpen.isIn(route.text)
+    let seconds = gap.seconds ?? 0
+    return activity.routes.contains { route in
+      guard let timing = route.timing, !WorkSign.heldOpen.isIn(route.text),
+        let long = timing.longWork.last(where: { $0.limit <= seconds / 2 })
+      else { return false }
+      let usual = timing.durations.median ?? 0
+      let isFarTooLong = long.limit > max(seconds / 4, OutagePolicy.slowFactor * usual)
+      return long.bursts.kept.contains { burst in
+        // Work that has piled up ends in any order, so the first to end need not be the oldest.
+        let isPile = burst.count >= OutagePolicy.minFailures && isFarTooLong
+        let latest = isPile ? seconds : OutagePolicy.lead
+        let delay = burst.first.seconds(since: gap.first) ?? .infinity
+        return (-OutagePolicy.lead...latest).contains(delay)
+          && burst.first.record >= gap.last.record
       }
     }
   }

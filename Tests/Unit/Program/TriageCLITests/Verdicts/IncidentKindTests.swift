@@ -174,6 +174,23 @@ import Testing
     #expect(try log.told() == ["\(root) is failed"])
   }
 
+  @Test(arguments: [true, false]) func requestsThatPileUpAreAStallInAnyOrder(arrive: Bool) throws {
+    var log = Log()
+    for second in 0..<300 where !(200..<280).contains(second) { log.request(at: second) }
+    for wait in 1...(arrive ? 80 : 6) { log.request(at: 280, took: Double(wait)) }
+    #expect(try log.told() == (arrive ? ["api was stalled"] : []))
+  }
+
+  @Test(arguments: [("INFO mailer 1.4", ["api was down"]), ("INFO pool resized", [])])
+  func aStopEndsWithTheBannerOfAnUnknownProgram(line: String, told: [String]) throws {
+    var log = Log()
+    log.add("api-1", at: 0, "INFO mailer 1.4")
+    for second in 1..<200 where !(100..<160).contains(second) { log.request(at: second) }
+    log.add("api-1", at: 100, "INFO Shutting down")
+    log.add("api-1", at: 159, line)
+    #expect(try log.told() == told)
+  }
+
   @Test(arguments: [true, false]) func aWorkerStallsOnlyWhileJobsArrive(arrive: Bool) throws {
     var log = Log()
     for second in stride(from: 0, to: 200, by: 2) {
