@@ -89,9 +89,6 @@ final class ContainerFollower {
     return .logBroken(container: id, why: why, losesLines: isDamaged)
   }
 
-  /// Stops the child process.
-  func stop() {
-    child?.end()
-    (command, retryAt) = (nil, nil)
-  }
+  /// Ends the program, which is killed with its last reference.
+  func stop() { (command, retryAt) = (nil, nil) }
 }

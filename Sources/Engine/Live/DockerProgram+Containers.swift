@@ -1,4 +1,5 @@
 package import Docker
+import Platform
 
 extension DockerProgram {
   /// The containers of a choice, whether they run or not.
@@ -10,6 +11,9 @@ extension DockerProgram {
 
   /// Nil if the engine does not answer soon.
   package var info: EngineInfo? { (try? query(.info, seconds: 5)).map(EngineInfo.init) }
+
+  /// The name of the engine's machine, which inside a container is not that of this one.
+  package var hostName: String { info?.hostName ?? Machine.hostName }
 
   /// Empty if the engine does not describe all of the containers.
   package func inspections(of ids: [String]) -> [ContainerInspection] {

@@ -1,6 +1,6 @@
+import Basics
 import JSON
 import Essentials
-import Basics
 
 /// The machine that the engine runs on, which is where its containers publish their ports.
 package enum EngineLocation: Equatable, Sendable {

@@ -98,7 +98,6 @@ package final class StackFollower {
 
   /// Ends every program that was started.
   package func stop() {
-    events?.end()
     events = nil
     for follower in followers.values { follower.stop() }
   }
@@ -180,8 +179,6 @@ package final class StackFollower {
       }
       if partialEvent.count > ContainerEvent.maxLineLength { partialEvent = [] }
     case .end:
-      events.wait()
-      self.events = nil
       reportEngineLost("the stream of events has ended", body)
     }
   }
@@ -197,7 +194,7 @@ package final class StackFollower {
   // MARK: The engine
 
   private func reportEngineLost(_ why: String, _ body: (StackEvent) -> Void) {
-    retryAt = .now + .seconds(delay)
+    (events, retryAt) = (nil, .now + .seconds(delay))
     body(.engineLost(retryIn: delay, why: why))
     delay = min(Self.maxDelay, delay * 2)
   }
@@ -214,8 +211,6 @@ package final class StackFollower {
         if followers[container.id]?.child == nil { follow(container.id) }
       }
     } catch {
-      events?.end()
-      events = nil
       reportEngineLost(error.reason, body)
     }
   }

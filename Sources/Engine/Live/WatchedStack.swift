@@ -88,8 +88,3 @@ extension ContainerState {
   /// Whether its process runs; the engine also reports a restarting container as running.
   package var isUp: Bool { isRunning && !isRestarting && status != "restarting" }
 }
-
-extension Timestamp {
-  /// The time of day in UTC: `10:27:03`.
-  package var clock: String { String(description.dropFirst(11).prefix(8)) }
-}

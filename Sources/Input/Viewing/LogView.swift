@@ -40,14 +40,9 @@ package struct LogView {
     return names[name] ?? names[plain] ?? plain
   }
 
-  /// Resolves the times of a selection against the end of the logs.
-  package func resolving(_ selection: LineSelection) -> ChosenLogs {
-    ChosenLogs(selection, sets, names: names)
-  }
-
-  /// Resolves a selection against its own present time, without reading the logs.
-  package func resolvingForNewLines(_ selection: LineSelection) -> ChosenLogs {
-    ChosenLogs(selection, [], names: names)
+  /// Resolves the times of a selection against the end of the logs, unless they are followed.
+  package func resolving(_ selection: LineSelection, isFollowed: Bool = false) -> ChosenLogs {
+    ChosenLogs(selection, isFollowed ? [] : sets, names: names)
   }
 
   /// The records of the wanted services in the order of time; each container keeps its own order.

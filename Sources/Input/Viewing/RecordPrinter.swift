@@ -92,9 +92,7 @@ package struct RecordPrinter {
     lastKind = nil
     guard let (count, last) = repeats.take() else { return }
     guard count > 1 else { return writer.write(last) }
-    let until = last.time.map {
-      ", until \(Timestamp(nanoseconds: $0).description.dropFirst(11).prefix(8))"
-    }
+    let until = last.time.map { ", until " + Phrase.timeOfDay(Timestamp(nanoseconds: $0)) }
     writer.write(remark: "   ... \(count) more times\(until ?? "")")
   }
 

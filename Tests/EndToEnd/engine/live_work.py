@@ -82,7 +82,8 @@ def replaced() -> None:
         print(report)
         assert "never started" not in terminal.text, "an analysis ran during the deployment"
         assert re.search(r"(?s)RECOVERED.*requests failed.*PAGE_SIZE", report), report
-        assert "Shown at" in report and "Kx93" not in terminal.text, report
+        assert "Changed before" in report and "Shown at" not in report, report
+        assert "Kx93" not in terminal.text, report
 
 
 def silent_engine() -> None:
@@ -98,8 +99,19 @@ def silent_engine() -> None:
             terminal.expect("FAULTY")
 
 
+def stopped() -> None:
+    """A stop shows without the engine, and so does the next start."""
+    pipe = 'docker compose logs -f | "$LOGTRIAGE" --no-project'
+    with shop() as project, following(line=inside(project, pipe)) as terminal:
+        terminal.expect("HEALTHY")
+        project.run("docker compose stop worker")
+        terminal.expect("(STOPPED|FAULTY)  worker")
+        project.run("docker compose start worker")
+        terminal.expect("HEALTHY|RECOVERED")
+
+
 def notified() -> None:
-    """Slow requests and stalled jobs each give a message, and so does their end."""
+    """Slow requests, stalled jobs and a stop each give a message, and so does their end."""
     messages = Path("messages").absolute()
     messages.write_text("")
     watch = f'"$LOGTRIAGE" watch --plain --settle 3s --notify "tee -a {messages}" > /dev/null'
@@ -110,6 +122,8 @@ def notified() -> None:
         until(lambda: re.search("RECOVERED.*web", messages.read_text()), messages.read_text)
         project.run("touch app/stall")
         until(lambda: re.search("FAULTY.*worker", messages.read_text()), messages.read_text)
+        project.run("docker compose stop web")
+        until(lambda: re.search("STOPPED.*web", messages.read_text()), messages.read_text)
         print(messages.read_text())
 
 
@@ -130,5 +144,5 @@ if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
         os.environ.update(LOGTRIAGE=sys.argv[1], NO_COLOR="1", COLUMNS="80", XDG_STATE_HOME=folder)
-        cases = {"replaced": replaced, "silent-engine": silent_engine, "notified": notified, "stats": stats}
+        cases = {case.__name__.replace("_", "-"): case for case in (replaced, silent_engine, stopped, notified, stats)}
         sys.exit(run_cases(cases, sys.argv[2:]))

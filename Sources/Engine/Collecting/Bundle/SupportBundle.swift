@@ -1,7 +1,6 @@
+import Basics
 import Essentials
 import Analysis
-import Basics
-import Diagnosis
 import Docker
 import Findings
 package import Intake
@@ -181,8 +180,8 @@ package struct SupportBundle {
       program: source.program, inspections: inspections, logins: logins, since: since,
       limit: logLimit, knowledge: knowledge, progress: progress)
     let logs = Background { reader.members(of: chosen) }
-    let (engineMembers, info) = engine.read(adding: EventHistory(inspections, source.environment))
-    let host = HostFacts.read(of: info, at: EngineLocation(environment: source.environment))
+    let engineMembers = engine.read(adding: EventHistory(inspections, source.environment))
+    let host = HostFacts.read(of: engine.info, at: EngineLocation(environment: source.environment))
     let files = ProjectMembers.all(
       of: evidence, folder: self.folder(at: evidence.site), logs: logs.value.map(\.bytes))
     let texts = Dictionary(zip(chosen.map(\.id), logs.value.map(\.bytes))) { $1 }

@@ -69,9 +69,8 @@ package struct MemoryStore: Sendable {
     do {
       let data = try JSONEncoder().encode(memory)
       guard data.count <= Self.maxBytes else { return false }
-      try FileSystem.makeFolders(folder)
+      try StateFile(path(of: memory)).write(data)
       try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: folder)
-      try NewFile.write(Array(data), to: path(of: memory), isPrivate: true)
     } catch {
       return false
     }

@@ -1,6 +1,5 @@
 import Basics
 import ComposeFile
-import Diagnosis
 import Docker
 import Failures
 import Findings

@@ -3,7 +3,6 @@ import Docker
 import Intake
 import Live
 import Platform
-import Rules
 
 /// Reads the logs of a stack's containers, several at a time.
 struct ContainerLogs: Sendable {

@@ -1,7 +1,6 @@
-import Essentials
 import Basics
+import Essentials
 package import ComposeFile
-import EvidenceFiles
 import LogStream
 import Platform
 import Redaction

@@ -40,7 +40,7 @@ struct EngineMembers {
   var info: EngineInfo { EngineInfo(json: infoMember.value.bytes) }
 
   /// Waits for the responses.
-  func read(adding history: EventHistory?) -> (members: [SupportBundle.Member], info: EngineInfo) {
+  func read(adding history: EventHistory?) -> [SupportBundle.Member] {
     let (info, name) = (self.info, "engine-version.json")
     let version =
       info.version.map { SupportBundle.Member(name: name, bytes: Array("\($0)\n".utf8)) }
@@ -49,7 +49,7 @@ struct EngineMembers {
     if let history, !hasStartTime, let listed = events?.bytes {
       events?.bytes = history.completing(listed)
     }
-    return ([events, infoMember.value, version].compactMap { $0 }, info)
+    return [events, infoMember.value, version].compactMap { $0 }
   }
 
   private static func member(

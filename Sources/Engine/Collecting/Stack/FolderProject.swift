@@ -1,6 +1,5 @@
 import ComposeFile
 import Essentials
-import Diagnosis
 
 /// Finds the compose project of a folder.
 package enum FolderProject {

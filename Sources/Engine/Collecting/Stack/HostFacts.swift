@@ -1,5 +1,5 @@
-import Essentials
 import Basics
+import Essentials
 import Docker
 import Live
 import Platform

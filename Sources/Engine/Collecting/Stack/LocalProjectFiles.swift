@@ -1,7 +1,7 @@
+import Basics
 import Essentials
 package import Intake
 package import StackModel
-import Basics
 import EvidenceFiles
 import LogStream
 

@@ -1,9 +1,7 @@
+import Basics
 import Intake
 import StackModel
-import Analysis
-import Basics
 package import ComposeFile
-import Diagnosis
 package import Docker
 import Live
 

@@ -28,11 +28,6 @@ package struct RunningStack {
   /// The size limit of each log in bytes; the newest lines are kept.
   var logLimit: Int = 32 << 20
 
-  /// The stack of the compose file in a folder.
-  package init(folder: String, _ environment: [String: String]) {
-    self.init(ProjectChoice(folder: folder), environment)
-  }
-
   /// The stack of a compose project; with a service that has containers, only those.
   package init(_ project: ProjectChoice, _ environment: [String: String]) {
     source = Self.source(environment)
@@ -44,15 +39,10 @@ package struct RunningStack {
       .map(\.name)
   }
 
-  /// The containers that match a container name or id, a compose service or a project.
+  /// The containers that some names or ids, services or projects mean; nil unless each has one.
   ///
   /// - Throws: Why the engine cannot list them.
-  package init?(named word: String, _ environment: [String: String]) throws(DockerProgram.Failure) {
-    try self.init(allNamed: [word], environment)
-  }
-
-  /// The same for several words; nil unless each of them matches.
-  package init?(allNamed words: [String], _ environment: [String: String]) throws(DockerProgram
+  package init?(named words: [String], _ environment: [String: String]) throws(DockerProgram
     .Failure)
   {
     source = Self.source(environment)
@@ -115,7 +105,7 @@ package struct RunningStack {
 extension LiveEvidence {
   /// Analyses a project with its folder and its newest lines; nil if the engine does not have it.
   package func analysis(ofProject name: String, _ knowledge: TriageKnowledge) -> BundleReading? {
-    guard var stack = try? RunningStack(named: name, environment) else { return nil }
+    guard var stack = try? RunningStack(named: [name], environment) else { return nil }
     stack.logLimit = 1 << 20
     return try? knowledge.analyze(
       [.collected(stack.using(key: bearer, usesContainerKeys: usesContainerKeys).collect())],

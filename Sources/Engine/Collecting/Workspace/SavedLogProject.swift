@@ -3,7 +3,6 @@ import ComposeFile
 import Docker
 import EvidenceFiles
 package import Intake
-import LogStream
 import Platform
 
 /// Finds the project of a saved log that is read in its folder; the engine is not asked.

@@ -5,7 +5,6 @@ import EvidenceFiles
 import Findings
 import Intake
 import Interpretation
-import Remedies
 import StackModel
 
 /// The project files that one service is made from: its settings, its mounts and its build.

@@ -1,13 +1,9 @@
-import Analysis
-import Basics
-import CauseSources
 import ComposeFile
 import Diagnosis
 import Docker
 import Findings
 import Intake
 import Live
-import Remedies
 import StackModel
 
 /// Looks at a project's folder, and asks the engine and compose what a start would meet.

@@ -50,23 +50,19 @@ package struct StackChecker {
     return checks.map { $0.completed(with: responses) }.sorted { $0.container < $1.container }
   }
 
-  private final class Results: Sendable {
-    let byIndex = Mutex<[Int: ContainerCheck]>([:])
-  }
-
   /// Reads on other threads, because a call on a dead network share never returns.
   ///
   /// They are several, since the kernel takes milliseconds for each table of sockets.
   private func readHost(_ containers: [ContainerInspection]) -> [Int: ContainerCheck] {
-    let results = Results()
+    let results = Mutex<[Int: ContainerCheck]>([:])
     let threads = min(4, containers.count)
     Threads.run(count: threads, timeout: seconds / 2) { first in
       guard let host = HostCheck(containers) else { return }
       for index in stride(from: first, to: containers.count, by: threads) {
         let check = host.check(containers[index])
-        results.byIndex.withLock { $0[index] = check }
+        results.withLock { $0[index] = check }
       }
     }
-    return results.byIndex.withLock { $0 }
+    return results.withLock { $0 }
   }
 }

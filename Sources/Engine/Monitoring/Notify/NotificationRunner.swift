@@ -19,9 +19,7 @@ final class NotificationRunner {
   private static let runSeconds = 10
   private static let maxTextLength = 32 << 10
 
-  /// - Parameters:
-  ///   - command: A program, or a program and its arguments, with blanks between them.
-  ///   - environment: The program's variables.
+  /// Takes a program with its arguments, which blanks divide; quotes have no meaning.
   init(_ command: String, environment: [String: String]) {
     let words = command.split(separator: " ").map(String.init)
     self.command = NotifyCommand(command, words: words, environment: environment)

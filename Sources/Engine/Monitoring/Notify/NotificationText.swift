@@ -28,10 +28,11 @@ struct NotificationText {
       cause.confidence > .possible
         && (cause.incident ?? assessment.incidents.first?.root) == status.name
     }
-    let affected = assessment.incidents.first { $0.root == status.name }?.affected ?? []
+    let incident = assessment.incidents.first { $0.root == status.name }
+    let affected = incident?.affected ?? []
     let word = status.state == .suspect && cause == nil ? "UNKNOWN" : "FAULTY"
     let reason = status.faultTitle.map { ": " + $0 } ?? " " + status.reason
-    var lines = [headline(word, project, status.name + reason)]
+    var lines = [headline(word, project, (incident?.replica ?? status.name) + reason)]
     if !affected.isEmpty { lines.append("also fails: \(affected.listed(max: 5))") }
     let decisive = report.decisive.first { $0.service == status.name }?.evidence
     lines += explanation(cause, line: decisive, places: report.placeLines(of: status.name), report)

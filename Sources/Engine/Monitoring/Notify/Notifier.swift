@@ -39,10 +39,10 @@ final class Notifier {
   ) {
     guard let line = options.notifyCommand else { return nil }
     command = NotifyCommand(line, environment: source.environment)
-    host = options.readsInput ? Machine.hostName : source.hostName
+    host = options.readsInput ? Machine.hostName : source.program.hostName
     path = NotifierState.path(options, source.environment)
     self.note = note
-    let mayLook = !options.readsInput && options.names.isEmpty && options.queriesNodes
+    let mayLook = options.analyzesProjects
     analyzeProject = { mayLook && !$0.isEmpty ? source.analysis(ofProject: $0, knowledge) : nil }
     let state = NotifierState.read(path)
     tracker = IncidentTracker(
@@ -136,9 +136,4 @@ final class Notifier {
     hasReportedState = true
     note("--notify: a restart may repeat a message, since nothing can be saved (\(problem))")
   }
-}
-
-extension LiveEvidence {
-  /// The name of the engine's machine, which inside a container is not that of this one.
-  var hostName: String { program.info?.hostName ?? Machine.hostName }
 }

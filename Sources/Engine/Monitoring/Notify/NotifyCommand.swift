@@ -1,6 +1,6 @@
-import Collecting
 import ComposeFile
 import Findings
+import Live
 import Platform
 import Redaction
 
@@ -63,7 +63,7 @@ package struct NotifyCommand: Sendable {
 
   /// Sends the message of `--notify-test`; returns why that failed.
   package func sendTest(project: String?) -> String? {
-    let host = LiveEvidence(environment: environment).hostName
+    let host = DockerProgram(environment: environment).hostName
     return send(NotificationText(host: host).test(project: project ?? ""))
   }
 }

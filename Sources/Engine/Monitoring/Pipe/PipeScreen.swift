@@ -1,7 +1,6 @@
 package import Analysis
 import Collecting
 package import EvidenceFiles
-import Findings
 import LogStream
 package import Redaction
 import Rendering

@@ -7,7 +7,6 @@ import Findings
 import Intake
 package import Live
 import Platform
-import Redaction
 import ReportModel
 import Synchronization
 import WeaviateTriage
@@ -20,7 +19,6 @@ package final class PipeWatch: Sendable {
   private let environment: [String: String]
   private let origin: PipeOrigin?
   private let analyzeProject: @Sendable () -> BundleReading?
-  private let review: @Sendable (BundleReading) -> BundleReading
   private let show: @Sendable (BundleReading) -> Void
   private let announce: @Sendable (String) -> Void
   private let shown = Mutex(ShownFaults())
@@ -36,13 +34,11 @@ package final class PipeWatch: Sendable {
   package init(
     _ knowledge: Background<TriageKnowledge>, _ environment: [String: String], origin: PipeOrigin?,
     analyzeProject: @escaping @Sendable () -> BundleReading?,
-    review: @escaping @Sendable (BundleReading) -> BundleReading,
     show: @escaping @Sendable (BundleReading) -> Void,
     announce: @escaping @Sendable (String) -> Void
   ) {
     (self.knowledge, self.environment, self.origin) = (knowledge, environment, origin)
-    (self.analyzeProject, self.review) = (analyzeProject, review)
-    (self.show, self.announce) = (show, announce)
+    (self.analyzeProject, self.show, self.announce) = (analyzeProject, show, announce)
   }
 
   /// Takes the next bytes, and never makes the reader wait for a diagnosis.
@@ -65,10 +61,9 @@ package final class PipeWatch: Sendable {
 
   private func run() {
     var logs = LiveLogs(knowledge.value.index)
-    // As in the last report, lines have only their own times, and this name without a prefix.
-    (logs.stampsArrivals, logs.unnamed) = (false, "stdin")
+    logs.readsAsAnalysis = true
     var (gate, restarts) = (AnswerGate(), Restarts())
-    var project = ProjectAnswers(analyze: analyzeProject, review: review)
+    var project = ProjectAnswers()
     var lines: LineAnswer?
     var due = ContinuousClock.now + Self.pause
     while !isStopped.load(ordering: .relaxed) {
@@ -90,7 +85,7 @@ package final class PipeWatch: Sendable {
       }
       guard let lines else { continue }
       if let stop = history?.lastStop { restarts.add(stop: stop) }
-      let analysis = history.flatMap { project.answer(beside: lines, $0) }
+      let analysis = history.flatMap { project.answer(beside: lines, $0, analyze: analyzeProject) }
       offer(
         analysis ?? lines.reading, stopped: analysis == nil ? lines.stopped : [],
         isRestarting: restarts.areUnderWay(at: now), to: &gate)

@@ -10,11 +10,6 @@ struct ProjectAnswers {
     let began: ContinuousClock.Instant
   }
 
-  private let analyze: @Sendable () -> BundleReading?
-  /// Adds the dangers of repairs, for which the engine needs seconds to list a container's files.
-  private let review: @Sendable (BundleReading) -> BundleReading
-  private let reviewing = BackgroundReading<Result>()
-  private var reviewed: BundleReading?
   private let background = BackgroundReading<Result>()
   private var latest: Result?
   private var discarded = 0
@@ -28,15 +23,11 @@ struct ProjectAnswers {
   /// A stack in which containers are made all the time still gets answers.
   private static let maxDiscarded = 2
 
-  init(
-    analyze: @escaping @Sendable () -> BundleReading?,
-    review: @escaping @Sendable (BundleReading) -> BundleReading
-  ) {
-    (self.analyze, self.review) = (analyze, review)
-  }
-
   /// The newest analysis, unless the lines have turned against it since it began.
-  mutating func answer(beside answer: LineAnswer, _ history: ProjectHistory) -> BundleReading? {
+  mutating func answer(
+    beside answer: LineAnswer, _ history: ProjectHistory,
+    analyze: @escaping @Sendable () -> BundleReading?
+  ) -> BundleReading? {
     let (outcome, lastStop) = (answer.reading.outcome, history.lastStop)
     let (now, isBroken) = (ContinuousClock.now, outcome.report.assessment.isBroken)
     if lines?.isBroken != isBroken || lines?.stopped != answer.stopped {
@@ -48,17 +39,13 @@ struct ProjectAnswers {
     let isSettled = lastStop.map { now >= $0 + Self.pause.broken } ?? true
     let isNew = analysed.gist != outcome.gist || analysed.changes != history.changes && isRested
     if isSettled, now >= due || isNew,
-      background.begin({ [analyze] in Result(reading: analyze(), began: now) })
+      background.begin({ Result(reading: analyze(), began: now) })
     {
       analysed = (outcome.gist, history.changes)
     }
     guard let latest, let reading = latest.reading else { return nil }
     let agrees = reading.outcome.report.assessment.isBroken == (isBroken || !answer.stopped.isEmpty)
-    guard agrees || latest.began >= lines?.since ?? now else { return nil }
-    reviewed = reviewing.take()?.reading ?? reviewed
-    if reviewed?.outcome.gist == reading.outcome.gist { return reviewed }
-    reviewing.begin { [review] in Result(reading: latest.reading.map(review), began: now) }
-    return reading
+    return agrees || latest.began >= lines?.since ?? now ? reading : nil
   }
 
   /// An analysis that a deployment has overtaken has seen half of each state.

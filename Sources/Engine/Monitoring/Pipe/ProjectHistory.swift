@@ -1,8 +1,8 @@
 import Basics
 import Docker
+import Findings
 package import Intake
 import Live
-import Findings
 package import Redaction
 
 /// What the engine forgets of a project: the logs of removed containers, and older events.

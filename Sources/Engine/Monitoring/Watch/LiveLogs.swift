@@ -1,6 +1,5 @@
 import Collecting
 import Docker
-import Failures
 import Findings
 import Intake
 import LogImport
@@ -27,8 +26,8 @@ struct LiveLogs {
   private let combined = LogReader(options: .init(isLive: true))
   private var paste = PasteStream()
   private var namesContainers = false
-  /// Whether a piped record without a time gets that of its arrival.
-  var stampsArrivals = true
+  /// Whether a pipe is read as `analyze` does: without times of arrival, and by the name `stdin`.
+  var readsAsAnalysis = false
   /// Records so far.
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
@@ -38,8 +37,6 @@ struct LiveLogs {
 
   /// A host that runs jobs makes containers with new names without end.
   static let maxRemoved = 50
-  /// The container name for piped input that has none.
-  var unnamed = "input"
 
   init(_ index: RuleIndex) {
     self.index = index
@@ -187,10 +184,10 @@ struct LiveLogs {
       return paste.note(record.text)
     }
     namesContainers = record.container != nil
-    let log = record.container ?? unnamed
+    let log = record.container ?? (readsAsAnalysis ? "stdin" : "input")
     if services[log] == nil { services[log] = ContainerName.service(from: log) }
     var record = record
-    if stampsArrivals { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
+    if !readsAsAnalysis { record.time = record.time ?? Timestamp.systemTime.nanoseconds }
     accept(record, in: log)
   }
 

@@ -19,7 +19,8 @@ package struct PresentDiagnosis {
   /// A sentence for each failing service, with its decisive line.
   var failureSummaries: [String] {
     inTrouble.map { service in
-      "\(service.name) \(service.reason)"
+      let replica = assessment.incidents.first { $0.root == service.name }?.replica
+      return "\(replica ?? service.name) \(service.reason)"
         + (decisiveLine(of: service).map { "; its log: \($0.evidence.text)" } ?? "")
     }
   }

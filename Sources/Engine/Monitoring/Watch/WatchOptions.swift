@@ -32,5 +32,8 @@ package struct WatchOptions {
   /// Seconds for which a fault has to last before it is worth a message.
   package var settleTime: Double = 30
 
+  /// Whether whole projects are analysed too, with their folders and readings.
+  var analyzesProjects: Bool { !readsInput && names.isEmpty && queriesNodes }
+
   package init() {}
 }

@@ -148,7 +148,7 @@ extension WatchSession {
       (options.choice.project.map { "\($0): " } ?? "")
       + "\(running) of \(snapshot.services.count) services, \(traffic.rate) lines/s, "
       + "\(logs.records) lines"
-    snapshot.clock = "\(now.clock) UTC"
+    snapshot.clock = "\(Phrase.timeOfDay(now)) UTC"
     snapshot.diagnosis = shown
     snapshot.history = history
     snapshot.findings = newest

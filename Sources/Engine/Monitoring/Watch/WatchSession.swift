@@ -94,12 +94,7 @@ package final class WatchSession {
     notifier = Notifier(options, knowledge, source: source, note: display.note)
     conclusion = TriageConclusion(knowledge)
     logs = LiveLogs(knowledge.index)
-  }
-
-  /// Lets a watch of whole projects remember their good states, and take readings.
-  package func addFullAnalyses(_ knowledge: TriageKnowledge) {
-    guard !options.readsInput, options.names.isEmpty, options.queriesNodes else { return }
-    fullAnalyses = FullAnalyses(source, knowledge)
+    if options.analyzesProjects { fullAnalyses = FullAnalyses(source, knowledge) }
   }
 
   /// The engine's time.

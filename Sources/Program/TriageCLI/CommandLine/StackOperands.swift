@@ -39,7 +39,7 @@ extension RunningStack {
     -> RunningStack?
   {
     do {
-      return try RunningStack(allNamed: words, terminal.environment)
+      return try RunningStack(named: words, terminal.environment)
     } catch {
       // A word with an ending, such as `app.log`, more likely names a file.
       if error.isDenied, !words.contains(where: { $0.contains(".") }) { throw error }

@@ -36,7 +36,8 @@ enum AnalyzeInput {
     }
     if operands == ["."] || operands == ["./"], let file = FolderProject.file(in: folder) {
       if hasContainers(folder, terminal) {
-        return .running(RunningStack(folder: folder, terminal.environment), composeFile: file)
+        return .running(
+          RunningStack(.init(folder: folder), terminal.environment), composeFile: file)
       }
       if RepairJournals.isOpen(in: folder) { return try selected(project, options, terminal) }
     }

@@ -68,7 +68,7 @@ struct PipeAnalysis: Sendable {
   func run() throws(AnalysisError) -> CommandLineProgram.Outcome {
     let watch = showsAnswers ? makeWatch() : nil
     let piped = try read(watch)
-    let project = project(context.terminal)?.reviewed(context.environment)
+    let project = project(context.terminal)
     var reading = project ?? piped
     let shown = watch?.notes(beside: reading.outcome.report.assessment) ?? []
     reading.outcome.report.notes += shown
@@ -110,7 +110,7 @@ struct PipeAnalysis: Sendable {
     else { return nil }
     reading.outcome.report.notes.append(
       "Used the files and state of project \(name) too (off: --no-project).")
-    return reading
+    return reading.reviewed(context.environment)
   }
 
   private func makeWatch() -> PipeWatch {
@@ -121,8 +121,6 @@ struct PipeAnalysis: Sendable {
     terminal.errorsAreTerminal = false
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
       project(terminal)
-    } review: { reading in
-      reading.reviewed(context.environment)
     } show: { [command, terminal] reading in
       // Ctrl-C also ends the commands that were asking the engine.
       guard !context.isInterrupted() else { return }

@@ -99,11 +99,6 @@ struct RecordSource {
     return printer
   }
 
-  /// Passes each chosen record, interpreted and redacted.
-  mutating func read(_ body: (ViewedRecord) -> Void) throws {
-    _ = try read(try openToEnd(), body)
-  }
-
   /// Opens the input so that it can be read again; Ctrl-C ends a pipe that stays open.
   mutating func openToEnd() throws -> EvidenceIntake {
     var piped: EvidenceEntry?
@@ -130,6 +125,7 @@ struct RecordSource {
     .noEvidence(problems.isEmpty ? ["there is no log in this input"] : problems.distinct())
   }
 
+  /// Passes each chosen record, interpreted and redacted.
   mutating func read(_ intake: EvidenceIntake, _ body: (ViewedRecord) -> Void) throws -> ChosenLogs
   {
     let (records, chosen) = try records(of: intake, withEvents: false)

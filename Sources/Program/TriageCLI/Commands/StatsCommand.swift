@@ -13,7 +13,7 @@ struct StatsCommand: Command {
     let field = words["--by"] ?? "route"
     var source = try RecordSource(words, commandContext)
     var grouping = WorkGrouping(by: field)
-    try source.read { record in grouping.take(record) }
+    _ = try source.read(source.openToEnd()) { record in grouping.take(record) }
     let names = Set(grouping.table.rows.map(\.name))
     if names == [""], field != "route" {
       source.problems.append(

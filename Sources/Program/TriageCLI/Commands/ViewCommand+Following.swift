@@ -53,7 +53,7 @@ extension ViewCommand {
     let project = projects.count == 1 ? containers.first?.project : nil
     // In a project, a container that replaces another one is followed too.
     let names = containers.map { project == nil ? $0.name : $0.service }
-    let since = LogView(intake).resolvingForNewLines(source.selection).since
+    let since = LogView(intake).resolving(source.selection, isFollowed: true).since
     let follower = StackFollower(
       program: DockerProgram(environment: context.environment),
       choice: ContainerChoice(project: project), names: names,
@@ -126,7 +126,7 @@ extension ViewCommand {
   ) throws {
     var selection = source.selection
     selection.now = Timestamp(rfc3339: Clock.now(context.environment))
-    let chosen = LogView(intake).resolvingForNewLines(selection)
+    let chosen = LogView(intake).resolving(selection, isFollowed: true)
     var printer = self.printer(chosen, services: services.filter(chosen.isWanted))
     var live = live
     var goesOn = true

@@ -58,7 +58,7 @@ struct FixSource {
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
     if paths.count == 1, options.isEmpty, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)
-      input = .running(RunningStack(folder: folder, terminal.environment), composeFile: nil)
+      input = .running(RunningStack(.init(folder: folder), terminal.environment), composeFile: nil)
       fallback = words.has("--apply") ? nil : paths
     } else {
       fallback = nil

@@ -55,7 +55,7 @@ struct ToolTarget {
       }
       stack = nil
     } else if !word.hasPrefix("-"), AnalyzeInput.mayBeName(word),
-      let named = try RunningStack(named: word, environment)
+      let named = try RunningStack(named: [word], environment)
     {
       (operand, stack) = (word, named)
     } else {
@@ -107,7 +107,8 @@ struct ToolTarget {
       return try body(&reading)
     }
     let project =
-      FolderProject.isProject(operand) ? RunningStack(folder: operand, terminal.environment) : nil
+      FolderProject.isProject(operand)
+      ? RunningStack(.init(folder: operand), terminal.environment) : nil
     guard var running = stack ?? project else { return try answer(nil) }
     (running.allowsExec, running.acceptsUnstarted) = (call.options.has("--exec"), isDefault)
     // An assistant cannot look for itself, so a busy host must not cut the checks short.

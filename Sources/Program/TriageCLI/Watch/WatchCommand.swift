@@ -40,7 +40,6 @@ enum WatchCommand: Command {
       display: words.has("--quiet")
         ? ObjectDisplay { _ in } : display(options, commandContext.terminal),
       redactor: words.has("--no-redact") ? nil : Redactor())
-    session.addFullAnalyses(knowledge)
     if let problem = session.run(
       takeReportRequest: Interruption.takeReportRequest, isEnded: commandContext.isInterrupted)
     {

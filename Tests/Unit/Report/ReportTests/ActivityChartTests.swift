@@ -1,5 +1,5 @@
 import Diagnosis
-import Findings
+@testable import Findings
 @testable import Rendering
 @testable import ReportModel
 import Testing
@@ -33,6 +33,22 @@ import Testing
     let chart = try #require(ActivityChart(Self.rows, width: width))
     #expect(chart.count <= width && chart.lanes.allSatisfy { $0.columns.count == chart.count })
     #expect(chart.lanes.map { $0.columns.reduce(0) { $0 + $1.failed } } == [0, 30])
+  }
+
+  @Test(arguments: [("web", true), ("other", false)])
+  func aSlowRouteIsChartedBelowItsService(service: String, isCharted: Bool) throws {
+    let ends = [30, 60].map { Occurrence(record: 0, line: 0, time: Self.time($0)) }
+    var burst = Burst(first: ends[0], last: ends[1], count: 1)
+    burst.spent = TimeSpent(seconds: 4)
+    var outage = Outage(front: "web", failures: burst)
+    outage.slowWork = [.init(service: service, route: "GET /<b>", bursts: [burst], usual: 0.1)]
+    var incident = Incident(root: "web", affected: [], since: nil)
+    incident.outage = outage
+    let event = Story.Event(kind: .past, incident: incident, headline: "")
+    let chart = try #require(ActivityChart(Self.rows, width: 60))
+    let html = HTMLActivity(chart: chart, events: [event], folded: nil).html
+    #expect(html.contains("GET /&lt;b&gt; took 4.0s") == isCharted)
+    #expect(html.contains("class=\"warning\"") == isCharted)
   }
 
   @Test func logsWithoutTimesHaveNoChart() {

@@ -34,7 +34,7 @@ struct CollectedStackTests {
   {
     let environment = project.terminal.environment.merging(more) { $1 }
     return try analysis(
-      of: .collected(RunningStack(folder: project.path, environment).collect()))
+      of: .collected(RunningStack(.init(folder: project.path), environment).collect()))
   }
 
   private static func text(_ path: String, in reading: BundleReading) throws -> String {
@@ -77,14 +77,15 @@ struct CollectedStackTests {
   @Test func inspectOutputThatCannotBeReadIsAProblem() throws {
     let project = try Self.project()
     try project.answer("inspect", "[{")
-    let stack = try RunningStack(folder: project.path, project.terminal.environment).collect()
+    let stack = try RunningStack(.init(folder: project.path), project.terminal.environment)
+      .collect()
     #expect(stack.problems == ["inspect.json: the response cannot be read"])
   }
 
   @Test func theEngineIsAskedNothingTwice() throws {
     let engine = try FakeEngine(["db": ""])
     defer { engine.remove() }
-    let stack = try #require(try RunningStack(named: "db", engine.environment))
+    let stack = try #require(try RunningStack(named: ["db"], engine.environment))
     let before = engine.commands.count
     let reading = try Self.analysis(of: .collected(stack.collect()))
     let verbs = engine.commands.dropFirst(before).map { $0.prefix { $0 != " " } }
