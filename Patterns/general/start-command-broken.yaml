@@ -88,8 +88,7 @@ rules:
       - 'unknown subcommand'
       - 'missing command'
       - 'bad substitution'
-  - match: 'is not a {} command.'
-    role: hint
+  - match: ['is not a {} command.', 'is not a {} sub-command.']
     class: start-command-broken
     examples:
       match:

@@ -43,7 +43,9 @@ enum RestartLoop {
 
   /// The record with which the last of several runs begins, however few they are.
   static func lastStart(of activity: Activity) -> Int? {
-    (activity.readyLines + activity.suspects).filter { $0.count > 1 && isBanner($0) }.map(\.last)
+    (activity.readyLines + activity.suspects).filter {
+      $0.count > 1 && $0.level < .error && isBanner($0)
+    }.map(\.last)
       .min()
   }
 

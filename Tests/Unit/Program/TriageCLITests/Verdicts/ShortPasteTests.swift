@@ -94,6 +94,12 @@ import Testing
     #expect(report.prefix { $0 != "\n" }.contains("day.db") == isBlamed)
   }
 
+  @Test func aRepeatedErrorIsNoBanner() throws {
+    let error = "error: open /boot/day.db: permission denied"
+    let report = try Self.report(error, "counting", error, "error: the drawer is jammed")
+    #expect(report.prefix { $0 != "\n" }.contains("day.db"))
+  }
+
   @Test func aBannerAloneRepairsNothing() throws {
     let report = try Self.report(
       "Starting till version 2", "error: open /var/till/day.db: permission denied",
