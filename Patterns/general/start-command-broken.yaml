@@ -88,7 +88,8 @@ rules:
       - 'unknown subcommand'
       - 'missing command'
       - 'bad substitution'
-  - match: ['is not a {} command.', 'is not a {} sub-command.']
+  - match: 'is not a {} command.'
+    role: hint
     class: start-command-broken
     examples:
       match:

@@ -154,6 +154,12 @@ package struct LogAnalysis: Sendable {
       line.symptomLevel, line.text, count: line.count,
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
+    // No event knows that it is the last of a program that never served.
+    if log.signsOfLife.isEmpty, line.last == activity.records, line.candidate.level == .unknown,
+      line.score >= LineRanking.minScore
+    {
+      symptom.level = .error
+    }
     // PostgreSQL calls each refused login fatal.
     if log.ready != nil, line.candidate.isHarmless || line.failureClass?.isAboutClient == true {
       symptom.level = min(symptom.level, .error)

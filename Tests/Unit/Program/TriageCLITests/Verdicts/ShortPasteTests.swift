@@ -100,6 +100,13 @@ import Testing
     #expect(report.prefix { $0 != "\n" }.contains("day.db"))
   }
 
+  @Test(arguments: [("counting the coins", true), ("GET /coins 200", false)])
+  func lastWordsCountOnlyIfTheProgramNeverServed(before: String, counts: Bool) throws {
+    let report = try Self.report(
+      before, "the router shop@docker uses a non-existent resolver: till")
+    #expect(report.contains("ends its log with an error") == counts)
+  }
+
   @Test func aBannerAloneRepairsNothing() throws {
     let report = try Self.report(
       "Starting till version 2", "error: open /var/till/day.db: permission denied",
