@@ -115,9 +115,12 @@ struct RepeatedCrashes {
     guard work.count >= OperationPolicy.minItemsBeforeCrash, let last = work.last,
       lastRun.count(where: { $0.kind == last.kind }) <= 1
     else { return nil }
-    let wasRestarted =
-      lines[..<crashes[0]].contains { $0.time > last.time && $0.kind == lines[0].kind }
-      || timeline.runs.compactMap(\.end).contains { $0 > last.time && $0 < lines[crashes[0]].time }
+    // Several starts repeat a line too, so the last items must be of the one run that crashed.
+    let since = work[work.count - OperationPolicy.minItemsBeforeCrash].time
+    let banners = lines[..<crashes[0]].filter { $0.kind == lines[0].kind && $0.kind != last.kind }
+    let edits = stack.workspace?.services[name]?.files.map(\.saved) ?? []
+    let breaks = banners.map(\.time) + timeline.runs.compactMap(\.end) + edits
+    let wasRestarted = breaks.contains { $0 > since && $0 < lines[crashes[0]].time }
     let servers = stack.model.dependencies(of: name).sorted()
     // Where others fail too and a server has logged errors, an item is no likelier than that server.
     let ofServers = servers.flatMap { stack.errors[$0] ?? [] }.compactMap(\.time)

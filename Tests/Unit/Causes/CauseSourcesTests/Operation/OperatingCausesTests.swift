@@ -111,6 +111,15 @@ import Testing
     #expect(stack.fault == fault)
   }
 
+  @Test mutating func aLineOfEachStartIsNoItem() {
+    crash(with: "TypeError: size is undefined")
+    let start = ["booting", "worker is up"]
+    stack.log =
+      Array(repeatElement(start + ["worker is up"], count: 4).joined())
+      + repeatElement(start + [stack.error], count: 4).joined()
+    #expect(stack.fault == nil)
+  }
+
   // MARK: Replaced files
 
   @Test(
