@@ -6,6 +6,7 @@ package import Rules
 /// Interprets the records of one container, in their order.
 package struct EventReader: Sendable {
   private var links = WorkLinks()
+  private var kinds = KindCache()
   private var grouping = ErrorGrouping()
   /// Whether the last record was an error or a part of one, and whether that had a trace.
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
@@ -14,6 +15,9 @@ package struct EventReader: Sendable {
   /// The fields in which structured records give the reason of a failure.
   private static let reasonFields: [StaticString] = [
     "error", "err", "exception", "reason", "cause", "errors", "attr", "details",
+  ]
+  private static let detailLabels: [StaticString] = [
+    "DETAIL", "HINT", "STATEMENT", "CONTEXT", "QUERY",
   ]
 
   package init() {}
@@ -44,6 +48,12 @@ package struct EventReader: Sendable {
     event.continuesError =
       lastError.isOpen && (hasTrace && !lastError.hasTrace || Self.isDetail(record.message))
     event.role = Self.role(of: event, hasTrace: hasTrace, bySignatures: matcher.severity)
+    if event.mark == .failure {
+      event.knownKind = LineKind.ofFailure(
+        record.message, reason: event.reasons.first, cache: &kinds)
+    } else if !event.isAccessLine {
+      event.knownKind = kinds.kind(of: record.message)
+    }
     if event.role.isTrouble { event.errorKey = grouping.key(of: event, rules: matcher.index) }
     if !record.text.isEmpty {
       lastError.isOpen = event.role == .error || event.continuesError
@@ -97,7 +107,13 @@ package struct EventReader: Sendable {
   /// PostgreSQL writes the details of an error as records of their own.
   private static func isDetail(_ message: ByteText) -> Bool {
     let start = message[0..<64]
-    return start.contains("DETAIL:") || start.contains("HINT:") || start.contains("STATEMENT:")
-      || start.contains("CONTEXT:") || start.contains("QUERY:")
+    var colon = -1
+    while let next = start.firstIndex(of: UInt8(ascii: ":"), from: colon + 1) {
+      colon = next
+      if start.byte(colon - 1).isUpper, detailLabels.contains(where: start[0..<colon].hasSuffix) {
+        return true
+      }
+    }
+    return false
   }
 }

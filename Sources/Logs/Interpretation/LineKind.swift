@@ -5,7 +5,9 @@ package import LogStream
 ///
 /// Parts and good states store their values, so they must not change.
 package enum LineKind {
-  private static let maxBytes = 240
+  static let maxBytes = 240
+  /// A UUID that begins within `maxBytes` is read to its end.
+  static let maxBytesRead = maxBytes + 37
   /// Letters and digits alternate at random in an id, and a lookup needs no branch between them.
   private static let isWordByte: [Bool] = (UInt8.min...UInt8.max).map(\.isAlphanumeric)
   private static let calendarWords: Set<[UInt8]> = Set(
@@ -44,13 +46,13 @@ package enum LineKind {
   /// The kind of a failure, which includes its reason and its last line without an indent.
   ///
   /// All of Python's traces begin alike, and a structured log has one message for many reasons.
-  static func ofFailure(_ message: ByteText, reason: String?) -> UInt64 {
-    var kind = of(message)
+  static func ofFailure(_ message: ByteText, reason: String?, cache: inout KindCache) -> UInt64 {
+    var kind = cache.kind(of: message)
     let last = (message.firstLine.count..<message.count).last { index in
       message.byte(index) == 0x0A && message.byte(index + 1) > 0x20
     }
     if let last { kind = kind &* 31 &+ of(message.dropping(last + 1)) }
-    return reason.map { kind &* 31 &+ of($0) } ?? kind
+    return reason?.withByteText { kind &* 31 &+ cache.kind(of: $0) } ?? kind
   }
 
   /// The kind that good states store: the first words of a whole line, without those of its date.

@@ -35,6 +35,8 @@ package struct LogEvent {
   package var continuesError: Bool = false
   /// The group of the error or warning that the record reports.
   package var errorKey: ErrorGroup.Key?
+  /// Nil for an ordinary access line, which is counted by its route.
+  var knownKind: UInt64?
 
   /// That error or warning; reading it is slow.
   package var error: LoggedError? { errorKey == nil ? nil : ErrorReading(self).error }
@@ -76,8 +78,5 @@ package struct LogEvent {
   }
 
   /// The same for records that differ only in their values.
-  package var kind: UInt64 {
-    mark == .failure
-      ? LineKind.ofFailure(record.message, reason: reasons.first) : LineKind.of(record.message)
-  }
+  package var kind: UInt64 { knownKind ?? LineKind.of(record.message) }
 }

@@ -31,7 +31,6 @@ package struct TriageKnowledge: Sendable {
     Threads.detach {
       index.prepare()
       _ = ImageCatalog.builtIn
-      logAnalyzer.prepare()
     }
   }
 

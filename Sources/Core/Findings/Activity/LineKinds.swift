@@ -80,9 +80,8 @@ package struct LineKinds: Sendable {
     if slots[slot].bursts.count == 0 {
       fill(&slots[slot].first, true)
     } else if sort.isFailure {
-      var sample = slots[slot].latest.take() ?? LineSample()
-      fill(&sample, false)
-      slots[slot].latest = sample
+      if case nil = slots[slot].latest { slots[slot].latest = LineSample() }
+      slots[slot].latest?.update { sample in fill(&sample, false) }
     }
     slots[slot].add(place)
     guard sort.isFailure else { return }

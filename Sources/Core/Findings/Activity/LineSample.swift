@@ -26,6 +26,9 @@ package struct LineSample: Equatable, Sendable, Codable {
 
   package init() {}
 
+  /// Changes an optional sample in its place, without copying it.
+  mutating func update(_ change: (inout LineSample) -> Void) { change(&self) }
+
   func following(_ start: Occurrence) -> LineSample {
     var moved = self
     moved.place = place.following(start)

@@ -13,7 +13,7 @@ struct CompilerError {
     -> (message: Substring, place: Substring)?
   {
     if let error = CompilerError(line) { return (error.message, line) }
-    guard line.hasPrefix("error"), let colon = line.firstRange(of: ": "), let next,
+    guard line.hasPrefix("error"), let colon = line.range(ofBytes: ": "), let next,
       next.drop(while: \.isWhitespace).hasPrefix("--> ")
     else { return nil }
     return (line[colon.upperBound...], next)
@@ -28,7 +28,7 @@ struct CompilerError {
     position = text[end...].dropFirst(isBracketed ? 2 : 1)
     let numbers = position.prefix { $0.isNumber || $0 == ":" || $0 == "," }
     let rest = position[numbers.endIndex...]
-    guard numbers.first?.isNumber == true, !path.contains(" ") else { return nil }
+    guard numbers.first?.isNumber == true, !path.holds(" ") else { return nil }
     if let lead = ["): error ", " - error "].first(where: rest.hasPrefix) {
       // MSBuild ends the line with the project's file.
       let reason = rest.dropFirst(lead.count)

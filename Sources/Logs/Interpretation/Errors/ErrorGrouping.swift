@@ -28,7 +28,14 @@ struct ErrorGrouping: Sendable {
       return nil
     }
     let role: UInt64 = event.role == .error ? 1 : event.role == .warning ? 2 : 3
-    let words = FNV.combine(Self.hashOfError(in: event), role)
+    // The kind of a short plain message has all of its words; only a frame's line may still differ.
+    let isShort =
+      !isLong && record.fields.isEmpty && (1...LineKind.maxBytes).contains(record.message.count)
+    let kind =
+      isShort && record.level != nil && event.role != .suspicious
+      ? FNV.combine(event.kind, role) : nil
+    if let kind, let key = known[kind] { return key }
+    var words = FNV.combine(Self.hashOfError(in: event), role)
     if let key = known[words] { return key }
     if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
     let key = Self.level(of: event, rules).flatMap { level -> ErrorGroup.Key? in
@@ -37,6 +44,7 @@ struct ErrorGrouping: Sendable {
       guard error.text.contains(where: \.isLetter), !reading.isFragment(of: record) else {
         return nil
       }
+      if let kind, error.frame == nil { words = kind }
       let place = FNV.hash((error.frame?.place ?? "").utf8)
       return ErrorGroup.Key(
         hash: FNV.combine(LineKind.of(error.text), place), isWarning: level == .warning)

@@ -46,13 +46,12 @@ struct ErrorReading {
   private init(lines: [Substring]) {
     let chain = Self.pythonChain(lines) ?? Self.chain(lines)
     let index = chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? 0
-    let traces = (chain.isEmpty ? [0] : chain).lazy.compactMap { index in
+    let trace = (chain.isEmpty ? [0] : chain).firstResult { index in
       StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
     }
-    let trace = traces.first
     var (type, message) = Self.parts(
       of: chain.isEmpty ? trace?.error[...] ?? lines[0] : lines[index])
-    if message.isEmpty || message.last == ":" || type == nil && !message.contains(" ") {
+    if message.isEmpty || message.last == ":" || type == nil && !message.holds(" ") {
       // The line only announces the reason, which may follow an excerpt of the source.
       let rest = lines[(index + 1)...].lazy.map(\.trimmingBlanks).filter { !$0.isEmpty }
       let told = Array(rest.prefix { !$0.hasPrefix("at ") && !$0.hasPrefix("File \"") })
@@ -105,10 +104,10 @@ struct ErrorReading {
   /// Splits `KeyError: 'x'`; a line that does not begin with the name of an exception has no type.
   private static func parts(of line: Substring) -> (type: String?, message: String) {
     let text = StackTrace.bare(withoutHeader(line))
-    let name = text.prefix(120).prefix { $0.isLetter || $0.isNumber || "._$\\".contains($0) }
+    let name = text.bounded(to: 120).prefix { $0.isLetter || $0.isNumber || "._$\\".contains($0) }
     var rest = text[name.endIndex...]
     // Node writes a code after the type: `Error [ERR_REQUIRE_ESM]: …`.
-    if rest.hasPrefix(" ["), let end = rest.prefix(60).firstRange(of: "]:") {
+    if rest.hasPrefix(" ["), let end = rest.prefix(60).range(ofBytes: "]:") {
       rest = rest[end.lowerBound...].dropFirst()
     }
     let type = name.split(separator: ".").last ?? ""
@@ -124,21 +123,21 @@ struct ErrorReading {
 
   /// Drops what a logger wrote around a message, where the record's reader has left it.
   private static func withoutHeader(_ line: Substring) -> Substring {
-    var text = line.prefix(4000)
-    let front = text.prefix(200)
-    if front.holds(" --- ["), let end = front.firstRange(of: " : ") {
+    var text = line.bounded(to: 4000)
+    let front = text.bounded(to: 200)
+    if front.holds(" --- ["), let end = front.range(ofBytes: " : ") {
       // Spring names the process, the thread and the logger.
       text = text[end.upperBound...]
-    } else if front.holds(" ERROR ["), let level = front.firstRange(of: " ERROR ["),
-      let end = front[level.upperBound...].firstRange(of: "] ")
+    } else if let level = front.range(ofBytes: " ERROR ["),
+      let end = front[level.upperBound...].range(ofBytes: "] ")
     {
       text = text[end.upperBound...]
     }
-    if text.holds(#""stack":"#), let fields = text.firstRange(of: #" {""#) {
+    if text.holds(#""stack":"#), let fields = text.range(ofBytes: #" {""#) {
       text = text[..<fields.lowerBound]
     }
     // nginx ends each error with the values of its request.
-    if text.holds(", server: "), let values = text.firstRange(of: ", client: ") {
+    if text.holds(", server: "), let values = text.range(ofBytes: ", client: ") {
       text = text[..<values.lowerBound]
     }
     return text.drop { $0 == " " || $0 == "|" }

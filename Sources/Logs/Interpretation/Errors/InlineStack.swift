@@ -1,6 +1,6 @@
 extension String {
   /// How the frames of PHP, Java, Node, .NET and Go begin where a logger has escaped the line breaks.
-  private static let inlineStackStarts: [String] = [
+  private static let inlineStackStarts: [StaticString] = [
     #"\nStack trace:"#, " Stack trace: #0", #"\n#0 "#, #"\n\tat "#, #"\n    at "#, #"\n   at "#,
     #"\ngoroutine "#,
   ]
@@ -9,8 +9,8 @@ extension String {
   ///
   /// A trace that goes on to a cause ends with more than frames, so it has no such part.
   package var beforeInlineStack: Substring? {
-    guard let start = Self.inlineStackStarts.compactMap({ firstRange(of: $0)?.lowerBound }).min(),
-      !self[start...].contains("Caused by")
+    guard let start = Self.inlineStackStarts.compactMap({ range(ofBytes: $0)?.lowerBound }).min(),
+      !self[start...].holds("Caused by")
     else { return nil }
     return self[..<start]
   }

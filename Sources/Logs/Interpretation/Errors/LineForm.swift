@@ -16,7 +16,7 @@ package struct LineForm {
   package init(_ line: Substring) {
     let rest = line.drop(while: \.isWhitespace)
     let isIndented = rest.startIndex != line.startIndex
-    let lower = rest.prefix(200).lowercased()
+    let lower = rest.bounded(to: 200).lowercased()
     isFrame =
       isIndented && Self.isFrame(rest) || rest.hasPrefix("--- End of")
       || rest.hasPrefix("goroutine ") || rest.holds(".go:") && rest.holds(" +0x")
@@ -51,7 +51,7 @@ package struct LineForm {
   /// `(TillMissing)`.
   private static func isRubyException(_ rest: Substring) -> Bool {
     if rest.holds(".rb:"), rest.holds(":in "), rest.last == ")" { return rest.holds(" (") }
-    guard rest.holds("::"), let position = rest.firstRange(of: "::") else { return false }
+    guard let position = rest.range(ofBytes: "::") else { return false }
     let names = rest.prefix { !$0.isWhitespace }
     return rest.first?.isUppercase == true && names.last == ":"
       && position.upperBound < names.endIndex
@@ -72,7 +72,7 @@ package struct LineForm {
   ///
   /// A level is written in capitals, or a mark follows it. `Error` and `Fatal` begin real errors too.
   package static func beginsAsProse(_ text: Substring) -> Bool {
-    let words = text.prefix(200).split(separator: " ", maxSplits: 1)
+    let words = text.bounded(to: 200).split(separator: " ", maxSplits: 1)
     guard words.count == 2, ["Alert", "Critical", "Panic", "Severe", "Warning"].contains(words[0]),
       words[1].first?.isLowercase == true
     else { return false }

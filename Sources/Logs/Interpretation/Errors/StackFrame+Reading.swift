@@ -11,7 +11,7 @@ extension StackFrame {
   ]
 
   /// Parts of the paths at which runtimes and package managers keep code.
-  private static let libraryFolders = [
+  private static let libraryFolders: [StaticString] = [
     "/lib/python", "site-packages/", "dist-packages/", "node_modules/", "/vendor/", "/gems/",
     "/lib/ruby/", "/usr/local/go/", "/usr/lib/", "/usr/share/", "/pkg/mod/", "/rustc/",
     "/cargo/registry/", "/.cargo/", "/usr/local/bin/", "/toolchains/",
@@ -30,21 +30,23 @@ extension StackFrame {
 
   /// Whether the frame belongs to a runtime or a dependency.
   package var isOfLibrary: Bool {
-    path.contains("@v") || Self.libraryFolders.contains { path.contains($0) }
+    path.holds("@v") || Self.libraryFolders.contains { path.holds($0) }
       || Self.libraryPrefixes.contains(where: path.hasPrefix)
   }
 
   /// Reads the frame that a line of a log consists of or ends with; nil for any other line.
   package init?(_ logged: Substring) {
-    let text = logged.prefix(Self.maxLineLength).trimming(while: \.isWhitespace)
+    guard logged.utf8.contains(where: \.isDigit) else { return nil }
+    let text = logged.bounded(to: Self.maxLineLength).trimming(while: \.isWhitespace)
     let readers = [
       Self.python, Self.afterAt, Self.php, Self.rust, Self.compiler, Self.requiredRuby,
       Self.atStart,
     ]
-    guard let (path, rest) = readers.lazy.compactMap({ $0(text) }).first,
+    guard let (path, rest) = readers.firstResult({ read in read(text) }),
       let number = Int(rest.prefix(9).prefix(while: \.isNumber)), number > 0,
-      let ending = path.split(separator: ".").dropFirst().last,
-      Self.fileEndings.contains(String(ending)), !path.contains(where: ":<>".contains)
+      let dot = path.dropFirst().lastIndex(of: "."),
+      Self.fileEndings.contains(String(path[dot...].dropFirst())),
+      !path.holds(":"), !path.holds("<"), !path.holds(">")
     else { return nil }
     self.init(path: String(path), line: number)
   }
@@ -52,8 +54,8 @@ extension StackFrame {
   /// A path, and the text that begins with its line number.
   private typealias Place = (path: Substring, rest: Substring)
 
-  private static func split(_ text: Substring, at separator: String) -> Place? {
-    text.firstRange(of: separator).map { (text[..<$0.lowerBound], text[$0.upperBound...]) }
+  private static func split(_ text: Substring, at separator: StaticString) -> Place? {
+    text.range(ofBytes: separator).map { (text[..<$0.lowerBound], text[$0.upperBound...]) }
   }
 
   /// Reads `File "/app/shop.py", line 9, in index`.
@@ -73,7 +75,7 @@ extension StackFrame {
     }
     guard let (path, rest) = split(text[open...].dropFirst().trimmingPrefix("file://"), at: ":")
     else { return nil }
-    guard text[..<open].last != " ", !path.contains("/") else { return (path, rest) }
+    guard text[..<open].last != " ", !path.holds("/") else { return (path, rest) }
     // A class loader or a module may stand before the package: `java.base/java.util.List.of`.
     let method = text[..<open].dropFirst(3).split(separator: "/").last ?? ""
     return ((method.split(separator: ".").dropLast(2) + [path]).joined(separator: "/")[...], rest)
@@ -81,7 +83,7 @@ extension StackFrame {
 
   /// Reads `#0 /app/a.php(7): open()`, `… in /app/a.php:7` and `… in /app/a.php on line 7`.
   private static func php(_ text: Substring) -> Place? {
-    guard text.contains(".php") else { return nil }
+    guard text.holds(".php") else { return nil }
     if text.hasPrefix("#") { return split(text, at: " ").flatMap { split($0.rest, at: "(") } }
     guard let start = text.ranges(of: " in /").last else { return nil }
     let place = text[start.lowerBound...].dropFirst(4)
@@ -90,7 +92,7 @@ extension StackFrame {
 
   /// `thread 'main' panicked at src/main.rs:4:5:`, and before Rust 1.73 with the message between.
   private static func rust(_ text: Substring) -> Place? {
-    guard text.contains(" panicked at ") else { return nil }
+    guard text.holds(" panicked at ") else { return nil }
     return text.split(separator: " ").last.flatMap { split($0, at: ":") }
   }
 
@@ -109,14 +111,14 @@ extension StackFrame {
   /// Reads `/a.go:8 +0x1d`, `from a.rb:3:in 'f'`, `psql:/a.sql:1: ERROR` and `/a.sh: line 4: …`.
   private static func atStart(_ text: Substring) -> Place? {
     let place = text.trimmingPrefix("from ").trimmingPrefix("psql:").trimmingPrefix("file://")
-    guard let (path, rest) = split(place, at: ":"), !path.contains(" ") else { return nil }
+    guard let (path, rest) = split(place, at: ":"), !path.holds(" ") else { return nil }
     if path.hasSuffix(".sh") { return (path, rest.trimmingPrefix(" line").trimmingPrefix(" ")) }
     let more = rest.drop(while: \.isNumber)
     // Many loggers begin each line with its place, so what follows the number decides.
     let isFrame =
       more.isEmpty || more.hasPrefix(" +0x") || more.hasPrefix(":in ")
       || path.hasSuffix(".sql") && more.hasPrefix(": ERROR")
-      || path.hasSuffix(".rb") && more.contains("syntax error")
+      || path.hasSuffix(".rb") && more.holds("syntax error")
     return isFrame ? (path, rest) : nil
   }
 }

@@ -93,8 +93,9 @@ extension StackTrace {
       let next = lines.dropFirst(index + 1).prefix(2)
       let isQuoted =
         frame.path.hasSuffix(".py") || next.dropFirst().first?.trimmingBlanks.first == "^"
-      if isQuoted, let text = next.first, !text.contains("File \""), !text.hasPrefix("Traceback") {
-        frame.text = text.trimmingBlanks.isEmpty ? nil : text.trimmingBlanks
+      if isQuoted, let text = next.first, !text.holds("File \""), !text.hasPrefix("Traceback") {
+        let source = text.trimmingBlanks
+        frame.text = source.isEmpty ? nil : source
       }
       return frame
     }
@@ -103,7 +104,7 @@ extension StackTrace {
   /// Whether a line has the form of the last line of a Python traceback: `shop.NoTill: closed`.
   static func endsTraceback(_ message: Substring) -> Bool {
     let name = message.prefix { $0.isLetter || $0.isNumber || "._".contains($0) }
-    return (name.split(separator: ".").last?.first?.isUppercase == true || name.contains("."))
+    return (name.split(separator: ".").last?.first?.isUppercase == true || name.holds("."))
       && name.contains(where: \.isLowercase) && message[name.endIndex...].first ?? ":" == ":"
   }
 
@@ -118,22 +119,22 @@ extension StackTrace {
     var text = message.trimming(while: \.isWhitespace)
     for lead: StaticString in [
       "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "[cause]: ", "PHP ",
-    ] where text.holds(lead) {
+    ] {
       text =
-        text.prefix(100).firstRange(of: lead.description).map { text[$0.upperBound...] } ?? text
+        text.bounded(to: 100).range(ofBytes: lead).map { text[$0.upperBound...] } ?? text
     }
-    if text.hasPrefix("Exception in thread \""), let end = text.firstRange(of: "\" ") {
+    if text.hasPrefix("Exception in thread \""), let end = text.range(ofBytes: "\" ") {
       text = text[end.upperBound...]
     }
     // Go's HTTP server outlives the panic of a handler, and names the client.
-    if text.holds("panic serving "), let start = text.prefix(100).firstRange(of: "panic serving "),
-      let end = text[start.upperBound...].firstRange(of: ": ")
+    if let start = text.bounded(to: 100).range(ofBytes: "panic serving "),
+      let end = text[start.upperBound...].range(ofBytes: ": ")
     {
       text = "panic: " + text[end.upperBound...]
     }
     if let frame = StackFrame(text), let place = text.ranges(of: frame.path).last {
       let (before, after) = (text[..<place.lowerBound], text[place.upperBound...])
-      let rest = after.dropFirst().firstRange(of: ": ").map { after[$0.upperBound...] }
+      let rest = after.dropFirst().range(ofBytes: ": ").map { after[$0.upperBound...] }
       text = before.hasSuffix(" in ") ? before.dropLast(4) : rest ?? text
       // Ruby names the type last: `divided by 0 (ZeroDivisionError)`.
       if frame.path.hasSuffix(".rb"), text.last == ")", let open = text.ranges(of: " (").last {

@@ -21,6 +21,8 @@ struct WorkWords {
 
   /// An open hash table, because `Dictionary` would hash each word a second time.
   private var slots: [(hash: UInt64, meaning: Meaning?)] = Array(repeating: (0, nil), count: 4096)
+  /// The pairs of letters with which a word begins; they rule out most others without a hash.
+  private var isStart: [Bool] = Array(repeating: false, count: 32 * 32)
 
   private init(column: String) {
     let rows = BuiltInPatterns.table("work-words")
@@ -42,10 +44,20 @@ struct WorkWords {
   private mutating func add(_ word: String, _ meaning: Meaning?) {
     let (index, hash) = word.withByteText(slot)
     slots[index] = (hash, meaning)
+    let letters = Array(word.utf8.filter(\.isAlphanumeric))
+    isStart[letters.withUnsafeBytes { Self.start(of: ByteText($0)) }] = true
   }
 
   subscript(word: ByteText) -> Meaning? {
-    word.count > 32 ? nil : slots[slot(of: word).index].meaning
+    guard word.count <= 32 else { return nil }
+    if word.byte(0).isLetter, word.byte(1).isAlphanumeric, !isStart[Self.start(of: word)] {
+      return nil
+    }
+    return slots[slot(of: word).index].meaning
+  }
+
+  private static func start(of word: ByteText) -> Int {
+    Int(word.byte(0) & 31) * 32 + Int(word.byte(1) & 31)
   }
 
   private func slot(of word: ByteText) -> (index: Int, hash: UInt64) {
@@ -107,29 +119,16 @@ extension ByteText {
   }
 
   /// The offset of the first word that is an HTTP method in capitals.
-  ///
-  /// Every record is searched, and the compiler makes slow code of a range test on vectors.
   var startOfMethod: Int? {
-    var start = 0
-    while start < count {
-      if let word = word(start) {
-        // A capital has the bit 0x40, and not 0x20. Three in a row can begin at six of eight bytes.
-        let capitals = word & ~(word &<< 1) & 0x4040_4040_4040_4040
-        let runs = capitals & (capitals &>> 8) & (capitals &>> 16)
-        guard runs != 0 else {
-          start &+= 6
-          continue
-        }
-        start &+= runs.trailingZeroBitCount / 8
-      }
+    firstIndex(reach: 2) { bytes in
+      // A capital has the bit 0x40, and not 0x20; a method has at least three.
+      let (first, second, third) = (bytes.vector(), bytes.vector(at: 1), bytes.vector(at: 2))
+      let bits = first & second & third & 0x40 | (first | second | third) & 0x20
+      return bits .== ByteVector(repeating: 0x40)
+    } passes: { start in
+      guard byte(start).isUpper, !byte(start - 1).isAlphanumeric else { return false }
       let end = end(from: start) { $0.isUpper }
-      if end > start, !byte(start - 1).isAlphanumeric, !byte(end).isAlphanumeric,
-        self[start..<end].isMethod
-      {
-        return start
-      }
-      start = end + 1
+      return !byte(end).isAlphanumeric && self[start..<end].isMethod
     }
-    return nil
   }
 }

@@ -9,8 +9,8 @@ extension Activity {
   package mutating func take(_ event: LogEvent, signatures: @autoclosure () -> [String] = []) {
     addRecord(
       source: event.source, line: event.line, time: event.time, level: event.record.level?.rank)
-    take(event, work: lines.isSmall ? nil : event.work, number: records)
     let place = event.place(records)
+    take(event, work: lines.isSmall ? nil : event.work, number: place.record)
     if let key = event.errorKey, !lines.isSmall {
       addError(key, at: place) { event.errorGroup(key) }
     }

@@ -20,9 +20,6 @@ package struct LogAnalyzer: Sendable {
     }
   }
 
-  /// Builds the classifier now, instead of at the first unknown error.
-  package func prepare() { _ = similarity.value }
-
   package func analysis(of service: LogAnalysis.Service, _ activity: Activity) -> LogAnalysis {
     let products = library.productNames(ofService: service.name, images: service.images)
     let classifier = LineClassifier(
