@@ -43,8 +43,8 @@ extension Activity {
     package var source: String { first.source }
     package var isHarmless: Bool { first.isHarmless }
 
-    /// Only trouble and starts tell the story of an outage; of ordinary lines the ends are enough.
-    private var maxBursts: Int { role == .ordinary ? 2 : 16 }
+    /// Trouble and starts tell the story of an outage; ordinary lines only show that work arrived.
+    private var maxBursts: Int { role == .ordinary ? 8 : 16 }
 
     mutating func add(_ place: Occurrence) {
       addGap(until: place.time)
