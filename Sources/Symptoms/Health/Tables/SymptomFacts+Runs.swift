@@ -13,19 +13,20 @@ extension SymptomFacts {
   /// Whether it came only once the service, or else the stack around it, had been told to stop.
   var isOfShutdown: Bool {
     guard let stop = stack.stopRequests[service.name], symptom.kind == .line,
-      symptom.persistence == .attempt
+      symptom.persistence == .attempt, symptom.level < .fatal, !isKnown || symptom.isAboutPeer
     else { return false }
     let period = 0...HealthPolicy.shutdownPeriod
     if symptom.first.record >= stop.record {
-      return period.contains(log.end.seconds(since: stop) ?? 0) && log.lastBanner ?? 0 < stop.record
+      // The next run may fail at once, so nothing may have started and the shutdown must go on.
+      return period.contains(log.end.seconds(since: stop) ?? 0) && ordinarySince > 0
+        && symptom.group?.error.frame == nil
+        && !service.activity.kinds.contains { $0.role == .ready && $0.end > stop.record }
     }
     // People also stop a stack because of an error, so it must follow the stop of another service.
     let isBrief =
       stop.record - symptom.first.record < HealthPolicy.longSeries
       && symptom.first.record - (log.ready?.record ?? 0) > HealthPolicy.longSeries
-    guard let time = symptom.first.time ?? (isBrief ? stop.time : nil),
-      !isKnown || symptom.isAboutPeer
-    else { return false }
+    guard let time = symptom.first.time ?? (isBrief ? stop.time : nil) else { return false }
     return stack.stopRequests.contains { name, other in
       name != service.name && period.contains(seconds(from: other.time, to: time) ?? -1)
     }

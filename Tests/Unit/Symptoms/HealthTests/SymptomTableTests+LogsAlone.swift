@@ -132,8 +132,12 @@ extension SymptomTableTests {
       "the stack was stopped because of the errors", stoppedClient,
       database.logs(.stopRequest, at: [105]), at: 105, .current, "repeats"),
     Case(
-      "an error of its own stop", piped.logs(.stopRequest, at: [99]).logs(.error, at: [100]),
-      at: 100, .background, "during-shutdown"),
+      "an error of its own stop",
+      piped.logs(.stopRequest, at: [99]).logs(.error, at: [100]).logs(.work, at: [101]), at: 101,
+      .background, "during-shutdown"),
+    Case(
+      "one that may be of the next run", piped.logs(.stopRequest, at: [99]).logs(.error, at: [100]),
+      at: 100, .current, "ends-excerpt"),
   ]
 
   /// It passes a probe every three seconds.
