@@ -7,19 +7,19 @@ package import JSON
 package struct KeyPermissions {
   package static let path: String = "/v1/users/own-info"
 
-  /// Nil where the server names no role, or a built-in one, which reads everything.
-  private var permissions: [JSONValue]?
+  /// Nil where the server names no role.
+  private let permissions: [JSONValue]?
+  private let hasBuiltInRole: Bool
 
   package init(_ response: JSONValue?) {
     let roles: [JSONValue] = response?["roles"]?.elements ?? []
     let builtIn: [String?] = ["root", "admin", "viewer", "read-only"]
-    guard !roles.isEmpty, !roles.contains(where: { builtIn.contains($0["name"]?.string) }) else {
-      return
-    }
-    permissions = roles.flatMap { $0["permissions"]?.elements ?? [] }
+    hasBuiltInRole = roles.contains { builtIn.contains($0["name"]?.string) }
+    permissions = roles.isEmpty ? nil : roles.flatMap { $0["permissions"]?.elements ?? [] }
   }
 
-  package var seesCluster: Bool { readsAll("cluster") && readsAll("nodes") }
+  package var seesCluster: Bool { hasBuiltInRole || readsAll("cluster") && readsAll("nodes") }
+  var seesSchema: Bool { hasBuiltInRole || readsAll("collections") }
 
   /// Whether the key may read all `collections`, `tenants` or `aliases` of a collection.
   ///

@@ -51,7 +51,7 @@ package struct IndexTest {
   private func isSchemaFiltered() throws(TestResult.Reason) -> Bool {
     guard node.bearer != nil else { return false }
     guard node.secondsLeft > 0 else { throw .tooSlow }
-    return !KeyPermissions(try? node.get(KeyPermissions.path)).readsAll("collections")
+    return !KeyPermissions(try? node.get(KeyPermissions.path)).seesSchema
   }
 }
 

@@ -43,12 +43,12 @@ package final class VersionLedger: Sendable {
 
   /// Adds what is known of a page's objects; one that may have been left out is pending since ever.
   func addHistories(to page: inout [ObjectVersions]) {
-    guard let first = page.first, let last = page.last else { return }
+    guard let first = page.first, let ids = Self.ids(of: page) else { return }
     let (known, keys) = (state.withLock { $0 }, page.map(Self.key))
     var (entries, isPartial) = ([UInt64: Entry](), known.isPartial)
     let wanted = Set(keys)
     for part in known.parts[first.partition.displayName] ?? []
-    where part.ids.overlaps(first.id...last.id) {
+    where part.ids.overlaps(ids) {
       let text: String? = read(part.number)
       if text == nil { isPartial = true }
       for (key, entry) in Self.entries(in: text) where wanted.contains(key) { entries[key] = entry }
@@ -85,8 +85,8 @@ package final class VersionLedger: Sendable {
       guard entry != object.history else { continue }
       part += "\(Self.key(object)) \(entry.written) \(entry.original) \(entry.pending)\n"
     }
-    guard !part.isEmpty, let first = objects.first, let last = objects.last else { return }
-    part = "\(first.id)/\(last.id)/\(first.partition.displayName)\n" + part
+    guard !part.isEmpty, let first = objects.first, let ids = Self.ids(of: objects) else { return }
+    part = "\(ids.lowerBound)/\(ids.upperBound)/\(first.partition.displayName)\n" + part
     do {
       try state.withLock { state in
         try store(state.partCount + 1, part)
@@ -120,6 +120,11 @@ package final class VersionLedger: Sendable {
       guard times.count == 3, let key = UInt64(fields[0]) else { return nil }
       return (key, Entry(written: times[0], original: times[1], pending: times[2]))
     }
+  }
+
+  private static func ids(of objects: [ObjectVersions]) -> ClosedRange<String>? {
+    guard let low = objects.map(\.id).min(), let high = objects.map(\.id).max() else { return nil }
+    return low...high
   }
 
   private static func key(_ object: ObjectVersions) -> UInt64 {

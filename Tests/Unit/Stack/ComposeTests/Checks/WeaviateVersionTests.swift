@@ -1,3 +1,5 @@
+import Findings
+import ComposeFile
 import ComposeChecks
 @testable import WeaviateTriage
 import StackModel
@@ -25,5 +27,28 @@ import Testing
   func backPortsCount(_ tag: String, _ hasIt: Bool) throws {
     let version = try #require(WeaviateVersion(tag: tag))
     #expect(WeaviateCutOff.gossipFallback.isReached(by: version) == hasIt)
+  }
+
+  @Test(arguments: [
+    (WeaviateCutOff.validatedAddresses, "1.32.14", "1.32.15"),
+    (.gossipedDataPort, "1.31", "1.32.0"),
+    (.periodicRejoin, "1.35.14", "1.35.15"),
+  ])
+  func eachChangeBeginsWithItsRelease(change: WeaviateCutOff, before: String, first: String) {
+    #expect(
+      [before, first].compactMap(WeaviateVersion.init).map(change.isReached) == [false, true])
+  }
+
+  @Test(arguments: [
+    ("1.25.11", 1, nil), ("1.25.12", 1, "1.25.20"), ("1.25.20", 1, nil), ("1.25.0", 3, "1.25.1"),
+    ("1.34.0", 3, "1.34.1"), ("1.34.1", 3, nil), ("1.34", 3, nil),
+  ])
+  func aFaultyReleaseNamesTheOneThatRepairsIt(tag: String, nodes: Int, repaired: String?) {
+    let text: String = NodesText(version: tag, count: nodes).text
+    let project = ComposeProject(files: ["c.yaml"]) { $0 == "c.yaml" ? Array(text.utf8) : nil }
+    let named: [String] = CheckList.all.findings(in: project).all.flatMap {
+      $0.values["fixed"] ?? []
+    }
+    #expect(named.first == repaired)
   }
 }

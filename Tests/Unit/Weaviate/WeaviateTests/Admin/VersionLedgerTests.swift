@@ -98,12 +98,12 @@ private final class Rounds: Sendable {
         }
       }
     }
-    for numbers in [[1, 2], [3, 4], [6, 7], [8, 9]] { try ledger.announce(page(numbers)) }
+    for numbers in [[1, 2], [4, 3], [6, 7], [8, 9]] { try ledger.announce(page(numbers)) }
     try ledger.announce(page([5], of: "Other"))
-    var asked = page([4, 5, 6])
+    var asked = page([6, 5, 4])
     ledger.addHistories(to: &asked)
     let numbers: [Int] = read.withLock { $0 }
-    #expect(asked.map(\.history.pending) == [4, 0, 6] && numbers == [2, 3])
+    #expect(asked.map(\.history.pending) == [6, 0, 4] && numbers == [2, 3])
   }
 
   @Test func aCopyWithoutALedgerIsUndecided() throws {
