@@ -1,4 +1,4 @@
-import StackModel
+@testable import StackModel
 import Foundation
 import TestSupport
 import Testing
