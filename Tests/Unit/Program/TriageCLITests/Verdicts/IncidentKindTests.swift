@@ -191,6 +191,17 @@ import Testing
     #expect(try log.told() == told)
   }
 
+  @Test(arguments: [true, false]) func aStallIsKeptBetweenTwoLulls(stalls: Bool) throws {
+    var log = Log()
+    for second in [0..<20, 100..<400, 500..<520].joined() {
+      let task = "INFO Task mail.send[\(second)]"
+      log.add("worker-1", at: second, task + " received")
+      if stalls, (300..<360).contains(second) { continue }
+      log.add("worker-1", at: second, task + " succeeded in 0.1s: None")
+    }
+    #expect(try log.told() == (stalls ? ["worker was stalled"] : []))
+  }
+
   @Test(arguments: [true, false]) func aWorkerStallsOnlyWhileJobsArrive(arrive: Bool) throws {
     var log = Log()
     for second in stride(from: 0, to: 200, by: 2) {
