@@ -154,8 +154,9 @@ struct OutageOnset {
     let likeliest = found.sorted { ($1.kind.role, $0.burst.count) > ($0.kind.role, $1.burst.count) }
     return likeliest.prefix(OutagePolicy.maxLines).compactMap { service, kind, burst in
       guard let symptom = read(kind, burst, service.name),
-        // A program that starts warns about many things.
+        // A program that starts warns about many things; a proxy warns once of a server that is down.
         symptom.level >= .error || symptom.isSeries && !outage.restarted.contains(service.name)
+          || service.isProxy && symptom.isAboutPeer
       else { return nil }
       var evidence = service.line(kind, at: burst.first).evidence
       evidence.text = symptom.text

@@ -247,6 +247,7 @@ import Testing
   @Test(arguments: [
     ("nights-weaviate/weaviate-2", "FAULTY  weaviate is slow", "collection Article"),
     ("nights-2/cron-1", "FAULTY  backup is stalled", "another run holds"),
+    ("nights/links-2", "RECOVERED", "is DOWN, reason: Layer4"),
     ("nights-2/caddy-2", "HEALTHY", "An interruption"),
   ])
   func aRecordedNightIsToldByItsOwnFacts(night: String, start: String, fact: String) {
