@@ -44,7 +44,7 @@ enum RestartLoop {
   /// The record with which the last of several runs begins, however few they are.
   static func lastStart(of activity: Activity) -> Int? {
     (activity.readyLines + activity.suspects).filter {
-      $0.count > 1 && $0.level < .error && isBanner($0)
+      $0.count > 1 && $0.recordLevel < .error && isBanner($0)
     }.map(\.last)
       .min()
   }

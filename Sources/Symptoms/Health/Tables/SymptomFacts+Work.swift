@@ -74,7 +74,11 @@ extension SymptomFacts {
   }
 
   var looksLikeCrash: Bool {
-    (symptom.isException || symptom.level == .fatal && !symptom.isAboutClient) && isError
+    let goesOnLogging = service.symptoms.contains { other in
+      other.isOnlyWorded && other.count(after: symptom.last.record) >= HealthPolicy.lastRecords
+    }
+    return !goesOnLogging
+      && (symptom.isException || symptom.level == .fatal && !symptom.isAboutClient) && isError
       && isWithoutWorkSince && !service.endsWithWork
   }
 

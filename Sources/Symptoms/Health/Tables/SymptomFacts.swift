@@ -36,9 +36,8 @@ struct SymptomFacts {
   /// Whether it shows no fault even in an excerpt: a harmless line, or an old unknown one.
   var isWeak: Bool {
     if symptom.isRoutine || symptom.level == .note { return true }
-    guard !isKnown else { return false }
-    let isOnlyWorded = !symptom.hasLevel && !symptom.isException
-    return isOnlyWorded ? !isNearEnd || successesSince > 0 : !isNearEnd && log.ready != nil
+    if symptom.isOnlyWorded { return !isNearEnd || successesSince > 0 }
+    return !isKnown && !isNearEnd && log.ready != nil
   }
 
   /// Whether it is a warning, unless a rule knows it as a reason why a program never gets ready.

@@ -112,6 +112,9 @@ package struct Symptom: Equatable, Sendable {
 
   var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
+  /// Whether only its words make it an error, which they also do in `parity error corrected`.
+  var isOnlyWorded: Bool { !hasLevel && !isException && failureClass == nil }
+
   /// Whether the reason lies in another service or on the way there.
   var isAboutPeer: Bool { kind == .failedRequests || failureClass?.isAboutPeer == true }
 

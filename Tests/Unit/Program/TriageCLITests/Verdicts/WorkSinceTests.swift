@@ -68,6 +68,12 @@ import Testing
     #expect(report.hasPrefix("HEALTHY") == isWell)
   }
 
+  @Test(arguments: [(1, true), (8, false)])
+  func aProgramThatGoesOnLoggingHasNotDied(lines: Int, hasDied: Bool) throws {
+    let later = Array(repeating: "a failed coin was counted again", count: lines)
+    #expect(try Self.isFaulty(["FATAL the drawer is jammed"] + later) == hasDied)
+  }
+
   @Test(arguments: [(2, true), (50, false)])
   func oneFailureAfterMuchOfTheSameWorkIsStray(successes: Int, isFault: Bool) throws {
     #expect(
