@@ -170,6 +170,12 @@ package struct LogAnalysis: Sendable {
     }
     if line.isGivenUp { symptom.kind = .gaveUp }
     symptom.group = activity.errors.all.first { $0.key == line.candidate.errorKey }
+    // `tillError: null` is an empty field; the name of an exception begins with a capital.
+    if let error = symptom.group?.error, error.type?.first?.isLowercase == true,
+      line.messageText.hasSuffix("Error: null"), line.recordLevel == .unknown
+    {
+      symptom.level = .note
+    }
     symptom.failureClass = line.knownClass
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason

@@ -37,7 +37,7 @@ import Testing
   @Test(arguments: [
     ("tillError: null", false), ("tile 7 is missing", false), ("tillError: jammed", true),
   ])
-  func onlyWhatTheListCallsAnErrorDecides(line: String, isError: Bool) throws {
+  func anEmptyFieldOrAMildWordIsNoFault(line: String, isError: Bool) throws {
     let report = try Self.report(Self.requests("/a", 200) + [line, line, line])
     #expect(report.hasPrefix("HEALTHY") != isError, "\(report)")
   }
@@ -49,9 +49,9 @@ import Testing
     #expect(report.contains("has logged an error lately: ") == isNoted)
   }
 
-  @Test func theErrorOfAFailedRequestGoesBeforeOneOfTheStart() throws {
+  @Test func theErrorOfAFailedRequestGoesBeforeAnUnknownOneOfTheStart() throws {
     let lines =
-      ["Failed to load the plugin: No module named 'extras'"] + Self.requests("/b", 200, 2)
+      ["ERROR: failed to load the plugin 'extras': bad luck"] + Self.requests("/b", 200, 2)
       + ["ERROR: the drawer is jammed", "one", "two", "three", "four"] + Self.requests("/a", 500)
     #expect(try Self.report(lines).hasPrefix("FAULTY  app: GET /a fails with the drawer is jammed"))
   }
