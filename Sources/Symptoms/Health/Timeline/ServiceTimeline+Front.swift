@@ -17,7 +17,12 @@ extension ServiceTimeline {
   ///
   /// Two sites may have the same routes, so it must be a proxy or a caller, or have as many requests.
   package func passesRequests(to server: ServiceTimeline) -> Bool {
-    let (own, others) = (requestsByRoute, server.requestsByRoute)
+    var (own, others) = (requestsByRoute, server.requestsByRoute)
+    // A proxy may pass `GET /api/items` on as `GET /items`.
+    for (route, count) in own where isProxy {
+      let parts = route.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
+      if parts.count == 3 { own["\(parts[0])/\(parts[2])", default: 0] += count }
+    }
     let shared = others.map { route, count in min(count, own[route] ?? 0) }.reduce(0, +)
     return (isProxy || dependencies.contains(server.name) || own == others)
       && 10 * shared > 9 * others.values.reduce(0, +)

@@ -103,6 +103,16 @@ import Testing
     #expect(report.contains("60 requests in shop") != isPassedOn)
   }
 
+  @Test(arguments: [("/api/items", true), ("/api/carts", false)])
+  func aProxyMayTakeAPrefixOff(path: String, isPassedOn: Bool) throws {
+    var log = Log()
+    for second in 0..<60 {
+      log.request(path, to: "proxy-1", at: second)
+      log.request("/items", at: second)
+    }
+    #expect(try log.report("--format", "markdown").contains("60 requests in api") != isPassedOn)
+  }
+
   @Test(arguments: [[2], [1, 2, 3]]) func onlyAFaultOfOneReplicaNamesIt(broken: [Int]) throws {
     var log = Log()
     for second in 0..<300 {
