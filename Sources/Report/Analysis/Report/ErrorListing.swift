@@ -82,6 +82,10 @@ struct ErrorListing {
       && failed.contains { $0.openFailures?.last.record ?? 0 >= group.last.record }
       && entry.isTolerated
     let isUsualAtStart = service.cluster != nil || judged?.0.failureClass?.isAboutPeer == true
+    // Redis writes its banner at the level of a warning.
+    let isBanner =
+      entry.isWarning && status == .minor && judged?.0.failureClass == nil
+      && group.last.record < service.log.firstReady?.record ?? 0
     let isOfOutage = health.past.contains { incident in
       incident.outage?.countsRequests == true
         && incident.outage?.overlaps(group.last.time, nil, within: HealthPolicy.sameEvent) == true
@@ -90,7 +94,7 @@ struct ErrorListing {
       entry.status = .current
     } else if health.services[service.name]?.incident == nil, !isOfOutage,
       health.services[service.name]?.status.state != .unknown || isUsualAtStart,
-      status == .startup || isUsualAtStart && Self.isOnlyAround(starts, group)
+      status == .startup || isBanner || isUsualAtStart && Self.isOnlyAround(starts, group)
     {
       entry.status = .startup
     }
