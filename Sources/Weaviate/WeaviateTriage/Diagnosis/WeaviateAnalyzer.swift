@@ -87,7 +87,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       evidence.project, inspections: inspections, responses: responses, logged: logged)
     let nonMembers = otherProjects.union(
       choice.otherServices + inspections.filter(\.isOneOff).map(\.service))
-    var findings = logged
+    // All denials are one kind of line, so those of a survey must not end those of a client's work.
+    let isWorkDenied: Bool = logged.contains("weaviate/auth/denied")
+    var findings =
+      isWorkDenied
+      ? FindingSet(logged.all.filter { $0.id != "weaviate/auth/survey-denied" }) : logged
     // These checks draw conclusions from missing lines, so they need the whole log.
     if evidence.selection == nil {
       findings.merge(FindingSet(LogChecks.findings(in: logged, logs: logs, leavingOut: nonMembers)))

@@ -105,6 +105,7 @@ import Testing
         #"{"action":"authorize","level":"error","msg":"authorization denied","user":"ann","#
           + #""perm":"\#(second < 40 ? "read_cluster" : later)"}"#)
     }
+    stack.log("node", at: 75, #"{"level":"info","msg":"compacting"}"#)
     #expect(try (stack.verdict() == "FAULTY") == isFault)
     #expect(try Self.firstCause(stack) == (isFault ? "weaviate/permission-missing" : nil))
   }
@@ -127,6 +128,12 @@ import Testing
   func aRestartedNodeIsAloneOnlyWhileItRuns(end: Int, isAlone: Bool) throws {
     var stack = MadeStack()
     for node in ["one", "two"] { stack.add(node, image: "\(Self.image):1.32.5") }
+    stack.files["compose.yaml"] = """
+      services:
+        one: {image: '\(Self.image):1.32.5'}
+        two: {image: '\(Self.image):1.32.5', environment: {CLUSTER_JOIN: one}}
+
+      """
     stack.log("two", at: 5, #"{"action":"raft","level":"info","msg":"entering leader state"}"#)
     stack.log("one", at: 10, #"{"hasState":true,"level":"info","msg":"raft init"}"#)
     let line =
@@ -151,7 +158,7 @@ import Testing
     for second in 30...60 {
       stack.log("api", at: second, "ERROR [SSL: WRONG_VERSION_NUMBER] wrong version number")
     }
-    #expect(try stack.report().contains("http://node:8080") == isEdited)
+    #expect(try stack.report().contains("the fix writes http") == isEdited)
   }
 
   @Test(arguments: [true, false])
