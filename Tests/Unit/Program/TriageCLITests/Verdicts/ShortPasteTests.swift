@@ -94,8 +94,8 @@ import Testing
     #expect(report.prefix { $0 != "\n" }.contains("day.db") == isBlamed)
   }
 
-  @Test func aRepeatedErrorIsNoBanner() throws {
-    let error = "error: open /boot/day.db: permission denied"
+  @Test func aLineWithTheLevelOfAnErrorIsNoBanner() throws {
+    let error = "[ERROR] open /boot/day.db: permission denied"
     let report = try Self.report(error, "counting", error, "error: the drawer is jammed")
     #expect(report.prefix { $0 != "\n" }.contains("day.db"))
   }
