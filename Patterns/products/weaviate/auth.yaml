@@ -63,7 +63,6 @@ rules:
     where:
       action: '^authorize$'
       user: '{user:rest}'
-    unless: [read_cluster, read_nodes, read_replicate, read_tenants]
     proves: The named user has no permission to do this.
     proves-not: That it should be allowed.
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go @v1.32.5
@@ -81,6 +80,8 @@ rules:
       perm: ['^read_cluster$', '^read_nodes$', '^read_replicate$', '^read_tenants$']
     proves: A caller asked for the nodes, the leader or all shards, as monitors and logtriage do.
     proves-not: That any work failed. A client that needs the answer logs its own error.
+    also:
+      - weaviate/auth/denied
     source: weaviate/weaviate usecases/auth/authorization/rbac/authorizer.go @v1.39.0
     examples:
       match:

@@ -87,11 +87,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
       evidence.project, inspections: inspections, responses: responses, logged: logged)
     let nonMembers = otherProjects.union(
       choice.otherServices + inspections.filter(\.isOneOff).map(\.service))
-    // All denials are one kind of line, so those of a survey must not end those of a client's work.
-    let isWorkDenied: Bool = logged.contains("weaviate/auth/denied")
-    var findings =
-      isWorkDenied
-      ? FindingSet(logged.all.filter { $0.id != "weaviate/auth/survey-denied" }) : logged
+    // All denials are one kind of line, which is a survey's only if none is of a client's work.
+    let denials: [String] = ["weaviate/auth/denied", "weaviate/auth/survey-denied"]
+    let counts: [Int] = denials.map { id in logged.all(id).map(\.count).reduce(0, +) }
+    let refuted: String = counts[0] > counts[1] ? denials[1] : denials[0]
+    var findings = FindingSet(logged.all.filter { $0.id != refuted })
     // These checks draw conclusions from missing lines, so they need the whole log.
     if evidence.selection == nil {
       findings.merge(FindingSet(LogChecks.findings(in: logged, logs: logs, leavingOut: nonMembers)))
