@@ -28,11 +28,6 @@ package struct JUnitRenderer: Sendable {
             problem.id, "<failure \(message) type=\"\(problem.level.rawValue)\">\(text)</failure>"))
       }
     }
-    if failures == 0, report.assessment.verdict == .faulty {
-      failures = 1
-      let message = HTMLText.escaped(Answer(report).headline)
-      cases.append(testCase("verdict/faulty", "<failure message=\"\(message)\" type=\"error\"/>"))
-    }
     cases += report.assessment.ruledOut.map { testCase($0.id, "") }
     if cases.isEmpty { cases = [testCase("verdict/\(report.assessment.verdict.rawValue)", "")] }
     return """

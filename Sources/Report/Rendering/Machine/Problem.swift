@@ -10,6 +10,8 @@ struct Problem {
     case error, warning, note
   }
 
+  static let verdictID: String = "verdict/faulty"
+
   var id: String
   var title: String
   var text: String
@@ -19,11 +21,14 @@ struct Problem {
   var properties: KeyValuePairs<String, JSONOutput>
   /// The lines of the user's files that its error is about.
   var places: [Place] = []
+  /// Log lines that belong to no finding.
+  var lines: [Evidence] = []
 
   /// Where it was seen, the strongest evidence first.
   var locations: [(evidence: Evidence, isCompose: Bool)] {
     evidence.flatMap { group in group.samples.map { ($0, group.kind == .compose) } }
       + places.map { (Evidence(source: $0.file, line: $0.line, text: $0.text), true) }
+      + lines.map { ($0, false) }
   }
 }
 
@@ -50,11 +55,20 @@ extension TriageReport {
         text: $0.evidence.text, level: .note, subjects: [.service($0.service)], evidence: [],
         properties: ["kind": "place"], places: $0.places)
     }
-    return causes + unexplained
+    let isUntold = assessment.verdict == .faulty && causes.allSatisfy { $0.level == .note }
+    return causes + unexplained + (isUntold ? [faultWithoutCause] : [])
       + assessment.risks.map { risk in
         Problem(
           id: risk.id, title: risk.explanation, text: risk.explanation, level: .note, subjects: [],
           evidence: risk.evidence.compactMap { byID[$0] }, properties: ["kind": "risk"])
       }
+  }
+
+  /// The verdict itself, so that a pipeline shows a fault that no likely cause explains.
+  private var faultWithoutCause: Problem {
+    let headline = Answer(self).headline
+    return Problem(
+      id: Problem.verdictID, title: headline, text: headline, level: .error, subjects: [],
+      evidence: [], properties: ["kind": "verdict"], lines: decisive.map(\.evidence))
   }
 }

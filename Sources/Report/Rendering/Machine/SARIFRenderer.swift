@@ -16,7 +16,8 @@ package struct SARIFRenderer: Sendable {
 
   /// Returns the log as indented JSON, ending with a line break.
   package func render(_ report: TriageReport) -> String {
-    let problems = report.problems
+    // GitHub refuses a whole file for one result without a location; the run has the verdict too.
+    let problems = report.problems.filter { $0.id != Problem.verdictID || !$0.locations.isEmpty }
     let rules = problems.distinct(by: \.id)
     return JSONOutput.members([
       "$schema": .string("https://json.schemastore.org/sarif-2.1.0.json"),

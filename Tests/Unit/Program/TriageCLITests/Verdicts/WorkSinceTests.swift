@@ -56,10 +56,10 @@ import Testing
     #expect(try Self.report(lines).hasPrefix("FAULTY  app: GET /a fails with the drawer is jammed"))
   }
 
-  @Test(arguments: [500, 200])
-  func aFaultWithoutACauseFailsInJUnit(status: Int) throws {
-    let report = try Self.report(Self.requests("/a", status), format: "junit")
-    #expect(report.contains("<failure ") == (status == 500))
+  @Test(arguments: [500, 200], ["junit", "sarif", "github"])
+  func aFaultWithoutACauseReachesAPipeline(status: Int, format: String) throws {
+    let report = try Self.report(Self.requests("/a", status), format: format)
+    #expect(report.contains("GET /a") == (status == 500), "\(report)")
   }
 
   @Test(arguments: [("10.0.0.1:4000 [404]: GET /a.php -", true), ("open /a.php:", false)])
