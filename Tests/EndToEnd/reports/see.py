@@ -87,7 +87,7 @@ def checks(path: pathlib.Path) -> Iterator[tuple[str, str | None]]:
         quote = (fault.get("outage") or {}).get("line")
     else:
         # An event of the engine is no log line, and `view` has its own words for it.
-        first = re.search(r"(?m)^  (?:Logged at )?(?!events\.jsonl)\S+:\d+(?: \(([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
+        first = re.search(r"(?m)^  (?:Logged at )?(?!events\.jsonl)\S+:\d+(?: \((?:at least )?([\d,]+) times.*)?\n(?: +\| (.*)|(?! +\d+ \|))", re.split(r"\n(?:FAULTY|UNKNOWN)", text)[0])
         quote = first and (first[2] or error_in_headline(text))
         if first and first[1]:
             counted = int(first[1].replace(",", ""))
