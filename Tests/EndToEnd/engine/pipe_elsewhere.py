@@ -59,6 +59,8 @@ def two_faults() -> None:
             terminal.expect("HEALTHY")
             project.run("mv app/url app/gone")
             terminal.expect("FAULTY +worker")
+            # The verdict can come before the engine has seen the exit, and until then `start` does nothing.
+            project.run("docker compose ps --status exited | grep worker", timeout=120)
             project.run("mv app/gone app/url && docker compose start worker")
             # The verdict is drawn again below each new line, so only another fault would be wrong.
             headlines = re.findall(r"FAULTY [^\x1b]*", terminal.expect("RECOVERED"))
