@@ -109,6 +109,13 @@ final class RecordAssembler {
       if container.isInterrupted { finish(container, body) }
       return false
     }
+    // A logger may indent a whole traceback, which has then ended with its indented exception.
+    if container.trace == .python, !container.isInterrupted {
+      let pending = container.bytes.text
+      let last = pending.dropping(
+        pending.skippingBlanks(from: (pending.lastIndex(of: 0x0A) ?? -1) + 1))
+      if TraceRules.opening(last) == .exception { return false }
+    }
     container.deferred.append((text.withBytes { Array($0) }, origin))
     container.deferredInRow += 1
     return true

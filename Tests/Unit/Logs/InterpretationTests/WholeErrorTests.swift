@@ -51,6 +51,14 @@ import Testing
     #expect(shown.map(\.text).joined(separator: "\n") == wanted.joined(separator: "\n"))
   }
 
+  @Test func anIndentedTracebackTakesNoLinesOfTheNextError() {
+    let error = [
+      "2026-01-01 10:00:00 ERROR no price", "    Traceback (most recent call last):",
+      "      File \"a.py\", line 1, in f", "    KeyError: 'to'",
+    ].joined(separator: "\n")
+    #expect(Self.events([error, error]).map(\.text) == [error, error])
+  }
+
   @Test(arguments: [("MIIEvQIBADANBgkqhkiG9w0B", false), ("cannot read the key", true)])
   func onlyRowsOfAKeyAreHidden(line: String, isKept: Bool) {
     let interpreter = TextInterpreter()
