@@ -1,10 +1,10 @@
 import Basics
 import BuiltInPatterns
-package import LogStream
+import LogStream
 import YAML
 
 /// Reads whole words of failure; it is stricter than the keywords, and too slow for every record.
-package enum Complaints {
+enum Complaints {
   /// The level that the words of a line suggest; nil if they do not complain.
   ///
   /// A debug line and a counter such as `failed=0` do not complain.
@@ -20,11 +20,9 @@ package enum Complaints {
   }
 
   /// The gravest level that a message names near the start of a line, as `app: fatal error:` does.
-  package static func namedLevel(in message: String) -> Level? {
+  static func namedLevel(in message: String) -> Level? {
     let lines = message.utf8.split(separator: 0x0A).map(Substring.init)
-    return lines.compactMap { line in
-      namedLevel(inLine: line).flatMap { LineForm(line).isFrame ? nil : $0 }
-    }.max()
+    return lines.filter { !LineForm.isFrame(line: $0) }.compactMap(namedLevel(inLine:)).max()
   }
 
   private static func namedLevel(inLine line: Substring) -> Level? {

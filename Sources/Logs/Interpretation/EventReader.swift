@@ -47,17 +47,24 @@ package struct EventReader: Sendable {
     let hasTrace = event.record.level == nil && TraceRules.hasTrace(record.text)
     event.continuesError =
       lastError.isOpen && (hasTrace && !lastError.hasTrace || Self.isDetail(record.message))
-    event.role = Self.role(of: event, hasTrace: hasTrace, bySignatures: matcher.severity)
+    if let severity = matcher.severity, severity >= .warning, !event.continuesError {
+      event.levelOfSignatures = severity == .warning ? .warning : .error
+    }
+    (event.role, event.level) = (Self.statedRole(of: event, hasTrace: hasTrace), event.recordLevel)
     if event.mark == .failure {
       event.knownKind = LineKind.ofFailure(
         record.message, reason: event.reasons.first, cache: &kinds)
     } else if !event.isAccessLine {
       event.knownKind = kinds.kind(of: record.message)
     }
-    if event.role.isTrouble { event.errorKey = grouping.key(of: event, rules: matcher.index) }
     if !record.text.isEmpty {
       lastError.isOpen = event.role == .error || event.continuesError
       lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil
+    }
+    guard event.role.isTrouble else { return event }
+    (event.level, event.errorKey) = grouping.reading(of: event, rules: matcher.index)
+    if event.errorKey != nil || event.role != .suspicious {
+      event.role = event.level == .warning ? .warning : .error
     }
     return event
   }
@@ -77,16 +84,15 @@ package struct EventReader: Sendable {
     (record.text, record.message, record.fields) = (text, text, RecordFields())
   }
 
-  private static func role(of event: LogEvent, hasTrace: Bool, bySignatures severity: Severity?)
-    -> LogEvent.Role
-  {
+  /// The role by what is quick to read; `LevelTable` has the last word on trouble.
+  private static func statedRole(of event: LogEvent, hasTrace: Bool) -> LogEvent.Role {
     // A report counts errors as the log names them, even those that a rule calls harmless.
     if let level = event.record.level, level >= .warning {
       return level == .warning ? .warning : .error
     }
     if hasTrace, !event.continuesError { return .error }
-    if let severity, severity >= .warning, !event.continuesError {
-      return severity == .warning ? .warning : .error
+    if event.levelOfSignatures >= .warning {
+      return event.levelOfSignatures == .warning ? .warning : .error
     }
     guard let mark = event.mark, !event.isAccessLine else { return .ordinary }
     return mark == .failure ? .suspicious : mark == .ready ? .ready : .start

@@ -8,7 +8,7 @@ package import Rules
 package struct LogEvent {
   package enum Role: String, Sendable {
     case error, warning
-    /// The record has a word of failure, but no level or rule makes it an error or a warning.
+    /// The record has a word of failure, but is no error or warning of its own.
     case suspicious
     case ready, start, ordinary
 
@@ -29,6 +29,10 @@ package struct LogEvent {
   /// Whether the message itself has a keyword of failure, and not only the header or a field.
   package var isFailureInMessage: Bool = false
   package var role: Role = .ordinary
+  /// How severe the record is, by `LevelTable`.
+  package var level: LineLevel = .unknown
+  /// The level that the matching signatures give it.
+  var levelOfSignatures: LineLevel = .unknown
   /// The request or job whose end the record reports.
   package var work: Work?
   /// Whether the record belongs to the error before it, as PostgreSQL's `STATEMENT:` does.
@@ -71,6 +75,12 @@ package struct LogEvent {
 
   /// Whether the record has a level below `warning` and no reason of a failure.
   package var isNote: Bool { record.level ?? .warning < .warning && reasons.isEmpty }
+
+  /// The level of its header; some servers write the reason of their end at that of a note.
+  package var recordLevel: LineLevel { LineLevel(record.level) ?? (isNote ? .quiet : .unknown) }
+
+  /// Whether the record reports a request with a status of 4xx.
+  var isRefusal: Bool { (400..<500).contains(work?.status ?? 0) }
 
   /// Whether the record only reports a request, whatever words its path has.
   package var isAccessLine: Bool {

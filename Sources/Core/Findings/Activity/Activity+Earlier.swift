@@ -25,7 +25,7 @@ extension Activity {
         for (key, old) in zip(table.keys, table.values) {
           var kind = Kind(sort: old.role.sort, role: old.role, key: key, bursts: old.bursts)
           (kind.first.source, kind.first.isHarmless) = (old.source, old.isHarmless)
-          kind.first.level = [.error: .error, .warning: .warning][old.role] ?? .unknown
+          kind.first.recordLevel = [.error: .error, .warning: .warning][old.role] ?? .unknown
           kind.first.excerpt = Excerpt(written: old.text, message: old.text)
           kind.first.place = old.bursts.kept.first?.first ?? kind.first.place
           kind.end = old.bursts.kept.last?.last.record ?? 0
@@ -52,7 +52,7 @@ extension Activity {
 
       var sample: LineSample {
         var sample = LineSample()
-        (sample.source, sample.level, sample.isHarmless) = (source, loudness, isHarmless)
+        (sample.source, sample.recordLevel, sample.isHarmless) = (source, loudness, isHarmless)
         (sample.signatures, sample.frame) = (signatures, innermostFrame)
         sample.place = Occurrence(record: first, line: line, time: time)
         sample.excerpt = Excerpt(written: written, message: said, lineOffsets: lineOffsets)
@@ -77,11 +77,8 @@ extension Activity {
     fileprivate var requests: LastRequests?
   }
 
-  /// Joins the stores of a part of version 2; the functions read what it did not store from a message.
-  package init(
-    _ old: EarlierLines?, log: ServiceLog?, hash: (String) -> UInt64,
-    namedLevel: (String) -> LineLevel?
-  ) {
+  /// Joins the stores of a part of version 2; `hash` gives the kind of a message.
+  package init(_ old: EarlierLines?, log: ServiceLog?, hash: (String) -> UInt64) {
     self = old?.counts?.counts ?? Activity()
     extent = Extent(log: log ?? extent.log, records: old?.records ?? 0, exits: old?.ends ?? [])
     guard let old, extent.isPlausible else { return }
@@ -105,18 +102,22 @@ extension Activity {
     }
     let ready = (old.ready ?? []).map { kind(.ready, hash($0.said), $0) }
     let starts = (old.activity ?? []).map { kind(.start, hash($0.said), $0) }
-    for var kind in counted + failures.values + ready + starts {
-      if kind.role.isTrouble, kind.first.level == .unknown {
-        kind.first.namedLevel = namedLevel(kind.text)
-      }
-      lines.restore(kind)
-    }
+    for kind in counted + failures.values + ready + starts { lines.restore(kind) }
     for entry in old.occurrences ?? [] {
       guard let key = failures[entry.shape]?.key, let record = entry.record else { continue }
       let place = Occurrence(record: record, line: 0, time: entry.time)
       lines.recent.append(LineKinds.Failure(key: key, place: place))
     }
     lines.tail = (old.tail ?? []).map(\.sample)
+  }
+
+  /// Lets `complete` add to each sample of a failure what such a part did not store.
+  package mutating func completeFailures(_ complete: (inout LineSample) -> Void) {
+    for var kind in lines.kinds(of: [.failure]) {
+      complete(&kind.first)
+      kind.latest?.update(complete)
+      lines.restore(kind)
+    }
   }
 }
 

@@ -1,5 +1,5 @@
 extension Activity {
-  /// What a line is, as far as its level and keywords tell while the log is read.
+  /// The role of the event of a line.
   package enum LineRole: Int, Comparable, Sendable, Codable {
     case error
     case warning

@@ -11,8 +11,10 @@ package enum LineLevel: Int, Codable, Comparable, Sendable {
 package struct LineSample: Equatable, Sendable, Codable {
   package var source: String = ""
   package var place: Occurrence = Occurrence(record: 0, line: 0, time: nil)
+  /// The level of its event, and that of its header.
   package var level: LineLevel = .unknown
-  /// The level that its words name where `level` is unknown; only the first of a kind has it.
+  package var recordLevel: LineLevel = .unknown
+  /// The level that its words name where its header has none; only the first of a kind has it.
   package var namedLevel: LineLevel?
   /// The group of the error or warning that it reports; parts of earlier releases lack it.
   package var errorKey: ErrorGroup.Key?

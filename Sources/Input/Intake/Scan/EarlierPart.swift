@@ -1,6 +1,7 @@
 import Failures
 import Findings
 import Interpretation
+import LogStream
 
 /// A part of version 2, which had a store each for time spans, failures and unexplained lines.
 struct EarlierPart: Decodable {
@@ -49,10 +50,7 @@ struct EarlierPart: Decodable {
     var all: [String: Activity] = [:]
     for name in Set(spans.map(\.log.service)).union((failures ?? [:]).keys) {
       let span = spans.first { $0.log.service == name }
-      all[name] = Activity(failures?[name], log: span?.log, hash: LineKind.of) { message in
-        LineLevel(Complaints.namedLevel(in: message))
-          ?? (message.split(separator: "\n").contains { LineForm($0).isException } ? .error : nil)
-      }
+      all[name] = Activity(failures?[name], log: span?.log, hash: LineKind.of)
       if let intervals = span?.intervals { all[name]?.intervals = intervals }
     }
     let unmatched = loose.map { Unexplained(container: $0.key, signatures: [], lines: $0.value) }
@@ -66,5 +64,14 @@ struct EarlierPart: Decodable {
       }
     }
     return all
+  }
+
+  /// Reads the event of a sample, of which only the message and the header's level were stored.
+  static func interpret(_ sample: inout LineSample, by interpreter: TextInterpreter) {
+    let stated = Level.allCases.last { LineLevel($0) ?? .quiet == sample.recordLevel }
+    (sample.level, sample.namedLevel) = sample.excerpt.words.message.withByteText { text in
+      let event = interpreter.event(of: text) { $0.level = stated }
+      return (event.level, LineLevel(event.namedLevel))
+    }
   }
 }

@@ -1,6 +1,7 @@
 package import Findings
 package import Basics
 import Essentials
+import Interpretation
 package import Rules
 
 /// The file that `scan` writes and `merge` reads: log parts and input errors.
@@ -52,11 +53,18 @@ package struct PartFile: Codable {
 
   /// The parts as values that merge.
   package func logs(_ index: RuleIndex) -> [LogPart] {
-    parts.map { coded in
+    let interpreter = version == 2 ? TextInterpreter(index) : nil
+    return parts.map { coded in
       var part = LogPart(coded.name, offset: coded.offset, index)
       part.files = coded.files
       part.matcher = coded.matcher.matcher(index)
-      part.activities = coded.activities ?? [:]
+      part.activities = (coded.activities ?? [:]).mapValues { stored in
+        var activity = stored
+        if let interpreter {
+          activity.completeFailures { EarlierPart.interpret(&$0, by: interpreter) }
+        }
+        return activity
+      }
       return part
     }
   }

@@ -3,11 +3,14 @@ import Findings
 import LogStream
 import Rules
 
-/// Decides which records report an error or a warning, and to which group each belongs.
+/// Reads the level of a record that may report trouble, and the group to which it belongs.
 ///
 /// Reading an error is too slow for every record, so records of the same words share one reading.
 struct ErrorGrouping: Sendable {
-  private var known: [UInt64: ErrorGroup.Key?] = [:]
+  /// The key is nil for a record that is no error or warning of its own.
+  typealias Reading = (level: LineLevel, key: ErrorGroup.Key?)
+
+  private var known: [UInt64: Reading] = [:]
 
   private static let maxKnown = 1024
   /// How the names of the fields with a reason or a trace begin.
@@ -15,71 +18,50 @@ struct ErrorGrouping: Sendable {
     "err", "exc", "Exc", "stack", "traceback", "@x", "reason", "cause", "attr", "details",
   ]
 
-  mutating func key(of event: LogEvent, rules: RuleIndex) -> ErrorGroup.Key? {
+  mutating func reading(of event: LogEvent, rules: RuleIndex) -> Reading {
     let record = event.record
     let isLong = record.text.firstIndex(of: 0x0A) != nil
-    guard isLong || !event.continuesError,
-      isLong || event.role != .suspicious || !event.isNote
-    else { return nil }
     // The line of a request has a level by its status, and is listed under its route.
-    if event.work?.status != nil, !isLong, event.reasons.isEmpty, !record.fields.isEmpty,
-      record.message.withBytes(Keywords.mark) != .failure
-    {
-      return nil
-    }
-    let role: UInt64 = event.role == .error ? 1 : event.role == .warning ? 2 : 3
+    let isOnlyRequest =
+      event.work?.status != nil && !isLong && event.reasons.isEmpty && !record.fields.isEmpty
+      && record.message.withBytes(Keywords.mark) != .failure
+    let hasGroup = !isOnlyRequest && (isLong || !event.continuesError)
+    let context = Self.hashOfContext(of: event, hasGroup: hasGroup)
     // The kind of a short plain message has all of its words; only a frame's line may still differ.
     let isShort =
-      !isLong && record.fields.isEmpty && (1...LineKind.maxBytes).contains(record.message.count)
-    let kind =
-      isShort && record.level != nil && event.role != .suspicious
-      ? FNV.combine(event.kind, role) : nil
-    if let kind, let key = known[kind] { return key }
-    var words = FNV.combine(Self.hashOfError(in: event), role)
-    if let key = known[words] { return key }
+      !isLong && (record.fields.isEmpty || event.isNote && event.role == .suspicious)
+      && (1...LineKind.maxBytes).contains(record.message.count)
+    let kind = isShort && record.level != nil ? FNV.combine(event.kind, context) : nil
+    if let kind, let reading = known[kind] { return reading }
+    var words = FNV.combine(Self.hashOfError(in: event), context)
+    if let reading = known[words] { return reading }
     if known.count == Self.maxKnown { known.removeAll(keepingCapacity: true) }
-    let key = Self.level(of: event, rules).flatMap { level -> ErrorGroup.Key? in
-      let reading = ErrorReading(event)
-      let error = reading.error
-      guard error.text.contains(where: \.isLetter), !reading.isFragment(of: record) else {
-        return nil
-      }
-      if let kind, error.frame == nil { words = kind }
-      let place = FNV.hash((error.frame?.place ?? "").utf8)
-      return ErrorGroup.Key(
-        hash: FNV.combine(LineKind.of(error.text), place), isWarning: level == .warning)
+    var reading: Reading = (LevelTable.level(of: event, rules: rules), nil)
+    let found = hasGroup && reading.level >= .warning ? ErrorReading(event) : nil
+    if let found, found.error.text.contains(where: \.isLetter), !found.isFragment(of: record) {
+      let place = FNV.hash((found.error.frame?.place ?? "").utf8)
+      reading.key = ErrorGroup.Key(
+        hash: FNV.combine(LineKind.of(found.error.text), place),
+        isWarning: reading.level == .warning)
     }
-    known[words] = .some(key)
-    return key
+    if let kind, found?.error.frame == nil { words = kind }
+    known[words] = reading
+    return reading
   }
 
-  /// Whether a record is an error or a warning: by its role, or else by its form and its words.
-  private static func level(of event: LogEvent, _ rules: RuleIndex) -> Level? {
-    let record = event.record
-    guard event.role == .suspicious else { return event.role == .error ? .error : .warning }
-    if TraceRules.hasTrace(record.text) || record.text.contains("  File \"") {
-      return event.isNote ? .warning : .error
+  /// Hashes what a reading depends on beside the words.
+  private static func hashOfContext(of event: LogEvent, hasGroup: Bool) -> UInt64 {
+    var hash = UInt64(event.recordLevel.rawValue * 8 + event.levelOfSignatures.rawValue)
+    for flag in [event.role == .error, event.isHarmless, event.isRefusal, hasGroup] {
+      hash = hash * 2 + (flag ? 1 : 0)
     }
-    guard !event.isHarmless, !event.isNote else { return nil }
-    if TraceRules.opening(record.message.firstLine) != .none { return .error }
-    if let level = event.namedLevel { return level }
-    let text = record.text.string(limit: 2000)
-    // Python's warnings, and Django's line for a status 404, have no level.
-    if text.holds("Warning: ") && text.holds(".py:") || text.hasPrefix("Not Found: /") {
-      return .warning
-    }
-    let level = Complaints.level(of: text)
-    if level == .error { return level }
-    let isKnown = rules.messageRules(matching: text).contains {
-      $0.role == .failure || $0.role == .givenUp
-    }
-    return isKnown ? .error : level
+    return hash
   }
 
   /// Hashes what the error is read from; the name of a user in another field must not make it new.
   private static func hashOfError(in event: LogEvent) -> UInt64 {
     let record = event.record
-    guard event.role != .suspicious, !record.message.isEmpty else {
+    guard event.role != .suspicious || event.isNote, !record.message.isEmpty else {
       return hashOfWords(record.text)
     }
     var hash = hashOfWords(record.message)

@@ -15,14 +15,8 @@ package struct LineForm {
 
   package init(_ line: Substring) {
     let rest = line.drop(while: \.isWhitespace)
-    let isIndented = rest.startIndex != line.startIndex
     let lower = rest.bounded(to: 200).lowercased()
-    isFrame =
-      isIndented && Self.isFrame(rest) || rest.hasPrefix("--- End of")
-      || rest.hasPrefix("goroutine ") || rest.holds(".go:") && rest.holds(" +0x")
-      || rest.hasPrefix("#") && rest.dropFirst().first?.isNumber == true
-      || rest.last == ")" && rest.holds("(0x")
-      || Self.isSourceLocation(rest)
+    isFrame = Self.isFrame(line: line)
     endsWithColon = rest.last { !$0.isWhitespace } == ":"
     let name = rest.prefix { $0.isLetter || $0.isNumber || "._$".contains($0) }
     let next = rest[name.endIndex...].first
@@ -32,6 +26,15 @@ package struct LineForm {
     isReason =
       isException || rest.hasPrefix("--->")
       || Self.reasonWords.contains(where: lower.holds)
+  }
+
+  static func isFrame(line: Substring) -> Bool {
+    let rest = line.drop(while: \.isWhitespace)
+    return rest.startIndex != line.startIndex && isFrame(rest) || rest.hasPrefix("--- End of")
+      || rest.hasPrefix("goroutine ") || rest.holds(".go:") && rest.holds(" +0x")
+      || rest.hasPrefix("#") && rest.dropFirst().first?.isNumber == true
+      || rest.last == ")" && rest.holds("(0x")
+      || isSourceLocation(rest)
   }
 
   /// Whether a line is only a source location: `/shop/main.go:7:`, or Ruby's form with `:in`.

@@ -11,6 +11,10 @@ package final class RuleIndex: Sendable {
     package var rule: Rule
     package var template: Template
     package var match: LooseMatch
+
+    /// Whether the wording is long enough to count in the log of another product.
+    package var isLong: Bool { template.letterCount >= 18 }
+    package var holdsForAnyProduct: Bool { (rule.isGeneral || isLong) && !template.leavesReason }
   }
 
   /// Sorted by id; a signature's number is its index here.

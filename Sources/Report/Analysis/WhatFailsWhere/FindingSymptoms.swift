@@ -77,7 +77,6 @@ struct FindingSymptoms {
     symptom.isEnded =
       isEnded(finding) || isOfReplaced && symptom.persistence != .stored
     for index in indexes {
-      timeline.symptoms[index].level = max(timeline.symptoms[index].level, level)
       if symptom.isIgnored { timeline.symptoms[index].isIgnored = true }
       if symptom.isEnded { timeline.symptoms[index].isEnded = true }
       if isState(finding) { timeline.symptoms[index].persistence = symptom.persistence }

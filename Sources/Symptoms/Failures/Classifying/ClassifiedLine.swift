@@ -1,5 +1,4 @@
 import Findings
-import Health
 import Interpretation
 import Redaction
 import Rules
@@ -51,10 +50,9 @@ struct ClassifiedLine: Sendable {
   var reportsFailure = true
   /// Whether it has no failure keyword, no known message and no level.
   var isPlain = false
-  /// The severity from the record's level or a level word: 0, 1 (warning), 3 (error) or 5 (fatal).
-  var level = 0.0
-  var isError: Bool { level >= 3 }
-  var isFatal: Bool { level >= 5 }
+  /// The level that the header or a word of the record states; it ranks the line.
+  var statedLevel = LineLevel.unknown
+  var statesError: Bool { statedLevel >= .error }
   /// Whether it reports an exit or a failure without the reason.
   var isSummary = false
   /// Whether a supervisor or runtime reports that the program is dead.
@@ -63,17 +61,6 @@ struct ClassifiedLine: Sendable {
   var isFrame = false
   /// Whether it introduces a reason in the next line.
   var endsWithColon = false
-
-  /// The level of its event; where that has none, a rule that knows the line as a failure gives one.
-  var symptomLevel: Symptom.Level {
-    switch candidate.level {
-    case .fatal: .fatal
-    case .error: .error
-    case .warning: .warning
-    case .unknown, .quiet:
-      quality < .knownMessage ? .note : recordLevel == .quiet ? .warning : .error
-    }
-  }
 
   /// The message as a symptom has it.
   var text: String {

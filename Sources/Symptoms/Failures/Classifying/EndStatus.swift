@@ -32,7 +32,8 @@ enum EndStatus {
     else { return nil }
     let meaning = meaning(of: end.status)
     let candidate = CandidateLine(
-      source: end.source, line: end.line, time: end.time, recordLevel: .unknown,
+      source: end.source, line: end.line, time: end.time, level: meaning == nil ? .unknown : .error,
+      recordLevel: .unknown,
       written: end.text, messageText: end.text, count: activity.ends.count, first: end.record,
       last: end.record, lastTime: end.time)
     return ClassifiedLine(

@@ -1,3 +1,4 @@
+import Findings
 import Interpretation
 
 /// Finds the line that says why, in a record that holds a chain of errors.
@@ -18,7 +19,7 @@ enum ErrorChain {
     else { return record }
     var lines = record
     lines[index].score = max(lines[index].score, best.score + lead)
-    lines[index].level = max(lines[index].level, best.level)
+    lines[index].statedLevel = max(lines[index].statedLevel, best.statedLevel)
     (lines[index].isFrame, lines[index].isPlain) = (false, false)
     return lines.filter { !isTracebackHeader($0) }
   }

@@ -72,8 +72,8 @@ struct LineClassifier {
     let matches = LineMatches(in: line, library: library, products: products, images: images)
     let names = NamedObjects.all(in: line)
     let named = offset == 0 || matches.mark == .failure ? candidate.namedLevel : nil
-    let level = Self.weight(of: named ?? candidate.recordLevel)
-    let isPlain = matches.mark != .failure && matches.knownLetters == 0 && level == 0
+    let level = named ?? candidate.recordLevel
+    let isPlain = matches.mark != .failure && matches.knownLetters == 0 && level < .warning
     let features = LineFeatures(
       level: level, hasFailureKeyword: matches.mark == .failure,
       classWeight: matches.classes.first?.weight ?? 0,
@@ -93,7 +93,7 @@ struct LineClassifier {
       isClear: top.map { $0.weight >= Self.minClearRatio * (next?.weight ?? 0) } ?? false,
       knownError: matches.knownError, objects: Self.distinct(matches.objects + names),
       isHarmless: matches.isHarmless, recordLevel: candidate.recordLevel,
-      reportsFailure: !isPlain || matches.mark == nil, isPlain: isPlain, level: level,
+      reportsFailure: !isPlain || matches.mark == nil, isPlain: isPlain, statedLevel: level,
       isSummary: matches.isSummary, isGivenUp: matches.isGivenUp, isFrame: form.isFrame,
       endsWithColon: form.endsWithColon)
   }
@@ -163,14 +163,5 @@ struct LineClassifier {
       result.append(name)
     }
     return Array(result.prefix(NamedObjects.maxCount))
-  }
-
-  private static func weight(of level: LineLevel) -> Double {
-    switch level {
-    case .fatal: 5
-    case .error: 3
-    case .warning: 1
-    case .quiet, .unknown: 0
-    }
   }
 }

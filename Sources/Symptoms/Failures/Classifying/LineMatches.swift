@@ -31,8 +31,6 @@ struct LineMatches {
     static let ownKnownError = 2.0
   }
 
-  /// The minimum length at which a known error of another product counts.
-  private static let minForeignLetters = 18
   /// The letters beyond the words of any program by which a wording identifies its product.
   private static let minOwnLetters = 10
 
@@ -60,7 +58,7 @@ struct LineMatches {
       if match.range.upperBound <= wrapper { continue }
       let letters = template.letterCount
       let isOwn = products.contains(rule.product)
-      let isSpecific = isOwn || letters >= Self.minForeignLetters
+      let isSpecific = isOwn || hit.isLong
       var leavesReason = template.leavesReason || match.range.upperBound <= reason
       func add(_ factor: Double, _ quality: ClassifiedLine.MatchQuality) {
         guard let failureClass = rule.failureClass else { return }

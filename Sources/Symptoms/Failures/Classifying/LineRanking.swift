@@ -81,7 +81,8 @@ struct LineRanking {
   func ranked(_ lines: [ClassifiedLine]) -> [ClassifiedLine] {
     let lines = promotingFinalNoise(lines)
     let errorRecords = Set(
-      lines.filter { $0.isError && $0.offset == 0 && !$0.isHarmless && !$0.isSummary }.map(\.first))
+      lines.filter { $0.statesError && $0.offset == 0 && !$0.isHarmless && !$0.isSummary }.map(
+        \.first))
     var colonOffsets: [Int: [Int]] = [:]
     for line in lines where line.endsWithColon {
       colonOffsets[line.first, default: []].append(line.offset)
@@ -90,7 +91,7 @@ struct LineRanking {
     let hasMessage = lines.contains { !$0.isHarmless && !$0.isFrame }
     return lines.filter { !$0.isHarmless && !($0.isFrame && hasMessage) }.map { line in
       var line = line
-      if line.isError,
+      if line.statesError,
         !(line.first - Self.maxRunGap..<line.first).contains(where: errorRecords.contains)
       {
         line.score += Weight.firstInRun
@@ -120,7 +121,7 @@ struct LineRanking {
     guard ready == 0, lines.allSatisfy({ $0.isHarmless || $0.isPlain }) else { return lines }
     return lines.map { line in
       var line = line
-      if line.isHarmless, line.isFatal, line.last == records {
+      if line.isHarmless, line.statedLevel == .fatal, line.last == records {
         (line.isHarmless, line.isClear) = (false, false)
       }
       return line
@@ -132,7 +133,7 @@ struct LineRanking {
 ///
 /// The weights come from a softmax over the lines of public reports of broken containers.
 struct LineFeatures {
-  var level: Double
+  var level: LineLevel
   var hasFailureKeyword: Bool
   /// The weight of its best class.
   var classWeight: Double
@@ -154,7 +155,7 @@ struct LineFeatures {
   private static let longMessage = 18
 
   var score: Double {
-    var score = level >= 5 ? 0.32 : level >= 3 ? 0.13 : 0
+    var score = level == .fatal ? 0.32 : level == .error ? 0.13 : 0
     if hasFailureKeyword { score += 0.86 }
     score += 1.12 * min(3, classWeight / 10) + 0.32 * min(4, Double(knownLetters) / 10)
     if knownLetters >= Self.longMessage { score -= 0.77 }

@@ -1,6 +1,6 @@
 package import Findings
 package import Interpretation
-package import LogStream
+import LogStream
 import Rules
 
 /// Counts the events of a log.
@@ -50,8 +50,8 @@ extension Activity {
     let role: LineRole =
       switch event.role {
       case .error: .error
-      // Without the level of a warning, the classifier may still find the line to be an error.
-      case .warning, .suspicious: event.level == .warning ? .warning : .suspicious
+      case .warning: .warning
+      case .suspicious: .suspicious
       case .ready, .start: .ready
       case .ordinary: .ordinary
       }
@@ -80,7 +80,7 @@ extension LineSample {
     describe(event, at: place)
     // Some write the reason into a field of its own.
     let hasReason =
-      !event.reasons.isEmpty || level == .quiet && !event.message.isEmpty
+      !event.reasons.isEmpty || recordLevel == .quiet && !event.message.isEmpty
       || event.isFailureInMessage
     excerpt.overwrite(
       line: event.firstLine, message: hasReason ? event.message : event.text,
@@ -89,15 +89,8 @@ extension LineSample {
 
   private mutating func describe(_ event: LogEvent, at place: Occurrence) {
     if source != event.source { source = event.source }
-    (self.place, level, isHarmless) = (place, event.level, event.isHarmless)
-  }
-}
-
-extension LineLevel {
-  /// Nil below the level of a warning.
-  package init?(_ level: Level?) {
-    guard let level, level >= .warning else { return nil }
-    self = level == .fatal ? .fatal : level == .error ? .error : .warning
+    (self.place, isHarmless) = (place, event.isHarmless)
+    (level, recordLevel) = (event.level, event.recordLevel)
   }
 }
 
@@ -114,9 +107,6 @@ extension LogEvent {
     record.message.hasPrefix("DETAIL:") && message.count > 7
       || record.message.hasPrefix("HINT:") && message.count > 5
   }
-
-  /// Some servers write the reason of their end at the level of a note.
-  var level: LineLevel { LineLevel(record.level) ?? (isNote ? .quiet : .unknown) }
 
   func place(_ number: Int) -> Occurrence {
     Occurrence(record: number, line: line, time: time)

@@ -8,6 +8,8 @@ package struct CandidateLine: Equatable, Sendable {
   /// 1-based.
   package var line: Int
   package var time: Timestamp?
+  /// The level of its event, and that of its header.
+  let level: LineLevel
   package var recordLevel: LineLevel
   /// Whether a signature knows it, and not as trouble.
   package var isHarmless = false
@@ -34,11 +36,6 @@ package struct CandidateLine: Equatable, Sendable {
   var isCountPartial = false
   var namedLevel: LineLevel?
   var errorKey: ErrorGroup.Key?
-
-  /// The level that its event gave it: by its header, by a level among its words, or by its group.
-  var level: LineLevel {
-    namedLevel ?? max(recordLevel, errorKey.map { $0.isWarning ? .warning : .error } ?? .quiet)
-  }
 
   /// Whether it repeats at a multiple of five seconds, as a line that a health check causes does.
   package var isSteady: Bool {
@@ -121,7 +118,8 @@ extension CandidateLine {
   init(_ sample: LineSample) {
     let (words, place) = (sample.excerpt.words, sample.place)
     self.init(
-      source: sample.source, line: place.line, time: place.time, recordLevel: sample.level,
+      source: sample.source, line: place.line, time: place.time, level: sample.level,
+      recordLevel: sample.recordLevel,
       isHarmless: sample.isHarmless, written: Self.fromMessage(words.written),
       messageText: words.message, lineOffsets: words.lineOffsets, first: place.record,
       last: place.record, lastTime: place.time, signatures: sample.signatures,

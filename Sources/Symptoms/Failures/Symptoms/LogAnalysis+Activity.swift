@@ -21,8 +21,7 @@ extension LogAnalysis {
   package func symptom(of kind: Activity.Kind, in burst: Burst) -> Symptom? {
     let lines = classifier.lines(of: CandidateLine(kind.first)).filter { !$0.isFrame }
     guard let best = lines.max(by: { $0.score < $1.score }), !best.isPlain else { return nil }
-    var symptom = Symptom(.line, best.text, in: burst)
-    symptom.level = best.symptomLevel >= .error ? .error : .warning
+    var symptom = Symptom(.line, best.text, in: burst, level: .init(kind.first.level))
     (symptom.failureClass, symptom.isException) = (best.knownClass, best.isException)
     symptom.isRoutine = kind.isHarmless || best.isHarmless
     return symptom

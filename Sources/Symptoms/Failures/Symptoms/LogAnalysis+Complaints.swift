@@ -21,7 +21,7 @@ extension LogAnalysis {
     // A warning before an error is mostly one that every start logs.
     let neighbours = others.filter {
       (1...Self.maxDistance).contains(abs($0.last - line.last)) && $0.recordLevel != .warning
-        && (hasEnded || line.isFatal || $0.isError)
+        && (hasEnded || line.statedLevel == .fatal || $0.statesError)
     }.prefix(2 * Self.maxDistance)
     // The headers of a logged request are the client's, whichever of them the files name too.
     let fields = isRequest(line.candidate.written) ? [] : [line.candidate.written]
@@ -31,7 +31,8 @@ extension LogAnalysis {
     var complaint = Complaint(
       line.messageText, context: context.distinct().filter { $0 != line.messageText },
       failureClass: isKnown ? line.failureClass : nil)
-    complaint.isFatal = hasEnded || line.isFatal && line.failureClass?.isAboutClient != true
+    complaint.isFatal =
+      hasEnded || line.statedLevel == .fatal && line.failureClass?.isAboutClient != true
     return complaint
   }
 
@@ -42,7 +43,9 @@ extension LogAnalysis {
   /// The warnings and errors since a time that blame a word or a line, each with its symptom.
   package func complaints(since start: Timestamp?) -> [(symptom: Int, complaint: Complaint)] {
     let recent = entries.indices.filter { index in
-      guard let line = entries[index].lines.first, line.level > 0 else { return false }
+      guard let line = entries[index].lines.first, line.statedLevel >= .warning else {
+        return false
+      }
       // The engine notes a start when the program has already written.
       return start.flatMap { line.lastTime?.seconds(since: $0) } ?? 0 > -1
     }

@@ -3,7 +3,6 @@ package import Health
 package import Interpretation
 import Redaction
 import Rules
-import BuiltInPatterns
 
 /// What the log of one service contributes to its timeline: symptoms, and signs of work.
 package struct LogAnalysis: Sendable {
@@ -53,7 +52,6 @@ package struct LogAnalysis: Sendable {
   package private(set) var traces: [(error: Evidence, trace: StackTrace)] = []
 
   private static let maxTraces = 24
-  private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
 
   init(_ service: Service, _ activity: Activity, _ classifier: LineClassifier) {
     (self.service, self.classifier) = (service, classifier)
@@ -73,7 +71,7 @@ package struct LogAnalysis: Sendable {
     log.work = OrdinaryWork.last(
       among: suspects.filter { $0.last > lastExit && !known.contains($0.last) },
       records: activity.records, rules: classifier.library.index)
-    let errors = lines.filter { !$0.isHarmless && ($0.isError || $0.quality >= .knownMessage) }
+    let errors = lines.filter { !$0.isHarmless && ($0.statesError || $0.quality >= .knownMessage) }
     let exits = LoggedExits(activity, log, lastError: errors.map(\.last).max() ?? 0)
     let areRunsKnown = service.isRunning != nil || exits.hasRecovered
     loop = service.hasFailed ? nil : RestartLoop.line(of: activity, isEngineKnown: areRunsKnown)
@@ -115,15 +113,7 @@ package struct LogAnalysis: Sendable {
       accessLines.contains(entry.symptom.last.record) && entry.symptom.failureClass == nil
         && entry.lines.first?.recordLevel ?? .error < .error && activity.unit != .job
     }
-    // Some servers log each 4xx as an error; the symptoms of the requests judge those.
-    let refusals = Set(
-      activity.lastRequests.all.filter { $0.status / 100 == 4 }.map(\.record))
-    for (index, entry) in entries.enumerated() where refusals.contains(entry.symptom.last.record) {
-      let isKnownError =
-        entry.symptom.failureClass != nil && entry.lines[0].candidate.level >= .error
-      if !isKnownError { entries[index].symptom.level = .warning }
-    }
-    // A server may log such an answer as an error, or warn in the record before it.
+    // A server may log a step of a protocol as an error, or warn in the record before it.
     entries.removeAll { entry in
       let reach = entry.lines.first?.recordLevel == .warning ? 1 : 0
       return (entry.symptom.recent.suffix(HealthPolicy.minRepeats) + [entry.symptom.last])
@@ -151,31 +141,11 @@ package struct LogAnalysis: Sendable {
 
   private func symptom(of line: ClassifiedLine, in activity: Activity) -> Symptom {
     var symptom = Symptom(
-      line.symptomLevel, line.text, count: line.count,
+      .init(line.candidate.level), line.text, count: line.count,
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
-    // No event knows that it is the last of a program that never served.
-    if log.signsOfLife.isEmpty, line.last == activity.records, line.candidate.level == .unknown,
-      line.score >= LineRanking.minScore
-    {
-      symptom.level = .error
-    }
-    // PostgreSQL calls each refused login fatal.
-    if log.ready != nil, line.candidate.isHarmless || line.failureClass?.isAboutClient == true {
-      symptom.level = min(symptom.level, .error)
-    }
-    // A start script that cannot go on without `chown` or the like exits.
-    if service.isRunning == true, Self.shellTools.contains(where: line.messageText.hasPrefix) {
-      symptom.level = .note
-    }
     if line.isGivenUp { symptom.kind = .gaveUp }
     symptom.group = activity.errors.all.first { $0.key == line.candidate.errorKey }
-    // `tillError: null` is an empty field; the name of an exception begins with a capital.
-    if let error = symptom.group?.error, error.type?.first?.isLowercase == true,
-      line.messageText.hasSuffix("Error: null"), line.recordLevel == .unknown
-    {
-      symptom.level = .note
-    }
     symptom.failureClass = line.knownClass
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
@@ -184,7 +154,7 @@ package struct LogAnalysis: Sendable {
       line.candidate.messageText.contains($0)
     }
     symptom.isCountPartial = line.candidate.isCountPartial && line.count > 1
-    symptom.hasLevel = line.level > 0
+    symptom.hasLevel = line.statedLevel >= .warning
     symptom.isPeriodic = line.candidate.isSteady
     symptom.betterCheck = NoisyHealthChecks.replacement(forCauseOf: symptom.text)
     return symptom

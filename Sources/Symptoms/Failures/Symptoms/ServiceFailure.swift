@@ -71,7 +71,8 @@ package struct ServiceFailure: Sendable {
       isSettled
       ? []
       : ranked.filter {
-        ($0.isError || analysis.hasEnded && $0.level == 0) && !$0.isFrame && !$0.isPlain
+        ($0.statesError || analysis.hasEnded && $0.statedLevel < .warning) && !$0.isFrame
+          && !$0.isPlain
       }.prefix(Self.maxSearched)
     for rival in rivals where rival.evidence != line.evidence {
       let known = places.first.flatMap { $0.isWrong ? $0 : nil }

@@ -83,7 +83,7 @@ struct OutageOnset {
   private static func rank(_ line: Line) -> (Int, Int, Int, Int) {
     (
       line.passesOn ? 0 : line.isAside ? 1 : 2, line.symptom.failureClass == nil ? 0 : 1,
-      line.symptom.level.rawValue, line.symptom.count
+      line.symptom.level >= .error ? 1 : 0, line.symptom.count
     )
   }
 

@@ -116,7 +116,7 @@ struct ServiceFacts {
         return decision.status == .unconfirmed && (hasDied || facts.looksLikeCrash && facts.isStuck)
       }
       let isSevere =
-        symptom.count >= HealthPolicy.minRepeats || symptom.level == .fatal
+        symptom.count >= HealthPolicy.minRepeats || facts.isFatal
         || symptom.rejectsSetting
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
         || facts.looksLikeCrash
@@ -132,7 +132,7 @@ struct ServiceFacts {
 
   /// Whether the program is dead or dying, by the engine or by the last words of its log.
   var isDead: Bool {
-    hasCrashed || !timeline.isRunning && symptoms(.current).contains { $0.level == .fatal }
+    hasCrashed || !timeline.isRunning && symptoms(.current).contains(where: timeline.mayDie)
   }
 
   /// Whether a symptom has been silent for longer than its own gaps explain.

@@ -51,7 +51,7 @@ extension SymptomFacts {
   ///
   /// A worker that died is quiet too, so the program must be known to survive the error.
   var isBeforeWorkOfStack: Bool {
-    guard service.isLogOnly, symptom.level < .fatal, symptom.persistence == .attempt, isSurvived,
+    guard service.isLogOnly, !isFatal, symptom.persistence == .attempt, isSurvived,
       let silence = seconds(from: symptom.last.time, to: stack.lastSuccess)
     else { return false }
     // The bound also leaves out logs whose clocks are in different time zones.

@@ -16,7 +16,7 @@ extension SymptomFacts {
   var isInLogTail: Bool { recordsSince < HealthPolicy.lastRecords }
 
   var isFatalAtEnd: Bool {
-    symptom.level == .fatal && isInLogTail && service.container?.probe != .passing
+    isFatal && isInLogTail && service.container?.probe != .passing
   }
 
   /// Whether the log ends with it, and it is fatal or the program never got past it.
@@ -64,7 +64,7 @@ extension SymptomFacts {
   var isBeforeReady: Bool {
     guard let ready = log.ready, ready.record > symptom.last.record else { return false }
     let crashesEachRun =
-      symptom.level == .fatal && symptom.count > 1 && log.starts > symptom.count
+      isFatal && symptom.count > 1 && log.starts > symptom.count
       && recordsSince < (symptom.last.record - symptom.first.record) / (symptom.count - 1)
     return !crashesEachRun || service.isRunning
   }

@@ -48,7 +48,7 @@ extension SymptomFacts {
   ///
   /// A fatal or lasting error is never outweighed, and one that names a peer only by successes.
   var isOutweighed: Bool {
-    guard symptom.level < .fatal, symptom.persistence == .attempt else { return false }
+    guard !isFatal, symptom.persistence == .attempt else { return false }
     // Probes cause errors too, so they count in the proportion while real work succeeds.
     let probes = successes < occurrences ? 0 : log.probes.count { $0.record > symptom.first.record }
     if successes + probes >= HealthPolicy.workPerError * (occurrences - 1) { return true }

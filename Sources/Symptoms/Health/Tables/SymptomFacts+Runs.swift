@@ -13,7 +13,7 @@ extension SymptomFacts {
   /// Whether it came only once the service, or else the stack around it, had been told to stop.
   var isOfShutdown: Bool {
     guard let stop = stack.stopRequests[service.name], symptom.kind == .line,
-      symptom.persistence == .attempt, symptom.level < .fatal, !isKnown || symptom.isAboutPeer
+      symptom.persistence == .attempt, !isFatal, !isKnown || symptom.isAboutPeer
     else { return false }
     let period = 0...HealthPolicy.shutdownPeriod
     if symptom.first.record >= stop.record {
@@ -59,7 +59,7 @@ extension SymptomFacts {
   var isAlsoOfWorkingRun: Bool {
     guard let ready = log.ready, symptom.first.record < ready.record,
       ready.record < symptom.last.record || service.isLogOnly && !isStored, !symptom.isAboutPeer,
-      symptom.level < .fatal,
+      !isFatal,
       runs.startOfCrashedRun == nil || runs.isBeforeCrashedRun(ready)
     else { return false }
     return service.symptoms.contains { other in

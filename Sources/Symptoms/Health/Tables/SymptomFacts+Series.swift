@@ -55,7 +55,7 @@ extension SymptomFacts {
   ///
   /// The client must have written many more ordinary records than lay between two of its errors.
   var hasWorkedSinceServerReady: Bool {
-    guard let cadence, service.isRunning, symptom.level < .fatal, !isOfStart, log.successes.isEmpty,
+    guard let cadence, service.isRunning, !isFatal, !isOfStart, log.successes.isEmpty,
       service.dependencies.contains(where: { server in
         seconds(from: symptom.last.time, to: stack.readyTimes[server]) ?? 0 > 0
       })
@@ -90,7 +90,7 @@ extension SymptomFacts {
   /// Whether something besides silence shows that a series is over.
   var isShownOver: Bool {
     if isFollowedByWork || followsRestart && isOfStart { return true }
-    guard service.isRunning, symptom.level < .fatal else { return false }
+    guard service.isRunning, !isFatal else { return false }
     // Many clients log nothing but their errors, and many servers log no success.
     if precedesAnySuccess || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
     let isLong = symptom.count >= HealthPolicy.longSeries
@@ -124,7 +124,7 @@ extension SymptomFacts {
     let slack = max(OutagePolicy.lead, (cadence?.maxGap ?? 0) * HealthPolicy.margin)
     let lastedToEnd = symptom.isSeries && last.seconds(since: symptom.last) ?? 0 <= slack
     let hasGoneOn = service.ordinaryRecords(after: symptom.last.record) >= HealthPolicy.minRepeats
-    return lastedToEnd || hasGoneOn && symptom.level < .fatal
+    return lastedToEnd || hasGoneOn && !isFatal
   }
 
   /// Whether it began with the work that fails now, and best explains that.
@@ -157,7 +157,7 @@ extension SymptomFacts {
 
   /// Whether an excerpt shows failed attempts to reach a peer that do not go on.
   var isPassingPeerError: Bool {
-    symptom.isAboutPeer && symptom.level < .fatal && !isEstablished && !goesOn
+    symptom.isAboutPeer && !isFatal && !isEstablished && !goesOn
       && secondsSince.map { $0 >= HealthPolicy.minQuiet } ?? (log.end.time != nil && !isNearEnd)
   }
 

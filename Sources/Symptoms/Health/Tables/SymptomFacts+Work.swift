@@ -36,7 +36,7 @@ extension SymptomFacts {
   /// Whether it came while some service started, and requests have been served without it since.
   var isOfFinishedStart: Bool {
     let served = servedSince
-    guard symptom.kind == .line, symptom.level < .fatal, isError || symptom.isAboutPeer,
+    guard symptom.kind == .line, !isFatal, isError || symptom.isAboutPeer,
       ![.dataDamaged, .dataVersion, .diskFull].contains(symptom.failureClass), !isBeforeReady,
       served.count >= HealthPolicy.minRepeats, let silence = served.max(),
       silence >= HealthPolicy.minQuiet, isAroundStart
@@ -78,7 +78,7 @@ extension SymptomFacts {
       other.isOnlyWorded && other.count(after: symptom.last.record) >= HealthPolicy.lastRecords
     }
     return !goesOnLogging
-      && (symptom.isException || symptom.level == .fatal && !symptom.isAboutClient) && isError
+      && (symptom.isException || isFatal && !symptom.isAboutClient) && isError
       && isWithoutWorkSince && !service.endsWithWork
   }
 
@@ -166,7 +166,7 @@ extension SymptomFacts {
 
   /// Whether a quiet server logged it once, and other logs that cover that time go on for long.
   var isOutlivedByStack: Bool {
-    guard log.ready != nil, cadence == nil, !symptom.isException, symptom.level < .fatal,
+    guard log.ready != nil, cadence == nil, !symptom.isException, !isFatal,
       !lastsForRun, let time = symptom.last.time
     else { return false }
     return !isEstablished

@@ -1,3 +1,4 @@
+import BuiltInPatterns
 import Findings
 
 /// The conditions of the symptom table, for one symptom of one service.
@@ -9,6 +10,8 @@ struct SymptomFacts {
   /// The status of the failing requests that ended at the same time as this line.
   var requestsBeside: SymptomStatus?
   let cadence: Cadence?
+
+  private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
 
   init(_ symptom: Symptom, of service: ServiceTimeline, in stack: StackActivity, hasCrashed: Bool) {
     self.symptom = symptom
@@ -22,6 +25,7 @@ struct SymptomFacts {
   var runs: ServiceRuns { ServiceRuns(service, at: stack.now) }
 
   var isError: Bool { symptom.level >= .error }
+  var isFatal: Bool { service.mayDie(of: symptom) }
   var isKnown: Bool { symptom.failureClass != nil }
   var isRequests: Bool { symptom.kind == .failedRequests || symptom.kind == .refusedRequests }
   var isStored: Bool {
@@ -38,6 +42,12 @@ struct SymptomFacts {
     if symptom.isRoutine || symptom.level == .note { return true }
     if symptom.isOnlyWorded { return !isNearEnd || successesSince > 0 }
     return !isKnown && !isNearEnd && log.ready != nil
+  }
+
+  /// Whether a tool such as `chown` wrote it; a start script that cannot go on without that exits.
+  var isOfScriptThatWentOn: Bool {
+    service.isRunning && service.container?.probe != .failing
+      && Self.shellTools.contains(where: symptom.text.hasPrefix)
   }
 
   /// Whether it is a warning, unless a rule knows it as a reason why a program never gets ready.

@@ -143,6 +143,8 @@ enum SymptomTable {
     },
     // Logs alone: refused logins end the database's log; its client was restarted and serves.
     Row("then-stack-works", .over) { $0.isBeforeWorkOfStack },
+    // `chown: /etc/app.conf: Read-only file system`, and the container runs.
+    Row("script-went-on", .minor) { $0.isOfScriptThatWentOn },
     // `could not translate host name "postgres"`, then a restart, and nothing since.
     Row("not-retried", .awaitingRetry) { $0.awaitsRetry },
 

@@ -118,6 +118,12 @@ package struct ServiceTimeline: Equatable, Sendable {
       && ["running", "applying", "migrating"].contains { line.contains($0) }
   }
 
+  /// Whether a symptom is fatal to the program; PostgreSQL calls each refused login fatal.
+  func mayDie(of symptom: Symptom) -> Bool {
+    let isOfOneClient = symptom.isRoutine || symptom.failureClass?.isAboutClient == true
+    return symptom.level == .fatal && (log.ready == nil || !isOfOneClient)
+  }
+
   /// Whether it exited with status 0 and is not a server.
   var isFinishedJob: Bool { container?.hasFinished == true && !isServer }
 

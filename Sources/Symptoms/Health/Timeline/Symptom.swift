@@ -10,6 +10,10 @@ package struct Symptom: Equatable, Sendable {
     case error
     case fatal
 
+    package init(_ level: LineLevel) {
+      self = [.warning: .warning, .error: .error, .fatal: .fatal][level] ?? .note
+    }
+
     package static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
   }
 
@@ -38,7 +42,8 @@ package struct Symptom: Equatable, Sendable {
   }
 
   package var kind = Kind.line
-  package var level: Level
+  /// The level of its event; the tables decide what it means for the service.
+  package let level: Level
   /// Whether the line states its level; otherwise its words suggest it.
   package var hasLevel = true
   /// The message, on one line.
@@ -99,9 +104,9 @@ package struct Symptom: Equatable, Sendable {
   }
 
   /// The errors of one burst.
-  package init(_ kind: Kind, _ text: String, in burst: Burst) {
+  package init(_ kind: Kind, _ text: String, in burst: Burst, level: Level = .error) {
     self.init(
-      .error, text, count: burst.count, first: Moment(burst.first), last: Moment(burst.last))
+      level, text, count: burst.count, first: Moment(burst.first), last: Moment(burst.last))
     self.kind = kind
   }
 
