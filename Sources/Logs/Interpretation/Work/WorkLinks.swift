@@ -6,26 +6,36 @@ import Rules
 ///
 /// It is sendable because it writes to `lent` only while no copy shares that.
 struct WorkLinks: @unchecked Sendable {
-  /// A request that one line has reported, and that another logger may report too.
+  /// A request that one line has reported, and that other loggers may report too.
   private struct Report {
-    let request: UInt64
-    /// The form of the line; two lines of one form are two requests.
-    let form: UInt64
+    /// The hash of its path; nil for the line of PHP-FPM, which names only the script.
+    var path: UInt64?
+    let status: Int
+    /// The forms of its lines, the newest first; two lines of one form are two requests.
+    var forms: SIMD4<UInt64>
     let id: UInt64?
     let seconds: Double?
-    let time: Int64
+    let time: Int64?
+    var isCounted = true
 
-    func isRepeated(by later: Report) -> Bool {
-      guard request == later.request, form != later.form else { return false }
+    /// Where only one of the lines has a time, no other request may lie between them.
+    func isRepeated(by later: Report, isNext: Bool) -> Bool {
+      guard status == later.status, path ?? later.path == later.path ?? path,
+        all(forms .!= later.forms.x)
+      else { return false }
       if let id, let other = later.id { return id == other }
-      return (later.time &- time).magnitude < 100_000_000
-        && (seconds == nil || later.seconds == nil || seconds == later.seconds)
+      guard seconds == nil || later.seconds == nil || seconds == later.seconds || path != later.path
+      else { return false }
+      guard let time, let other = later.time else { return isNext || time == later.time }
+      return (other &- time).magnitude < 100_000_000
     }
   }
 
   /// The method and the path of requests that have started, the newest last.
   private var starts: [(id: UInt64?, request: [UInt8])] = []
   private var reports: [Report] = []
+  /// Whether a web server repeats the lines of a script, so that its own, which have the routes, count.
+  private var awaitsServer = false
   /// Lends the texts of a start to the event of its end.
   private var lent = ByteStore(capacity: 16)
 
@@ -58,10 +68,13 @@ struct WorkLinks: @unchecked Sendable {
       || work.target?.hasPrefix("/") == true
       || id != nil && work.seconds != nil
     guard isRequest else { return nil }
+    let path = work.path
+    let isOfScript = !parts.hasProtocol && path?.hasSuffix(".php") == true
     work.isRepeat = isRepeat(
       Report(
-        request: FNV.combine(work.path.map(Self.hash) ?? 0, UInt64(status)),
-        form: Self.form(of: record, parts), id: id, seconds: work.seconds, time: record.time ?? 0))
+        path: isOfScript ? nil : path.map(Self.hash) ?? 0, status: status,
+        forms: .init(repeating: Self.form(of: record, parts)), id: id, seconds: work.seconds,
+        time: record.time))
     return work
   }
 
@@ -74,19 +87,30 @@ struct WorkLinks: @unchecked Sendable {
   }
 
   private mutating func isRepeat(_ report: Report) -> Bool {
-    if let index = reports.lastIndex(where: { $0.isRepeated(by: report) }) {
-      reports.remove(at: index)
-      return true
+    let known = reports.indices.last { index in
+      reports[index].isRepeated(by: report, isNext: index == reports.count - 1)
     }
-    if reports.count == Self.maxReports { reports.removeFirst() }
-    reports.append(report)
-    return false
+    guard let known else {
+      var report = report
+      if report.path == nil { report.isCounted = !exchange(&awaitsServer, with: false) }
+      if reports.count == Self.maxReports { reports.removeFirst() }
+      reports.append(report)
+      return !report.isCounted
+    }
+    let first = reports[known]
+    // A failure that has counted under the script's name must see a success under that name.
+    if first.path == nil { awaitsServer = !first.isCounted || first.status < 400 }
+    reports[known].forms = SIMD4(report.forms.x, first.forms.x, first.forms.y, first.forms.z)
+    (reports[known].path, reports[known].isCounted) = (first.path ?? report.path, true)
+    return first.isCounted
   }
 
   private static func form(of record: Record, _ parts: WorkParts) -> UInt64 {
     let wording = record.fields.isEmpty ? 0 : LineKind.of(record.message.prefix(before: " ")[0..<8])
-    return FNV.combine(wording, UInt64(record.level?.rank ?? 9)) &* 4 &+ (parts.hasProtocol ? 2 : 0)
-      &+ (parts.seconds == nil ? 0 : 1)
+    let hasTag = record.text.hasPrefix("[") && record.text.byte(1).isLetter
+    let marks: UInt64 =
+      (hasTag ? 4 : 0) + (parts.hasProtocol ? 2 : 0) + (parts.seconds == nil ? 0 : 1)
+    return FNV.combine(wording, UInt64(record.level?.rank ?? 9)) &* 8 &+ marks
   }
 
   private static func hash(_ text: ByteText) -> UInt64 { text.withBytes { FNV.hash($0) } }

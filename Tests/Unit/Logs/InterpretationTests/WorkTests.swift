@@ -104,6 +104,32 @@ import Testing
     #expect(all.count { !$0.isRepeat } == count)
   }
 
+  /// The lines of PHP-FPM and of two access logs.
+  private static func loggedThrice(_ path: String, _ status: Int) -> [String] {
+    let access = #"10.0.0.2 - - [05/Jan/2026:09:02:00 +0000] "GET \#(path) HTTP/1.1" \#(status) 12"#
+    return [
+      #"- -  05/Jan/2026:09:02:00 +0000 "GET /app.php" \#(status)"#, access, "[web] " + access,
+    ]
+  }
+
+  @Test func aRequestInThreeLogsCountsOnceUnderItsRoute() {
+    let lines = [("/a", 200), ("/b", 500), ("/b", 500)].flatMap(Self.loggedThrice)
+    #expect(
+      Self.work(lines).filter { !$0.isRepeat }.map(\.name) == ["GET /app.php", "GET /b", "GET /b"])
+  }
+
+  @Test func aScriptThatHasFailedGetsTheNextSuccess() {
+    let counted = Self.work([("/a", 500), ("/a", 200)].flatMap(Self.loggedThrice)).filter {
+      !$0.isRepeat
+    }
+    #expect(counted.map(\.name) == ["GET /app.php", "GET /app.php"])
+  }
+
+  @Test func eachLineOfAScriptCountsWithoutAWebServer() {
+    let lines = Array(repeating: Self.loggedThrice("/a", 500)[0], count: 3)
+    #expect(Self.work(lines).count { !$0.isRepeat } == 3)
+  }
+
   @Test(arguments: [("/api/healthz?full=1", true), ("/health/records", false)])
   func aProbeIsKnownByItsPath(path: String, isProbe: Bool) {
     #expect(Self.request("GET \(path) 200")?.isProbe == isProbe)
