@@ -163,6 +163,9 @@ rules:
   - match: 'database system was not properly shut down; automatic recovery in progress'
     role: noise
     meaning: The last stop was a kill; recovery runs by itself.
+  - match: 'already exists, skipping'
+    role: noise
+    meaning: A statement with IF NOT EXISTS found its table or index in place.
   - match: 'incomplete startup packet'
     role: noise
     any-program: true

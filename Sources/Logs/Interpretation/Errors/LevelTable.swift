@@ -53,10 +53,16 @@ struct LevelTable {
 
   /// Whether a rule knows its words; against a level that the record states, the rule must be specific.
   private var isKnownFailure: Bool {
-    let isStated = event.record.level != nil && event.reasons.isEmpty
-    return rules.messageHits(in: FoldedText(text)).contains { hit in
-      [.failure, .givenUp].contains(hit.rule.role) && (!isStated || hit.holdsForAnyProduct)
+    let line = FoldedText(text)
+    let hits = rules.messageHits(in: line).filter {
+      !line.endsCamelWord(at: $0.match.range.lowerBound)
     }
+    let failures = hits.filter { $0.rule.role == .failure || $0.rule.role == .givenUp }
+    guard event.record.level != nil, event.reasons.isEmpty else { return !failures.isEmpty }
+    return !hits.contains { $0.rule.role == .noise && $0.holdsForAnyProduct }
+      && failures.contains {
+        $0.holdsForAnyProduct && line.beginsWord(at: $0.match.range.lowerBound)
+      }
   }
 
   /// The name of an exception begins with a capital, or with its package.

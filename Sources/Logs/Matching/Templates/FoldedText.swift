@@ -16,6 +16,18 @@ package struct FoldedText {
     folded = original.map { $0.folded }
   }
 
+  /// Whether an index is not in the middle of a word.
+  package func beginsWord(at index: Int) -> Bool {
+    index == 0 || !(folded[index - 1].isLetter && folded[index].isLetter)
+  }
+
+  /// Whether an index is the last letter of a word in a name like `PageNotFound`.
+  package func endsCamelWord(at index: Int) -> Bool {
+    guard index + 1 < original.count, !beginsWord(at: index) else { return false }
+    let isLowercase = { (at: Int) in original[at] == folded[at] }
+    return isLowercase(index) && folded[index + 1].isLetter && !isLowercase(index + 1)
+  }
+
   /// The text of a range, as it was written.
   package func text(_ range: Range<Int>) -> String {
     String(decoding: original[range], as: UTF8.self)

@@ -6,18 +6,6 @@ import Matching
 extension FoldedText {
   private static let maxLead = 24
 
-  /// Whether an index is not in the middle of a word.
-  func beginsWord(at index: Int) -> Bool {
-    index == 0 || !(folded[index - 1].isLetter && folded[index].isLetter)
-  }
-
-  /// Whether an index is the last letter of a word in a name like `PageNotFound`.
-  func endsCamelWord(at index: Int) -> Bool {
-    guard index + 1 < original.count, !beginsWord(at: index) else { return false }
-    let isLowercase = { (at: Int) in original[at] == folded[at] }
-    return isLowercase(index) && folded[index + 1].isLetter && !isLowercase(index + 1)
-  }
-
   /// Whether no word follows an index.
   func endsWords(at index: Int) -> Bool { !folded[index...].contains(where: \.isLetter) }
 

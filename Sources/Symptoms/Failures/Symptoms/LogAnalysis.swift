@@ -149,6 +149,7 @@ package struct LogAnalysis: Sendable {
     symptom.failureClass = line.knownClass
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
+    symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
     symptom.isException = line.isException
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)

@@ -85,7 +85,7 @@ struct Reason {
   static func symptom(_ facts: ServiceFacts) -> Reason {
     let requests = facts.symptoms(.current).first { $0.kind != .line }
     guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
-    let what = symptom.level >= .error ? "an error" : "a warning"
+    let what = symptom.level == .warning ? "a warning" : "an error"
     let count = symptom.group?.count ?? symptom.count
     let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
     let text =

@@ -89,6 +89,13 @@ extension SymptomFacts {
     return !isEstablished || recordsSince == 0 || isKnown && !symptom.isAboutPeer
   }
 
+  /// Whether it is no error, but the likely reason why a log ends before the program has served.
+  var isLastLineOfStart: Bool {
+    symptom.mayBeReason && !symptom.isRoutine && recordsSince == 0 && service.isLogOnly
+      && log.signsOfLife.isEmpty && !service.symptoms.contains { $0.level >= .error }
+      && symptom.first.record < HealthPolicy.manyRecords
+  }
+
   /// Whether the peer that it names got ready afterwards.
   var isBeforePeerReady: Bool {
     (symptom.isAboutPeer ? symptom.peers : isKnown ? [] : symptom.mentions).contains { peer in

@@ -86,8 +86,10 @@ extension SymptomFacts {
   var endsLastWork: Bool {
     guard isError, !symptom.isRoutine, isWithoutWorkSince, !isBeforePeerReady else { return false }
     guard service.isLogOnly else {
-      // A running server may log no success, so one exception may be one mistyped address.
-      return symptom.isException && symptom.count > 1 && !precedesAnySuccess && !isBeforeLastStart
+      // A running server may log no success, so one exception of a library may be one mistyped address.
+      let isOwn = symptom.group?.error.frame != nil && !symptom.isAboutPeer
+      return symptom.isException && (symptom.count > 1 || isOwn) && !precedesAnySuccess
+        && !isBeforeLastStart
         && secondsSince ?? 0 < HealthPolicy.longTime
     }
     return symptom.isException || isEstablished && !symptom.isAboutClient && !precedesAnySuccess
@@ -102,45 +104,6 @@ extension SymptomFacts {
     let age = symptom.first.seconds(since: first) ?? .infinity
     return age < HealthPolicy.minQuiet && service.symptoms.contains { $0.kind == .gaveUp }
       || symptom.isAboutClient && cadence != nil
-  }
-
-  /// Whether a serving run raised it outside any request, and the next run has only started.
-  var isBeforeMereRestart: Bool {
-    guard let ready = log.ready, isBeforeReady, let error = errorWithoutFailedWork else {
-      return false
-    }
-    return error.error.frame != nil && !symptom.isAboutPeer && !isFarBack
-      && service.successes(after: symptom.first.record) > 0
-      && service.successes(after: ready.record) == 0 && successesSince < HealthPolicy.minRepeats
-  }
-
-  /// Whether the work that it came with has not been done without it, whatever else succeeds.
-  ///
-  /// An error belongs to the request that ends with it. Any other exception is of work in the
-  /// background, for which only jobs and ordinary lines that repeat can speak.
-  var isBeforeOtherWork: Bool {
-    guard let error = errorWithoutFailedWork,
-      (1..<HealthPolicy.manyRecords).contains(successesSince),
-      secondsSince ?? 0 < HealthPolicy.longTime, !isBeforeLastStart
-    else { return false }
-    let activity = service.activity
-    if let request = activity.request(endingAfter: error.last),
-      request.record == error.last.record + 1
-    {
-      return log.successes.contains { $0.record == request.record }
-        && activity.lastRequests.all.last { $0.kind == request.kind } == request
-        && activity.routes(hash: request.kind).allSatisfy { $0.successes <= error.count }
-    }
-    return error.error.frame != nil && !symptom.isAboutPeer && activity.unit == .request
-      && !activity.kinds.contains { kind in
-        kind.role == .ordinary && kind.bursts.count > 1 && kind.end > error.last.record
-      }
-  }
-
-  /// Its error in a log alone, unless a failed route or job tells whether that is over.
-  private var errorWithoutFailedWork: ErrorGroup? {
-    guard service.isLogOnly, isError, !symptom.isRoutine, !symptom.isAboutClient else { return nil }
-    return symptom.group.flatMap { service.activity.work(failedBy: $0).isEmpty ? $0 : nil }
   }
 
   /// Whether it started without a server that it looked for in its own container.

@@ -109,6 +109,8 @@ enum SymptomTable {
 
     // gunicorn logs `Listening at` before each `Worker failed to boot`.
     Row("only-banner-since", .awaitingRetry) { $0.isBeforeMereBanner || $0.isBeforeMereRestart },
+    // A job raised a `TypeError`; since a restart, only pages have been served.
+    Row("restart-then-other-work", .awaitingRetry) { $0.isBeforeLastStart && $0.isBeforeOtherWork },
     // `localhost:27017` refuses the connection, and the application starts all the same.
     Row("started-without-peer", .unconfirmed) { $0.hasStartedWithoutPeer },
     // `*** FATAL CONFIG FILE ERROR`, but the present run of Redis is ready.
@@ -130,7 +132,7 @@ enum SymptomTable {
     // Six errors about a provider's 500, and then the import that retries them ends with status 0.
     Row("job-completed-since", .past) { $0.isBeforeCompletedJob },
     // A job raises a `TypeError`, and since then only pages are served.
-    Row("only-other-work", .unconfirmed) { $0.isBeforeOtherWork },
+    Row("only-other-work", .unconfirmed) { !$0.goesOn && $0.isBeforeOtherWork },
     // `relation "items" does not exist` 41 times, and none since the repair.
     Row("stopped", .over) { $0.hasStopped && $0.isShownOver },
     // Two refusals in a client's first seconds, then a minute of ordinary work.
@@ -165,6 +167,8 @@ enum SymptomTable {
     Row("before-peer-ready", .startup) { $0.isBeforePeerReady && $0.hasGoneOn },
     // `fatal error: runtime: out of memory` at the end of the log.
     Row("cannot-go-on", .current) { $0.endsProgram },
+    // `'serve /data' is not a sub-command` is all that a program says.
+    Row("last-line-of-start", .current) { $0.isLastLineOfStart },
     // A traceback, and since then only health checks.
     Row("no-work-since", .current) { $0.endsLastWork },
     // `etcdserver: alarm NOSPACE raised` at the end of the log.

@@ -70,6 +70,8 @@ package struct Symptom: Equatable, Sendable {
   package var isRoutine = false
   /// Its record names an exception: `KeyError: 'x'`.
   package var isException = false
+  /// It has no level, but hints and names rank it like the reason of a failure.
+  package var mayBeReason = false
   /// A rule marks even a single occurrence as a fault.
   package var isKnownFault = false
   /// The present run logged it about a line that the user's files still have.
