@@ -23,6 +23,8 @@ struct LiveLogs {
   private var recent: [String: RecentRecords] = [:]
   /// What was read so far, by service.
   private var sizes: [String: (bytes: Int, records: Int)] = [:]
+  private(set) var backlogs: [String: Backlog] = [:]
+  private let began = Timestamp.systemTime
   private let combined = LogReader(options: .init(isLive: true))
   private var paste = PasteStream()
   private var namesContainers = false
@@ -158,7 +160,7 @@ struct LiveLogs {
     part.forget(log)
     guard let service = services.removeValue(forKey: log), !services.values.contains(service)
     else { return nil }
-    (recent[service], sizes[service]) = (nil, nil)
+    (recent[service], sizes[service], backlogs[service]) = (nil, nil, nil)
     images.removeAll { $0.service == service }
     return service
   }
@@ -196,6 +198,7 @@ struct LiveLogs {
     let size = sizes[service] ?? (0, 0)
     sizes[service] = (size.bytes + record.text.count + 1, size.records + 1)
     records += 1
+    if record.time ?? .max < began.nanoseconds { backlogs[service, default: Backlog()].add(record) }
     recent[service, default: RecentRecords()].add(
       ViewedRecord(record, service: service, replica: log))
     if part.take(record, path: "logs/\(service).log", container: log) { notableRecords += 1 }

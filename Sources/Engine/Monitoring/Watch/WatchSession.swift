@@ -197,8 +197,14 @@ package final class WatchSession {
     }
     logs.describe(in: &evidence)
     evidence.problems += damagedLogs.values.filter { !evidence.problems.contains($0) }.sorted()
-    let diagnosis = PresentDiagnosis(
-      outcome: conclusion.outcome(of: evidence, logs.pass, product: product))
+    var pass = logs.pass
+    let cuts = markCutLogs(in: &pass)
+    var outcome = conclusion.outcome(of: evidence, pass, product: product)
+    outcome.report.notes += cuts
+    for note in cuts where present?.outcome.report.notes.contains(note) != true {
+      display.note(note)
+    }
+    let diagnosis = PresentDiagnosis(outcome: outcome)
     reportRecoveries(diagnosis)
     present = diagnosis
     notify(diagnosis.outcome.report.findings)

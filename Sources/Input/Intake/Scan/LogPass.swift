@@ -134,7 +134,7 @@ package struct LogPass {
     return UnexplainedLines.templates(of: all)
   }
 
-  mutating func markCut(_ service: String) { byService[service]?.lines.isCut = true }
+  package mutating func markCut(_ service: String) { byService[service]?.lines.isCut = true }
 
   /// The mined records of all services together.
   package var allMined: MinedLines { mined.values.reduce(into: MinedLines()) { $0.merge($1) } }

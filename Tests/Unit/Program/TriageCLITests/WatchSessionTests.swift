@@ -7,18 +7,20 @@ import Docker
 import Findings
 import Live
 import Rendering
+import ReportModel
 import Testing
 
 /// What a watch reports when the lines of a crashed container arrive after its events.
 @Suite struct WatchSessionTests {
   private final class RecordingDisplay: WatchDisplay {
     var diagnoses: [WatchDiagnosis] = []
+    var notes: [String] = []
     let isDue = false
 
     func show(_ diagnosis: WatchDiagnosis) { diagnoses.append(diagnosis) }
     func show(_ finding: WatchFinding) {}
     func show(_ change: WatchChange) {}
-    func note(_ text: String) {}
+    func note(_ text: String) { notes.append(text) }
     func show(_ snapshot: WatchSnapshot, lines: (String) -> [String]) {}
     func close() {}
   }
@@ -28,8 +30,10 @@ import Testing
 
   /// Starts with a container that has exited with status 3, and whose log is not read yet.
   init() throws {
+    var options = WatchOptions()
+    options.tail = 5
     session = WatchSession(
-      WatchOptions(), try TriageKnowledge([:], adding: []), source: LiveEvidence(environment: [:]),
+      options, try TriageKnowledge([:], adding: []), source: LiveEvidence(environment: [:]),
       display: display, redactor: nil)
     for (action, code) in [("start", nil), ("die", 3)] {
       var event = ContainerEvent()
@@ -53,6 +57,24 @@ import Testing
     #expect(display.diagnoses.map(\.verdict) == [.faulty])
     deliver("no value for the token")
     #expect(lastQuote.contains("no value for the token"))
+  }
+
+  @Test(arguments: [(2020, 5, true), (2020, 4, false), (2200, 5, false)])
+  func aFullTailOfOldLinesMakesCountsMinimums(year: Int, lines: Int, isCut: Bool) {
+    for _ in 1...lines { deliver("\(year)-01-01T00:00:00.000000000Z ERROR the ledger is behind") }
+    session.conclude()
+    #expect(display.notes.count { $0.contains("--tail") } == (isCut ? 1 : 0))
+    #expect(session.report?.errors.entries.map(\.isPartial) == [isCut])
+  }
+
+  @Test(arguments: [true, false])
+  func aRecreatedContainerGetsANote(isRecreated: Bool) throws {
+    var container = try #require(session.stack.inspections.first)
+    container.created = session.now
+    container.labels["com.docker.compose.replace"] = isRecreated ? "id0" : nil
+    session.stack.take([container], requestedAt: session.now.adding(seconds: 1))
+    deliver("ERROR the ledger is behind")
+    #expect(session.report?.notes.contains { $0.hasPrefix("Recreating job") } == isRecreated)
   }
 
   @Test func aLineThatExplainsMoreReplacesTheQuotedOne() {
