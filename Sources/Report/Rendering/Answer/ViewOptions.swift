@@ -38,6 +38,15 @@ enum ViewOptions {
     return assessment.isBroken || past != nil || hasErrors ? ["--errors"] : nil
   }
 
+  /// The options that choose the lines which a report was made of.
+  static func of(_ selection: SelectionSummary) -> [String] {
+    let period = [
+      selection.since.map { ["--since", word($0)] }, selection.until.map { ["--until", word($0)] },
+    ]
+    return period.flatMap { $0 ?? [] } + selection.services.flatMap { ["--service", $0] }
+      + selection.words.flatMap { ["--grep", $0] }
+  }
+
   private static func word(_ time: Timestamp) -> String {
     "\(Phrase.day(time))T\(Phrase.timeOfDay(time))Z"
   }

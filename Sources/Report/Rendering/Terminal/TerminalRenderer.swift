@@ -57,7 +57,8 @@ package struct TerminalRenderer: Sendable {
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
       let past = faults.isEmpty ? Story(report.assessment).events.compactMap(\.line?.evidence) : []
       let hasErrors = errors.write(
-        besides: faults, past: past, command: command("errors"), on: &page)
+        besides: faults, past: past,
+        command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)
       if !hasRows, let work = errors.work { page.remark("read", .faint, work) }
