@@ -63,7 +63,7 @@ package struct EventReader: Sendable {
     }
     guard event.role.isTrouble else { return event }
     (event.level, event.errorKey) = grouping.reading(of: event, rules: matcher.index)
-    if event.errorKey != nil || event.role != .suspicious {
+    if event.errorKey != nil && !event.continuesError || event.role != .suspicious {
       event.role = event.level == .warning ? .warning : .error
     }
     return event

@@ -24,8 +24,10 @@ struct ErrorReading {
 
   init(_ event: LogEvent) {
     let record = event.record
-    let message = (record.message.isEmpty ? record.text : record.message).string(
-      limit: Self.maxBytes)
+    // structlog has its message in `event`, which other loggers use for a name.
+    let hasMessage = !record.message.isEmpty && record.message.count < record.text.count
+    let message = (hasMessage ? record.message : record.fields["event"] ?? record.text)
+      .string(limit: Self.maxBytes)
     let fields =
       record.fields.isEmpty ? [] : Self.traceFields.compactMap(record.fields.value(atPath:))
     let field = fields.first { $0.count > 4 && !$0.hasPrefix("{") }?.string(limit: Self.maxBytes)

@@ -32,12 +32,12 @@ struct LevelTable {
     // Python's warnings, and Django's line for a status 404, have no level.
     { $0.text.holds("Warning: ") && $0.text.holds(".py:") ? .warning : nil },
     { $0.text.hasPrefix("Not Found: /") ? .warning : nil },
-    // Mere words do not outweigh a signature that knows the line as harmless.
-    { $0.event.isHarmless ? ($0.isKnownFailure ? .error : .unknown) : nil },
-    // `cannot open the drawer`, or `database is locked`.
-    { Complaints.level(of: $0.text) == .error || $0.isKnownFailure ? .error : nil },
-    // `ignoring the option`.
-    { LineLevel(Complaints.level(of: $0.text)) },
+    // `connect ECONNREFUSED`, which a signature knows as harmless if it comes once.
+    { $0.event.isHarmless && $0.isKnownFailure ? .error : nil },
+    // Mere words do not outweigh such a signature.
+    { $0.event.isHarmless ? ($0.failures.isEmpty ? .unknown : .warning) : nil },
+    // `database is locked`, `cannot open the drawer`, `ignoring the option`.
+    { $0.failures.isEmpty ? LineLevel(Complaints.level(of: $0.text)) : .error },
   ]
 
   static func level(of event: LogEvent, rules: RuleIndex) -> LineLevel {
@@ -51,18 +51,20 @@ struct LevelTable {
     TraceRules.hasTrace(event.record.text) || event.record.text.contains("  File \"")
   }
 
-  /// Whether a rule knows its words; against a level that the record states, the rule must be specific.
-  private var isKnownFailure: Bool {
+  /// The matches of rules that begin with a word.
+  private var hits: [RuleIndex.MessageHit] {
     let line = FoldedText(text)
-    let hits = rules.messageHits(in: line).filter {
-      !line.endsCamelWord(at: $0.match.range.lowerBound)
-    }
-    let failures = hits.filter { $0.rule.role == .failure || $0.rule.role == .givenUp }
-    guard event.record.level != nil, event.reasons.isEmpty else { return !failures.isEmpty }
-    return !hits.contains { $0.rule.role == .noise && $0.holdsForAnyProduct }
-      && failures.contains {
-        $0.holdsForAnyProduct && line.beginsWord(at: $0.match.range.lowerBound)
-      }
+    return rules.messageHits(in: line).filter { line.beginsWord(at: $0.match.range.lowerBound) }
+  }
+
+  private var failures: [RuleIndex.MessageHit] {
+    hits.filter { $0.rule.role == .failure || $0.rule.role == .givenUp }
+  }
+
+  /// Whether a rule knows it as a failure of any program, and none as noise.
+  private var isKnownFailure: Bool {
+    let roles = hits.filter(\.holdsForAnyProduct).map(\.rule.role)
+    return roles.contains(.failure) && !roles.contains(.noise)
   }
 
   /// The name of an exception begins with a capital, or with its package.

@@ -245,7 +245,7 @@ struct AssessedFindings {
       let timeline = timelines.timelines.first(where: { $0.name == name })
     else { return nil }
     let decisions = health.services[name]?.symptoms ?? []
-    let lines = zip(timeline.symptoms, decisions).filter { $0.0.level > .note }.map {
+    let lines = zip(timeline.symptoms, decisions).filter { $0.0.mayMatter }.map {
       symptom, decision in
       "  \(decision.status.rawValue) [\(decision.rule)] \(symptom.level), \(symptom.count) x: "
         + symptom.text

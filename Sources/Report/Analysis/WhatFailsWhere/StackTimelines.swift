@@ -113,7 +113,7 @@ final class StackTimelines {
         logs[name] = nil
         continue
       }
-      for (index, symptom) in timeline.symptoms.enumerated() where symptom.level > .note {
+      for (index, symptom) in timeline.symptoms.enumerated() where symptom.mayMatter {
         timeline.symptoms[index].peers = addresses.services(
           in: symptom.text, acceptsBareNames: symptom.failureClass?.isAboutPeer == true
         ).filter { $0 != name }

@@ -126,7 +126,7 @@ struct ServiceFacts {
   /// The symptom that best explains the failure; the timeline lists the most specific first.
   var leadingSymptom: Symptom? {
     let current = symptoms(.current)
-    return current.first { $0.level > .note || $0.mayBeReason } ?? symptoms(.unconfirmed).first
+    return current.first(where: \.mayMatter) ?? symptoms(.unconfirmed).first
       ?? symptoms(.awaitingRetry).first
   }
 

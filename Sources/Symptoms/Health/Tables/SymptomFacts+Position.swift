@@ -91,9 +91,10 @@ extension SymptomFacts {
 
   /// Whether it is no error, but the likely reason why a log ends before the program has served.
   var isLastLineOfStart: Bool {
-    symptom.mayBeReason && !symptom.isRoutine && recordsSince == 0 && service.isLogOnly
-      && log.signsOfLife.isEmpty && !service.symptoms.contains { $0.level >= .error }
+    symptom.mayBeReason && !symptom.isRoutine && recordsSince == 0
+      && (service.isLogOnly || symptom.isSeries && !isProbed) && log.signsOfLife.isEmpty
       && symptom.first.record < HealthPolicy.manyRecords
+      && (symptom.isSeries || !service.symptoms.contains { $0.level >= .error })
   }
 
   /// Whether the peer that it names got ready afterwards.

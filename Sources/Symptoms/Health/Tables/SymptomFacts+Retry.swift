@@ -8,7 +8,7 @@ extension SymptomFacts {
   var isBeforeMereRestart: Bool {
     guard let error = errorWithoutFailedWork, isBeforeReady || isOfEarlierRun, isOfServingRun,
       error.error.frame != nil || cadence != nil, !symptom.isAboutPeer,
-      !hasStopped || symptom.count < HealthPolicy.longSeries
+      !hasStopped || secondsSince == nil || symptom.count < HealthPolicy.longSeries
     else { return false }
     let isServed =
       log.successes.contains { isBeforeReady && $0.record > log.ready?.record ?? 0 }
@@ -71,7 +71,7 @@ extension SymptomFacts {
     return service.activity.kinds.contains { kind in
       guard kind.role == .ordinary, kind.end > symptom.last.record else { return false }
       guard isRestarted, let age = seconds(from: presentStart, to: kind.bursts.kept.last?.last.time)
-      else { return kind.bursts.count > (isRestarted ? max(1, log.starts) : 1) }
+      else { return isRestarted ? log.work != nil : kind.bursts.count > 1 }
       return age > HealthPolicy.minQuiet
         || age < -HealthPolicy.shutdownPeriod && kind.bursts.count > 1
     }

@@ -117,6 +117,7 @@ package struct Symptom: Equatable, Sendable {
     (isCountPartial ? "at least " : "") + count.counting(noun)
   }
 
+  package var mayMatter: Bool { level > .note || mayBeReason }
   var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
   /// Whether only its words make it an error, which they also do in `parity error corrected`.

@@ -9,6 +9,7 @@ import Testing
 @Suite struct RememberedReadingTests {
   private struct Reading: Equatable {
     let kind: UInt64
+    let level: LineLevel
     let key: ErrorGroup.Key?
   }
 
@@ -20,7 +21,7 @@ import Testing
       text.withByteText { bytes in
         let event = reader.event(
           of: parser.record(of: bytes), source: "", container: "", matcher: &matcher)
-        return Reading(kind: event.kind, key: event.errorKey)
+        return Reading(kind: event.kind, level: event.level, key: event.errorKey)
       }
     }
   }
@@ -34,6 +35,15 @@ import Testing
       String(repeating: "z", count: 7 * random.below(3))
         + String((0..<3).map { _ in alphabet[random.below(alphabet.count)] })
     }
+    #expect(readings(lines) == lines.flatMap { readings([$0]) })
+  }
+
+  @Test(arguments: 0..<3)
+  func aLevelDoesNotDependOnEarlierLines(seed: Int) {
+    var random = SeededGenerator(seed: seed)
+    let levels = ["", "INFO ", "WARN ", "ERROR ", "FATAL "]
+    let messages = ["0 failed", "7 failed", "GET /a 404 3ms", "GET /a 500 3ms", "tillError: null"]
+    let lines = (0..<200).map { _ in levels[random.below(5)] + messages[random.below(5)] }
     #expect(readings(lines) == lines.flatMap { readings([$0]) })
   }
 

@@ -105,7 +105,39 @@ extension SymptomTableTests {
     symptom.isException = true
   }
 
+  /// A server whose first run ended after a minute.
+  private static let restarted = client(endedAt: 60).logs(.ready, at: [0, 61])
+  private static let hint = MadeTimeline.Entry.bad("not a verb", .note) { $0.mayBeReason = true }
+  private static let toolError = MadeTimeline.Entry.bad("chown: /etc/till: not permitted")
+
   static let ownWork: [Case] = [
+    Case(
+      "a bug, a restart of its container, and probes",
+      restarted.logs(bug, at: [30]).logs(.probe, every: 5, 62...90), at: 90, .awaitingRetry,
+      "only-banner-since"),
+    Case(
+      "a bug outside requests, a restart, and requests",
+      restarted.logs(bug, at: [30]).logs(.success, every: 5, 62...90), at: 90, .awaitingRetry,
+      "restart-then-other-work"),
+    Case(
+      "a bug that came each second until a restart", restarted.logs(bug, every: 1, 20...57), at: 90,
+      .past, "earlier-run"),
+    Case(
+      "an exception of the shutdown", restarted.logs(bug, at: [59.5]), at: 90, .past, "earlier-run"),
+    Case(
+      "a bug in a running container, then only requests",
+      server.logs(bug, at: [30]).logs(.success, every: 5, 35...90), at: 90, .unconfirmed,
+      "only-other-work"),
+    Case(
+      "a hint that ends a start", .logAlone().logs(hint, at: [1]), at: 1, .current,
+      "last-line-of-start"),
+    Case("a hint of a ready server", piped.logs(hint, at: [30]), at: 30, .minor, "single"),
+    Case(
+      "a tool's error in a running container", .running().logs(toolError, at: [1]), at: 9, .minor,
+      "script-went-on"),
+    Case(
+      "a tool's error before a crash", crashed.logs(toolError, at: [1]), at: 9, .current,
+      "before-crash"),
     Case(
       "a bug outside requests, then only requests", thenWork(bug), at: 50, .unconfirmed,
       "only-other-work"),
