@@ -73,6 +73,10 @@ struct PipeAnalysis: Sendable {
     let shown = watch?.notes(beside: reading.outcome.report.assessment) ?? []
     reading.outcome.report.notes += shown
     if project != nil { return command.deliver(reading, context.terminal) }
+    // The lines may be those of the folder's project even if the engine has not confirmed that.
+    reading.learnOtherSecrets = { [environment = context.environment] redactor in
+      ProjectChoice(from: ".", environment)?.learn(into: &redactor, environment)
+    }
     var outcome = command.deliver(reading, of: paths, context.terminal)
     if paths == ["-"], piped.outcome.mayLackStandardError {
       outcome.errors += "note: if this is docker logs without 2>&1, its errors are missing\n"
