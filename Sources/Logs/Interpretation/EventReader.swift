@@ -41,9 +41,9 @@ package struct EventReader: Sendable {
     event.mark =
       event.record.level ?? .info >= .warning
       ? .failure : matcher.mark(of: record, isMessageOnly: event.isNote && !record.message.isEmpty)
-    event.isFailureInMessage = event.mark == .failure && matcher.isFailureInMessage
+    event.isFailureInMessage = event.hasFailureMark && matcher.isFailureInMessage
     // The start of a request or a job is not that of the program.
-    if event.mark == .activity, parts?.namesWork == true { event.mark = nil }
+    if case .activity = event.mark, parts?.namesWork == true { event.mark = nil }
     let hasTrace = event.record.level == nil && TraceRules.hasTrace(record.text)
     event.continuesError =
       lastError.isOpen && (hasTrace && !lastError.hasTrace || Self.isDetail(record.message))
@@ -51,7 +51,7 @@ package struct EventReader: Sendable {
       event.levelOfSignatures = severity == .warning ? .warning : .error
     }
     (event.role, event.level) = (Self.statedRole(of: event, hasTrace: hasTrace), event.recordLevel)
-    if event.mark == .failure {
+    if event.hasFailureMark {
       event.knownKind = LineKind.ofFailure(
         record.message, reason: event.reasons.first, cache: &kinds)
     } else if !event.isAccessLine {
@@ -95,7 +95,7 @@ package struct EventReader: Sendable {
       return event.levelOfSignatures == .warning ? .warning : .error
     }
     guard let mark = event.mark, !event.isAccessLine else { return .ordinary }
-    return mark == .failure ? .suspicious : mark == .ready ? .ready : .start
+    return event.hasFailureMark ? .suspicious : mark == .ready ? .ready : .start
   }
 
   private static func reasons(of record: Record) -> [String] {

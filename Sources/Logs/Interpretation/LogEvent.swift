@@ -79,6 +79,9 @@ package struct LogEvent {
   /// The level of its header; some servers write the reason of their end at that of a note.
   package var recordLevel: LineLevel { LineLevel(record.level) ?? (isNote ? .quiet : .unknown) }
 
+  /// A comparison of marks would cost two calls, since their type is of another module.
+  package var hasFailureMark: Bool { if case .failure = mark { true } else { false } }
+
   /// Whether the record reports a request with a status of 4xx.
   var isRefusal: Bool { (400..<500).contains(work?.status ?? 0) }
 

@@ -52,7 +52,10 @@ extension Activity {
   }
 
   /// Counts the next record, whose level has a rank from 0 for `trace` to 5 for `fatal`.
-  package mutating func addRecord(source: String, line: Int, time: Timestamp?, level: Int?) {
+  @discardableResult
+  package mutating func addRecord(source: String, line: Int, time: Timestamp?, level: Int?)
+    -> Occurrence
+  {
     extent.records += 1
     extent.log.addRecord(source: source, time: time)
     if let level { extent.levels[level] += 1 }
@@ -62,6 +65,7 @@ extension Activity {
     {
       extent.exits[last].record = records
     }
+    return Occurrence(record: extent.records, line: line, time: time)
   }
 
   /// Counts a record that a filter left out, so that distances between records stay right.

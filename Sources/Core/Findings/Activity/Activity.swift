@@ -42,13 +42,6 @@ package struct Activity: Equatable, Sendable, Codable {
   /// The entries of one route, which has a second one for its responses of 404.
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
 
-  /// Counts any record in its interval; `trouble` is the severity of a warning or an error.
-  package mutating func count(
-    at time: Timestamp, status: Int?, seconds: Double? = nil, trouble: Severity?
-  ) {
-    intervals.add(at: time, status: status, seconds: seconds, trouble: trouble)
-  }
-
   /// Adds an error or a warning; `new` is called only for the first of its group.
   package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
   {

@@ -100,8 +100,7 @@ package struct LineKinds: Sendable {
   /// Counts the last failure as unexplained; `new` is called only if its kind has no such lines yet.
   package mutating func markUnexplained(signatures: [String], new: () -> UnexplainedLines) {
     guard let slot = slotOfLastFailure else { return }
-    guard slots[slot].unexplained?.signatures == signatures else { return add(new(), to: slot) }
-    slots[slot].unexplained?.count += 1
+    if slots[slot].unexplained?.addLine(of: signatures) != true { add(new(), to: slot) }
   }
 
   /// Counts unexplained lines that have no kind.

@@ -60,6 +60,13 @@ package struct UnexplainedLines: Equatable, Sendable, Codable {
     (severity, sample) = (max(severity, other.severity), min(sample, other.sample))
   }
 
+  /// Counts one more line; false if that has other signatures.
+  mutating func addLine(of matching: [String]) -> Bool {
+    guard signatures == matching else { return false }
+    count += 1
+    return true
+  }
+
   func following(_ start: Occurrence) -> UnexplainedLines {
     var moved = self
     moved.sample.line? += start.line

@@ -80,13 +80,15 @@ package struct LogPart {
     let isSmall = byContainer.count >= Self.manyContainers
     byContainer.update(container, default: Activity(isSmall: isSmall)) { activity in
       activity.take(event, signatures: matcher.matchedIDs())
-      guard event.record.level ?? .info >= .warning, event.explanation != .explained else { return }
+      if case .explained = event.explanation { return }
+      guard event.record.level ?? .info >= .warning else { return }
       let conditions = matcher.conditions(of: event.explanation)
       activity.lines.markUnexplained(signatures: conditions) {
         UnexplainedLines(event.record, source: path, signatures: conditions)
       }
     }
-    return event.explanation != .none || event.role == .error
+    guard case .none = event.explanation else { return true }
+    return if case .error = event.role { true } else { false }
   }
 
   /// Counts a record that `--grep` left out.

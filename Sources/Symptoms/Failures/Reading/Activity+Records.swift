@@ -7,33 +7,36 @@ import Rules
 extension Activity {
   /// Takes the next event, and the ids of the signatures that match it.
   package mutating func take(_ event: LogEvent, signatures: @autoclosure () -> [String] = []) {
-    addRecord(
+    let place = addRecord(
       source: event.source, line: event.line, time: event.time, level: event.record.level?.rank)
-    let place = event.place(records)
-    take(event, work: lines.isSmall ? nil : event.work, number: place.record)
+    takeWork(of: event, at: place)
     if let key = event.errorKey, !lines.isSmall {
       addError(key, at: place) { event.errorGroup(key) }
     }
-    if event.isDetail, lines.addDetails(record: records, text: { event.message.bounded(500) }) {
+    if event.isDetail, lines.addDetails(record: place.record, text: { event.message.bounded(500) })
+    {
       return
     }
-    if event.mark == .failure || !event.isAccessLine { addLine(event, at: place, signatures) }
-    guard event.mark != .failure, !event.message.isEmpty else { return }
+    if event.hasFailureMark || !event.isAccessLine { addLine(event, at: place, signatures) }
+    guard !event.hasFailureMark, !event.message.isEmpty else { return }
     lines.addToTail { sample in sample.overwrite(with: event, at: place) }
   }
 
   /// Counts an event in its interval, and its work under its route or job.
-  private mutating func take(_ event: LogEvent, work: Work?, number: Int) {
-    let (status, seconds) = (work?.countedStatus, work?.countedSeconds)
-    if let time = event.time {
-      count(at: time, status: status, seconds: seconds, trouble: event.severity)
+  private mutating func takeWork(of event: LogEvent, at place: Occurrence) {
+    guard !lines.isSmall, let work = event.work, let status = work.countedStatus else {
+      if let time = place.time { intervals.add(at: time, trouble: event.severity) }
+      return
     }
-    guard let work, let status else { return }
+    let seconds = work.countedSeconds
+    if let time = place.time {
+      intervals.add(at: time, status: status, seconds: seconds, trouble: event.severity)
+    }
     if work.status == nil { jobs = (jobs ?? 0) + 1 }
     addRequest(
       status: status, seconds: seconds, hash: work.routeKind,
       segments: work.path?.count(of: "/") ?? 0,
-      at: event.place(number), route: { work.map(\.string).name }, sample: { event.evidence })
+      at: place, route: { work.map(\.string).name }, sample: { event.evidence })
   }
 
   /// Counts an event under its kind.
@@ -106,10 +109,6 @@ extension LogEvent {
   var isDetail: Bool {
     record.message.hasPrefix("DETAIL:") && message.count > 7
       || record.message.hasPrefix("HINT:") && message.count > 5
-  }
-
-  func place(_ number: Int) -> Occurrence {
-    Occurrence(record: number, line: line, time: time)
   }
 
   /// The first line of the record, as a report quotes it.

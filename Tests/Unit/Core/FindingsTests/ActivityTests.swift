@@ -18,7 +18,7 @@ import Testing
       activity.addRecord(source: "a.log", line: index + 1, time: time, level: nil)
       let place = Occurrence(record: index + 1, line: index + 1, time: time)
       if let time {
-        activity.count(at: time, status: entry.status, seconds: entry.seconds, trouble: nil)
+        activity.intervals.add(at: time, status: entry.status, seconds: entry.seconds, trouble: nil)
       }
       guard let status = entry.status else {
         activity.lines.add(.failure, .error, hash: entry.kind, at: place) { sample, _ in

@@ -28,6 +28,8 @@ import Testing
       "TypeError: no till", "/app/a.js:4"
     ),
     (#"{"level":"error","msg":"unpaid","error":"no till"}"#, "unpaid: no till", ""),
+    (#"{"event":"no till","level":"error","user":"ann"}"#, "no till", ""),
+    (#"{"event":"sale","level":"error","msg":"no till"}"#, "no till", ""),
     ("2026-01-01 10:00:00 ERROR the till is closed", "the till is closed", ""),
   ])
   func aTraceAFieldAndALineGiveTheInnermostError(text: String, expected: String, place: String) {
