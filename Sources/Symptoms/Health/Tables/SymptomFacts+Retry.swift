@@ -71,7 +71,9 @@ extension SymptomFacts {
     return service.activity.kinds.contains { kind in
       guard kind.role == .ordinary, kind.end > symptom.last.record else { return false }
       guard isRestarted, let age = seconds(from: presentStart, to: kind.bursts.kept.last?.last.time)
-      else { return isRestarted ? log.work != nil : kind.bursts.count > 1 }
+      else {
+        return isRestarted ? log.work?.record ?? 0 > log.ready?.record ?? 0 : kind.bursts.count > 1
+      }
       return age > HealthPolicy.minQuiet
         || age < -HealthPolicy.shutdownPeriod && kind.bursts.count > 1
     }

@@ -106,7 +106,8 @@ extension SymptomTableTests {
   }
 
   /// A server whose first run ended after a minute.
-  private static let restarted = client(endedAt: 60).logs(.ready, at: [0, 61])
+  private static let restarted = client(endedAt: 60).with { $0.name = "api" }.logs(
+    .ready, at: [0, 61])
   private static let hint = MadeTimeline.Entry.bad("not a verb", .note) { $0.mayBeReason = true }
   private static let toolError = MadeTimeline.Entry.bad("chown: /etc/till: not permitted")
 

@@ -17,6 +17,7 @@ import Testing
     ("till: connect ECONNREFUSED 10.0.0.4:6379", "error"),
     ("INFO dial tcp 10.0.0.4:5432: connect: connection refused", "warning"),
     ("INFO retrying the failed jobs", nil), ("INFO options: -XX:+ExitOnOutOfMemoryError", nil),
+    ("ERROR search failed: POST /query: status code: 422", "error"),
     ("tillError: jammed", "error"), ("tillError: null", nil),
   ]
 
@@ -29,7 +30,7 @@ import Testing
   func aLineHasOneLevelEverywhere(line: String, level: String?) throws {
     let log = try path(ofLog: ["GET /a 200 3ms", line])
     let list = JSONValue(Array(ErrorsCommand.run(arguments: [log, "--json"]).output.utf8))
-    #expect(list?.members["errors"]?.elements.first?.members["level"]?.string == level)
+    #expect(list?.members["errors"]?.elements.first?.members["severity"]?.string == level)
     let explained = AnalyzeCommand.run(arguments: [log, "--explain", "app"]).output
     #expect(["error", "warning"].first { explained.contains("] \($0), 1 x") } == level)
     let viewed = ["error", "warning"].first { role in
@@ -41,7 +42,9 @@ import Testing
   @Test(arguments: [[], ["--until", "2026-01-01T11:00:00Z"]])
   func theCommandForMoreErrorsKeepsTheFilter(filter: [String]) throws {
     let log = try path(
-      ofLog: "abcdefghi".map { "2026-01-01 10:00:00 ERROR drawer \($0) is jammed" })
+      ofLog: "abcdefghi".map { "2026-01-01 10:00:00 ERROR drawer \($0) is jammed" } + [
+        "2026-01-01 12:00:00 ERROR too late"
+      ])
     let report = AnalyzeCommand.run(arguments: [log] + filter).output
     let command = try #require(
       report.split(separator: "\n").first { $0.contains("logtriage errors") })
