@@ -82,9 +82,6 @@ package struct LogEvent {
   /// A comparison of marks would cost two calls, since their type is of another module.
   package var hasFailureMark: Bool { if case .failure = mark { true } else { false } }
 
-  /// Whether the record reports a request with a status of 4xx.
-  var isRefusal: Bool { (400..<500).contains(work?.status ?? 0) }
-
   /// Whether the record only reports a request, whatever words its path has.
   package var isAccessLine: Bool {
     work?.status != nil && record.level ?? .info < .warning && reasons.isEmpty

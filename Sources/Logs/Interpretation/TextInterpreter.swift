@@ -44,7 +44,7 @@ package final class TextInterpreter {
   /// Whether a report may count or quote the event as an error, or as a part of one.
   private func isError(_ event: LogEvent) -> Bool {
     let record = event.record
-    if max(event.level, event.recordLevel) >= .error { return true }
+    if event.level >= .error { return true }
     if event.continuesError || event.work?.outcome == .failed { return true }
     if TraceRules.hasTrace(record.text) || TraceRules.isRestOfTrace(record.text) { return true }
     // The frames after a line in the middle of a traceback belong to the record of that line.

@@ -13,8 +13,6 @@ struct LevelTable {
   private let text: String
 
   private static let rows: [@Sendable (LevelTable) -> LineLevel?] = [
-    // Some servers log each 404 as an error; the requests of its route tell whether that matters.
-    { $0.event.isRefusal && !($0.event.role == .error && $0.isKnownFailure) ? .warning : nil },
     // `ERROR the drawer is jammed`.
     { LineLevel($0.event.record.level) },
     // `app: fatal error: no input`.

@@ -67,6 +67,7 @@ struct FindingSymptoms {
     symptom.isIgnored = ignored.covers(finding)
     symptom.isSummary = !lines.isEmpty
     symptom.isPeriodic = lines.first?.isPeriodic ?? false
+    symptom.isOfRefusal = !isTrouble && lines.first?.isOfRefusal == true
     symptom.isException = lines.first?.isException ?? false
     if lines.allSatisfy({ $0.betterCheck != nil }) {
       symptom.betterCheck = lines.first?.betterCheck

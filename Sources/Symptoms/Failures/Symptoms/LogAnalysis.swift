@@ -150,6 +150,9 @@ package struct LogAnalysis: Sendable {
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
+    symptom.isOfRefusal = activity.lastRequests.all.contains {
+      $0.record == line.last && $0.status / 100 == 4
+    }
     symptom.isException = line.isException
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)

@@ -40,7 +40,8 @@ extension SymptomFacts {
 
   /// Its error, unless it is old, or a failed route, a job or an API tells whether it is over.
   private var errorWithoutFailedWork: ErrorGroup? {
-    guard isError, !symptom.isRoutine, !symptom.isAboutClient, service.cluster == nil,
+    guard isError, !symptom.isRoutine, !symptom.isAboutClient, !symptom.isOfRefusal,
+      service.cluster == nil,
       service.isLogOnly || service.isRunning, secondsSince ?? 0 < HealthPolicy.longTime
     else { return nil }
     return symptom.group.flatMap { service.activity.work(failedBy: $0).isEmpty ? $0 : nil }

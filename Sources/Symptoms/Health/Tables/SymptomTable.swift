@@ -145,6 +145,8 @@ enum SymptomTable {
     },
     // Logs alone: refused logins end the database's log; its client was restarted and serves.
     Row("then-stack-works", .over) { $0.isBeforeWorkOfStack },
+    // `ERROR 404 GET /login`: the symptom of the requests tells whether that matters.
+    Row("refused-request", .minor) { $0.symptom.isOfRefusal && !$0.isKnown },
     // `chown: /etc/app.conf: Read-only file system`, and the container runs.
     Row("script-went-on", .minor) { $0.isOfScriptThatWentOn },
     // `could not translate host name "postgres"`, then a restart, and nothing since.

@@ -86,6 +86,8 @@ package struct Symptom: Equatable, Sendable {
   package var isEnded = false
   /// It is a departure that no refused request shows.
   package var isNewComplaint = false
+  /// Its last record reports a request that got a 4xx status.
+  package var isOfRefusal = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
   package var isOfGateway = false
   /// Its record names `localhost` or a loopback address with a port.

@@ -132,6 +132,15 @@ extension SymptomTableTests {
     Case(
       "a hint that ends a start", .logAlone().logs(hint, at: [1]), at: 1, .current,
       "last-line-of-start"),
+    Case(
+      "a 404 at the level of an error",
+      server.logs(.bad("404") { $0.isOfRefusal = true }, every: 1, 30...40), at: 40, .minor,
+      "refused-request"),
+    Case(
+      "a known error with a 401",
+      server.logs(
+        .bad("401", .error, .settingMissing) { $0.isOfRefusal = true }, every: 1, 30...40), at: 40,
+      .current, "repeats"),
     Case("a hint of a ready server", piped.logs(hint, at: [30]), at: 30, .minor, "single"),
     Case(
       "a tool's error in a running container", .running().logs(toolError, at: [1]), at: 9, .minor,
