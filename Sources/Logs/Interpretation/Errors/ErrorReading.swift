@@ -46,7 +46,7 @@ struct ErrorReading {
 
   /// Reads at least one line.
   private init(lines: [Substring]) {
-    let chain = Self.pythonChain(lines) ?? Self.chain(lines)
+    let chain = lines.count == 1 ? [] : Self.pythonChain(lines) ?? Self.chain(lines)
     let index = chain.first { Self.parts(of: lines[$0]).message.count > 0 } ?? chain.first ?? 0
     let trace = (chain.isEmpty ? [0] : chain).firstResult { index in
       StackTrace(lines[index], above: Array(lines[..<index]), below: Array(lines[(index + 1)...]))
@@ -60,7 +60,8 @@ struct ErrorReading {
       let shown = told.count > 3 ? [told[0], "…", told[told.count - 1]] : told
       message = ([message] + shown).joined(separator: " ").trimmingBlanks
     }
-    let isHeader = lines[0].holds("Traceback (most") || LineForm(lines[0]).isFrame
+    let isHeader =
+      index == 0 || lines[0].holds("Traceback (most") || LineForm.isFrame(line: lines[0])
     let outer = (chain + (isHeader ? [] : [0])).distinct().filter { $0 != index }
     error = LoggedError(
       type: type, message: Self.bounded(message),

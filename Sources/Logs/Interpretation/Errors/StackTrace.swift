@@ -61,7 +61,8 @@ extension StackTrace {
     } else {
       // The header of a record may hold the place: `psql:/init.sql:1: ERROR: …`.
       let own = StackFrame(message) ?? StackFrame(written)
-      guard own != nil || isPanic || Self.isError(message) else { return nil }
+      let isAlone = above.isEmpty && below.isEmpty
+      guard own != nil || isPanic || !isAlone && Self.isError(message) else { return nil }
       // Node and Rust write the place of the error above it.
       let header = above.suffix(Self.maxLinesAbove).drop { $0.first == " " || $0.first == "\t" }
       let thrown = Self.quoted(Array(header)).filter { $0.text != nil || isPanic }.suffix(1)
@@ -145,6 +146,7 @@ extension StackTrace {
     if let dot = type.lastIndex(of: "."), type.hasSuffix("Error") || type.hasSuffix("Exception") {
       text = text[dot...].dropFirst()
     }
-    return text.split(separator: " ").joined(separator: " ")
+    return text.holds("  ")
+      ? text.split(separator: " ").joined(separator: " ") : text.trimmingBlanks
   }
 }

@@ -26,8 +26,6 @@ final class LiteralTable: Sendable {
   private let messageScanner: LiteralScanner
   /// The templates of the rules without an id.
   private let messages: [(rule: Int, template: Template)]
-  /// The indices of the `messages` without a literal, which every kept line is compared with.
-  private let unindexedMessages: [Int]
 
   /// A shorter part of a message, such as `port `, stands in too many lines.
   private static let minPhraseLength = 8
@@ -45,13 +43,12 @@ final class LiteralTable: Sendable {
       for template in messageRules[index].match {
         let literal = Self.literal(of: template)
         messages.append((index, template))
-        messageLiterals.append(literal)
+        messageLiterals.append(literal.isEmpty ? template.longestLiteral : literal)
         if let mark, !literal.isEmpty, !Self.keywords(of: template, give: mark) {
           add(literal, .phrase(mark, length: literal.count))
         }
       }
     }
-    unindexedMessages = messages.indices.filter { messageLiterals[$0].isEmpty }
     messageScanner = LiteralScanner(messageLiterals)
     for (literal, mark) in Keywords.marked { add(literal, .keyword(mark, length: literal.count)) }
     for number in signatures.indices {
@@ -73,7 +70,7 @@ final class LiteralTable: Sendable {
 
   /// The templates of rules without an id that may match a line, in the order of the rules.
   func messageCandidates(in text: FoldedText) -> [(rule: Int, template: Template)] {
-    var found = Set(unindexedMessages)
+    var found = Set<Int>()
     text.folded.withUnsafeBytes { bytes in
       messageScanner.scan(bytes) { found.insert($0.literal) }
     }
