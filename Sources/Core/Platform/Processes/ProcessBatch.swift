@@ -91,7 +91,8 @@ package struct ProcessBatch {
       result.output += UnsafeRawBufferPointer(rebasing: chunk[..<count])
       if result.output.count > job.maxOutputBytes { result.end = .tooLong }
     case .end:
-      running.child.wait()
+      // A busy machine may take long between the end of the output and the exit.
+      running.child.wait(timeout: .seconds(2))
       (result.end, result.errors) = (.exited(running.child.status ?? 0), running.child.errors)
     }
     return result.end == .timedOut && .now < running.deadline

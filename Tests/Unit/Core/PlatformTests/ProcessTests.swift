@@ -19,6 +19,11 @@ import Testing
     #expect(batch.run(job).end == .exited(3))
   }
 
+  @Test func aProgramThatEndsAfterItsOutputIsNotKilled() {
+    let job = ProcessBatch.Job(["sh", "-c", "exec >&-; sleep 0.3; exit 3"], maxOutputBytes: 1)
+    #expect(batch.run(job).end == .exited(3))
+  }
+
   @Test func errorsAreKeptApartFromOutputAndAttachment() {
     let job = ProcessBatch.Job(
       ["sh", "-c", "cat /dev/fd/3; printf e >&2"], errors: .kept, attachment: [0x61],
