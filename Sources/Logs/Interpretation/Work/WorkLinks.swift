@@ -18,7 +18,7 @@ struct WorkLinks: @unchecked Sendable {
     let time: Int64?
     var isCounted = true
 
-    /// Where only one of the lines has a time, no other request may lie between them.
+    /// Where only one of the lines has a time, no other request may lie between two that count.
     func isRepeated(by later: Report, isNext: Bool) -> Bool {
       guard status == later.status, path ?? later.path == later.path ?? path,
         all(forms .!= later.forms.x)
@@ -26,7 +26,9 @@ struct WorkLinks: @unchecked Sendable {
       if let id, let other = later.id { return id == other }
       guard seconds == nil || later.seconds == nil || seconds == later.seconds || path != later.path
       else { return false }
-      guard let time, let other = later.time else { return isNext || time == later.time }
+      guard let time, let other = later.time else {
+        return isNext || !isCounted || time == later.time
+      }
       return (other &- time).magnitude < 100_000_000
     }
   }
@@ -92,14 +94,16 @@ struct WorkLinks: @unchecked Sendable {
     }
     guard let known else {
       var report = report
-      if report.path == nil { report.isCounted = !exchange(&awaitsServer, with: false) }
-      if reports.count == Self.maxReports { reports.removeFirst() }
+      if report.path == nil { report.isCounted = !awaitsServer }
+      let oldest = reports.count == Self.maxReports ? reports.removeFirst() : nil
+      // The web server does not log these failures.
+      if let oldest, !oldest.isCounted, oldest.status >= 500 { awaitsServer = false }
       reports.append(report)
       return !report.isCounted
     }
     let first = reports[known]
     // A failure that has counted under the script's name must see a success under that name.
-    if first.path == nil { awaitsServer = !first.isCounted || first.status < 400 }
+    if first.path == nil, first.status < 400 { awaitsServer = true }
     reports[known].forms = SIMD4(report.forms.x, first.forms.x, first.forms.y, first.forms.z)
     (reports[known].path, reports[known].isCounted) = (first.path ?? report.path, true)
     return first.isCounted

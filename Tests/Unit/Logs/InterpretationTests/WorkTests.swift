@@ -125,6 +125,17 @@ import Testing
     #expect(counted.map(\.name) == ["GET /app.php", "GET /app.php"])
   }
 
+  @Test func requestsSideBySideKeepTheirRoutes() {
+    let (one, other) = (Self.loggedThrice("/b", 500), Self.loggedThrice("/c", 500))
+    let all = Self.work(Self.loggedThrice("/a", 200) + [one[0], other[0], one[1], other[1]])
+    #expect(all.filter { $0.countedStatus == 500 }.map(\.name) == ["GET /b", "GET /c"])
+  }
+
+  @Test func failuresThatTheWebServerOmitsStillShow() {
+    let lines = Array(repeating: Self.loggedThrice("/a", 500)[0], count: 12)
+    #expect(Self.work(Self.loggedThrice("/a", 200) + lines).last?.countedStatus == 500)
+  }
+
   @Test func eachLineOfAScriptCountsWithoutAWebServer() {
     let lines = Array(repeating: Self.loggedThrice("/a", 500)[0], count: 3)
     #expect(Self.work(lines).count { !$0.isRepeat } == 3)
