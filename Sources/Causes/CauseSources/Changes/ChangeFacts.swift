@@ -103,7 +103,9 @@ struct ChangeFacts {
   /// A plain word that both have is a coincidence beside work that has succeeded, and in a line
   /// that the service does not read and that does not name it.
   private var namedWords: Set<String> {
-    let common = change.changedWords.intersection(errorWords)
+    var common = change.changedWords.intersection(errorWords)
+    // Any error about a server has that server's name.
+    if distance == .server { common.remove(shown.service) }
     let isElsewhere =
       distance == .other && change.mistake == nil
       && !change.words(isAdded: true).contains(failure.root)

@@ -108,6 +108,16 @@ import Testing
     #expect(suspect(error, isFailing: false)?.link == nil)
   }
 
+  @Test(arguments: [("lookup ledger: no such host", false), ("ledger has no backoff_time", true)])
+  func theNameOfAServerDoesNotPointAtItsChange(error: String, isNamed: Bool) {
+    let facts = Self.facts { change, failure in
+      change.shown.service = "ledger"
+      change.shown.lines[1] = .init(number: 3, isAdded: true, text: "ledger = backoff_time")
+      (failure.servers, failure.error) = (["ledger"], error)
+    }
+    #expect(facts.isNamed == isNamed)
+  }
+
   @Test func anEditAfterTheFirstRefusalIsAnAttemptedRepair() {
     let facts = Self.facts { _, failure in failure.refusedSince = Self.time(40) }
     #expect(ChangeTable.row(for: facts).relation == .hint)
