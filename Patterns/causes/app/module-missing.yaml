@@ -1,7 +1,7 @@
-title: 'The image lacks a module or library'
+title: 'A module or library is not found'
 explanation: >-
-  The build did not install it, or installed it for another interpreter. A system library may be
-  missing from the base image.
+  The build did not install it, or the program looks elsewhere: in the packages of another
+  interpreter or user, or along a search path that lacks it.
 class: module-missing
 evidence:
   - {finding: python/module-missing, decisive: true}
