@@ -82,6 +82,9 @@ struct RequestSymptoms {
       last: last.moment, recent: requests.map(\.moment))
     symptom.kind = kind
     symptom.isOfGateway = requests.allSatisfy { Self.gatewayStatuses.contains($0.status) }
+    // Without a success before them, the failures may have begun in the lines that are missing.
+    symptom.isCountPartial =
+      activity.lines.isCut && activity.routes(hash: first.kind).allSatisfy { $0.successes == 0 }
     // The 404s of a missing icon come all day, and must not date a series of 401s back.
     let usualStatus = groups.max { ($0.count, $0[0].record) < ($1.count, $1[0].record) }?[0].status
     for group in groups where kind == .failedRequests || group[0].status == usualStatus {

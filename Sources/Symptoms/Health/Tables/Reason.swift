@@ -86,7 +86,9 @@ struct Reason {
     let requests = facts.symptoms(.current).first { $0.kind != .line }
     guard let symptom = requests ?? facts.leadingSymptom else { return Reason("logs errors") }
     let what = symptom.level == .warning ? "a warning" : "an error"
-    let count = symptom.group?.count ?? symptom.count
+    let count =
+      (facts.timeline.activity.lines.isCut ? "at least " : "")
+      + "\(symptom.group?.count ?? symptom.count)"
     let isLast = facts.timeline.log.end.record - symptom.last.record < HealthPolicy.lastRecords
     let text =
       switch symptom.kind {
