@@ -12,10 +12,16 @@ extension SymptomFacts {
   }
 
   /// Whether it is a route that has not succeeded since it failed, and that still matters.
-  ///
+  var isOpenRoute: Bool { symptom.route != nil && stillMatters }
+
+  /// The same for the server errors of any routes; a gateway's say nothing about their routes.
+  var isOpenServerError: Bool {
+    symptom.kind == .failedRequests && !symptom.isOfGateway && !log.signsOfLife.isEmpty
+      && stillMatters
+  }
+
   /// A busy site fails single requests all day, and nobody sends them again.
-  var isOpenRoute: Bool {
-    guard symptom.route != nil else { return false }
+  private var stillMatters: Bool {
     let isRecent = secondsSince.map { $0 < HealthPolicy.longTime } ?? !isFarBack
     guard symptom.kind == .failedRequests else { return isRecent }
     if cadence != nil, isRecent || goesOn { return true }

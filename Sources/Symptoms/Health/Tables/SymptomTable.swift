@@ -86,7 +86,7 @@ enum SymptomTable {
     // `"POST /items HTTP/1.1" 502` twice, among many successes.
     Row("few-requests", .background) { $0.isRequests && !$0.failsEnoughRequests },
     // A proxy returns 502 in its first seconds, then serves other requests.
-    Row("requests-stopped", .over) { $0.isRequests && $0.areRequestsOver },
+    Row("requests-stopped", .over) { $0.isRequests && $0.areRequestsOver && !$0.isOpenServerError },
     // `curl: (22) … error: 500` without times, while the replaced server logs only 200.
     Row("servers-succeed", .past) { $0.isContradictedByServers },
     // Three requests failed, the database was restarted, and no request has come since.
