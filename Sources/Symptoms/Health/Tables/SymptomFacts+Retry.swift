@@ -3,12 +3,10 @@ import Findings
 /// Whether the work behind an error has been done since, where no route or job names that work.
 extension SymptomFacts {
   /// Whether a serving run logged it, and the next run has only started.
-  ///
-  /// A long and steady series would have gone on, so its end shows that the work succeeds.
   var isBeforeMereRestart: Bool {
     guard let error = errorWithoutFailedWork, isBeforeReady || isOfEarlierRun, isOfServingRun,
       error.error.frame != nil || cadence != nil, !symptom.isAboutPeer,
-      !hasStopped || secondsSince == nil || symptom.count < HealthPolicy.longSeries
+      !hasEndedWithRun
     else { return false }
     let isServed =
       log.successes.contains { isBeforeReady && $0.record > log.ready?.record ?? 0 }
@@ -24,7 +22,7 @@ extension SymptomFacts {
   var isBeforeOtherWork: Bool {
     guard let error = errorWithoutFailedWork,
       (1..<HealthPolicy.manyRecords).contains(successesSince),
-      !isBeforeLastStart || isOfServingRun && !symptom.isAboutPeer
+      !isBeforeLastStart || isOfServingRun && !symptom.isAboutPeer && !hasEndedWithRun
     else { return false }
     let activity = service.activity
     if let request = activity.request(endingAfter: error.last),
@@ -49,12 +47,24 @@ extension SymptomFacts {
 
   private var presentStart: Timestamp? { service.container?.started ?? log.ready?.time }
 
+  /// A long series that lasted until the restart would have gone on, so its work succeeds now.
+  private var hasEndedWithRun: Bool {
+    let end = isOfEarlierRun ? service.container?.finished ?? presentStart : stack.lastStart
+    guard let gap = cadence?.maxGap, let pause = seconds(from: symptom.last.time, to: end) else {
+      return false
+    }
+    return hasStopped && symptom.count >= HealthPolicy.longSeries
+      && pause <= gap * HealthPolicy.margin + HealthPolicy.minQuiet
+  }
+
   /// Whether the run that logged it went on serving; a good start does clear the error of a failed one.
   private var isOfServingRun: Bool {
     guard let ready = log.firstReady, let last = log.ready, ready.record < symptom.first.record
     else { return false }
+    // A new run writes some line before its logger reports an error.
+    let since = symptom.first.record - (symptom.hasLevel && !isFatal ? 1 : 0)
     let hasAnswered = (log.successes + log.probes).contains { answer in
-      answer.record > symptom.first.record && (answer.record < last.record || !isBeforeReady)
+      answer.record >= since && (answer.record < last.record || !isBeforeReady)
     }
     // With more ready lines, the run that ended last may be a later one.
     let hasRunOn =

@@ -28,6 +28,21 @@ import Testing
     #expect(try Self.isFaulty(Self.requests("/a", 500) + Self.requests(path, 200, count)) == stays)
   }
 
+  @Test(arguments: [(500, true), (502, false)])
+  func onlyTheErrorsOfAGatewayEndWithItsStart(status: Int, stays: Bool) throws {
+    let lines = Self.requests("/a", status, 15) + Self.requests("/b", 200, 30)
+    let stamped = zip(10..., lines).map { "2026-01-01T10:00:\($0).000000000Z \($1)" }
+    #expect(try Self.isFaulty(stamped) == stays)
+  }
+
+  @Test(arguments: [([], true), (["INFO reading the settings"], false)])
+  func aRestartClearsOnlyTheErrorsOfAFailedStart(banner: [String], stays: Bool) throws {
+    let ready = ["INFO Listening on 0.0.0.0:80"]
+    let errors = Array(repeating: "ERROR the drawer is jammed", count: 3)
+    let report = try Self.report(ready + Self.requests("/a", 200) + banner + errors + ready)
+    #expect(report.contains("no success either") == stays, "\(report)")
+  }
+
   @Test(arguments: [("/a", true), ("/b", false), ("/health", false)])
   func anErrorOfAnAnsweredRequestEndsWithTheSameRequest(path: String, isOver: Bool) throws {
     let lines = Self.requests("/b", 200) + ["the lookup failed"] + Self.requests("/a", 200)
