@@ -129,6 +129,7 @@ struct MadeTimeline: Sendable {
 
 extension MadeTimeline.Entry {
   static let error = bad("the ledger is behind")
+  static let badGateway = bad("502") { ($0.kind, $0.isOfGateway) = (.failedRequests, true) }
   static let fatal = bad("the ledger is gone", .fatal)
 
   static func bad(

@@ -87,12 +87,17 @@ extension SymptomTableTests {
       "the user accepts it", server.logs(.bad("x") { $0.isIgnored = true }, every: 1, 9...30),
       at: 30, .ignored, "ignored"),
     Case(
-      "requests that failed only at the start",
-      server.logs(.requests(.failedRequests), every: 1, 1...4).logs(.success, every: 1, 5...30),
+      "many server errors until a restart",
+      server.logs(.requests(.failedRequests), every: 1, 180...199), restarted, at: 300,
+      .awaitingRetry,
+      "requests-not-retried"),
+    Case(
+      "a gateway's errors only at the start",
+      server.logs(.badGateway, every: 1, 1...4).logs(.success, every: 1, 5...30),
       at: 30, .startup, "requests-stopped"),
     Case(
-      "many that failed until a restart",
-      server.logs(.requests(.failedRequests), every: 1, 180...199), restarted, at: 300, .past,
+      "many of them until a restart",
+      server.logs(.badGateway, every: 1, 180...199), restarted, at: 300, .past,
       "requests-stopped"),
     Case(
       "damage that was logged until a restart", server.logs(damage, every: 1, 100...199), restarted,
