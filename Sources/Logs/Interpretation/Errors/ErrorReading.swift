@@ -34,7 +34,9 @@ struct ErrorReading {
     let reason = (field ?? event.reasons.first).flatMap { message.contains($0) ? nil : $0 }
     var text = message
     if let reason {
-      text += (reason.utf8.contains(0x0A) || reason.beforeInlineStack != nil ? "\n" : ": ") + reason
+      let forms = reason.utf8.split(separator: 0x0A).lazy.map { LineForm(Substring($0)) }
+      let isTrace = forms.count > 1 && forms.contains { $0.isFrame || $0.isException }
+      text += (isTrace || reason.beforeInlineStack != nil ? "\n" : ": ") + reason
     }
     if text.holds(#"\n"#), text.beforeInlineStack != nil {
       text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t").replacing(

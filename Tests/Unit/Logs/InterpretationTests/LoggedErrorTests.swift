@@ -29,6 +29,7 @@ import Testing
     ),
     (#"{"level":"error","msg":"unpaid","error":"no till"}"#, "unpaid: no till", ""),
     (#"{"event":"no till","level":"error","user":"ann"}"#, "no till", ""),
+    (#"{"level":"error","msg":"unpaid","error":"no till\nask again"}"#, "unpaid: no till", ""),
     (#"{"event":"sale","level":"error","msg":"no till"}"#, "no till", ""),
     ("2026-01-01 10:00:00 ERROR the till is closed", "the till is closed", ""),
   ])
