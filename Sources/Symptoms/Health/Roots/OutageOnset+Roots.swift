@@ -138,7 +138,8 @@ extension OutageOnset {
       // A followed pipe also has the lines of the containers before the present one.
       let first = service.activity.log(of: service.name)?.first
       guard let start = first ?? service.log.start, mayCause(service.name) else { return false }
-      return start.seconds(since: last) > -OutagePolicy.lag && service.log.ready != nil
+      return service.name != outage.front && start.seconds(since: last) > -OutagePolicy.lag
+        && service.log.ready != nil
     }.map(\.name)
   }
 }
