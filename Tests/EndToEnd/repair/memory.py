@@ -103,6 +103,8 @@ def watched(stack: Stack) -> None:
 def on_working_stack(case: Callable[[Stack], None]) -> None:
     with Stack(case.__name__) as stack:
         stack.run("docker compose up -d")
+        # Only a state in which the service has worked can make a change the cause.
+        stack.run("[ $(docker compose logs app | grep -c PONG) -ge 15 ]", timeout=120)
         stack.run("$LT --wait 5m")
         case(stack)
 
