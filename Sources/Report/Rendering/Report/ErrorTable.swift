@@ -162,7 +162,7 @@ package struct ErrorTable {
     page.line(fronts[0], .strong)
     for (entry, front) in zip(entries, fronts.dropFirst()) {
       let (label, room) = (Self.label(of: entry, namesLevel: hasErrors), page.columns - hang)
-      let isBrief = entry.isWarning && entry.status == .other
+      let isBrief = entry.status == .other && (entry.isWarning || page.lineCount > Self.screenLines)
       let width =
         isBrief
         ? room - label.count - 1 : 2 * room - 8 - (entry.status == .startup ? label.count : 0)
