@@ -1,29 +1,33 @@
 // swift-tools-version: 6.3
 import PackageDescription
 
-// How debug builds compile, by LOGTRIAGE_BUILD. The default makes a first build quickest: each module is
-// compiled in one piece, with only the line tables that a crash needs for its file and line.
-let debugFlags: [String] =
+// Only the line tables that a crash needs for its file and line, and no index of the system's modules.
+let lessDebugInformation = ["-Xfrontend", "-gline-tables-only", "-index-ignore-system-modules"]
+
+// A third faster from scratch, but only SwiftPM's native build system can compile this way.
+let wholeModule = [
+  "-whole-module-optimization", "-num-threads", "2", "-no-emit-module-separately-wmo",
+  "-disable-batch-mode",
+]
+
+// Contributors and CI opt in with LOGTRIAGE_BUILD. Without it, a debug build has no special flag.
+let optedIn: [SwiftSetting] =
   switch Context.environment["LOGTRIAGE_BUILD"] {
-  // File by file, so that a small edit compiles sooner.
-  case "incremental": ["-Xfrontend", "-gline-tables-only"]
-  // The same with full debug information, so that a debugger shows variables.
-  case "debugger": []
-  default:
+  case "incremental": [.unsafeFlags(lessDebugInformation, .when(configuration: .debug))]
+  case "ci":
     [
-      "-Xfrontend", "-gline-tables-only", "-whole-module-optimization", "-num-threads", "2",
-      "-no-emit-module-separately-wmo", "-disable-batch-mode",
+      .treatAllWarnings(as: .error),
+      .unsafeFlags(lessDebugInformation + wholeModule, .when(configuration: .debug)),
     ]
+  default: []
   }
 
-let checked: [SwiftSetting] = [
-  .treatAllWarnings(as: .error),
-  .enableUpcomingFeature("ExistentialAny"),
-  .enableUpcomingFeature("MemberImportVisibility"),
-  .enableUpcomingFeature("InternalImportsByDefault"),
-  .unsafeFlags(
-    debugFlags + ["-index-ignore-system-modules"], .when(configuration: .debug)),
-]
+let checked: [SwiftSetting] =
+  optedIn + [
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+  ]
 
 // Not for tests: the toolchain has no static Testing module. Debug information would take a fifth of
 // a release build's time.
