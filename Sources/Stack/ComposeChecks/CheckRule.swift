@@ -19,9 +19,14 @@ package struct CheckRule: Hashable, Sendable {
       row["id"]?.text ?? "", row["summary"]?.text ?? "", proves: row["proves"]?.text ?? "")
   }
 
-  /// The listed rule of this id; any other has no texts.
+  /// The listed rule of this id.
+  ///
+  /// - Precondition: The table has the id. Pass a constant, never text of the input.
   package init(_ id: String) {
-    self = Self.listed.first { $0.id == id } ?? CheckRule(id, "")
+    guard let rule = Self.listed.first(where: { $0.id == id }) else {
+      preconditionFailure("\(id) is not in Patterns/tables/compose-checks.yaml")
+    }
+    self = rule
   }
 
   package init(_ id: String, _ summary: String, proves: String = "") {

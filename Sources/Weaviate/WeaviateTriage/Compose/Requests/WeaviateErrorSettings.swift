@@ -69,7 +69,7 @@ struct WeaviateErrorSettings {
     _ name: String, _ service: ComposeService, _ title: String, objects: [String],
     fixes: [SettingChange?] = []
   ) -> Finding {
-    CheckRule("compose/weaviate/for-error/\(name)").finding(
+    CheckRule("compose/weaviate/for-error/\(name)", title).finding(
       .info, service, title, at: objects.map { service.evidence(ofVariable: $0) },
       values: ["object": objects], fixes: fixes)
   }

@@ -49,6 +49,14 @@ import Testing
     }
   }
 
+  @Test func anUnlistedIDIsAProgrammingError() async {
+    await #expect(processExitsWith: .failure) { _ = CheckRule("compose/no-such-rule") }
+  }
+
+  @Test func everyRuleHasASummary() {
+    #expect(CheckRule.all.filter(\.summary.isEmpty).map(\.id) == [])
+  }
+
   @Test func idsAreDistinctAndLowerCase() {
     let ids = CheckRule.all.map(\.id)
     #expect(Set(ids).count == ids.count)
