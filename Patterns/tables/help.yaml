@@ -1,18 +1,6 @@
-# The options of each command, and the prose of `logtriage COMMAND --help`, of the manual and of the
-# completions. `summary` says what a command does in half a line, and `discussion` has paragraphs,
-# which are wrapped when printed.
-#
-# An option has a `name` and a `summary`, and may have:
-#   short       its one-letter form
-#   also        the name that other commands have for it
-#   path        it takes a `file` or a `folder`
-#   seconds     it takes seconds within [LOW, HIGH]
-#   value       it takes a value with this placeholder: one of `choice`, an `integer` within
-#               [LOW, HIGH] or from [LOW] on, or else any text
-#   implied     its value if it is given without one
-#   repeatable  it may be given several times
-# `group` stands for the options of a group at the end of this file, or `only` for some of them.
-# Every command has the group `common`, except where one of its own options has the same name.
+# The prose of `logtriage COMMAND --help`, of the manual and of the completions. `summary` says what a
+# command does in half a line, and `discussion` has paragraphs, which are wrapped when printed.
+# Options are declared in Swift, in the command's `CommandSyntax`.
 
 - command: analyze
   summary: diagnose logs, bundles, API responses and compose files
@@ -34,49 +22,6 @@
       container states and files. A report that has left out lines says so, and does not call the
       stack healthy. Times are in UTC. A duration such as 10m counts back from the newest line in
       any log, or from now for running containers.
-  options:
-    - group: line-selection
-    - name: --context
-      value: N
-      integer: [0, 50]
-      summary: show N lines before and after each quoted log line
-    - group: report
-    - name: --output
-      short: o
-      path: file
-      summary: >-
-        write the report to FILE; the extension (.md, .json, .html, .sarif or .xml) selects the
-        format
-    - name: --patterns
-      path: folder
-      repeatable: true
-      summary: add rules and causes; later folders override earlier ones
-    - name: --baseline
-      path: file
-      summary: show what is new, gone or changed since a healthy run (see logtriage baseline)
-    - name: --threads
-      value: N
-      integer: [1, 64]
-      summary: "number of threads that read logs (default: one per CPU); does not affect the report"
-    - group: exec
-    - group: no-remember
-    - name: --no-project
-      summary: analyse piped or saved lines alone, even if they are those of this folder's project
-    - name: --wait
-      value: TIME
-      implied: 2m
-      summary: >-
-        wait until the running stack is healthy (status 0), keeps failing, or TIME is over (status
-        1); default 2m
-    - group: ignore
-    - name: --explain
-      value: NAME
-      summary: >-
-        instead of the report, show which rules gave a service its state, or why a cause was chosen
-        or passed over
-    - group: project
-    - group: key-file
-    - group: no-container-key
   examples:
     - docker compose logs -f | logtriage analyze
     - docker logs -t db 2>&1 | logtriage analyze
@@ -98,15 +43,6 @@
       For structured logs, it also describes the values of each field: true or false, the number of
       parts, or the error. It contains no variable values and no secrets. Each PATH counts as a
       separate run.
-  options:
-    - name: --output
-      short: o
-      path: file
-      summary: write the baseline to FILE
-    - name: --with
-      path: file
-      repeatable: true
-      summary: include an earlier baseline
   examples:
     - logtriage baseline samples/healthy-cluster -o good.baseline
   statuses: &of-templates
@@ -124,17 +60,6 @@
       Without --node or --saved, it queries the nodes whose REST port is published in the compose
       file. It uses the compose file in the current folder unless you pass --compose. You cannot
       pass an API key on the command line. The default timeout is 15 seconds per response.
-  options:
-    - name: --saved
-      path: folder
-      repeatable: true
-      summary: read saved responses (api/SERVICE/NAME.json) instead of querying nodes
-    - name: --threshold
-      value: LEVEL
-      choice: [warning, error]
-      summary: lowest severity that causes exit status 1 (default warning)
-    - group: no-container-key
-    - group: cluster
   examples:
     - logtriage cluster
     - logtriage cluster --node a=http://10.0.0.1:8080 --node b=http://10.0.0.2:8080
@@ -160,30 +85,6 @@
       All replicas must be running. Inactive tenants are activated while they are read. Roles and
       users are not copied. An object's creation and update times become the time of the copy, so
       name all sources in one command to let the newest version win.
-  options:
-    - name: --from
-      value: URL
-      repeatable: true
-      summary: a source node, as http://HOST:PORT; of several, the newest version of an object wins
-    - name: --to
-      value: URL
-      repeatable: true
-      summary: >-
-        a node of the target cluster; data is sent to the first one, and objects are counted on each
-        one at the end
-    - name: --collection
-      value: NAME
-      repeatable: true
-      summary: copy only this collection
-    - name: --yes
-      summary: "copy the data (default: only show what would be copied)"
-    - name: --source-key-file
-      path: file
-      summary: >-
-        read the key of the sources from FILE (default: use $WEAVIATE_SOURCE_API_KEY, else the
-        target's key)
-    - group: cluster
-      only: [--key-file, --ca-file, --timeout, --width]
   examples:
     - logtriage cluster copy --from localhost:18080 --to localhost:8080
     - logtriage cluster copy --from localhost:18080 --to localhost:8080 --yes
@@ -202,9 +103,6 @@
     - &repair-step >-
       `logtriage fix` prints this command where a repair needs it. Run it in the folder of the
       compose file, on the machine of the engine. You can run it again after a failure.
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster copy-credentials --yes node1
   statuses: &of-repair-step
@@ -218,12 +116,6 @@
   discussion:
     - The damaged state is kept as raft.broken. Do not change the schema while this runs.
     - *repair-step
-  options:
-    - name: --from
-      value: SERVICE
-      summary: a node that works
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster copy-raft --from node1 --yes node2
   statuses: *of-repair-step
@@ -236,11 +128,6 @@
       ASYNC_REPLICATION_DISABLED is set, it reads every object at consistency ALL instead. Then it
       waits for the replicas, and does what `cluster rebuild-index` does.
     - *repair-step
-  options:
-    - name: --read
-      summary: only read the collections whose replicas differ, at ALL
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster fill --yes
   statuses: *of-repair-step
@@ -252,12 +139,6 @@
       Unpacks SERVICE-old.tar if it exists, else SERVICE-data.tar. It refuses if the folder holds a
       node's data.
     - *repair-step
-  options:
-    - name: --into
-      value: PATH
-      summary: the folder in the container
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster load --into /var/lib/weaviate --yes node1
   statuses: *of-repair-step
@@ -270,11 +151,6 @@
       blocks their addresses with temporary containers, and starts them again. If one then stays
       outside, it restarts the leader.
     - *repair-step
-  options:
-    - name: --now
-      summary: do it at once, whatever the logs say
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster readdress --yes
   statuses: *of-repair-step
@@ -288,13 +164,6 @@
       in these collections finds nothing meanwhile. A replica that no rebuild mends is moved aside
       and filled again. No object and none of your files is changed.
     - *repair-step
-  options:
-    - name: --collection
-      value: NAME
-      repeatable: true
-      summary: only this collection, even if no test can decide on it
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster rebuild-index --yes
   statuses: *of-repair-step
@@ -308,24 +177,6 @@
       set-aside listed is in the cluster, or was read and compared. What clients wrote meanwhile
       stays.
     - *repair-step
-  options:
-    - name: --to
-      value: SERVICE
-      summary: a node that kept its data
-    - name: --shared
-      summary: "nodes stored shards for each other: put those back first"
-    - name: --orphans
-      summary: rebuild collections that are in no schema
-    - name: --into-existing
-      value: COLLECTION
-      repeatable: true
-      summary: copy into it, although it was made anew with other settings
-    - name: --port
-      value: PORT
-      integer: [1, 65000]
-      summary: "first port of the temporary nodes (default: any)"
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster recover --to node1 --yes node2 node3
   statuses: *of-repair-step
@@ -337,9 +188,6 @@
       A node without CLUSTER_JOIN contacts nobody after a restart. If it is not ready after 40
       seconds, this restarts another node, but none whose data is on a tmpfs.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster rejoin --yes node1
   statuses: *of-repair-step
@@ -352,9 +200,6 @@
       when there is room: it restarts them, and replaces replicas or rebuilds vector indexes that
       were half written. If space is already free, name the nodes.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster repair-disk --yes
   statuses: *of-repair-step
@@ -367,20 +212,6 @@
       last copy only the damaged segment is moved, or the vector index is rebuilt. Without an
       option, the logs say which vector indexes are damaged.
     - *repair-step
-  options:
-    - name: --segment
-      value: PATH
-      repeatable: true
-      summary: a damaged segment file
-    - name: --whole-collection
-      summary: move a replica's collection, as 1.37 and later need
-    - name: --lengths
-      summary: rename damaged proplengths files
-    - name: --collection
-      value: NAME
-      summary: make its indexes on the named node anew
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster repair-shards --lengths --yes node2
   statuses: *of-repair-step
@@ -390,9 +221,6 @@
   discussion:
     - Goes on only when a node is ready and sees all others. It refuses if data is on a tmpfs.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster restart --yes
   statuses: *of-repair-step
@@ -404,9 +232,6 @@
       Reads from each volume which of the old names it can have, and sets CLUSTER_HOSTNAME and
       RAFT_JOIN in the compose file. FILE.before undoes only this edit.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster restore-names --yes node1 node2 node3
   statuses: *of-repair-step
@@ -418,16 +243,6 @@
       Finds the volume of each named voter, and adds a copy of the remaining service with that
       volume and name. FILE.before undoes only this edit.
     - *repair-step
-  options:
-    - name: --into
-      path: file
-      summary: the compose file to edit
-    - name: --port
-      value: PORT
-      integer: [1, 65000]
-      summary: new services get the ports after this one
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster restore-voters --into compose.yaml --yes node2 node3
   statuses: *of-repair-step
@@ -439,11 +254,6 @@
       A running node is stopped while it is saved, unless its data is on a tmpfs. The archive must
       hold each shard of the node. An older archive is renamed.
     - *repair-step
-  options:
-    - name: --from-container
-      summary: the data is not on a volume; leave the nodes stopped
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster save --yes node1
   statuses: *of-repair-step
@@ -455,9 +265,6 @@
       Starts a temporary node on before-repair of each named node, and prints its address and the
       command that removes it.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster serve-old --yes node2
   statuses: *of-repair-step
@@ -472,13 +279,6 @@
       other nodes are saved as SERVICE-data.tar. It refuses a cluster that needs no repair, and a
       repair that could not be finished. `cluster verify` starts the clients again.
     - *repair-step
-  options:
-    - name: --leave
-      value: COLLECTION
-      repeatable: true
-      summary: do not copy it back; its files stay
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster set-aside --yes node2 node3
   statuses: *of-repair-step
@@ -490,9 +290,6 @@
       Needs Weaviate 1.32 or later, and mostly REPLICA_MOVEMENT_ENABLED on all nodes. When the node
       has every shard, it prints how to remove the others.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster shrink --yes node1
   statuses: *of-repair-step
@@ -504,15 +301,6 @@
       Starts the node that the others join, then the named majority, then all nodes, and waits after
       each.
     - *repair-step
-  options:
-    - name: --first
-      value: SERVICE
-      summary: the node that the others join
-    - name: --kept
-      value: SERVICE
-      summary: a node that kept its data
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster start --first node1 --kept node2 --yes node1 node2
   statuses: *of-repair-step
@@ -526,20 +314,6 @@
       is down stays so, unless a node needs it. If nodes are named, only these get new containers,
       and no client is started.
     - *repair-step
-  options:
-    - name: --no-recreate
-      summary: only start the stopped nodes, as they are
-    - name: --restart
-      value: A,B
-      summary: restart these nodes, as they are
-    - name: --force-recreate
-      summary: recreate the named nodes even if unchanged
-    - name: --build
-      summary: build the images of the named nodes
-    - name: --pull
-      summary: pull the images of the named nodes again
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster up --yes
   statuses: *of-repair-step
@@ -553,18 +327,6 @@
       fill, and two minutes for anything else. Then it ends an open repair: it settles the
       inventory, starts the clients again, and lists what is lost, left behind or not looked at.
     - *repair-step
-  options:
-    - name: --orphans
-      summary: keep the repair open if a collection is in no schema
-    - name: --lost
-      value: PART
-      repeatable: true
-      summary: name this known loss in the last line
-    - name: --no-split
-      summary: only check that there is at most one leader
-    - name: --names
-      summary: only check that each volume fits the name of its node
-    - group: repair
   examples:
     - logtriage cluster verify --timeout 60
   statuses:
@@ -580,10 +342,6 @@
       Waits for the named nodes, or for all. If one does not become ready, it shows its last log
       lines.
     - *repair-step
-  options:
-    - name: --writable
-      summary: also wait until no shard is read-only
-    - group: repair
   examples:
     - logtriage cluster wait node2
   statuses:
@@ -599,9 +357,6 @@
       Sets read-only shards to READY, if every disk is below its limit. Named nodes are recreated
       instead, unless their data is on a tmpfs.
     - *repair-step
-  options:
-    - group: confirmation
-    - group: repair
   examples:
     - logtriage cluster writable --yes
   statuses: *of-repair-step
@@ -623,34 +378,6 @@
     - >-
       If one part fails, the rest is still collected. Secrets are hidden before anything is written.
       The bundle is then read back and analysed. Only you can read the file.
-  options:
-    - name: --output
-      short: o
-      path: file
-      summary: the archive to write (default logtriage-TIME.tar.gz)
-    - name: --all
-      summary: include the containers of all projects
-    - name: --label
-      value: KEY=VALUE
-      repeatable: true
-      summary: only containers with this label
-    - name: --compose
-      path: file
-      repeatable: true
-      summary: "the compose file (default: the path in the container labels)"
-    - name: --since
-      value: TIME
-      summary: only logs and events since TIME (as in docker logs --since)
-    - name: --log-size
-      value: MB
-      integer: [1, 2000]
-      summary: size limit for each log; keeps the newest lines (default 20)
-    - group: exec
-    - name: --no-redact
-      summary: leave passwords and keys in the bundle
-    - group: project
-    - group: key-file
-    - group: no-container-key
   examples:
     - logtriage collect --project shop -o shop.tar.gz
   statuses:
@@ -667,18 +394,6 @@
     - >-
       The result is one of: fixed, not-shown, better, unchanged, changed, worse, broke, clean.
       not-shown means that AFTER shows no problem but has less evidence than BEFORE.
-  options:
-    - name: --format
-      value: FORMAT
-      choice: [terminal, markdown, json]
-      summary: output format (default terminal)
-    - name: --output
-      short: o
-      path: file
-      summary: write the comparison to FILE
-    - group: patterns
-    - group: report
-      only: [--brief, --verbose, --width, --no-redact, --redact-addresses, --redaction-map]
   examples:
     - logtriage compare monday.tar.gz tuesday.tar.gz
   statuses:
@@ -708,21 +423,6 @@
     - >-
       Without FILE it checks the files that docker compose would find, in the current folder or
       above it.
-  options:
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format
-    - name: --file
-      short: f
-      path: file
-      repeatable: true
-      summary: a compose file; later ones override earlier ones
-    - group: env-file
-    - name: --all
-      summary: also show neutral notes, such as secrets in plain text
-    - name: --no-redact
-      summary: do not hide passwords and keys
   examples:
     - logtriage compose check
     - logtriage compose check docker-compose.yml
@@ -739,17 +439,6 @@
       Apply the diff with `patch -p1` or `git apply` in the folder of the compose file. KEY is an
       environment variable (RAFT_JOIN) or a setting (mem_limit, healthcheck.retries, volumes./data).
       If a changed line contains a secret, only the setting is named, unless you pass --no-redact.
-  options:
-    - name: --set
-      value: SERVICE.KEY=VALUE
-      repeatable: true
-      summary: add or edit a setting
-    - name: --unset
-      value: SERVICE.KEY
-      repeatable: true
-      summary: remove a setting
-    - name: --no-redact
-      summary: print the diff even if it shows a password or a key
   examples:
     - logtriage compose fix docker-compose.yml --set db.mem_limit=1g | patch -p1
   statuses:
@@ -763,18 +452,6 @@
     - >-
       Prints every setting of every service, and where it is defined. Merges, includes, extends and
       variables are resolved first. Later files override earlier ones.
-  options:
-    - name: --service
-      value: NAME
-      repeatable: true
-      summary: only this service
-    - group: env-file
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format
-    - name: --no-redact
-      summary: do not hide passwords and keys
   examples:
     - logtriage compose show docker-compose.yml --service db
   statuses:
@@ -816,13 +493,6 @@
       new if the log has no such error before --since, or else before the service's last start.
       Times are in UTC.
     - Where a file or a container is named errors, write logtriage --errors.
-  options:
-    - group: records
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format (default terminal)
-    - group: project
   examples:
     - logtriage errors samples/postgres-wrong-password
     - logtriage errors --service api --since 10m
@@ -838,8 +508,6 @@
       Shows what a cause or finding means, what counts as evidence for it, and what to be careful
       about. It reads no logs. To see how a cause was weighed for your stack, use logtriage analyze
       --explain ID.
-  options:
-    - group: pattern-folders
   examples:
     - logtriage explain postgres/auth-failed
   statuses:
@@ -862,31 +530,6 @@
       limit. To remove or restore a setting, answer the question or add --revert. Another server,
       database or user, a job that runs again, the restart of a running database and a new owner of
       files always need your answer. So does any change to a service that does not fail.
-  options:
-    - name: --apply
-      summary: edit the files, recreate or restart what must be, and check the result
-    - name: --yes
-      summary: correct mistakes without asking
-    - name: --revert
-      summary: "with --yes, or for the script: also revert changes of your own"
-    - name: --repair-cluster
-      summary: "with --yes: agree to stop a Weaviate cluster and move its data"
-    - name: --with-other-changes
-      summary: go on although a new container gets other edits or another image too
-    - name: --discard-unsaved
-      summary: go on although the service loses data outside of volumes
-    - name: --undo
-      summary: restore the files that the last repair edited
-    - name: --timeout
-      seconds: [1, 3600]
-      summary: "how long to wait for the result (default: 60, and up to 300 while a service starts)"
-    - group: exec
-    - group: no-remember
-    - name: --no-redact
-      summary: print passwords and keys in diffs and commands
-    - group: patterns
-    - group: ignore
-    - group: project
   examples:
     - logtriage fix samples/postgres-wrong-password
     - logtriage fix --apply
@@ -904,13 +547,6 @@
       PATH is a folder, a log, an archive, or - for standard input. Nothing is analysed. The table
       shows what was recognised, counted, damaged, truncated or skipped. --lines is faster: it reads
       each file once, and shows neither records nor clock skew.
-  options:
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format
-    - name: --lines
-      summary: only count lines by format
   examples:
     - logtriage inspect-input bundle.tar.gz
     - logtriage inspect-input logs/ --format json
@@ -943,12 +579,6 @@
     - >-
       It reads files only below the FOLDERs (default: the current folder). It reads the logs and
       settings of any container. It changes nothing without --allow-fix.
-  options:
-    - name: --allow-fix
-      summary: offer the tool apply_fix, which changes the stack
-    - group: exec
-    - group: no-remember
-    - group: patterns
   examples:
     - logtriage mcp
     - logtriage mcp ~/shop --allow-fix
@@ -964,9 +594,6 @@
       When logtriage sees a service work, it keeps its compose, env and small mounted files, with
       their secrets, to show and revert a later change. PROJECT is a name or a folder; without it,
       all projects are meant. LOGTRIAGE_NO_REMEMBER=1 switches this off.
-  options:
-    - name: --forget
-      summary: delete them, with the copies of their files
   examples:
     - logtriage memory
     - logtriage memory --forget shop
@@ -981,24 +608,6 @@
     - >-
       The report is the same as from running analyze on all the logs at once. With --reproducible,
       it is identical byte for byte, except that hidden values are not numbered.
-  options:
-    - group: report
-    - name: --output
-      short: o
-      path: file
-      summary: write the report to FILE
-    - name: --compose
-      path: file
-      summary: the compose file of the stack
-    - name: --saved
-      path: folder
-      summary: >-
-        a folder of saved API responses, docker inspect output and similar files; logs in it are
-        ignored
-    - name: --partial
-      path: file
-      summary: write one merged part file instead of a report
-    - group: patterns
   examples:
     - logtriage merge a.part b.part --compose docker-compose.yaml
   statuses: *of-analysis
@@ -1010,8 +619,6 @@
       PATH is a folder of patterns, or one file or subfolder in it. The default is ./.logtriage,
       else ./Patterns.
     - Also reports findings and {names} that a cause refers to and that do not exist.
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns check Patterns
   statuses: &of-patterns
@@ -1027,24 +634,18 @@
       For each literal, prints the number of lines that contain it, a tab and the literal. Without
       FILE, prints only the literals.
     - A literal that occurs in many lines slows down the analysis.
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns count samples/healthy-cluster/logs/weaviate-node1.log
   statuses: *of-patterns
 
 - command: patterns explain
   summary: show the event of a line, the rules that match it, and near misses
-  options:
-    - group: pattern-folders
   examples:
     - "logtriage patterns explain 'FATAL:  sorry, too many clients already'"
   statuses: *of-patterns
 
 - command: patterns list
   summary: list the rules whose ID or title contains all the given words
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns list raft leader
   statuses: *of-patterns
@@ -1055,24 +656,18 @@
     - >-
       Fill in meaning and fix, and save the draft as .logtriage/NAME.yaml beside the compose file.
       The next report shows them as headline and fix.
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns new app.log:12
   statuses: *of-patterns
 
 - command: patterns path
   summary: print the pattern folders in use
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns path
   statuses: *of-patterns
 
 - command: patterns show
   summary: show one rule and what it means
-  options:
-    - group: pattern-folders
   examples:
     - logtriage patterns show weaviate/raft/leader-elected
   statuses: *of-patterns
@@ -1086,30 +681,6 @@
     - >-
       The record always has the same ID, so if a run is killed, the next run cleans up. The probe
       does not run if the cluster is split, there is no leader, or the nodes disagree.
-  options:
-    - name: --collection
-      value: NAME
-      summary: the collection to write to; it must exist
-    - name: --yes
-      summary: confirm the write (required)
-    - name: --consistency
-      value: LEVEL
-      choice: [ONE, QUORUM, ALL]
-      summary: consistency level of the write (default QUORUM)
-    - name: --tenant
-      value: NAME
-      summary: an active tenant to write to, for multi-tenant collections
-    - name: --allow-vectorizer
-      summary: write even if this calls a vectorizer module
-    - name: --force
-      summary: write even if the cluster is split
-    - name: --via
-      value: NAME
-      summary: write through this node
-    - name: --wait
-      seconds: [0, 600]
-      summary: how long to wait for the record to reach the replicas (default 10)
-    - group: cluster
   examples:
     - logtriage probe --collection Article --yes
   statuses:
@@ -1128,16 +699,6 @@
     - >-
       Compressed files (gzip, zstd, xz, bzip2) and UTF-16 are written as plain UTF-8. Archives and
       other binary content are refused, and nothing is written.
-  options:
-    - name: --output
-      short: o
-      path: file
-      summary: write the output to FILE
-    - name: --redact-addresses
-      summary: hide public IP addresses too
-    - name: --redaction-map
-      path: file
-      summary: save each placeholder and its real value in a new file only you can read
   examples:
     - docker logs app 2>&1 | logtriage redact - > app.log
   statuses:
@@ -1153,23 +714,6 @@
       You can merge in any order and in any number of steps. The report is the same as from a single
       run, except that hidden values are not numbered (<password>). Later releases can still read
       the part files.
-  options:
-    - name: --output
-      short: o
-      path: file
-      summary: the part file to write, or - for standard output
-    - name: --partial
-      path: file
-      summary: the same as --output
-    - name: --root
-      path: folder
-      summary: make paths in the report relative to this folder
-    - name: --range
-      value: START-END
-      summary: read only this byte range of one log, adjusted to record boundaries
-    - group: patterns
-    - name: --no-redact
-      summary: do not hide passwords and keys in the part file
   examples:
     - logtriage scan samples/quorum-lost -o quorum.part
     - logtriage scan big.log --range 0-500000000 -o 0.part
@@ -1195,22 +739,6 @@
       percentile are within 6.25%. Below a row are the times at which its work failed, was slow, or
       paused.
     - Where a file or a container is named stats, write logtriage --stats.
-  options:
-    - name: --by
-      value: FIELD
-      summary: group by route (the default), client, status, replica or any field of the lines
-    - name: --top
-      value: N
-      integer: [1, 10000]
-      summary: at most N rows for each service (default 15; all in JSON)
-    - name: --errors
-      summary: only the work that failed or has an error
-    - group: records
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format (default terminal); json has durations in seconds
-    - group: project
   examples:
     - logtriage stats samples/three-outages
     - logtriage stats bundle.tar.gz --by client --where 'status>=400' --since 1h
@@ -1223,16 +751,6 @@
   summary: group similar log lines into templates and count them
   discussion:
     - "<*> marks a variable part, such as a number, ID, address, path or name."
-  options:
-    - name: --limit
-      value: N
-      integer: [1]
-      summary: show at most N templates
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format (default terminal)
-    - group: line-selection
   examples:
     - logtriage templates samples/healthy-cluster --limit 20
   statuses: *of-templates
@@ -1248,45 +766,6 @@
     - >-
       --follow takes containers and uncompressed log files. A pipe that stays open is always
       followed.
-  options:
-    - group: records
-    - name: --errors
-      summary: only errors, stack traces, failed requests and jobs, and crashes
-    - name: --context
-      value: N
-      integer: [0, 1000]
-      summary: show N records before and after each that a filter chooses
-    - name: --tail
-      short: n
-      value: N
-      integer: [0, 100000]
-      summary: only the last N chosen records; with --follow, the last N lines of each log
-    - name: --follow
-      short: f
-      summary: go on with new lines, until Ctrl-C
-    - name: --raw
-      summary: print the lines as the programs wrote them
-    - name: --format
-      value: FORMAT
-      choice: [terminal, json]
-      summary: output format (default terminal); json is one object for each record
-    - name: --no-fold
-      summary: on a terminal, show each repeat of a line
-    - name: --no-pager
-      summary: on a terminal, do not use PAGER or less
-    - name: --output
-      short: o
-      path: file
-      summary: write the lines to FILE
-    - group: project
-      only: [--project-name, --project]
-    # Here -f means --follow.
-    - name: --file
-      path: file
-      repeatable: true
-      summary: the project of this compose file
-    - group: project
-      only: [--env-file, --profile]
   examples:
     - logtriage view samples/postgres-wrong-password --errors
     - logtriage view bundle.tar.gz --service db --since 14:03 --until 14:05
@@ -1319,72 +798,6 @@
       than 30 seconds is tried again.
     - "To read standard input, use: docker compose up | logtriage watch -"
     - watch sends only read-only commands to the engine.
-  options:
-    - group: project
-    - name: --label
-      value: KEY=VALUE
-      repeatable: true
-      summary: only containers with this label
-    - name: --compose
-      path: file
-      repeatable: true
-      summary: "the compose file (default: the path in the container labels)"
-    - name: --tail
-      value: LINES
-      summary: number of earlier log lines to read, or all (default 20000)
-    - name: --since
-      value: TIME
-      summary: read log lines since TIME (as in docker logs --since)
-    - name: --for
-      value: TIME
-      summary: stop after a duration such as 90s, 10m or 2h
-    - name: --until
-      value: TIME
-      summary: stop at this time (RFC 3339)
-    - name: --exit-on
-      value: CONFIDENCE
-      choice: [possible, likely, confirmed]
-      summary: stop when a cause reaches this confidence
-    - name: --report
-      short: o
-      path: file
-      also: --output
-      summary: >-
-        write the report to FILE on exit and on SIGUSR1; the extension (.md, .html or .json) selects
-        the format; also --output
-    - name: --format
-      value: FORM
-      choice: [terminal, jsonl]
-      summary: output format (jsonl prints one JSON line per finding, diagnosis and state)
-    - name: --plain
-      summary: print lines instead of the interactive screen
-    - name: --on-finding
-      value: COMMAND
-      summary: run a program for each finding, with the finding as JSON on standard input
-    - name: --notify
-      value: COMMAND
-      summary: >-
-        run a program when an incident has settled, has another cause or is over, with a short
-        message on standard input
-    - name: --notify-test
-      summary: send one message through --notify now, and exit
-    - name: --settle
-      value: TIME
-      summary: how long a fault must last before --notify reports it (default 30s)
-    - name: --verbose
-      summary: also show informational findings
-    - name: --no-api
-      summary: do not query Weaviate nodes
-    - name: --patterns
-      path: folder
-      repeatable: true
-      summary: add signatures and causes
-    - group: ignore
-    - name: --no-redact
-      summary: do not hide passwords and keys
-    - group: key-file
-    - group: no-container-key
-    - group: no-remember
   examples:
     - logtriage watch
     - logtriage watch --project shop --report shop.html
@@ -1404,223 +817,9 @@
   summary: show how a YAML file is read
   discussion:
     - Prints each document as JSON on one line.
-  options:
-    - name: --events
-      summary: print parser events in yaml-test-suite notation instead of JSON
-    - name: --no-redact
-      summary: do not hide passwords and keys
   examples:
     - logtriage yaml docker-compose.yml
   statuses:
     0: success
     2: usage error
     3: the file cannot be read or is not valid YAML
-
-- group: line-selection
-  options:
-    - name: --since
-      value: TIME
-      summary: >-
-        only log lines since TIME, such as 10m or 2h (before the last line), 14:30 or
-        2026-01-02T03:04:05Z
-    - name: --until
-      value: TIME
-      summary: only log lines up to TIME
-    - name: --service
-      value: NAME
-      repeatable: true
-      summary: only the log of this service
-    - name: --grep
-      value: WORDS
-      repeatable: true
-      summary: only log lines that contain this text, ignoring case
-
-- group: records
-  options:
-    - group: line-selection
-    - name: --where
-      value: CONDITION
-      repeatable: true
-      summary: only records with status>=500, duration>1s, route~cart or the like; all must hold
-    - group: pattern-folders
-    - name: --no-redact
-      summary: do not hide passwords and keys
-
-- group: report
-  options:
-    - name: --format
-      value: FORMAT
-      choice: [terminal, markdown, json, html, sarif, junit, github]
-      summary: report format (default terminal)
-    - name: --budget
-      value: BYTES
-      integer: [2000]
-      summary: maximum size of a Markdown report (default 58000)
-    - name: --brief
-      summary: show three lines for each fault
-    - name: --verbose
-      summary: show all evidence, every step of a fix, and the inputs
-    - name: --width
-      value: COLUMNS
-      integer: [40, 1000]
-      summary: "width of the terminal report (default: terminal width, or 80)"
-    - name: --no-redact
-      summary: do not hide passwords and keys in the report
-    - name: --redact-addresses
-      summary: hide public IP addresses too
-    - name: --redaction-map
-      path: file
-      summary: save each placeholder and its real value in a new file only you can read
-    - name: --reproducible
-      summary: omit the creation time, so the same input gives an identical report
-
-- group: project
-  options:
-    - name: --project-name
-      short: p
-      value: NAME
-      summary: the compose project of this name
-    - name: --project
-      value: NAME
-      summary: the same as --project-name
-    - name: --file
-      short: f
-      path: file
-      repeatable: true
-      summary: the project of this compose file
-    - group: env-file
-    - name: --profile
-      value: NAME
-      repeatable: true
-      summary: count this profile as active
-
-- group: env-file
-  options:
-    - name: --env-file
-      path: file
-      repeatable: true
-      summary: read the project's variables from FILE instead of .env
-
-- group: cluster
-  options:
-    - name: --node
-      value: URL
-      repeatable: true
-      summary: "a node's address: http://HOST:PORT or NAME=http://HOST:PORT"
-    - name: --compose
-      path: file
-      repeatable: true
-      summary: the compose file of the cluster
-    - group: key-file
-    - name: --ca-file
-      path: file
-      summary: CA certificates to trust for HTTPS
-    - name: --timeout
-      seconds: [0.1, 120]
-      summary: time limit for each response
-    - name: --format
-      value: FORMAT
-      choice: [terminal, markdown, json]
-      summary: output format
-    - name: --width
-      value: COLUMNS
-      integer: [40, 1000]
-      summary: "output width (default: terminal width, or 80)"
-    - group: project
-
-- group: repair
-  options:
-    - name: --project-name
-      short: p
-      value: NAME
-      summary: the compose project
-    - name: --file
-      short: f
-      path: file
-      repeatable: true
-      summary: a compose file
-    - group: env-file
-    - name: --project-directory
-      value: FOLDER
-      summary: the folder of the project
-    - name: --profile
-      value: NAME
-      repeatable: true
-      summary: a compose profile
-    - name: --compatibility
-      summary: name containers as compose 1 does
-    - name: --services
-      value: A,B
-      repeatable: true
-      also: --service
-      summary: >-
-        the services of the cluster, also as --service (default: all with an image named weaviate)
-    - name: --containers
-      value: A,B
-      summary: the containers of a cluster without compose
-    - name: --timeout
-      seconds: [1, 86400]
-      summary: "the longest wait (default: 600 s without progress)"
-    - group: key-file
-    - group: no-container-key
-
-- group: key-file
-  options:
-    - name: --key-file
-      path: file
-      summary: "read the API key or OIDC token from FILE (default: use $WEAVIATE_API_KEY)"
-
-- group: no-container-key
-  options:
-    - name: --no-container-key
-      summary: do not take the API key of a Weaviate node from its container
-
-- group: pattern-folders
-  options:
-    - name: --patterns
-      path: folder
-      repeatable: true
-      summary: add a folder of patterns; they replace patterns with the same ID
-
-- group: patterns
-  options:
-    - name: --patterns
-      path: folder
-      repeatable: true
-      summary: add signatures and causes; later folders override earlier ones
-
-- group: exec
-  options:
-    - name: --exec
-      summary: let checks run read-only commands in containers, and ask databases about locks
-
-- group: ignore
-  options:
-    - name: --ignore
-      value: ID[@SERVICE]
-      repeatable: true
-      summary: accept a known finding or cause, in all services or in one
-
-- group: no-remember
-  options:
-    - name: --no-remember
-      summary: neither keep nor use the last good state
-
-- group: common
-  options:
-    - name: --output
-      short: o
-      path: file
-      summary: write the output to FILE
-    - name: --quiet
-      short: q
-      summary: print no report, only errors of the run
-    - name: --color
-      value: WHEN
-      choice: [auto, always, never]
-      summary: when to use colour
-
-- group: confirmation
-  options:
-    - name: --yes
-      summary: "do it (default: only say what would be done)"

@@ -5,7 +5,20 @@ import WeaviateTriage
 
 /// `logtriage cluster`: compares the API responses of the nodes of a Weaviate cluster.
 enum ClusterCommand: Command {
-  static let syntax = CommandSyntax("cluster", refused: ClusterArguments.refused)
+  static let syntax = CommandSyntax(
+    "cluster", refused: ClusterArguments.refused, options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--saved", value: .folder,
+        summary: "read saved responses (api/SERVICE/NAME.json) instead of querying nodes",
+        isRepeatable: true),
+      OptionSyntax(
+        name: "--threshold", value: .choice("LEVEL", ["warning", "error"]),
+        summary: "lowest severity that causes exit status 1 (default warning)"),
+      .noContainerKey,
+    ] + OptionGroup.cluster
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var arguments = try ClusterArguments(words, timeout: 15)

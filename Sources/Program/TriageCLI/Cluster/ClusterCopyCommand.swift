@@ -5,7 +5,32 @@ import WeaviateTriage
 
 /// `logtriage cluster copy`: copies what some nodes hold into a cluster, and compares both sides.
 enum ClusterCopyCommand: Command {
-  static let syntax = CommandSyntax("cluster", "copy", refused: ClusterArguments.refused)
+  static let syntax = CommandSyntax(
+    "cluster", "copy", refused: ClusterArguments.refused, options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--from", value: .text("URL"),
+      summary:
+        "a source node, as http://HOST:PORT; of several, the newest version of an object wins",
+      isRepeatable: true),
+    OptionSyntax(
+      name: "--to", value: .text("URL"),
+      summary: "a node of the target cluster; data is sent to the first one, and objects are"
+        + " counted on each one at the end", isRepeatable: true),
+    OptionSyntax(
+      name: "--collection", value: .text("NAME"), summary: "copy only this collection",
+      isRepeatable: true),
+    OptionSyntax(name: "--yes", summary: "copy the data (default: only show what would be copied)"),
+    OptionSyntax(
+      name: "--source-key-file", value: .file,
+      summary: "read the key of the sources from FILE (default: use "
+        + "$WEAVIATE_SOURCE_API_KEY, else the target's key)"),
+    .keyFile,
+    .caFile,
+    .responseTimeout,
+    .outputWidth,
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (sources, targets) = (words.all("--from"), words.all("--to"))

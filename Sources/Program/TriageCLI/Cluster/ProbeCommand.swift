@@ -6,7 +6,29 @@ import WeaviateTriage
 
 /// `logtriage probe`: writes, checks and deletes one test record.
 enum ProbeCommand: Command {
-  static let syntax = CommandSyntax("probe", refused: ClusterArguments.refused)
+  static let syntax = CommandSyntax(
+    "probe", refused: ClusterArguments.refused, options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--collection", value: .text("NAME"),
+        summary: "the collection to write to; it must exist"),
+      OptionSyntax(name: "--yes", summary: "confirm the write (required)"),
+      OptionSyntax(
+        name: "--consistency", value: .choice("LEVEL", ["ONE", "QUORUM", "ALL"]),
+        summary: "consistency level of the write (default QUORUM)"),
+      OptionSyntax(
+        name: "--tenant", value: .text("NAME"),
+        summary: "an active tenant to write to, for multi-tenant collections"),
+      OptionSyntax(
+        name: "--allow-vectorizer", summary: "write even if this calls a vectorizer module"),
+      OptionSyntax(name: "--force", summary: "write even if the cluster is split"),
+      OptionSyntax(name: "--via", value: .text("NAME"), summary: "write through this node"),
+      OptionSyntax(
+        name: "--wait", value: .seconds(0...600),
+        summary: "how long to wait for the record to reach the replicas (default 10)"),
+    ] + OptionGroup.cluster
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var arguments = try ClusterArguments(words, timeout: 35)

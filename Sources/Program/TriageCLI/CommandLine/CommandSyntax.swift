@@ -13,26 +13,23 @@ package struct CommandSyntax: Sendable {
 
   init(
     _ name: String..., operands: OperandSyntax = .none, wanted: String = "",
-    refused: [String: String] = [:]
+    refused: [String: String] = [:], options: [OptionSyntax] = []
   ) {
     self.name = name
     self.operands = operands
     self.wanted = wanted
     self.refused = refused
-    options = OptionSyntax.all(in: row)
+    self.options = options
   }
 
   /// The option that every command has.
   static let help = OptionSyntax(name: "--help", short: "h", summary: "show this help")
 
-  /// The default options, which a command may override.
-  private static let common = OptionSyntax.group("common")
-
   private static let json = OptionSyntax(name: "--json", summary: "the same as --format json")
 
   /// The command's options, those that all have, and `--help`.
   var allOptions: [OptionSyntax] {
-    let more = Self.common.filter { option in
+    let more = OptionGroup.common.filter { option in
       !options.contains { $0.name == option.name || $0.short != nil && $0.short == option.short }
     }
     return options + (formats.contains("json") ? [Self.json] : []) + more + [Self.help]

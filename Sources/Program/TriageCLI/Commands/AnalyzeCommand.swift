@@ -14,7 +14,45 @@ import Templates
 struct AnalyzeCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("analyze", operands: .paths("PATH", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "analyze", operands: .paths("PATH", 0...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    OptionGroup.lineSelection + [
+      OptionSyntax(
+        name: "--context", value: .integer("N", 0...50),
+        summary: "show N lines before and after each quoted log line")
+    ] + OptionGroup.report + [
+      OptionSyntax(
+        name: "--output", short: "o", value: .file,
+        summary: "write the report to FILE; the extension (.md, .json, .html, .sarif or .xml) "
+          + "selects the format"),
+      OptionSyntax(
+        name: "--patterns", value: .folder,
+        summary: "add rules and causes; later folders override earlier ones", isRepeatable: true),
+      OptionSyntax(
+        name: "--baseline", value: .file,
+        summary: "show what is new, gone or changed since a healthy run (see logtriage baseline)"),
+      OptionSyntax(
+        name: "--threads", value: .integer("N", 1...LogReading.maxThreads),
+        summary:
+          "number of threads that read logs (default: one per CPU); does not affect the report"),
+      .exec,
+      .noRemember,
+      OptionSyntax(
+        name: "--no-project",
+        summary:
+          "analyse piped or saved lines alone, even if they are those of this folder's project"),
+      OptionSyntax(
+        name: "--wait", value: .text("TIME"),
+        summary: "wait until the running stack is healthy (status 0), keeps failing, or TIME "
+          + "is over (status 1); default 2m", impliedValue: "2m"),
+      .ignore,
+      OptionSyntax(
+        name: "--explain", value: .text("NAME"),
+        summary: "instead of the report, show which rules gave a service its state, or why a "
+          + "cause was chosen or passed over"),
+    ] + OptionGroup.project + [.keyFile, .noContainerKey]
 
   private let paths: [String]
   var options: ReportOptions

@@ -7,7 +7,14 @@ enum BaselineCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "baseline", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file")
+    "baseline", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(name: "--output", short: "o", value: .file, summary: "write the baseline to FILE"),
+    OptionSyntax(
+      name: "--with", value: .file, summary: "include an earlier baseline", isRepeatable: true),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     // Each path is a run of its own: services of the same names are in each.

@@ -14,7 +14,30 @@ import Platform
 enum CollectCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("collect", operands: .words("CONTAINER", 0...200))
+  static let syntax = CommandSyntax(
+    "collect", operands: .words("CONTAINER", 0...200), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--output", short: "o", value: .file,
+        summary: "the archive to write (default logtriage-TIME.tar.gz)"),
+      OptionSyntax(name: "--all", summary: "include the containers of all projects"),
+      OptionSyntax(
+        name: "--label", value: .text("KEY=VALUE"), summary: "only containers with this label",
+        isRepeatable: true),
+      OptionSyntax(
+        name: "--compose", value: .file,
+        summary: "the compose file (default: the path in the container labels)", isRepeatable: true),
+      OptionSyntax(
+        name: "--since", value: .text("TIME"),
+        summary: "only logs and events since TIME (as in docker logs --since)"),
+      OptionSyntax(
+        name: "--log-size", value: .integer("MB", 1...2000),
+        summary: "size limit for each log; keeps the newest lines (default 20)"),
+      .exec,
+      OptionSyntax(name: "--no-redact", summary: "leave passwords and keys in the bundle"),
+    ] + OptionGroup.project + [.keyFile, .noContainerKey]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let (options, environment) = (ProjectChoice.Options(words), commandContext.environment)
@@ -69,6 +92,9 @@ enum CollectCommand: Command {
     if isPacked {
       if let problem = pack(plain, to: path) {
         errors += "warning: \(problem); the bundle is not compressed\n"
+        if FileSystem.kind(of: path) == .file {
+          errors += "warning: \(path) is not the new bundle; send \(plain)\n"
+        }
       } else {
         writtenPath = path
       }
@@ -119,6 +145,8 @@ enum CollectCommand: Command {
   }
 
   /// Compresses a file with gzip and removes it; returns an error message on failure.
+  ///
+  /// An earlier file at `path` is replaced only once the new one is complete.
   private static func pack(_ plain: String, to path: String) -> String? {
     guard let output = try? NewFile(path: path, isPrivate: true) else {
       return "\(path): cannot be written"
@@ -130,10 +158,9 @@ enum CollectCommand: Command {
         try output.write(chunk)
       }
       try output.finish()
-      try FileManager.default.removeItem(atPath: plain)
+      try? FileManager.default.removeItem(atPath: plain)
       return nil
     } catch {
-      try? FileManager.default.removeItem(atPath: path)
       return "gzip: \(error)"
     }
   }

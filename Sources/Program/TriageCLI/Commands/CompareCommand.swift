@@ -8,7 +8,23 @@ struct CompareCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "compare", operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs")
+    "compare", operands: .paths("BEFORE AFTER", 2...2), wanted: "two bundles, folders or logs",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--format", value: .choice("FORMAT", ["terminal", "markdown", "json"]),
+      summary: "output format (default terminal)"),
+    OptionSyntax(
+      name: "--output", short: "o", value: .file, summary: "write the comparison to FILE"),
+    .patterns,
+    .brief,
+    .verbose,
+    .reportWidth,
+    .unredactedReport,
+    .redactAddresses,
+    .redactionMap,
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let inputs = try words.sources.map { source -> Input in

@@ -12,7 +12,15 @@ import Viewing
 enum ErrorsCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("errors", operands: .paths("SOURCE", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "errors", operands: .paths("SOURCE", 0...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    OptionGroup.records + [
+      OptionSyntax(
+        name: "--format", value: .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal)")
+    ] + OptionGroup.project
 
   static func run(_ words: CommandWords, _ context: CommandContext) throws -> Outcome {
     var source = try RecordSource(words, context)

@@ -6,7 +6,8 @@ enum ExplainCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "explain", operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed")
+    "explain", operands: .words("ID", 1...1), wanted: "an ID such as postgres/auth-failed",
+    options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let id = words.operands[0].filter { $0 != "[" && $0 != "]" }

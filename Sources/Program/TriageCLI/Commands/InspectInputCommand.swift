@@ -9,7 +9,13 @@ import LogStream
 struct InspectInputCommand: Command {
   static let syntax = CommandSyntax(
     "inspect-input", operands: .paths("PATH", 1...Int.max),
-    wanted: "a folder, a file, an archive, or -")
+    wanted: "a folder, a file, an archive, or -", options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--format", value: .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
+    OptionSyntax(name: "--lines", summary: "only count lines by format"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let linesOnly = words.has("--lines")

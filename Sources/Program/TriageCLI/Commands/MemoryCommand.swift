@@ -4,7 +4,12 @@ import Findings
 
 /// `logtriage memory`: lists and forgets the good states.
 enum MemoryCommand: Command {
-  static let syntax = CommandSyntax("memory", operands: .paths("PROJECT", 0...1))
+  static let syntax = CommandSyntax(
+    "memory", operands: .paths("PROJECT", 0...1), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(name: "--forget", summary: "delete them, with the copies of their files")
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)

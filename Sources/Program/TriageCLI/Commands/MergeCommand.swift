@@ -12,7 +12,21 @@ struct MergeCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "merge", operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan")
+    "merge", operands: .paths("PART", 1...Int.max), wanted: "part files written by logtriage scan",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    OptionGroup.report + [
+      OptionSyntax(name: "--output", short: "o", value: .file, summary: "write the report to FILE"),
+      OptionSyntax(name: "--compose", value: .file, summary: "the compose file of the stack"),
+      OptionSyntax(
+        name: "--saved", value: .folder,
+        summary: "a folder of saved API responses, docker inspect output and similar files; "
+          + "logs in it are ignored"),
+      OptionSyntax(
+        name: "--partial", value: .file, summary: "write one merged part file instead of a report"),
+      .patterns,
+    ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let knowledge = try TriageKnowledge(commandContext.environment, adding: words.all("--patterns"))

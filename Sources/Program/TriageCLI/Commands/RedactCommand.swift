@@ -10,7 +10,16 @@ enum RedactCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input")
+    "redact", operands: .paths("FILE", 1...1), wanted: "a file, or - for standard input",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(name: "--output", short: "o", value: .file, summary: "write the output to FILE"),
+    OptionSyntax(name: "--redact-addresses", summary: "hide public IP addresses too"),
+    OptionSyntax(
+      name: "--redaction-map", value: .file,
+      summary: "save each placeholder and its real value in a new file only you can read"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let path = words.operands[0]

@@ -8,7 +8,22 @@ enum ScanCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "scan", operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs")
+    "scan", operands: .paths("PATH", 1...Int.max), wanted: "a log file, or a folder with logs",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--output", short: "o", value: .file,
+      summary: "the part file to write, or - for standard output"),
+    OptionSyntax(name: "--partial", value: .file, summary: "the same as --output"),
+    OptionSyntax(
+      name: "--root", value: .folder, summary: "make paths in the report relative to this folder"),
+    OptionSyntax(
+      name: "--range", value: .text("START-END"),
+      summary: "read only this byte range of one log, adjusted to record boundaries"),
+    .patterns,
+    OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys in the part file"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     guard let output = words["--output"] ?? words["--partial"] else {

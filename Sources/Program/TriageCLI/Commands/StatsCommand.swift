@@ -7,7 +7,23 @@ import Viewing
 struct StatsCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("stats", operands: .paths("SOURCE", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "stats", operands: .paths("SOURCE", 0...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--by", value: .text("FIELD"),
+        summary: "group by route (the default), client, status, replica or any field of the lines"),
+      OptionSyntax(
+        name: "--top", value: .integer("N", 1...WorkTable.maxRows),
+        summary: "at most N rows for each service (default 15; all in JSON)"),
+      OptionSyntax(name: "--errors", summary: "only the work that failed or has an error"),
+    ] + OptionGroup.records + [
+      OptionSyntax(
+        name: "--format", value: .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal); json has durations in seconds")
+    ] + OptionGroup.project
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let field = words["--by"] ?? "route"

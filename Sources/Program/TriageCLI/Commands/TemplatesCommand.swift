@@ -7,7 +7,17 @@ enum TemplatesCommand: Command {
   static let redactsItself = true
 
   static let syntax = CommandSyntax(
-    "templates", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file")
+    "templates", operands: .paths("PATH", 1...Int.max), wanted: "a folder, a bundle or a log file",
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--limit", value: .integer("N", 1...Int.max), summary: "show at most N templates"),
+      OptionSyntax(
+        name: "--format", value: .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal)"),
+    ] + OptionGroup.lineSelection
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     var mined = MinedLogs(words.sources, selection: try LineSelection(words))

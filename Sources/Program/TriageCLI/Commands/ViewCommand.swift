@@ -10,7 +10,37 @@ import Viewing
 struct ViewCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("view", operands: .paths("SOURCE", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "view", operands: .paths("SOURCE", 0...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    OptionGroup.records + [
+      OptionSyntax(
+        name: "--errors",
+        summary: "only errors, stack traces, failed requests and jobs, and crashes"),
+      OptionSyntax(
+        name: "--context", value: .integer("N", 0...1000),
+        summary: "show N records before and after each that a filter chooses"),
+      OptionSyntax(
+        name: "--tail", short: "n", value: .integer("N", 0...100_000),
+        summary: "only the last N chosen records; with --follow, the last N lines of each log"),
+      OptionSyntax(name: "--follow", short: "f", summary: "go on with new lines, until Ctrl-C"),
+      OptionSyntax(name: "--raw", summary: "print the lines as the programs wrote them"),
+      OptionSyntax(
+        name: "--format", value: .choice("FORMAT", ["terminal", "json"]),
+        summary: "output format (default terminal); json is one object for each record"),
+      OptionSyntax(name: "--no-fold", summary: "on a terminal, show each repeat of a line"),
+      OptionSyntax(name: "--no-pager", summary: "on a terminal, do not use PAGER or less"),
+      OptionSyntax(name: "--output", short: "o", value: .file, summary: "write the lines to FILE"),
+      .projectName,
+      .project,
+      // Here -f means --follow.
+      OptionSyntax(
+        name: "--file", value: .file, summary: "the project of this compose file",
+        isRepeatable: true),
+      .envFile,
+      .profile,
+    ]
 
   let words: CommandWords
   let context: CommandContext

@@ -2,7 +2,13 @@ import YAML
 
 /// `logtriage yaml FILE [--events]`: shows how a YAML file is read.
 enum YAMLCommand: Command {
-  static let syntax = CommandSyntax("yaml", operands: .paths("FILE", 1...1))
+  static let syntax = CommandSyntax("yaml", operands: .paths("FILE", 1...1), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--events", summary: "print parser events in yaml-test-suite notation instead of JSON"),
+    OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let file = words.operands[0]

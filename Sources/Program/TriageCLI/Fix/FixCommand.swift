@@ -8,7 +8,37 @@ import Redaction
 struct FixCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("fix", operands: .paths("INPUT", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "fix", operands: .paths("INPUT", 0...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    [
+      OptionSyntax(
+        name: "--apply",
+        summary: "edit the files, recreate or restart what must be, and check the result"),
+      OptionSyntax(name: "--yes", summary: "correct mistakes without asking"),
+      OptionSyntax(
+        name: "--revert", summary: "with --yes, or for the script: also revert changes of your own"),
+      OptionSyntax(
+        name: "--repair-cluster",
+        summary: "with --yes: agree to stop a Weaviate cluster and move its data"),
+      OptionSyntax(
+        name: "--with-other-changes",
+        summary: "go on although a new container gets other edits or another image too"),
+      OptionSyntax(
+        name: "--discard-unsaved",
+        summary: "go on although the service loses data outside of volumes"),
+      OptionSyntax(name: "--undo", summary: "restore the files that the last repair edited"),
+      OptionSyntax(
+        name: "--timeout", value: .seconds(1...3600),
+        summary:
+          "how long to wait for the result (default: 60, and up to 300 while a service starts)"),
+      .exec,
+      .noRemember,
+      OptionSyntax(name: "--no-redact", summary: "print passwords and keys in diffs and commands"),
+      .patterns,
+      .ignore,
+    ] + OptionGroup.project
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal

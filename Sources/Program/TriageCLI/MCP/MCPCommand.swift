@@ -8,7 +8,15 @@ enum MCPCommand: Command {
 
   static let syntax = CommandSyntax(
     "mcp", operands: .paths("FOLDER", 0...100),
-    refused: ["--no-redact": "an assistant passes on what it reads, so secrets are always hidden"])
+    refused: ["--no-redact": "an assistant passes on what it reads, so secrets are always hidden"],
+    options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(name: "--allow-fix", summary: "offer the tool apply_fix, which changes the stack"),
+    .exec,
+    .noRemember,
+    .patterns,
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     if let folder = commandContext.environment[ToolProcess.folderVariable] {

@@ -5,21 +5,6 @@ import WeaviateTriage
 
 /// Turns the words of each step into the operations of `ClusterRepair`.
 extension ClusterVerb {
-  var syntax: CommandSyntax {
-    CommandSyntax("cluster", rawValue, operands: operands, refused: ClusterArguments.refused)
-  }
-
-  private var operands: OperandSyntax {
-    switch self {
-    case .verify, .restart, .readdress, .fill: .none
-    case .load, .copyRaft, .copyCredentials, .shrink: .words("SERVICE", 1...1)
-    case .start, .setAside, .recover, .serveOld: .words("SERVICE", 1...100)
-    case .restoreNames, .restoreVoters: .words("NAME", 1...100)
-    case .wait, .up, .rejoin, .writable, .save, .repairShards, .repairDisk, .rebuildIndex:
-      .words("SERVICE", 0...100)
-    }
-  }
-
   /// False if it treats each node by itself, and so also serves independent servers.
   var needsOneCluster: Bool {
     ![.wait, .up, .rejoin, .save, .load, .serveOld, .restoreNames].contains(self)

@@ -14,7 +14,61 @@ import Rules
 enum WatchCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("watch", operands: .words("CONTAINER", 0...200))
+  static let syntax = CommandSyntax(
+    "watch", operands: .words("CONTAINER", 0...200), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] =
+    OptionGroup.project + [
+      OptionSyntax(
+        name: "--label", value: .text("KEY=VALUE"), summary: "only containers with this label",
+        isRepeatable: true),
+      OptionSyntax(
+        name: "--compose", value: .file,
+        summary: "the compose file (default: the path in the container labels)", isRepeatable: true),
+      OptionSyntax(
+        name: "--tail", value: .text("LINES"),
+        summary: "number of earlier log lines to read, or all (default 20000)"),
+      OptionSyntax(
+        name: "--since", value: .text("TIME"),
+        summary: "read log lines since TIME (as in docker logs --since)"),
+      OptionSyntax(
+        name: "--for", value: .text("TIME"), summary: "stop after a duration such as 90s, 10m or 2h"
+      ),
+      OptionSyntax(name: "--until", value: .text("TIME"), summary: "stop at this time (RFC 3339)"),
+      OptionSyntax(
+        name: "--exit-on", value: .choice("CONFIDENCE", ["possible", "likely", "confirmed"]),
+        summary: "stop when a cause reaches this confidence"),
+      OptionSyntax(
+        name: "--report", short: "o", value: .file,
+        summary: "write the report to FILE on exit and on SIGUSR1; the extension (.md, .html "
+          + "or .json) selects the format; also --output", otherName: "--output"),
+      OptionSyntax(
+        name: "--format", value: .choice("FORM", ["terminal", "jsonl"]),
+        summary: "output format (jsonl prints one JSON line per finding, diagnosis and state)"),
+      OptionSyntax(name: "--plain", summary: "print lines instead of the interactive screen"),
+      OptionSyntax(
+        name: "--on-finding", value: .text("COMMAND"),
+        summary: "run a program for each finding, with the finding as JSON on standard input"),
+      OptionSyntax(
+        name: "--notify", value: .text("COMMAND"),
+        summary: "run a program when an incident has settled, has another cause or is over, "
+          + "with a short message on standard input"),
+      OptionSyntax(
+        name: "--notify-test", summary: "send one message through --notify now, and exit"),
+      OptionSyntax(
+        name: "--settle", value: .text("TIME"),
+        summary: "how long a fault must last before --notify reports it (default 30s)"),
+      OptionSyntax(name: "--verbose", summary: "also show informational findings"),
+      OptionSyntax(name: "--no-api", summary: "do not query Weaviate nodes"),
+      OptionSyntax(
+        name: "--patterns", value: .folder, summary: "add signatures and causes", isRepeatable: true
+      ),
+      .ignore,
+      OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
+      .keyFile,
+      .noContainerKey,
+      .noRemember,
+    ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let environment = commandContext.environment

@@ -1,4 +1,3 @@
-import Rendering
 import Findings
 import Intake
 import YAML
@@ -69,15 +68,10 @@ import Testing
   }
 
   @Test(arguments: titles)
-  func optionsHaveOnlyKnownKeysAndGroups(title: String) throws {
-    let keys: Set<String?> = [
-      "name", "summary", "short", "also", "path", "seconds", "value", "choice", "integer",
-      "implied", "repeatable", "group", "only",
-    ]
-    for item in try Self.syntax(title).row?["options"]?.items ?? [] {
-      #expect(keys.isSuperset(of: item.entries.map(\.key.text)))
-      if let group = item["group"]?.text { #expect(!OptionSyntax.group(group).isEmpty) }
-    }
+  func theHelpTableHoldsOnlyProse(title: String) throws {
+    let keys: Set<String?> = ["command", "summary", "discussion", "examples", "statuses"]
+    let row = try #require(try Self.syntax(title).row)
+    #expect(keys.isSuperset(of: row.entries.map(\.key.text)))
   }
 
   @Test(arguments: [
@@ -87,12 +81,6 @@ import Testing
     let syntax = try Self.syntax(title)
     #expect(try CommandWords([option, "\(limit)"], of: syntax)[option] == "\(limit)")
     #expect(throws: UsageError.self) { try CommandWords([option, "\(limit + 1)"], of: syntax) }
-  }
-
-  @Test func theReportOptionsNameTheFormatsAndTheBudgetOfTheCode() {
-    #expect(AnalyzeCommand.syntax.formats == ReportOptions.Format.allCases.map(\.rawValue))
-    let budget = AnalyzeCommand.syntax.options.first { $0.name == "--budget" }
-    #expect(budget?.summary.contains("\(MarkdownRenderer.defaultBudget)") == true)
   }
 
   // MARK: The parser

@@ -94,6 +94,25 @@ import Testing
     #expect(plain.status == 0, "\(plain.errors)")
   }
 
+  @Test func aFailedCompressionKeepsTheEarlierBundle() throws {
+    let engine = try FakeEngine(["app": "2026-01-02T03:04:05.000000000Z hello\n"])
+    defer { engine.remove() }
+    let folder = try TemporaryFolder()
+    try folder.write("shop.tar.gz", "earlier")
+    try folder.write("bin/gzip", "#!/bin/sh\necho half; exit 1\n")
+    try Executable.make(folder.path + "/bin/gzip")
+    let program = try #require(BuiltProgram.url).path
+    try folder.shell(
+      """
+      env -i PATH="$PWD/bin:/usr/bin:/bin" LOGTRIAGE_DOCKER='\(engine.folder.path)/docker' \
+      '\(program)' collect --all -o shop.tar.gz 2> errors
+      """)
+    #expect(try String(contentsOfFile: folder.path + "/shop.tar.gz", encoding: .utf8) == "earlier")
+    let errors = try String(contentsOfFile: folder.path + "/errors", encoding: .utf8)
+    #expect(errors.contains("shop.tar.gz is not the new bundle; send shop.tar.gz.part"))
+    #expect(try folder.shell("tar tf shop.tar.gz.part") == 0)
+  }
+
   @Test func aCollectionGoesOnWhereAPartFails() throws {
     let engine = try FakeEngine(["app": "2026-01-02T03:04:05.000000000Z hello\n"])
     defer { engine.remove() }

@@ -8,7 +8,19 @@ import WeaviateTriage
 
 /// `logtriage compose check`: what is wrong or fragile in a compose file.
 struct ComposeCheckCommand: Command {
-  static let syntax = CommandSyntax("compose", "check", operands: .paths("FILE", 0...1))
+  static let syntax = CommandSyntax(
+    "compose", "check", operands: .paths("FILE", 0...1), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--format", value: .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
+    OptionSyntax(
+      name: "--file", short: "f", value: .file,
+      summary: "a compose file; later ones override earlier ones", isRepeatable: true),
+    .envFile,
+    OptionSyntax(name: "--all", summary: "also show neutral notes, such as secrets in plain text"),
+    OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     var files = words.operands + words.all("--file")

@@ -10,7 +10,18 @@ import Redaction
 struct ComposeFixCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("compose", "fix", operands: .paths("FILE", 1...Int.max))
+  static let syntax = CommandSyntax(
+    "compose", "fix", operands: .paths("FILE", 1...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--set", value: .text("SERVICE.KEY=VALUE"), summary: "add or edit a setting",
+      isRepeatable: true),
+    OptionSyntax(
+      name: "--unset", value: .text("SERVICE.KEY"), summary: "remove a setting", isRepeatable: true),
+    OptionSyntax(
+      name: "--no-redact", summary: "print the diff even if it shows a password or a key"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let wanted = words.options.filter { $0.name != "--no-redact" }

@@ -4,7 +4,17 @@ import Intake
 
 /// `logtriage compose show`: what compose makes of the files, and where each value is written.
 struct ComposeShowCommand: Command {
-  static let syntax = CommandSyntax("compose", "show", operands: .paths("FILE", 1...Int.max))
+  static let syntax = CommandSyntax(
+    "compose", "show", operands: .paths("FILE", 1...Int.max), options: optionSyntax)
+
+  private static let optionSyntax: [OptionSyntax] = [
+    OptionSyntax(
+      name: "--service", value: .text("NAME"), summary: "only this service", isRepeatable: true),
+    .envFile,
+    OptionSyntax(
+      name: "--format", value: .choice("FORMAT", ["terminal", "json"]), summary: "output format"),
+    OptionSyntax(name: "--no-redact", summary: "do not hide passwords and keys"),
+  ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
     let parsed = ComposeFiles(words.operands)

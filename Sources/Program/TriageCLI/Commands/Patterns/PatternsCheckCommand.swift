@@ -8,7 +8,8 @@ import Rules
 enum PatternsCheckCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("patterns", "check", operands: .paths("PATH", 0...1))
+  static let syntax = CommandSyntax(
+    "patterns", "check", operands: .paths("PATH", 0...1), options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let sources = try PatternFolders(words, commandContext).sources

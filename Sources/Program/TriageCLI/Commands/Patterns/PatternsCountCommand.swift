@@ -6,7 +6,8 @@ import Rules
 enum PatternsCountCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("patterns", "count", operands: .words("FILE", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "patterns", "count", operands: .words("FILE", 0...Int.max), options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { library in

@@ -5,7 +5,8 @@ import Rules
 
 /// `logtriage patterns explain`: which rules match a line.
 enum PatternsExplainCommand: Command {
-  static let syntax = CommandSyntax("patterns", "explain", operands: .words("LINE", 1...Int.max))
+  static let syntax = CommandSyntax(
+    "patterns", "explain", operands: .words("LINE", 1...Int.max), options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary {

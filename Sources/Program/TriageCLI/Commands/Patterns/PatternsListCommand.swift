@@ -4,7 +4,8 @@ import Rules
 enum PatternsListCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("patterns", "list", operands: .words("WORD", 0...Int.max))
+  static let syntax = CommandSyntax(
+    "patterns", "list", operands: .words("WORD", 0...Int.max), options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { library in

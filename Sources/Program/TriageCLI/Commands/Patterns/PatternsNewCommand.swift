@@ -5,7 +5,8 @@ import Rules
 
 /// Drafts a rule file from a log line, for `logtriage patterns new`.
 enum PatternsNewCommand: Command {
-  static let syntax = CommandSyntax("patterns", "new", operands: .words("FILE:LINE", 1...1))
+  static let syntax = CommandSyntax(
+    "patterns", "new", operands: .words("FILE:LINE", 1...1), options: [.patternFolders])
 
   private static let maxBytes = 64 << 20
 

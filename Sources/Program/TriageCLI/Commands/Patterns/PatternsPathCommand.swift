@@ -4,7 +4,7 @@ import Rules
 enum PatternsPathCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("patterns", "path")
+  static let syntax = CommandSyntax("patterns", "path", options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let sources = try PatternFolders(words, commandContext).sources

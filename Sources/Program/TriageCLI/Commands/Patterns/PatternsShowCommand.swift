@@ -6,7 +6,8 @@ import Rules
 enum PatternsShowCommand: Command {
   static let redactsItself = true
 
-  static let syntax = CommandSyntax("patterns", "show", operands: .words("ID", 1...1))
+  static let syntax = CommandSyntax(
+    "patterns", "show", operands: .words("ID", 1...1), options: [.patternFolders])
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     try PatternFolders(words, commandContext).withLibrary { show($0, words.operands[0]) }

@@ -1,0 +1,140 @@
+import Diagnosis
+
+/// The operands and options of each step of a cluster repair.
+extension ClusterVerb {
+  var syntax: CommandSyntax {
+    CommandSyntax(
+      "cluster", rawValue, operands: operands, refused: ClusterArguments.refused,
+      options: ownOptions + OptionGroup.repair)
+  }
+
+  private var operands: OperandSyntax {
+    switch self {
+    case .verify, .restart, .readdress, .fill: .none
+    case .load, .copyRaft, .copyCredentials, .shrink: .words("SERVICE", 1...1)
+    case .start, .setAside, .recover, .serveOld: .words("SERVICE", 1...100)
+    case .restoreNames, .restoreVoters: .words("NAME", 1...100)
+    case .wait, .up, .rejoin, .writable, .save, .repairShards, .repairDisk, .rebuildIndex:
+      .words("SERVICE", 0...100)
+    }
+  }
+
+  private var ownOptions: [OptionSyntax] {
+    switch self {
+    case .copyCredentials, .rejoin, .repairDisk, .restart, .restoreNames, .serveOld, .shrink,
+      .writable:
+      [.confirmation]
+    case .copyRaft:
+      [
+        OptionSyntax(name: "--from", value: .text("SERVICE"), summary: "a node that works"),
+        .confirmation,
+      ]
+    case .fill:
+      [
+        OptionSyntax(
+          name: "--read", summary: "only read the collections whose replicas differ, at ALL"),
+        .confirmation,
+      ]
+    case .load:
+      [
+        OptionSyntax(name: "--into", value: .text("PATH"), summary: "the folder in the container"),
+        .confirmation,
+      ]
+    case .readdress:
+      [
+        OptionSyntax(name: "--now", summary: "do it at once, whatever the logs say"),
+        .confirmation,
+      ]
+    case .rebuildIndex:
+      [
+        OptionSyntax(
+          name: "--collection", value: .text("NAME"),
+          summary: "only this collection, even if no test can decide on it", isRepeatable: true),
+        .confirmation,
+      ]
+    case .recover:
+      [
+        OptionSyntax(name: "--to", value: .text("SERVICE"), summary: "a node that kept its data"),
+        OptionSyntax(
+          name: "--shared", summary: "nodes stored shards for each other: put those back first"),
+        OptionSyntax(name: "--orphans", summary: "rebuild collections that are in no schema"),
+        OptionSyntax(
+          name: "--into-existing", value: .text("COLLECTION"),
+          summary: "copy into it, although it was made anew with other settings", isRepeatable: true
+        ),
+        OptionSyntax(
+          name: "--port", value: .integer("PORT", 1...65_000),
+          summary: "first port of the temporary nodes (default: any)"),
+        .confirmation,
+      ]
+    case .repairShards:
+      [
+        OptionSyntax(
+          name: "--segment", value: .text("PATH"), summary: "a damaged segment file",
+          isRepeatable: true),
+        OptionSyntax(
+          name: "--whole-collection", summary: "move a replica's collection, as 1.37 and later need"
+        ),
+        OptionSyntax(name: "--lengths", summary: "rename damaged proplengths files"),
+        OptionSyntax(
+          name: "--collection", value: .text("NAME"),
+          summary: "make its indexes on the named node anew"),
+        .confirmation,
+      ]
+    case .restoreVoters:
+      [
+        OptionSyntax(name: "--into", value: .file, summary: "the compose file to edit"),
+        OptionSyntax(
+          name: "--port", value: .integer("PORT", 1...65_000),
+          summary: "new services get the ports after this one"),
+        .confirmation,
+      ]
+    case .save:
+      [
+        OptionSyntax(
+          name: "--from-container", summary: "the data is not on a volume; leave the nodes stopped"),
+        .confirmation,
+      ]
+    case .setAside:
+      [
+        OptionSyntax(
+          name: "--leave", value: .text("COLLECTION"),
+          summary: "do not copy it back; its files stay", isRepeatable: true),
+        .confirmation,
+      ]
+    case .start:
+      [
+        OptionSyntax(
+          name: "--first", value: .text("SERVICE"), summary: "the node that the others join"),
+        OptionSyntax(name: "--kept", value: .text("SERVICE"), summary: "a node that kept its data"),
+        .confirmation,
+      ]
+    case .up:
+      [
+        OptionSyntax(name: "--no-recreate", summary: "only start the stopped nodes, as they are"),
+        OptionSyntax(
+          name: "--restart", value: .text("A,B"), summary: "restart these nodes, as they are"),
+        OptionSyntax(
+          name: "--force-recreate", summary: "recreate the named nodes even if unchanged"),
+        OptionSyntax(name: "--build", summary: "build the images of the named nodes"),
+        OptionSyntax(name: "--pull", summary: "pull the images of the named nodes again"),
+        .confirmation,
+      ]
+    case .verify:
+      [
+        OptionSyntax(
+          name: "--orphans", summary: "keep the repair open if a collection is in no schema"),
+        OptionSyntax(
+          name: "--lost", value: .text("PART"), summary: "name this known loss in the last line",
+          isRepeatable: true),
+        OptionSyntax(name: "--no-split", summary: "only check that there is at most one leader"),
+        OptionSyntax(
+          name: "--names", summary: "only check that each volume fits the name of its node"),
+      ]
+    case .wait:
+      [
+        OptionSyntax(name: "--writable", summary: "also wait until no shard is read-only")
+      ]
+    }
+  }
+}
