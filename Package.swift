@@ -29,13 +29,8 @@ let checked: [SwiftSetting] =
     .enableUpcomingFeature("InternalImportsByDefault"),
   ]
 
-// Not for tests: the toolchain has no static Testing module. Debug information would take a fifth of
-// a release build's time.
-let strict =
-  checked + [
-    .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release)),
-    .unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release)),
-  ]
+// Debug information would take a fifth of a release build's time.
+let production = checked + [.unsafeFlags(["-Xfrontend", "-gnone"], .when(configuration: .release))]
 
 // Installing means building, and the optimiser takes nine tenths of that time. These modules take
 // a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
@@ -45,10 +40,10 @@ let unoptimized: Set = [
 ]
 
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
-// Foundation and ICU takes, 3 are left.
-let alone: [LinkerSetting] = [
-  .unsafeFlags(["-static-stdlib"], .when(platforms: [.linux], configuration: .release))
-]
+// Foundation and ICU takes, 3 are left. Only for the program: a library that is compiled this way
+// cannot be linked by a package that uses it.
+let staticRuntime = ["-static-stdlib"]
+let linuxRelease = BuildSettingCondition.when(platforms: [.linux], configuration: .release)
 
 /// The name of the target in the folder `LAYER/NAME`.
 func name(of folder: String) -> String { String(folder.drop { $0 != "/" }.dropFirst()) }
@@ -59,12 +54,9 @@ func module(
   .target(
     name: name(of: folder), dependencies: dependencies, path: "Sources/\(folder)",
     resources: resources,
-    swiftSettings: strict
+    swiftSettings: production
       + (unoptimized.contains(name(of: folder))
-        ? [
-          .unsafeFlags(
-            ["-Onone", "-no-emit-module-separately-wmo"], .when(configuration: .release))
-        ] : []))
+        ? [.unsafeFlags(["-Onone"], .when(configuration: .release))] : []))
 }
 
 func tests(
@@ -97,7 +89,7 @@ let package = Package(
     // build that is planned already takes a changed plugin only when this file changes, too.
     .executableTarget(
       name: "pattern-pack", dependencies: ["Platform", "YAML"], path: "Sources/Core/PatternPack",
-      swiftSettings: strict, linkerSettings: alone),
+      swiftSettings: production),
     .plugin(
       name: "PatternPackPlugin", capability: .buildTool(), dependencies: ["pattern-pack"],
       path: "Sources/Core/PatternPackPlugin"),
@@ -105,7 +97,7 @@ let package = Package(
       name: "BuiltInPatterns", dependencies: ["Basics", "YAML"],
       path: "Sources/Core/BuiltInPatterns",
       // A link to the folder, so that the build looks again when a file comes or goes.
-      exclude: ["Patterns"], swiftSettings: strict,
+      exclude: ["Patterns"], swiftSettings: production,
       plugins: ["PatternPackPlugin"]),
 
     module("Logs/LogStream", ["Basics", "Platform"]),
@@ -260,8 +252,10 @@ let package = Package(
         "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
-      name: "logtriage", dependencies: ["TriageCLI"], path: "Sources/Program/logtriage",
-      swiftSettings: strict, linkerSettings: alone),
+      name: "logtriage", dependencies: ["Essentials", "TriageCLI"],
+      path: "Sources/Program/logtriage",
+      swiftSettings: production + [.unsafeFlags(staticRuntime, linuxRelease)],
+      linkerSettings: [.unsafeFlags(staticRuntime, linuxRelease)]),
 
     .target(
       name: "TestSupport", dependencies: [], path: "Tests/TestSupport", swiftSettings: checked),

@@ -1,5 +1,5 @@
 # On every push: the checks of .ci/run. Each night, and on request: .ci/run all.
-# macOS has no engine, so there it is the build, the tests and the main command.
+# macOS has no engine, so there it is the build, the tests and the main command, with the plain manifest that a user gets.
 name: ci
 on:
   push:
@@ -32,7 +32,7 @@ jobs:
           PIP_BREAK_SYSTEM_PACKAGES: "1"
   macos:
     runs-on: macos-26
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with:
@@ -47,6 +47,6 @@ jobs:
       - run: swift build
       - name: The main command finds the fault of a sample
         run: |
-          status=0; .build/debug/logtriage samples/postgres-wrong-password || status=$?
+          status=0; "$(swift build --show-bin-path)/logtriage" samples/postgres-wrong-password || status=$?
           test "$status" = 1
       - run: swift test

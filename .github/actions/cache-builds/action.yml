@@ -14,6 +14,8 @@ runs:
       with:
         path: |
           .build/ci
+          .build/out
+          .build/swiftbuild
           .build/*-linux-gnu
           .build/*-apple-macosx
           .build/plugins

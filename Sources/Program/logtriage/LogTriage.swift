@@ -1,3 +1,5 @@
+// A static release links the libraries below Foundation only if this module imports it.
+import Essentials
 import TriageCLI
 
 @main
