@@ -24,6 +24,25 @@
   words: ["Already exists", Download, Extracting, "Pull complete", "Pulling fs layer",
     "Verifying Checksum", Waiting]
 
+# BaseImage
+- name: images/debian-releases
+  words: [wheezy, jessie, stretch, buster, bullseye, bookworm, trixie, forky, xenial, bionic, focal, jammy, noble]
+- name: images/other-systems
+  words: [distroless, chiseled, windows, nanoserver, -ubi, oracle, azurelinux]
+
+# FailedBuild: the lines with which the earlier builder gives up, and those of tools that only sum up an error.
+- name: build/endings
+  words: ["returned a non-zero code", "COPY failed: ", "ADD failed: ", "manifest for ", "pull access denied",
+    "OCI runtime create failed", "no basic auth credentials", "unauthorized: ", "invalid reference format",
+    "unable to find user", "failed to build", "When using COPY", "When using ADD", "invalid from flag",
+    "should not be blank", "cannot be used on this platform", "unable to convert uid/gid", "failed to process \""]
+- name: build/summaries
+  words: [": *** [", "recipe for target", "ELIFECYCLE", "npm ERR!  ", "complete log of this run", "debug.log",
+    "Exit status", "npm ERR! errno", "Failed at the", "not a problem with", "Command failed with exit code",
+    "errored out with exit status", "failed with error code", "Storing debug log", "Error is not recoverable",
+    "subprocess-exited-with-error", "Some index files failed", "[Help 1]", "e-run Maven", "For more information",
+    "errors occurred", "CMakeError.log", "not ok", "WARN", "warning", "Setting up ", "Unpacking ", "Selecting "]
+
 # ShellCommand
 - name: shell/tools
   words: [apt, apt-get, cd, chmod, chown, clear, cp, curl, date, df, dig, du, echo, env, exit,

@@ -1,0 +1,33 @@
+# The common base images. All of them start as root.
+#
+# runtime: the language. version-parts: how many numbers of the runtime's version begin a usual tag.
+# packages: the package manager, unless the tag names Alpine or a release of Debian or Ubuntu.
+# build-tools: the variants other than slim and Alpine have compilers and the common headers.
+# working-folder: absent where it depends on the variant.
+- {images: [debian, ubuntu], packages: apt, working-folder: /}
+- {images: [alpine], packages: apk, working-folder: /}
+- {images: [scratch, busybox], working-folder: /}
+- {images: [python], runtime: python, version-parts: 2, packages: apt, build-tools: true, working-folder: /}
+- {images: [node], runtime: node, version-parts: 1, packages: apt, build-tools: true, working-folder: /}
+- {images: [ruby], runtime: ruby, version-parts: 2, packages: apt, build-tools: true, working-folder: /}
+- {images: [rust], runtime: rust, version-parts: 2, packages: apt, build-tools: true, working-folder: /}
+- {images: [golang], runtime: go, version-parts: 2, packages: apt, build-tools: true, working-folder: /go}
+- {images: [php], runtime: php, version-parts: 2, packages: apt}
+- {images: [eclipse-temurin], runtime: java, version-parts: 1, packages: apt, working-folder: /}
+- {images: [amazoncorretto], runtime: java, version-parts: 1, working-folder: /}
+- {images: [openjdk, maven], runtime: java, working-folder: /}
+- {images: [gradle], runtime: java, working-folder: /home/gradle}
+- images: [mcr.microsoft.com/dotnet/sdk, mcr.microsoft.com/dotnet/aspnet, mcr.microsoft.com/dotnet/runtime]
+  runtime: dotnet
+  version-parts: 2
+  packages: apt
+  working-folder: /
+- {images: [nginx, postgres], packages: apt, working-folder: /}
+- {images: [httpd], packages: apt, working-folder: /usr/local/apache2}
+
+# The texts by which a log shows a runtime; {version} is that of the tag.
+- {signs-of: python, signs: ['/python{version}']}
+- {signs-of: node, signs: ['(node:', 'Node.js v{version}']}
+- {signs-of: ruby, signs: ['/ruby/{version}']}
+- {signs-of: php, signs: [.php]}
+- {signs-of: java, signs: [java.lang.]}

@@ -1,0 +1,37 @@
+import Basics
+
+/// The names of a project's files, as far as a bounded walk has seen them.
+package struct ProjectListing: Codable, Equatable, Sendable {
+  package enum Presence: Sendable {
+    case file, folder, absent, unknown
+
+    package var exists: Bool { self == .file || self == .folder }
+  }
+
+  /// Paths from the project's folder.
+  package var files: [String]
+  /// Those of the files that nobody may execute, among the scripts.
+  package var nonExecutableScripts: [String] = []
+  /// The links, and the folders that were not entered; empty text stands for the project's folder.
+  package var unvisited: [String]
+
+  /// Some files of a project, which may have others.
+  package init(someFiles: [String] = []) {
+    files = someFiles
+    unvisited = [""]
+  }
+
+  package func presence(of path: String) -> Presence {
+    if files.contains(path) { return .file }
+    let prefix = path + "/"
+    let holdsEntry = [files, unvisited].joined().contains { entry in entry.hasPrefix(prefix) }
+    if holdsEntry || unvisited.contains(path) || path.isEmpty { return .folder }
+    let isUnseen = unvisited.contains { folder in folder.isEmpty || path.isWithin(folder) }
+    return isUnseen ? .unknown : .absent
+  }
+
+  /// The files below a folder, by their paths from there.
+  package func files(below folder: String) -> [String] {
+    files.compactMap { file in ImagePath.remainder(of: file, below: folder) }
+  }
+}

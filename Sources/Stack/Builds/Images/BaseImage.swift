@@ -1,0 +1,73 @@
+package import Basics
+import BuiltInPatterns
+import YAML
+
+/// The image after `FROM`, with what `Patterns/tables/base-images.yaml` says about it.
+package struct BaseImage: Sendable {
+  package let text: String
+  package let reference: ImageReference
+  /// Nil for an unknown image.
+  private let row: YAMLNode?
+
+  private static let rows = BuiltInPatterns.table("base-images")
+  private static let debianReleases = Set(BuiltInPatterns.words("images/debian-releases"))
+  private static let otherSystems = BuiltInPatterns.words("images/other-systems")
+
+  package init(_ text: String) {
+    let reference = ImageReference(text)
+    self.text = text
+    self.reference = reference
+    row = Self.rows.first { row in row["images"]?.texts.contains(reference.repository) == true }
+  }
+
+  /// The language that it runs: `python`, `node`.
+  package var runtime: String? { row?["runtime"]?.text }
+
+  /// The parts of its tag: `3.13`, `slim`, `trixie`.
+  package var tagParts: [String] { (reference.tag ?? "").split(separator: "-").map(String.init) }
+
+  /// The version of its runtime, if the tag begins with that.
+  package var runtimeVersion: String? {
+    guard versionPartCount != nil, tagParts.first?.first?.isNumber == true else { return nil }
+    return tagParts.first
+  }
+
+  /// How many numbers a usual tag has: one in `node:22`, two in `python:3.13`.
+  package var versionPartCount: Int? { row?["version-parts"]?.text.flatMap(Int.init) }
+
+  /// The tag of another version, without a release of the system, which that version may not have.
+  package func tag(forVersion version: String) -> String {
+    let variant = tagParts.dropFirst(runtimeVersion == nil ? 0 : 1)
+      .filter { part in !Self.debianReleases.contains(part) && part != "latest" }
+      .map { part in part.hasPrefix("alpine") ? "alpine" : part }
+    return ([version] + variant).joined(separator: "-")
+  }
+
+  /// Nil if it is unknown, or if there is none.
+  package var packageManager: PackageManager? {
+    if text.contains("$") || Self.otherSystems.contains(where: text.containsBytes) { return nil }
+    if text.contains("alpine") { return .apk }
+    if !Self.debianReleases.isDisjoint(with: tagParts) { return .apt }
+    return row?["packages"]?.text.flatMap(PackageManager.init)
+  }
+
+  /// Whether it is known to start as root, and to have no entrypoint that runs a shell.
+  package var isKnown: Bool { row != nil }
+
+  /// Whether it is known to have compilers, the common headers, git, curl and wget.
+  package var hasBuildTools: Bool {
+    row?["build-tools"] != nil && packageManager == .apt && !tagParts.contains("slim")
+  }
+
+  /// Texts by which a log shows that it comes from this runtime.
+  package var signsInLog: [String] {
+    let version = (runtimeVersion ?? "").split(separator: ".").prefix(versionPartCount ?? 0).joined(
+      separator: ".")
+    let signs = runtime.flatMap { runtime in
+      Self.rows.first { row in row["signs-of"]?.text == runtime }
+    }
+    return (signs?["signs"]?.texts ?? []).map { sign in sign.replacing("{version}", with: version) }
+  }
+
+  var workingFolder: String? { row?["working-folder"]?.text }
+}
