@@ -35,7 +35,8 @@ let production = checked + [.unsafeFlags(["-Xfrontend", "-gnone"], .when(configu
 // Installing means building, and the optimiser takes nine tenths of that time. These modules take
 // a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
 let unoptimized: Set = [
-  "Health", "ComposePatch", "Docker", "ComposeChecks", "Remedies", "ReportModel", "Rendering",
+  "Health", "ComposePatch", "Docker", "FileMismatches", "ComposeChecks", "Remedies", "ReportModel",
+  "Rendering",
   "Weaviate", "WeaviateAdmin", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
 ]
 
@@ -127,6 +128,7 @@ let package = Package(
         "Matching", "Places", "Platform", "Redaction", "Rules", "YAML",
       ]),
 
+    module("Stack/Builds", ["Basics", "BuiltInPatterns", "JSON", "YAML"]),
     module("Stack/ComposeFile", ["Basics", "BuiltInPatterns", "Findings", "Redaction", "YAML"]),
     module("Stack/ComposePatch", ["Basics", "ComposeFile", "Findings", "YAML"]),
     module(
@@ -134,17 +136,30 @@ let package = Package(
       ["Basics", "BuiltInPatterns", "Findings", "Health", "JSON", "Matching", "YAML"]),
     module(
       "Stack/StackModel",
-      ["Basics", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Redaction", "YAML"]),
+      [
+        "Basics", "Builds", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Redaction",
+        "YAML",
+      ]),
+    module(
+      "Stack/FileMismatches",
+      [
+        "Basics", "Builds", "BuiltInPatterns", "ComposeFile", "Docker", "Findings", "Matching",
+        "Redaction", "StackModel", "YAML",
+      ]),
     module(
       "Stack/ComposeChecks",
-      ["Basics", "BuiltInPatterns", "ComposeFile", "Findings", "StackModel", "YAML"]),
+      [
+        "Basics", "Builds", "BuiltInPatterns", "ComposeFile", "FileMismatches", "Findings",
+        "StackModel", "YAML",
+      ]),
 
     module(
       "Input/Intake",
       [
-        "Basics", "BuiltInPatterns", "ComposeFile", "Docker", "Essentials", "EvidenceFiles",
-        "Failures", "Findings", "Health", "Interpretation", "JSON", "LogImport", "LogStream",
-        "Matching", "Platform", "Redaction", "Rules", "StackModel", "Templates", "YAML",
+        "Basics", "Builds", "BuiltInPatterns", "ComposeFile", "Docker", "Essentials",
+        "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Interpretation",
+        "JSON", "LogImport", "LogStream", "Matching", "Platform", "Redaction", "Rules",
+        "StackModel", "Templates", "YAML",
       ]),
     module(
       "Input/Viewing",
@@ -160,16 +175,15 @@ let package = Package(
     module(
       "Causes/Remedies",
       [
-        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Diagnosis",
-        "Docker", "Findings", "Health", "StackModel",
+        "Basics", "Builds", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch",
+        "Diagnosis", "Docker", "Findings", "Health", "StackModel",
       ]),
     module(
       "Causes/CauseSources",
       [
-        "Basics", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "Failures", "Findings", "Health", "Intake", "Interpretation", "LogStream", "Places",
-        "Redaction", "Remedies",
-        "Rules", "StackModel", "YAML",
+        "Basics", "Builds", "BuiltInPatterns", "ComposeChecks", "ComposeFile", "Diagnosis",
+        "Docker", "Failures", "FileMismatches", "Findings", "Health", "Intake", "Interpretation",
+        "LogStream", "Places", "Redaction", "Remedies", "Rules", "StackModel", "YAML",
       ]),
 
     module("Report/ReportModel", ["Basics", "Diagnosis", "Findings", "Redaction"]),
@@ -183,10 +197,11 @@ let package = Package(
     module(
       "Report/Analysis",
       [
-        "Basics", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile", "Diagnosis",
-        "Docker", "EvidenceFiles", "Failures", "Findings", "Health", "Intake", "Interpretation",
-        "JSON", "LogImport", "LogStream", "Matching", "Places", "Platform", "Redaction", "Remedies",
-        "ReportModel", "Rules", "StackModel", "Templates", "Viewing", "YAML",
+        "Basics", "Builds", "BuiltInPatterns", "CauseSources", "ComposeChecks", "ComposeFile",
+        "Diagnosis", "Docker", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health",
+        "Intake", "Interpretation", "JSON", "LogImport", "LogStream", "Matching", "Places",
+        "Platform", "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Templates",
+        "Viewing", "YAML",
       ]),
 
     module(
@@ -213,11 +228,11 @@ let package = Package(
     module(
       "Engine/Collecting",
       [
-        "Analysis", "Basics", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker", "Essentials",
-        "EvidenceFiles", "Failures", "Findings", "Intake", "Interpretation", "Live", "LogStream",
-        "Platform", "Redaction", "Remedies", "ReportModel", "Rules", "StackModel", "Weaviate",
-        "WeaviateAdmin",
-        "WeaviateTriage",
+        "Analysis", "Basics", "Builds", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
+        "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Intake",
+        "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
+        "ReportModel",
+        "Rules", "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateTriage",
       ]),
     module(
       "Engine/Monitoring",
@@ -244,11 +259,11 @@ let package = Package(
     module(
       "Program/TriageCLI",
       [
-        "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeChecks", "ComposeFile",
-        "ComposePatch", "Diagnosis", "Docker", "Essentials", "EvidenceFiles", "Failures",
-        "Findings", "Fixing", "Intake", "Interpretation", "JSON", "Live", "LogStream", "Matching",
-        "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel", "Rules",
-        "StackModel", "Templates", "Viewing", "Weaviate", "WeaviateAdmin", "WeaviateCopy",
+        "Analysis", "Basics", "Builds", "BuiltInPatterns", "Collecting", "ComposeChecks",
+        "ComposeFile", "ComposePatch", "Diagnosis", "Docker", "Essentials", "EvidenceFiles",
+        "Failures", "Findings", "Fixing", "Intake", "Interpretation", "JSON", "Live", "LogStream",
+        "Matching", "Monitoring", "Platform", "Redaction", "Remedies", "Rendering", "ReportModel",
+        "Rules", "StackModel", "Templates", "Viewing", "Weaviate", "WeaviateAdmin", "WeaviateCopy",
         "WeaviateTriage", "YAML",
       ]),
     .executableTarget(
@@ -286,8 +301,8 @@ let package = Package(
     tests(
       "Causes/CauseSourcesTests",
       [
-        "CauseSources", "ComposeFile", "Diagnosis", "Docker", "Failures", "Findings", "Health",
-        "Intake", "Interpretation", "StackModel",
+        "Builds", "CauseSources", "ComposeFile", "Diagnosis", "Docker", "Failures", "Findings",
+        "Health", "Intake", "Interpretation", "StackModel",
       ]),
     tests(
       "Causes/RemediesTests",

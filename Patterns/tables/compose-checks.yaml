@@ -170,6 +170,14 @@
   summary: max_allowed_packet of MySQL or MariaDB is below 16 MiB.
   proves: A row or statement that is larger closes the connection; the default is 16 MiB or more.
 
+# BuildChecks
+- id: compose/build-must-fail
+  summary: A build needs a file, a stage or an instruction that is not there.
+  proves: The image cannot be built from the files as they are.
+- id: compose/start-command-malformed
+  summary: The list of a start command is no JSON, or has several words in its first item.
+  proves: The container cannot start.
+
 # ProjectFilesPresent
 - id: compose/entrypoint-crlf
   summary: A script that starts a container has Windows line ends, so its interpreter is not found.

@@ -1,3 +1,5 @@
+import StackModel
+import FileMismatches
 import Basics
 import ComposeFile
 import Diagnosis
@@ -11,29 +13,45 @@ struct ComposeOutput: CauseSource {
   let stack: ObservedStack
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
-    guard stack.evidence.engine.inspections.isEmpty else { return [] }
+    guard stack.evidence.engine.inspections.isEmpty, stack.evidence.failedBuild == nil else {
+      return []
+    }
     let decisive =
       incidents.compactMap { stack.decisive[$0.root] }
       + stack.decisive.values.sorted { $0.service < $1.service }
-    let build = stack.evidence.composeOutput.lazy.compactMap {
-      FailedBuild($0.bytes, source: $0.path)
-    }
+
     let stated = stack.evidence.engine.messages
     // One message alone is read as a log.
     let lines =
       stated.values.map { Evidence(source: stated.source, line: $0.line, text: $0.text) }
       + decisive.filter { $0.failureClass == .engine }.map(\.evidence)
-    let failure = lines.lazy.compactMap(candidate(of:))
-    var built = build.first?.candidate(decisive: decisive.first)
-    built?.advise(stack.advice.correctBuildStep)
-    guard var candidate = built ?? failure.first else {
-      return []
-    }
-    (candidate.ground, candidate.link) = (
-      build.first == nil ? .composeOutput : .failedBuild, .proof
-    )
+    guard var candidate = lines.firstResult(ofRefusedStart) ?? lines.firstResult(candidate(of:))
+    else { return [] }
+    if candidate.ground != .projectFiles { candidate.ground = .composeOutput }
+    candidate.link = .proof
     candidate.cause.incident = incidents.first?.root
     return [candidate]
+  }
+
+  /// The line of the project's files for which the engine has refused a container.
+  private func ofRefusedStart(_ line: Evidence) -> Candidate? {
+    let container = EngineMessage.list(output: Array(line.text.utf8)).first?.name ?? ""
+    let service = ContainerServices.service(of: container, in: stack.project)
+    return StartDiagnosis(line, of: service, in: stack.model, dependencies: stack.dependencies).map
+    { found in
+      stack.candidate(of: found.mismatch, in: found.service, quoting: line)
+    }
+  }
+
+  private func externalPlaces(of name: String) -> [Place] {
+    let origins = stack.project?.externalResources(named: name).compactMap { resource in
+      resource.node["external"]?.origin
+    }
+    return (origins ?? []).map { origin in
+      Place(
+        file: origin.file, line: origin.line, text: stack.line(at: origin).text, marked: "external",
+        note: "", isWrong: false)
+    }
   }
 
   private func candidate(of line: Evidence) -> Candidate? {
@@ -46,9 +64,11 @@ struct ComposeOutput: CauseSource {
     case .networkMissing where line.text.contains("external"):
       guard let name = word(after: "network") else { return nil }
       candidate = stack.missingExternal(name, isNetwork: true, thenStarts: false)
+      candidate.cause.places = externalPlaces(of: name)
     case .volumeMissing:
       guard let name = word(after: "volume") else { return nil }
       candidate = stack.missingExternal(name, isNetwork: false, thenStarts: false)
+      candidate.cause.places = externalPlaces(of: name)
     case .imageMissing:
       guard let name = word(after: "for", "reference") ?? words.last else { return nil }
       candidate = Candidate(

@@ -93,8 +93,10 @@ struct PendingEdits: CauseSource {
     let isRaised = line.flatMap(stack.code)?.isEditedSince == true
     let failureClass = incident?.classes.first ?? (isRaised ? .programBug : line?.failureClass)
     let isLinked = incident != nil && failureClass?.mayLieInSource != false
+    let link: Candidate.Link? =
+      isRaised && isNoLongerRead(incident, line) ? .named : isLinked ? .sameClass : nil
     var candidate = Candidate(
-      .imageOutdated, title, link: isLinked ? .sameClass : nil, service: name,
+      .imageOutdated, title, link: link, service: name,
       failureClass: failureClass)
     candidate.cause.facts = [
       newerSources.isEmpty
@@ -106,6 +108,20 @@ struct PendingEdits: CauseSource {
     candidate.risk = Risk(
       pending: candidate.cause.id, title + ".", command: safeCommand(of: renewal))
     return candidate
+  }
+
+  /// Whether the line that missed a setting is still in its place, and now asks for another one.
+  private func isNoLongerRead(_ incident: IncidentSymptoms?, _ line: DecisiveLine?) -> Bool {
+    guard incident?.classes.first == .settingMissing, let code = line.flatMap(stack.code),
+      let old = code.text,
+      let new = known?.sources.first(where: { source in
+        source.path == code.path && source.line == code.line
+      })?.text
+    else { return false }
+    let gone = Self.words(of: old, notIn: new)
+    return gone.count < Self.words(old).count
+      && gone.contains(where: Self.words(code.error).contains)
+      && Self.words(of: new, notIn: old).contains { word in container.variable(word) != nil }
   }
 
   /// A mounted file that the error names, and that was saved after the last failure.

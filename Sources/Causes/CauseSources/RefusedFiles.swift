@@ -1,3 +1,5 @@
+import StackModel
+import FileMismatches
 import Basics
 import ComposeFile
 import Diagnosis
@@ -14,6 +16,8 @@ struct RefusedFiles: CauseSource {
     var marked: String
     var message: String
     var correction: String
+    /// Nil where no edit is certain.
+    var edit: FileCorrection?
   }
 
   let stack: ObservedStack
@@ -33,6 +37,10 @@ struct RefusedFiles: CauseSource {
       finding.samples.first.map { "\($0.location): \(finding.title)" }
     }
     refusal.link = stack.evidence.engine.inspections.isEmpty ? .proof : nil
+    // The only error of such a log is the refusal itself.
+    if stack.workspace?.isOfSavedLog == true, stack.workspace?.refusal != nil {
+      refusal.cause.incident = incidents.first?.root
+    }
     refusal.risk = Risk(
       pending: refusal.cause.id,
       "Compose refuses the files, so no edit takes effect: \(reason ?? refusal.cause.facts.joined())",
@@ -57,6 +65,7 @@ struct RefusedFiles: CauseSource {
     let line = stack.line(mistake.origin.line, of: mistake.origin.file)
     candidate.mark(mistake.marked, in: line, mistake.message)
     candidate.advise(stack.advice.correct(String(mistake.correction.trimming { $0 == "." })))
+    if let edit = mistake.edit { candidate.repair = .corrected(edit, service: nil) }
     return candidate
   }
 
@@ -81,7 +90,8 @@ struct RefusedFiles: CauseSource {
       message: warning.problem,
       correction: warning.wanted.map { "Write \($0) there" }
         ?? (warning.remedy.isEmpty ? advice : warning.remedy)
-        ?? "Correct line \(warning.line) of \(warning.file)")
+          ?? "Correct line \(warning.line) of \(warning.file)",
+      edit: RefusalEdits(project, readFile: stack.evidence.readFile).correction(of: warning))
   }
 
   private func otherMistake(_ project: ComposeProject) -> Mistake? {
@@ -106,12 +116,22 @@ struct RefusedFiles: CauseSource {
         message: "this file does not exist",
         correction: "Create \(file.path), or correct its name under env_file")
     }
-    guard refusal != nil,
-      let finding = stack.findings.all.first(where: { Self.refusing.contains($0.id) }),
+    let refusing = stack.findings.all.filter { finding in Self.refusing.contains(finding.id) }
+    let named = refusing.first { finding in
+      refusal?.contains("\"\(finding.service ?? "")\"") == true
+    }
+    guard refusal != nil, let finding = named ?? refusing.first,
       let sample = finding.samples.first, let line = sample.line
     else { return nil }
+    let edits = RefusalEdits(project, readFile: stack.evidence.readFile)
+    let renaming = finding.values["wanted"]?.first.flatMap { name in
+      edits.renaming(to: name, at: line, of: sample.source)
+    }
+    let key = ["compose/volume-undeclared": "volumes", "compose/network-undeclared": "networks"][
+      finding.id]
     return Mistake(
       origin: (sample.source, line), marked: "", message: finding.title,
-      correction: finding.correction ?? "Correct line \(line) of \(sample.source)")
+      correction: finding.correction ?? "Correct line \(line) of \(sample.source)",
+      edit: renaming ?? key.flatMap(edits.declaration))
   }
 }

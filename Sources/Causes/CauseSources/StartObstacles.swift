@@ -1,3 +1,4 @@
+import StackModel
 import Basics
 import ComposeFile
 import Diagnosis
@@ -12,6 +13,7 @@ struct StartObstacles: CauseSource {
   let workspace: Workspace
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    guard stack.evidence.failedBuild == nil else { return [] }
     var causes = all
     if let service = workspace.namedService.flatMap({ project[service: $0] }),
       stack.container(of: service.name) == nil, !service.isActive || causes.isEmpty
@@ -29,7 +31,12 @@ struct StartObstacles: CauseSource {
     return (causes.isEmpty ? [notStarted] : causes).map { obstacle in
       var candidate = obstacle
       (candidate.ground, candidate.link) = (.noContainer, .proof)
-      candidate.remedy?.obstacles += [namesake].compactMap { $0 }
+      guard let namesake else { return candidate }
+      // No step may start a project that would take over the containers of another.
+      if case .corrected(let correction, _) = candidate.repair {
+        candidate.advise(stack.advice.correct(correction.action))
+      }
+      candidate.remedy?.obstacles.append(namesake)
       return candidate
     }
   }
@@ -97,6 +104,8 @@ struct StartObstacles: CauseSource {
   private func image(_ service: ComposeService) -> Candidate? {
     let (name, known) = (service.name, workspace.services[service.name])
     guard known?.lacksImage == true else { return nil }
+    let proven = FailedBuildCause(stack: stack).proven(for: name)
+    if let proven, proven.repair != nil || known?.missingBuildFile == nil { return proven }
     if let file = known?.missingBuildFile, let origin = service.node["build"]?.origin {
       var candidate = Candidate(.buildFailed, "\(name) cannot be built", service: name)
       candidate.mark("build", in: stack.line(at: origin), "\(file) does not exist")

@@ -112,6 +112,8 @@ package struct FoundCause: Equatable, Sendable {
   package var incident: String?
   /// Sentences about this stack that belong to the title.
   package var facts: [String] = []
+  /// The lines of the project's files that it is about.
+  package var places: [Place] = []
   /// The position of the mismatch that it rests on, among those of the stack.
   package var mismatch: Int?
   /// The note with which a report marks `image:` of its service, if that is what has to change.

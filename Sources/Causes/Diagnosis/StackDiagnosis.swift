@@ -1,3 +1,4 @@
+package import StackModel
 package import Findings
 import Health
 
@@ -63,6 +64,8 @@ package enum Repair {
   case planned(Cause.RemedyPlan, FoundCause, PassageContext)
   /// The steps that follow from an observed fact, such as a container that lacks an edit.
   case stated(Remedy)
+  /// A correction of the project's files, for the service that is then built or started anew.
+  case corrected(FileCorrection, service: String?)
   /// The reverts in the order of their trials, and a repair that may keep the changes.
   indirect case reversed([Reversal], forward: Repair?)
 }

@@ -1,3 +1,4 @@
+import StackModel
 package import Diagnosis
 import Findings
 
@@ -63,6 +64,10 @@ package struct RemedyAdvisor {
       switch cause.repair {
       case nil: break
       case .stated(let remedy): entry.remedy = remedy
+      case .corrected(let correction, let service):
+        entry.remedy =
+          planner?.remedy(correction, of: service, for: cause.score) ?? Remedy(correction.action)
+        entry.remedy?.cause = cause.score.id
       case .reversed(let reversals, let forward):
         let isAddition = reversals.first.map { $0.effect.restoredLines == 0 } ?? false
         entry.remedy = planner?.remedy(

@@ -21,6 +21,10 @@ package struct RemedyEvidence {
   package var projectFiles: [String] = []
   /// The newest files that each service mounts.
   package var mountedFiles: [String: [(path: String, saved: Timestamp)]] = [:]
+  /// Whether the engine has said that the project has no container; a log does not tell.
+  package var hasNoContainer: Bool = false
+  /// Whether a start would take over the containers of another folder's project of the same name.
+  package var hasNamesake: Bool = false
   /// The last lines of a service's log.
   var logTail: (_ service: String) -> [String]
 

@@ -8,7 +8,7 @@ import StackModel
 
 /// Completes a remedy with edits, and decides whether it is automatic.
 package struct RemedyPlanner {
-  private let text: ProjectText
+  let text: ProjectText
   let evidence: RemedyEvidence
 
   /// The editors that take precedence over the setting changes of a cause file or finding.
@@ -21,6 +21,7 @@ package struct RemedyPlanner {
   /// The editors that run only if the remedy has no setting changes.
   private static var others: [any Editor.Type] {
     [
+      UnpassedVariableEditor.self,
       LineEndEditor.self, HealthCheckEditor.self, BalancerCheckEditor.self,
       PublishedPortEditor.self, HiddenModulesEditor.self,
       MountSourceEditor.self, MountTargetEditor.self, LimitEditor.self, NamedLimitEditor.self,
@@ -172,8 +173,8 @@ package struct RemedyPlanner {
       remedy.title = proposal.action
       remedy.changes = proposal.changes
       if let concern = proposal.kind.concern { remedy.effect.add(concern) }
-      let next =
-        proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: proposal.rebuilt)
+      let rebuilt = serviceToBuild(after: files, among: fault.services.map(\.name))
+      let next = proposal.activation.map { [$0] } ?? activation.steps(for: files, rebuilt: rebuilt)
       remedy.steps = [proposal.alternative, step].compactMap { $0 } + next
       if let (service, template) = proposal.followUp {
         var writer = StepWriter(StepScope(stack: evidence.stack, services: [service]))
@@ -213,7 +214,7 @@ package struct RemedyPlanner {
     return (files, false)
   }
 
-  private var activation: Activation { Activation(text: text, evidence: evidence) }
+  var activation: Activation { Activation(text: text, evidence: evidence) }
 
   /// The files that differ after edits and setting changes; none if compose has new warnings.
   private func files(_ edited: [String: [UInt8]], _ changes: [SettingChange])
@@ -234,7 +235,7 @@ package struct RemedyPlanner {
       ? files : [:]
   }
 
-  private func attach(_ files: [String: [UInt8]], note: String, to remedy: inout Remedy) {
+  func attach(_ files: [String: [UInt8]], note: String, to remedy: inout Remedy) {
     var shown: [(path: String, before: [UInt8], after: [UInt8])] = []
     for (path, after) in files.sorted(by: { $0.key < $1.key }) {
       let before = text.bytes(path) ?? []
@@ -250,8 +251,11 @@ package struct RemedyPlanner {
 
   // MARK: Automatic remedies
 
-  private func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause) {
+  func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause) {
     guard !remedy.operations.isEmpty else { return }
+    if !files.isEmpty, remedy.operations.contains(where: \.builds) {
+      remedy.effect.raise(to: .needsAnswer)
+    }
     let edited = files.isEmpty ? text.project : text.project(with: files)
     let changed = files.isEmpty ? [] : text.servicesChanged(by: files)
     let isComplete = remedy.steps.allSatisfy {

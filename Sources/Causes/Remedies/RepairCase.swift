@@ -76,8 +76,7 @@ struct Proposal {
   var activation: Remedy.Step?
   /// A step that ends the fault with a smaller reach, so that the edit is only advice.
   var withoutEdit: Remedy.Step?
-  /// A service whose image has to be built again.
-  var rebuilt: String?
+
   /// Steps that follow the new containers, with the names of a step in braces.
   var followUp: (service: String, step: StepTemplate)?
 }

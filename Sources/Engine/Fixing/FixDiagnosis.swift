@@ -44,6 +44,8 @@ package struct FixDiagnosis {
   /// The project's settings files by their paths, from which an edit may copy a hidden value.
   var projectFiles: [String: [UInt8]] = [:]
   var redacts = true
+  /// Whether the edited files are on this machine, although no container is known.
+  var hasLocalFiles = false
 
   package var isBroken: Bool { assessment.isBroken }
 
@@ -143,6 +145,7 @@ extension FixDiagnosis {
     let report = reading.outcome.report
     containers = isRunning ? reading.outcome.containers : []
     planned = isRunning ? reading.outcome.planned : nil
+    hasLocalFiles = reading.outcome.hasLocalFiles
     logs = reading.outcome.logs
     checks = reading.outcome.checks
     errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }

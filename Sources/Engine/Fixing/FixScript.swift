@@ -45,7 +45,8 @@ package struct FixScript {
       let remedy = diagnosis.assessment.remedies[chosen]
       let warning = remedy.isFinal ? nil : remedy.effect.warning.map { Self.comment($0) }
       // Unlike `patch`, `logtriage edit` leaves a record for `--undo`.
-      let isRecorded = !diagnosis.containers.isEmpty && !remedy.steps.contains(where: \.isResumable)
+      let isLocal = !diagnosis.containers.isEmpty || diagnosis.hasLocalFiles
+      let isRecorded = isLocal && !remedy.steps.contains(where: \.isResumable)
       parts.append(
         (warning ?? []) + review(of: remedy)
           + lines(ofRemedy: chosen, isRun: true, isRecorded: isRecorded)
@@ -162,6 +163,9 @@ package struct FixScript {
   private func check(ofRemedy index: Int) -> [String] {
     let operations = diagnosis.assessment.remedies[index].operations
     guard operations.last?.action != .verify else { return [] }
+    guard !operations.isEmpty || !diagnosis.hasLocalFiles else {
+      return ["# Then build or start again, as you did before."]
+    }
     let name = diagnosis.assessment.remedies[index].stackName
     let words = ["logtriage"] + [name.flatMap(ShellWord.quoted)].compactMap { $0 } + ["--wait"]
     return ["# Check the result", words.joined(separator: " ")]

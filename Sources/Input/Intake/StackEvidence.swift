@@ -1,3 +1,4 @@
+package import FileMismatches
 package import Basics
 package import ComposeFile
 package import Docker
@@ -20,7 +21,9 @@ package struct StackEvidence {
   package var site: Site = Site()
   /// What stands in for the project at a site without files.
   @Indirect package var described: DescribedProject?
-  /// Compose's own output, by file.
+  /// The build with whose failure an output ends.
+  @Indirect package var failedBuild: FailedBuild?
+  /// Compose's own output, by file; of a failed build, only the line of its error.
   package var composeOutput: [(path: String, bytes: [UInt8])] = []
   /// Reads files beside the compose file.
   package var readFile: ComposeProject.FileReader = { _ in nil }

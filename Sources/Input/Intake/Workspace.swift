@@ -1,3 +1,4 @@
+package import Builds
 import Essentials
 package import StackModel
 package import Docker
@@ -44,6 +45,21 @@ package struct Workspace: Codable, Equatable, Sendable {
     }
   }
 
+  /// The one line of a service's sources that has some words of an error without a stack trace.
+  package struct Message: Codable, Equatable, Sendable {
+    package var words: String
+    package var file: String
+    package var line: Int
+    package var text: String
+
+    package init(words: String, file: String, line: Int, text: String) {
+      self.words = words
+      self.file = file
+      self.line = line
+      self.text = text
+    }
+  }
+
   package struct Service: Codable, Equatable, Sendable {
     /// The files that were saved last or that its log names, the newest first.
     package var files: [File] = []
@@ -62,9 +78,12 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a container in trouble: the past of its image, and the project files that its log names.
     package var imageHistory: ImageHistory?
     package var namedFiles: [String]?
-    /// For a log with a failed import: the manifests, and a file of each own module that it misses.
+    /// For a service that may have failed: the manifests, and a file of each own module that it misses.
     package var manifests: [Manifest]?
     package var modules: [String]?
+    package var messages: [Message]?
+    /// The build that fits a saved log, where no compose file names it.
+    package var standaloneBuild: Build.Options?
 
     package init() {}
   }
@@ -125,6 +144,11 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var difference: Difference?
   /// Nil in a bundle of an earlier version.
   package var site: Site?
+  /// For a project with builds: the names of its files, and those that are collected for the builds.
+  package var listing: ProjectListing?
+  package var buildFiles: [String]?
+  /// Whether the project was found for a piped or saved log, without asking the engine.
+  package var isOfSavedLog: Bool?
 
   package init(folder: String) { self.folder = folder }
 

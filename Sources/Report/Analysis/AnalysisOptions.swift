@@ -1,5 +1,5 @@
-package import EvidenceFiles
 package import Intake
+package import EvidenceFiles
 package import Templates
 
 /// The options of one analysis.
@@ -22,6 +22,9 @@ package struct AnalysisOptions {
   /// Is called from the reading threads after each block of a log.
   package var progress: (@Sendable (ReadingProgress.Step) -> Void)?
   package var isCancelled: @Sendable () -> Bool = { false }
+
+  /// Finds the files of the project to which the piped lines belong; `tail` has the last of them.
+  package var projectOfPipe: (@Sendable (EvidenceIntake, _ tail: [UInt8]) -> CollectedStack?)?
 
   package init() {}
 }

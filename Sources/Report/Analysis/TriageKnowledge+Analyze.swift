@@ -29,14 +29,22 @@ extension TriageKnowledge {
         throw .noEvidence(["standard input cannot be kept: \(error.reason)"])
       }
     }
-    let intake = EvidenceIntake(sources, input: input, options)
+    var intake = EvidenceIntake(sources, input: input, options)
     guard intake.hasEvidence else {
       let list = paths.joined(separator: ", ")
       throw .noEvidence(
         intake.problems.isEmpty
           ? ["\(list): nothing in it is a log, a compose file or a saved answer"] : intake.problems)
     }
-    var outcome = TriageRun(intake, self, options, product: product).run()
+    var parts: [LogPart]?
+    if let findProject = options.projectOfPipe {
+      // The end of a log tells its project, and a long pipe can be read only once.
+      if !intake.files.allSatisfy(\.entry.isRereadable) {
+        parts = TriageRun(intake, self, options, product: product).allLogs()
+      }
+      if let project = findProject(intake, options.input.lastLines) { intake.add(project: project) }
+    }
+    var outcome = TriageRun(intake, self, options, product: product).run(parts)
     outcome.noteInterruption(at: options.input.pace)
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }

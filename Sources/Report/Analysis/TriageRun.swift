@@ -56,6 +56,8 @@ package struct TriageRun {
     /// The containers that `docker inspect` describes.
     package var containers: [ContainerInspection] = []
     package var planned: ComposeInvocation?
+    /// Whether the files are those of the folder in which a log was read.
+    package var hasLocalFiles: Bool = false
     /// The results of their checks.
     package var checks: [ContainerCheck] = []
   }
@@ -87,6 +89,7 @@ package struct TriageRun {
       .outcome(of: evidence, pass, product: product, novelty: novelty)
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.planned = evidence.workspace?.planned
+    outcome.hasLocalFiles = evidence.workspace?.isOfSavedLog == true
     outcome.error = chosen?.error(pass)
     outcome.problems += earlierProblems
     outcome.report.notes += missing.notes.prefix(4)
@@ -106,6 +109,17 @@ package struct TriageRun {
     return outcome
   }
 
+  /// Reads every log, for a later `run`.
+  func allLogs() -> [LogPart] { logReading().parts(of: LogSet.all(of: intake.files).sets) }
+
+  private func logReading() -> LogReading {
+    let progress = ReadingProgress(
+      total: intake.logBytes, report: options.progress, isCancelled: options.isCancelled)
+    return LogReading(
+      index: knowledge.index, progress: progress, isMining: options.baseline != nil,
+      threads: options.threads)
+  }
+
   private func logs(
     _ parts: [LogPart]?, _ inspections: [ContainerInspection], _ project: ComposeProject?,
     _ folders: ProjectFolders
@@ -116,6 +130,11 @@ package struct TriageRun {
     let (sets, doubled) = LogSet.all(of: intake.files)
     names.services = ContainerServices.joined(
       names.services, logs: parts.map { $0.map(\.name) } ?? sets.map(\.name))
+    if let pipe = intake.files.first(where: { file in !file.entry.isRereadable }),
+      let owner = pipe.container
+    {
+      names.services[LogChoice.stem(of: pipe.path)] = owner
+    }
     if let parts { return (LogPass(parts, index, names: names), nil) }
     let choice = LogChoice(sets.map(\.name), projects: folders) { names.services[$0] }
     let best = Set(choice.singles.map(\.log) + choice.combined)
@@ -125,10 +144,7 @@ package struct TriageRun {
     let wanted = Set(
       choice.singles.filter { selected?.isWanted($0.service) ?? true }.map(\.log)
         + choice.combined)
-    let progress = ReadingProgress(
-      total: intake.logBytes, report: options.progress, isCancelled: options.isCancelled)
-    var reading = LogReading(
-      index: index, progress: progress, isMining: options.baseline != nil, threads: options.threads)
+    var reading = logReading()
     if let selected { reading.choice = { selected.records(of: $0) } }
     if selected == nil, options.baseline == nil { reading.streamed = intake.streamedLogs }
     let read = reading.parts(of: sets.filter { wanted.contains($0.name) })

@@ -242,6 +242,7 @@ private final class ReportRedaction {
     hide(&cause.facts)
     hide(&cause.afterwards)
     hide(&cause.objects)
+    update(&cause.places, redact)
     update(&cause.subjects, hideTenant)
     update(&cause.rivals) { hide(&$0.separatedBy) }
   }

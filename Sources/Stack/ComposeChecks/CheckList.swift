@@ -31,7 +31,7 @@ struct StackChecks {
       parserWarnings, undeclaredNames, settingConflicts, mismatches(skippingHostsIn: variables),
       postgresSettings, clusterMembers, productSettings, sharedVolumes, dataPersistence, hostPorts,
       healthchecks, startOrder, projectVariables, projectFilesPresent, memoryLimits, resourceLimits,
-      privileges, allowedHosts, proxies, hygiene,
+      privileges, allowedHosts, proxies, hygiene, builds,
     ].flatMap { $0 }
   }
 

@@ -1,3 +1,4 @@
+package import Builds
 package import ComposeFile
 package import Docker
 package import Findings
@@ -23,6 +24,8 @@ package final class Stack {
   private let byHost: [String: ComposeService]
   /// All services, the inactive too.
   let byName: [String: ComposeService]
+  /// Services with the same options share one build.
+  private var builds: [Build.Options: Build?] = [:]
   private var mounted: [String: [MountedFile]] = [:]
   private var settings: [String: [Setting]] = [:]
   private var connections: [String: [Connection]] = [:]
@@ -70,7 +73,12 @@ package final class Stack {
   }
 
   private func fill(_ service: ComposeService, hosts: Set<String>) {
-    let own = files.contents(mountedBy: service, in: project)
+    let copied = copiedFiles(of: service).compactMap { path, target in
+      files.readFile?(path).map { bytes in
+        MountedFile(path: path, target: target, bytes: bytes, isSurelyRead: true)
+      }
+    }
+    let own = files.contents(mountedBy: service, in: project) + copied
     let all = service.programSettings(
       files: own, running: observations[service.name]?.environment ?? [:], readFile: files.readFile)
     (mounted[service.name], settings[service.name]) = (own, all)
@@ -84,6 +92,22 @@ package final class Stack {
 
   /// The service of a name, active or not.
   package func service(named name: String) -> ComposeService? { byName[name] }
+
+  /// Nil for a service without a Dockerfile that can be read.
+  package func build(of name: String) -> Build? {
+    guard let options = files.standaloneBuilds[name] ?? byName[name].flatMap(project.buildOptions),
+      let readFile = files.readFile
+    else { return nil }
+    if let known = builds[options] { return known }
+    let build = Build(options, listing: files.listing, readFile: readFile)
+    builds[options] = .some(build)
+    return build
+  }
+
+  /// The configuration files that a service gets through its image.
+  package func copiedFiles(of service: ComposeService) -> [(path: String, target: String)] {
+    build(of: service.name)?.image?.copiedConfiguration(for: service) ?? []
+  }
 
   package func mountedFiles(of service: ComposeService) -> [MountedFile] {
     mounted[service.name] ?? []
@@ -197,6 +221,6 @@ package final class Stack {
   package func ports(of service: ComposeService) -> Set<Int> {
     let seen = observation(of: service.name)
     return seen.listeners.map { Set($0.map(\.port)) }
-      ?? service.likelyPorts.union(seen.loggedListeners.map(\.port))
+      ?? (listeningPorts(of: service)?.ports ?? []).union(seen.loggedListeners.map(\.port))
   }
 }

@@ -21,6 +21,8 @@ package enum CauseGround: String, CaseIterable, Sendable {
   case failedBuild = "failed-build"
   /// Compose's output names a missing image, network or volume.
   case composeOutput = "compose-output"
+  /// The Dockerfile, its context or a start command shows why the error happens.
+  case projectFiles = "project-files"
   /// A file or an image differs from the last state that worked.
   case change
   /// A reading, or a comparison of runs, shows what stands still or who uses something up.
@@ -79,8 +81,9 @@ enum CauseTable {
     case .pendingEdit: CauseRow(yields: { $1.restsOnFiles }, staysRisk: false)
     // No build renews the packages in a mount.
     case .oldImage:
-      CauseRow(yields: { _, lower in
-        lower.cause.failureClass?.mayLieInSource == false
+      CauseRow(yields: { own, lower in
+        lower.ground == .projectFiles && lower.repair != nil
+          || own.link != .named && lower.cause.failureClass?.mayLieInSource == false
           || lower.ground == .dependency && lower.isOfHidingMount
       })
     // A cause about that peer knows more, and an error of another class outweighs a mere setting.
@@ -98,7 +101,15 @@ enum CauseTable {
           own.takeEvidence(of: replaced)
           own.repair = replaced.repair
         })
-    case .failedBuild: CauseRow(replaces: { $1.saysLessThanCompose })
+    // The advice for a running container does not fit a build, unless the host is at fault.
+    case .failedBuild: CauseRow(replaces: { _, lower in !lower.isOfHost })
+    // A place without a correction says less than any other finding in the files.
+    case .projectFiles:
+      CauseRow(
+        yields: { own, lower in
+          own.repair == nil && [.change, .mismatch, .dependency].contains(lower.ground)
+        },
+        inherit: { own, replaced in own.keepIdentity(of: replaced) })
     case .composeOutput: CauseRow(yields: { !$1.saysLessThanCompose })
     // A cause that is certain keeps its name, and its correction is tried before a revert.
     case .change:
@@ -193,7 +204,7 @@ extension Candidate {
 
   /// Whether it rests on a wrong value in the files as they are now.
   fileprivate var restsOnFiles: Bool {
-    ground == .mismatch || complaints.contains { $0.kind == .compose }
+    ground == .mismatch || ground == .projectFiles || complaints.contains { $0.kind == .compose }
   }
 
   /// Whether a stack that nobody has touched can fail in this way, or the fault is surely elsewhere.
@@ -217,6 +228,23 @@ extension Candidate {
   /// Whether clients fail in this way when their server is stuck, or out of something.
   fileprivate var mayFollowFromLoad: Bool {
     !restsOnFiles && [.peerUnreachable, .connectionRefused].contains(cause.failureClass)
+  }
+
+  fileprivate var isOfHost: Bool {
+    !saysLessThanCompose
+      && [.diskFull, .outOfMemory, .nameNotResolved, .tls, .clock, .wrongPlatform].contains(
+        cause.failureClass)
+  }
+
+  /// Takes the id and the evidence of a known cause of the same class, which it only words better.
+  fileprivate mutating func keepIdentity(of other: Candidate) {
+    guard other.ground == .causeFile, other.cause.failureClass == cause.failureClass,
+      !isOfHidingMount, !other.isOfHidingMount
+    else { return }
+    cause.id = other.cause.id
+    cause.supporting = other.cause.supporting
+    cause.objects = other.cause.objects
+    finding = nil
   }
 
   fileprivate var isOfHidingMount: Bool { cause.id == "docker/mount-hides-files" }

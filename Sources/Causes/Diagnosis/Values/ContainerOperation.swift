@@ -22,6 +22,8 @@ package struct ContainerOperation: Equatable, Sendable {
     case update
     /// Creates the missing containers of the service and its dependencies, and starts them.
     case create
+    /// Builds the image of a service that has no container.
+    case build
     case start, restart, stop, unpause
     /// Both apply to the path and to everything below it.
     case changeOwner(String, path: String), changeMode(String, path: String)
@@ -68,6 +70,8 @@ package struct ContainerOperation: Equatable, Sendable {
     guard action == .start || action == .create else { return [] }
     return [service.service] + service.dependencies.subtracting(service.finishedJobs).sorted()
   }
+
+  package var builds: Bool { action == .build || action == .recreate(.built) }
 
   package var reloads: Bool { action == .reload }
 

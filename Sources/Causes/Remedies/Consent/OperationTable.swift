@@ -53,7 +53,7 @@ struct OperationTable {
           "This reads or changes the data in the volumes of \(all.distinct().listed(max: 5)).")
       ]
     // Only a command for a person updates a whole project; the others lose nothing.
-    case .update, .unpause, .copyOut, .keepCopy, .verify: return []
+    case .update, .build, .unpause, .copyOut, .keepCopy, .verify: return []
     }
   }
 

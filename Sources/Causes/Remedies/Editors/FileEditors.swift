@@ -28,8 +28,7 @@ enum LineEndEditor: Editor {
         return Proposal(
           kind: .keepsTarget,
           action: "Give \(fault.text.projectPath(path)) Unix line ends",
-          note: "lines end in CR LF", files: [path: bytes.replacing([0x0d, 0x0a], with: [0x0a])],
-          rebuilt: mounted.contains(path) ? nil : service.name)
+          note: "lines end in CR LF", files: [path: bytes.replacing([0x0d, 0x0a], with: [0x0a])])
       }
     }
     return nil

@@ -62,12 +62,6 @@ package struct ProjectAdvice {
     Remedy([Remedy.Step("Create \(file), or correct the path under build"), startMissing()])
   }
 
-  package var correctBuildStep: Remedy {
-    Remedy(
-      "Correct that step of the Dockerfile, or provide what it lacks in a step before it. Until "
-        + "the build succeeds, containers keep the old image")
-  }
-
   package func provideImage(_ image: String, similar: String?) -> Remedy {
     let task =
       similar.map { "Write \($0) there, if that image is meant" }

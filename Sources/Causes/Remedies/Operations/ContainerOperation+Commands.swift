@@ -102,6 +102,7 @@ extension ContainerOperation {
       // Compose would also restart each dependent with `restart: true`, even a finished job.
       let sharers = service.sharers.filter(ShellWord.isSafe)
       return Call(words: prefix + ["restart", "--no-deps"], targets: [name] + sharers)
+    case .build: return invocation == nil ? nil : Call(words: prefix + ["build"], targets: [name])
     case .stop: return Call(words: prefix + ["stop"], targets: [name])
     case .unpause: return Call(words: prefix + ["unpause"], targets: [name])
     case .changeOwner(let owner, let path): return asRoot("chown", owner, path, prefix)

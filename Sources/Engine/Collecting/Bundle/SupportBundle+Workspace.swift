@@ -44,6 +44,7 @@ extension SupportBundle {
     logs: [String: [UInt8]], isLocal: Bool
   ) -> [Member] {
     var workspace = start
+    var buildFiles: [Member] = []
     if let local {
       let all = listed ?? (try? source.program.containers()) ?? []
       workspace.folder = local.folder.path
@@ -52,9 +53,12 @@ extension SupportBundle {
         images: local.images, ports: PortHolders(containers: all, isLocal: isLocal), logs: logs
       )
       workspace = survey.workspace(workspace)
+      buildFiles = workspace.addBuilds(of: local.project, in: local.folder)
       memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
       workspace.difference = memory?.difference
     }
-    return [Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))]
+    return buildFiles + [
+      Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
+    ]
   }
 }

@@ -199,7 +199,8 @@ package struct SupportBundle {
     let search = LogFiles(inspections, source, isLocal: host != nil)
     let written = Background { search.read { container in texts[container.id] ?? [] } }
     let folder = workspaceMembers(
-      workspace, local, listed: listed, logs: texts, isLocal: host != nil)
+      workspace, local, listed: listed, logs: texts, isLocal: host != nil
+    ).filter { member in !files.contains { file in file.name == member.name } }
     let checks = Self.members(of: measured.map(written.value.withUnreadMounts))
     let allLogs = logs.value + written.value.members
     return Array(

@@ -1,3 +1,4 @@
+import Builds
 import Basics
 import Findings
 import LogStream
@@ -8,12 +9,16 @@ final class ProjectFolder {
   /// The absolute path without links.
   let path: String
   private var listings: [String: [String]] = [:]
+  private var builds: [Build.Options: Build?] = [:]
+
+  /// The names of its files, for the builds.
+  private(set) lazy var listing: ProjectListing = ProjectListing(walking: path)
 
   private static let maxFileBytes = 512 << 10
   /// The entries that one listing visits; a larger folder is listed in part, its top first.
   private static let maxEntries = 3000
   /// Folders that tools fill.
-  private static let generated: Set<String> = [
+  static let generated: Set<String> = [
     "node_modules", "__pycache__", "venv", "vendor", "target", "obj", "coverage", "tmp", "logs",
   ]
 
@@ -38,6 +43,14 @@ final class ProjectFolder {
       try? DescriptorSource(path: $0).bytes(limit: limit + 1)
     }
     return bytes.flatMap { $0.count <= limit ? $0 : nil }
+  }
+
+  func build(_ options: Build.Options) -> Build? {
+    if let known = builds[options] { return known }
+    let build = Build(options, listing: listing) { name in bytes(of: name, limit: Self.maxFileBytes)
+    }
+    builds[options] = .some(build)
+    return build
   }
 
   func timeOfSaving(_ name: String) -> Timestamp? {

@@ -1,88 +1,139 @@
+import Findings
 import Basics
+import Builds
 import ComposeFile
-import Docker
 import EvidenceFiles
+import FileMismatches
 package import Intake
+import LogStream
 import Platform
+import StackModel
 
-/// Finds the project of a saved log that is read in its folder; the engine is not asked.
+/// Finds the project of a piped or saved log that is read in its folder; the engine is not asked.
 package struct SavedLogProject {
-  private let project: ComposeProject
+  private let choice: ProjectChoice?
+  private let environment: [String: String]
   private let folder: ProjectFolder
 
   private static let tailBytes = 128 << 10
+  private static let maxDockerfiles = 32
 
-  /// The sources at some paths, with the files of the folder's project if the logs fit its services.
+  /// The compose project at or above a folder, or else that folder with its Dockerfiles.
+  package init?(at start: String, _ environment: [String: String]) {
+    self.environment = environment
+    choice = ProjectChoice(from: start, environment)
+    folder = ProjectFolder(choice?.folder ?? start)
+    guard ReadableFolders(environment).contains(folder.path) else { return nil }
+  }
+
+  /// The sources at some paths, with the files of the folder's project if the logs fit it.
   package static func sources(
     _ paths: [String], _ environment: [String: String], in start: String = "."
   ) -> [EvidenceSource] {
     let named = paths.map(EvidenceSource.path)
-    guard paths.allSatisfy({ FileSystem.kind(of: $0) == .file }),
-      let choice = ProjectChoice(from: start, environment),
-      ReadableFolders(environment).contains(choice.folder),
-      paths.allSatisfy({ FolderProject.resolved($0).isWithin(choice.folder) }),
-      !paths.contains(where: { path in [".tar", ".tgz", ".zip"].contains { path.contains($0) } }),
-      case let intake = EvidenceIntake(named),
-      intake.files.allSatisfy({ $0.kind.isLog || $0.kind == .composeOutput })
+    guard paths.allSatisfy({ path in FileSystem.kind(of: path) == .file }),
+      !paths.contains(where: { path in [".tar", ".tgz", ".zip"].contains(where: path.containsBytes)
+      }),
+      let project = SavedLogProject(at: start, environment), project.hasFiles,
+      let files = project.files(for: EvidenceIntake(named))
     else { return named }
-    let finder = SavedLogProject(
-      project: choice.project(environment), folder: ProjectFolder(choice.folder))
-    return named
-      + [finder.files(for: intake.viewedLogs).map(EvidenceSource.collected)].compactMap { $0 }
+    return named + [.collected(files)]
   }
 
-  private func files(for logs: [EvidenceFile]) -> CollectedStack? {
+  /// Whether there is a compose file, or a Dockerfile in the folder or directly below it.
+  package var hasFiles: Bool {
+    guard choice == nil else { return true }
+    let names = (try? FileSystem.names(in: folder.path, limit: 500)) ?? []
+    return names.contains { name in Dockerfile.isName(name) || folder.exists(name + "/Dockerfile") }
+  }
+
+  /// The project's files; nil unless each input has a fact that fits them, and none that contradicts.
+  package func files(for intake: EvidenceIntake, pipedTail: [UInt8] = []) -> CollectedStack? {
+    guard !intake.files.isEmpty,
+      intake.files.allSatisfy({ file in file.kind.isLog || file.kind == .composeOutput })
+    else { return nil }
+    let inputs = intake.files.map { file in
+      let tail =
+        file.entry.isRereadable
+        ? try? file.tail(Self.tailBytes, within: EvidenceReader.maxFileBytes) : pipedTail
+      return LogFit.Input(file, tail: tail ?? [])
+    }
+    let project = choice?.project(environment)
+    if let project, let fit = LogFit(inputs, project, folder, trustsNames: true) {
+      return files(of: project, fit, isWritten: true)
+    }
+    let fits = standaloneProjects(for: inputs, besides: project).compactMap { standalone in
+      LogFit(inputs, standalone, folder, trustsNames: false).map { fit in
+        (project: standalone, fit: fit)
+      }
+    }
+    return fits.count == 1 ? files(of: fits[0].project, fits[0].fit, isWritten: false) : nil
+  }
+
+  /// A project of one service for each Dockerfile that no compose file names.
+  private func standaloneProjects(for inputs: [LogFit.Input], besides project: ComposeProject?)
+    -> [ComposeProject]
+  {
+    let failure = inputs.firstResult(\.file.failedBuild)
+    let prefixes = inputs.flatMap(\.prefixes).map(ContainerName.service).distinct()
+    let name =
+      prefixes.first ?? failure?.service ?? ProjectName.normalized(folder.path.lastPathPart ?? "")
+    guard prefixes.count <= 1 else { return [] }
+    let used =
+      project?.services.compactMap { service in project?.buildOptions(of: service)?.dockerfile }
+      ?? []
+    // Only a failed step tells which of several Dockerfiles was built.
+    let paths =
+      failure == nil
+      ? ["Dockerfile", "Containerfile"].filter(folder.exists)
+      : folder.listing.files.filter(Dockerfile.isName)
+    let unused = paths.filter { path in
+      !used.contains(path)
+        && (name + path).allSatisfy { character in character.isAlphanumeric(or: "/._-") }
+        && failure?.quoted?.source.lastPathPart ?? path.lastPathPart == path.lastPathPart
+    }
+    return unused.prefix(Self.maxDockerfiles).map { path in
+      let context = context(of: path)
+      let dockerfile = ImagePath.remainder(of: path, below: context) ?? path
+      let text =
+        "services: {'\(name)': {build: {context: './\(context)', dockerfile: '\(dockerfile)'}}}"
+      return ComposeProject(files: ["-"], environmentFiles: []) { _ in Array(text.utf8) }
+    }
+  }
+
+  /// The Dockerfile's folder, or the project's if more sources of `COPY` exist there.
+  private func context(of dockerfile: String) -> String {
+    func existingSources(in context: String) -> Int {
+      let copies =
+        folder.build(Build.Options(dockerfile: dockerfile, context: context))?.contextCopies ?? []
+      return copies.flatMap(\.sources).count { source in
+        folder.exists(ImagePath.joined(context, source.path))
+      }
+    }
+    let own = ImagePath.parent(of: dockerfile)
+    return existingSources(in: "") > existingSources(in: own) ? "" : own
+  }
+
+  private func files(of project: ComposeProject, _ fit: LogFit, isWritten: Bool) -> CollectedStack {
     var workspace = Workspace(folder: folder.path)
     workspace.isWhole = false
-    var owners = LogOwners(project, []).owners(of: logs, logged: [])
-    for log in logs {
-      let tail = (try? log.tail(Self.tailBytes, within: EvidenceReader.maxFileBytes)) ?? []
-      let found = services(in: tail, namedAfter: owners[log.path])
-      guard !found.services.isEmpty else { return nil }
-      owners[log.path] = found.isPrefixed ? nil : found.services.keys.first
-      workspace.services.merge(found.services) { first, _ in first }
+    workspace.isOfSavedLog = true
+    workspace.services = fit.services
+    workspace.refusal = fit.refusal
+    var members = workspace.addBuilds(of: project, in: folder)
+    if isWritten {
+      members += ProjectMembers.all(of: project, folder: folder.path + "/") { name in
+        folder.bytes(of: name, limit: 4 << 20).map(PlainText.utf8)
+      }
+    } else if let service = project.services.first {
+      workspace.services[service.name]?.standaloneBuild = project.buildOptions(of: service)
     }
-    guard !workspace.services.isEmpty else { return nil }
-    let files = ProjectMembers.all(of: project, folder: folder.path + "/") { name in
-      folder.bytes(of: name, limit: 4 << 20).map(PlainText.utf8)
-    }
-    let survey = CollectedStack.Member(
-      name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
-    var stack = CollectedStack(name: folder.path, members: files + [survey], problems: [])
-    stack.logOwners = owners
+    members.append(
+      CollectedStack.Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
+    )
+    var stack = CollectedStack(
+      name: folder.path, members: members.distinct(by: \.name), problems: [])
+    stack.logOwners = fit.owners
     return stack
-  }
-
-  /// The services that Compose's prefixes name, or else the one whose name or source files a log has.
-  private func services(in log: [UInt8], namedAfter owner: String?) -> (
-    services: [String: Workspace.Service], isPrefixed: Bool
-  ) {
-    var texts: [String: [UInt8]] = [:]
-    let plain = EngineMessage.withoutColours(String(decoding: log, as: UTF8.self))
-    for line in plain.split(whereSeparator: \.isNewline) {
-      let word = line.prefix { $0.isAlphanumeric(or: "_.-") }
-      let rest = line[word.endIndex...].drop { $0 == " " }
-      let hasPrefix = word.first?.isLetter == true && rest.first == "|"
-      let message = hasPrefix ? rest.dropFirst(2) : line
-      let hasTime = message.first?.isNumber == true
-      texts[hasPrefix ? String(word) : "", default: []] +=
-        ((hasTime ? "" : "- ") + message + "\n").utf8
-    }
-    let prefixes = texts.keys.filter { !$0.isEmpty }.sorted()
-    let names = ContainerServices.joined(
-      StackFacts.serviceNames([], project),
-      logs: prefixes.map { LogName(paths: [], isCombined: false, container: $0) })
-    let known = prefixes.filter { names[$0] != nil }
-    // Another project has a `db` too.
-    let isPrefixed = known.count * 2 > prefixes.count
-    var found: [String: Workspace.Service] = [:]
-    for service in project.services.prefix(64) {
-      let keys = isPrefixed ? known.filter { names[$0] == service.name } : [""]
-      let text = keys.flatMap { texts[$0] ?? [] }
-      guard !text.isEmpty, isPrefixed || owner ?? service.name == service.name else { continue }
-      let examined = ServiceFiles(of: service, in: project, folder).examined(for: text[...])
-      if isPrefixed || owner != nil || !examined.sources.isEmpty { found[service.name] = examined }
-    }
-    return (isPrefixed || found.count == 1 ? found : [:], isPrefixed)
   }
 }

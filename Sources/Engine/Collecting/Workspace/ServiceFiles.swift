@@ -1,3 +1,4 @@
+import Builds
 import Basics
 import CauseSources
 import ComposeFile
@@ -17,9 +18,7 @@ struct ServiceFiles {
   private(set) var built: [String] = []
   /// The build's folder or Dockerfile, if it does not exist.
   private(set) var missingBuildFile: String?
-  /// All files in the build's folder, and the text of its Dockerfile.
-  private var buildFiles: [String] = []
-  private var instructions = ""
+  private var build: Build?
 
   private static let maxFrames = 32
   /// So many files of each role are remembered; a folder with more holds code or data.
@@ -46,7 +45,9 @@ struct ServiceFiles {
       }
     }
     mounted = mounted.distinct().filter { !settings.contains($0) }
-    readBuild(besides: Set(mounted + settings))
+    if let options = project.buildOptions(of: service) {
+      readBuild(options, besides: Set(mounted + settings))
+    }
   }
 
   /// The files that exist: the settings, the mounted ones and those of the build.
@@ -110,67 +111,36 @@ struct ServiceFiles {
       || ConfigurationFile.matches(path) && !["json", "xml"].contains(ending)
   }
 
-  private mutating func readBuild(besides others: Set<String>) {
-    guard let build = service.build, service.node[path: ["build", "dockerfile_inline"]] == nil,
-      build.context?.contains(":") != true, let context = Self.path(build.context ?? "."),
-      let dockerfile = ProjectPath.joined(context, build.dockerfile ?? "Dockerfile")
-    else { return }
-    missingBuildFile = [context, dockerfile].first { !folder.exists($0) }
-    guard let text = folder.text(of: dockerfile) else { return }
-    let prefix = context.isEmpty ? "" : context + "/"
-    let copied = Self.copiedPaths(in: text)
-    let ignored = (folder.text(of: prefix + ".dockerignore") ?? "").split(separator: "\n")
+  private mutating func readBuild(_ options: Build.Options, besides others: Set<String>) {
+    missingBuildFile = [options.context, options.dockerfile].first { path in !folder.exists(path) }
+    guard let build = folder.build(options) else { return }
+    self.build = build
+    let named = Set(build.contextCopies.flatMap(\.sources).map(\.path).map(build.projectPath))
     let sources = Self.mountSources(of: service)
-    let files = folder.files(below: context).filter { file in
-      let name = file.dropFirst(prefix.count)
-      let isNamed = copied.contains(name)
-      return (isNamed || Self.isWrittenByHand(file) && copied.contains { Self.matches(name, $0) })
-        && !ignored.contains { Self.matches(name, $0) }
+    let files = folder.files(below: options.context).filter { file in
+      (named.contains(file) || Self.isWrittenByHand(file)) && build.copies(file)
         // The build installs what a manifest lists, so a mount does not bring that up to date.
         && (Self.manifests.contains(file.lastPathPart ?? "")
           || !others.contains(file) && !sources.contains(where: file.isWithin))
     }
-    (buildFiles, instructions) = (folder.files(below: context), text)
-    built = ([dockerfile] + files).distinct()
+    built = ([options.dockerfile] + files).distinct()
     mounted.removeAll(where: Set(built).contains)
   }
 
-  /// The sources of the COPY and ADD instructions that take from the build's folder.
-  private static func copiedPaths(in dockerfile: String) -> [Substring] {
-    dockerfile.replacing("\\\n", with: " ").split(separator: "\n").prefix(1000).flatMap { line in
-      let words = line.split { " \t[],\"".contains($0) }
-      let isCopy = ["COPY", "ADD"].contains(words.first?.uppercased()) && !line.contains("--from")
-      return (isCopy ? words.dropFirst().dropLast() : []).filter { !$0.hasPrefix("--") }
-    }
-  }
-
-  /// Whether a pattern of a Dockerfile or `.dockerignore` covers a file; a part has one `*` at most.
-  private static func matches(_ file: Substring, _ pattern: Substring) -> Bool {
-    let wanted = pattern.split(separator: "/").filter { $0 != "." && $0 != "**" }
-    let parts = file.split(separator: "/")
-    return (pattern.hasPrefix("**") ? parts.indices : 0..<1).contains { start in
-      parts.count - start >= wanted.count
-        && zip(parts[start...], wanted).allSatisfy { part, wanted in
-          let ends = wanted.split(separator: "*", omittingEmptySubsequences: false)
-          guard ends.count > 1, let first = ends.first, let last = ends.last else {
-            return part == wanted
-          }
-          return part.hasPrefix(first) && part.hasSuffix(last)
-        }
-    }
-  }
-
   /// What the project has on the errors at the end of a log, in which a word precedes each message.
-  func examined(for log: ArraySlice<UInt8>) -> Workspace.Service {
+  func examined(for log: ArraySlice<UInt8>, mayHaveFailed: Bool) -> Workspace.Service {
     var known = Workspace.Service()
+    guard !mounted.isEmpty || !built.isEmpty else { return known }
     known.sources = sourceLines(in: log)
-    let failed = mounted.isEmpty && built.isEmpty ? [] : FailedImport.all(in: log)
-    guard !failed.isEmpty else { return known }
+    let messages = MessageSearch(log).lines(
+      in: (mounted + built).filter(Self.isSourceCode), of: folder)
+    known.messages = messages.isEmpty ? nil : messages
+    let failed = FailedImport.all(in: log)
+    guard !failed.isEmpty || mayHaveFailed else { return known }
     known.modules = failed.compactMap { failure in
       (mounted + built).first { failure.folder(holding: $0) != nil }
     }
-    let copied = Self.copiedPaths(in: instructions)
-    let context = Self.path(service.build?.context ?? ".") ?? ""
+    let buildFiles = build.map { build in folder.files(below: build.options.context) } ?? []
     let paths = (buildFiles + mounted).filter(Manifest.matches).distinct().prefix(
       Self.maxRemembered)
     known.manifests = paths.compactMap { path in
@@ -178,16 +148,16 @@ struct ServiceFiles {
       let text = String(decoding: PlainText.utf8(bytes).filter { $0 != 0x0D }, as: UTF8.self)
       var manifest = Manifest(path: path, text: text)
       manifest.saved = folder.timeOfSaving(path)
-      let isCopied = copied.contains { Self.matches(path.trimmingPrefix(context), $0) }
-      if isCopied || instructions.contains("type=bind") { manifest.note(dockerfile: instructions) }
+      if let build, build.copies(path) || build.mountsContext {
+        manifest.note(dockerfile: build.dockerfile)
+      }
       return manifest
     }
     return known
   }
 
-  /// The lines of project files that the last stack traces of a log name.
-  private func sourceLines(in log: ArraySlice<UInt8>) -> [Workspace.SourceLine] {
-    guard !mounted.isEmpty || !built.isEmpty else { return [] }
+  /// The frames of a program's own code in the last stack traces of a log.
+  static func ownFrames(in log: ArraySlice<UInt8>) -> [StackFrame] {
     var frames: [StackFrame] = []
     for line in log.split(separator: 0x0A).reversed() where frames.count < Self.maxFrames {
       let message = line.drop { $0 != 0x20 }.prefix(2000)
@@ -197,7 +167,12 @@ struct ServiceFiles {
       else { continue }
       frames.append(frame)
     }
-    return frames.compactMap { frame in
+    return frames
+  }
+
+  /// The lines of project files that those frames name.
+  private func sourceLines(in log: ArraySlice<UInt8>) -> [Workspace.SourceLine] {
+    Self.ownFrames(in: log).compactMap { frame in
       guard let name = file(at: frame.path), let text = folder.text(of: name),
         let saved = folder.timeOfSaving(name)
       else { return nil }
@@ -221,10 +196,11 @@ struct ServiceFiles {
     }
   }
 
-  /// The project file at a path of the container: by its mount, or else by the end of its path.
+  /// The project file at a path of the container: by its mount, by the build, or else by the end of its path.
   private func file(at path: String) -> String? {
     guard !path.split(separator: "/").contains("..") else { return nil }
     if service.mount(holding: path)?.kind == .bind { return service.projectFile(mountedAt: path) }
+    if let source = build?.image?.files[path]?.source, built.contains(source) { return source }
     let wanted = path.split(separator: "/").reversed()
     let ranked = (path.hasPrefix("/") ? built : built + mounted).map { file in
       (file, zip(file.split(separator: "/").reversed(), wanted).prefix { $0 == $1 }.count)

@@ -63,6 +63,8 @@ extension FixDiagnosis {
   /// The sentences that say what consent a remedy needs.
   package func warnings(about remedy: Remedy) -> [String] {
     remedy.effect.concerns.map(\.text) + [remedy.effect.warning].compactMap { $0 }
+      + (remedy.operations.contains(where: \.builds)
+        ? ["A build also takes in all else that has changed since the last one."] : [])
       + disturbed(by: remedy).map {
         "It interrupts \($0), which still serves, for a change that is only suspected."
       }

@@ -1,3 +1,4 @@
+package import FileMismatches
 package import Docker
 package import EvidenceFiles
 package import LogStream
@@ -14,6 +15,8 @@ package struct EvidenceFile {
   var inspected: Result<InspectOutput, EngineInputError>?
   /// The checks of a running stack, which need not be parsed.
   package var checks: [ContainerCheck]?
+  /// The build with whose failure an output of Compose ends.
+  package var failedBuild: FailedBuild?
   /// What the compose project uses it for; nil unless it configures the project.
   package var projectFile: ProjectFile?
   /// The path relative to the user's argument, as shown in evidence and diffs.

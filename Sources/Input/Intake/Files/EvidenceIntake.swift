@@ -1,3 +1,4 @@
+import FileMismatches
 import Basics
 package import Docker
 package import EvidenceFiles
@@ -75,14 +76,33 @@ package struct EvidenceIntake {
     markProjectFiles()
     setLettersAside()
     findOwnersOfLogs()
-    for case .collected(let stack) in sources {
-      for (index, file) in files.enumerated() where file.kind == .log && file.container == nil {
-        files[index].container = stack.logOwners[file.path]
-      }
-    }
+    readFailedBuilds()
+    for case .collected(let stack) in sources { assignOwners(of: stack) }
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, !empty.isEmpty {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
+    }
+  }
+
+  /// Adds the files of the project that was found for the logs.
+  package mutating func add(project: CollectedStack) {
+    let added = EvidenceIntake([.collected(project)])
+    files += added.files
+    refused += added.refused
+    assignOwners(of: project)
+  }
+
+  private mutating func assignOwners(of stack: CollectedStack) {
+    for (index, file) in files.enumerated() where file.kind == .log && file.container == nil {
+      files[index].container = stack.logOwners[file.path]
+    }
+  }
+
+  private mutating func readFailedBuilds() {
+    for (index, file) in files.enumerated() where file.kind == .composeOutput {
+      guard let (bytes, isCut) = try? file.contents(limit: EvidenceReader.maxFileBytes), !isCut
+      else { continue }
+      files[index].failedBuild = FailedBuild(bytes, source: file.path)
     }
   }
 
@@ -251,7 +271,11 @@ package struct EvidenceIntake {
       start = try start.extended(to: Paste.maxBytes)
       known = RecognisedFile(start, isNamed: found.isNamed, found.role)
     }
-    if let style, let paste = PastedFile(start, style: style, kind: known.kind) {
+    // What the tools of a build print looks like logs, prompts and prose, and is none of them.
+    let mayBeBuild = known.kind == .composeOutput || style?.isComposeOutput == true
+    let isBuild = mayBeBuild && start.isComplete && FailedBuild.isAll(of: start.text)
+    if isBuild { known = RecognisedFile(start.entry, head: [], kind: .composeOutput) }
+    if !isBuild, let style, let paste = PastedFile(start, style: style, kind: known.kind) {
       guard !paste.files.isEmpty else { return (start.entry, .other(why: Self.prose)) }
       files += paste.files
       wholeTexts[found.entry.path] = PastedFile.whole(start.entry, style: style)
@@ -268,7 +292,7 @@ package struct EvidenceIntake {
     // A truncated log is usable; a truncated document is not.
     if let failure = start.failure, !known.kind.isLog, known.kind != .events { throw failure }
     // Standard input has no file name, and its reader reports why it is not a log.
-    let isBuild = known.kind == .composeOutput && FailedBuild(start.text, source: "-") != nil
+
     let isKnown = known.kind.isLog || (known.kind.isEngineResponse || isBuild) && start.isComplete
     return (known.entry, found.entry.path == "-" && !isKnown ? .log : known.kind)
   }

@@ -1,3 +1,4 @@
+import Builds
 import Basics
 import Docker
 import Findings
@@ -120,7 +121,7 @@ package enum EvidenceKind: Equatable, Sendable {
 
   /// Files of a project that have no ending and are no logs.
   private static let buildFiles: Set<String> = [
-    "dockerfile", "containerfile", "makefile", "gemfile", "rakefile", "procfile", "pipfile",
+    "makefile", "gemfile", "rakefile", "procfile", "pipfile",
     "license", "readme",
   ]
 
@@ -229,6 +230,9 @@ package enum EvidenceKind: Equatable, Sendable {
       return hasServices ? .composeFile : .other(why: "a YAML file without services")
     }
     if folders.contains("files") { return .other(why: mounted) }
+    if !isNamed, Dockerfile.isName(name) || lower == "requirements.txt" {
+      return .other(why: "a file of a build")
+    }
     if lower.hasPrefix("compose-up") || startsLikeComposeOutput(text) { return .composeOutput }
     if isPrefixed(text) { return .composeLog }
     let isLogName =

@@ -1,3 +1,4 @@
+import FileMismatches
 package import StackModel
 import Basics
 package import ComposeFile
@@ -39,8 +40,12 @@ package struct EvidenceReader {
     evidence.paths = intake.files.map(\.path)
     let (engine, folders) = engineRecords(&evidence.inputs, &evidence.problems)
     evidence.now = intake.engineTime
+    evidence.failedBuild = intake.files.firstResult(\.failedBuild)
     evidence.composeOutput = intake.files(.composeOutput).compactMap { file in
-      (try? file.contents(limit: Self.maxOutputBytes)).map { contents in
+      if let error = file.failedBuild?.error {
+        return (file.path, Array(repeating: 0x0A, count: (error.line ?? 1) - 1) + error.text.utf8)
+      }
+      return (try? file.contents(limit: Self.maxOutputBytes)).map { contents in
         // A build writes colour codes even into a pipe.
         let text = EngineMessage.withoutColours(String(decoding: contents.bytes, as: UTF8.self))
         return (file.path, Array(text.utf8))
@@ -50,6 +55,8 @@ package struct EvidenceReader {
     evidence.inputs += intake.files(.workspace).map { used($0, $0.entry.size) }
     let labels = ProjectLabels(engine.inspections.values, planned: evidence.workspace?.planned)
     evidence.writtenProject = writtenProject(labels, &evidence.inputs, &evidence.notices)
+    // The user has asked about a log, which was written with variables that are not known here.
+    if evidence.workspace?.isOfSavedLog == true { evidence.notices = [] }
     evidence.project = evidence.writtenProject.flatMap { $0.services.isEmpty ? nil : $0 }
     let saved = SavedSite(intake, evidence.workspace)
     (evidence.site, evidence.described) = (saved.site, saved.described)
@@ -163,6 +170,7 @@ package struct EvidenceReader {
       records.checks = .init(records.checks.values + checks, source: file.path)
     case .containerList:
       records.listed = .init(ListedContainer.list(bytes), source: file.path)
+    case .composeOutput where file.failedBuild != nil: break
     default:
       records.messages = .init(EngineMessage.list(output: bytes), source: file.path)
     }
@@ -190,8 +198,15 @@ package struct EvidenceReader {
   /// What stands in for the project at a site without files.
   package var described: DescribedProject? { SavedSite(intake, workspace).described }
 
-  /// The files that the compose project names or mounts.
+  /// The files that the compose project names, mounts or builds with.
   package var projectFiles: [ProjectFile] {
+    let built = (workspace?.buildFiles ?? []).map { path in
+      ProjectFile(path: path, name: path, role: .built, isSecret: false)
+    }
+    return (composeFiles + built).distinct(by: \.path)
+  }
+
+  private var composeFiles: [ProjectFile] {
     guard !intake.files(.composeFile).isEmpty else {
       return described.map { ProjectFile.all(of: $0.project, paths: intake.files.map(\.path)) }
         ?? []

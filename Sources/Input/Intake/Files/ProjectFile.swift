@@ -11,6 +11,8 @@ package struct ProjectFile: Sendable {
     /// Mounted alone, as a config or as a secret.
     case mounted
     case inMountedFolder
+    /// A Dockerfile, its ignore file, or a script or configuration that it copies.
+    case built
   }
 
   /// The path within the input.
@@ -64,7 +66,7 @@ package struct ProjectFile: Sendable {
 
   /// Whether a program reads it; a mounted folder may also hold data, and a mounted file be a log.
   var isConfiguration: Bool {
-    guard role != .compose, role != .environment else { return true }
+    guard role != .compose, role != .environment, role != .built else { return true }
     guard ![".log", "_log", ".out", ".err", ".jsonl"].contains(where: path.hasSuffix) else {
       return false
     }

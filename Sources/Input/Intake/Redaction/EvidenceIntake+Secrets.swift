@@ -1,3 +1,4 @@
+import Builds
 import EvidenceFiles
 package import Redaction
 import StackModel
@@ -14,7 +15,8 @@ extension EvidenceIntake {
       redactor.learn(file: "compose.yaml", text, isSecret: false)
     }
     let others = files.filter {
-      $0.entry.size <= 64 << 10 && ($0.projectFile != nil || isSecret($0))
+      $0.entry.size <= 64 << 10
+        && ($0.projectFile != nil || isSecret($0) || Dockerfile.isName($0.path))
     }
     for file in settings + others.filter({ $0.kind != .composeFile && $0.kind != .environmentFile })
     {

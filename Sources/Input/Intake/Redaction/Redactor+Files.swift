@@ -1,3 +1,4 @@
+import Builds
 import JSON
 import LogStream
 package import Redaction
@@ -8,6 +9,10 @@ extension Redactor {
   /// Remembers the secrets of a settings file; of one that is a secret as a whole, every line.
   package mutating func learn(file path: String, _ bytes: [UInt8], isSecret: Bool) {
     learn(bytes, within: ScalarRanges(file: path, bytes))
+    // `ENV API_TOKEN value` has no sign between the name and the secret.
+    for (name, value) in Dockerfile.isName(path) ? Dockerfile(bytes).assignments : [] {
+      learn("\(name)=\"\(value)\"")
+    }
     // A line of a configuration, such as `[client]`, also stands in other texts.
     guard isSecret, !ConfigurationFile.matches(path) else { return }
     for line in String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline) {

@@ -1,3 +1,4 @@
+package import ComposeFile
 import LogStream
 
 /// Maps compose's container names to services: `orders-db-1`, `orders_db_1` and `db-1` to `db`.
@@ -33,6 +34,12 @@ package enum ContainerServices {
       }
     }
     return names
+  }
+
+  /// The service of a project that a container's name means.
+  package static func service(of container: String, in project: ComposeProject?) -> String? {
+    let log = LogName(paths: [], isCombined: false, container: container)
+    return joined(StackFacts.serviceNames([], project), logs: [log])[container]
   }
 
   private static func isBehindProject(_ service: String, in name: String) -> Bool {

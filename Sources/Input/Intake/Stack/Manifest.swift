@@ -1,3 +1,4 @@
+package import Builds
 import Basics
 package import Findings
 
@@ -27,9 +28,11 @@ package struct Manifest: Codable, Equatable, Sendable {
   package static func matches(_ path: String) -> Bool { Ecosystem.of(manifest: path) != nil }
 
   /// Notes what the Dockerfile that copies the file does with it; a script of the build may do anything.
-  package mutating func note(dockerfile: String) {
+  package mutating func note(dockerfile: Dockerfile) {
     guard let ecosystem else { return }
-    let steps = dockerfile.split(separator: "\n").filter { $0.first != "#" }.joined(separator: " ")
+    let steps = dockerfile.instructions.flatMap { instruction in
+      [instruction.text] + instruction.heredocs
+    }.joined(separator: " ")
     let words = Set(steps.split { !$0.isLetter }.map(String.init))
     isBuilt = !words.isDisjoint(with: ecosystem[.installers] + ["sh", "make"])
     omitsDevelopment = ecosystem[.omitsDevelopment].contains { steps.contains($0) }
@@ -53,7 +56,9 @@ package struct Manifest: Codable, Equatable, Sendable {
         let opensBlock =
           path.hasSuffix(".json") ? rest.isEmpty : line.first == "[" || word == "dependencies"
         if opensBlock, !word.isEmpty { section = word.lowercased() }
-        let isListed = isList || section.contains("dependenc") || section.hasSuffix("packages")
+        let isListed =
+          isList || section.contains("dependenc") || section.hasSuffix("packages")
+          || section.hasPrefix("require")
         guard isListed, !opensBlock, word.first?.isLetter == true || word.first == "@" else {
           continue
         }
@@ -62,7 +67,7 @@ package struct Manifest: Codable, Equatable, Sendable {
         entries.append(
           Entry(
             name: String(word), version: String(version), line: index + 1,
-            isForDevelopment: section.hasPrefix("dev")))
+            isForDevelopment: section.hasPrefix("dev") || section.hasSuffix("-dev")))
       }
     }
   }

@@ -1,12 +1,40 @@
+import Builds
+package import FileMismatches
 package import Findings
 package import StackModel
 
 extension StackEvidence {
   /// Fills the stack model from the files, the engine and the logs.
   package func model(logged: FindingSet, logs: [ServiceLog]) -> Stack {
-    Stack(
-      project ?? described?.project, files: InputFiles(paths: paths, readFile: readFile),
-      engine: engine,
-      logged: logged.all, loggedServices: logs.map(\.service), site: site)
+    var files = InputFiles(paths: paths, readFile: readFile)
+    files.listing = workspace?.listing ?? files.listing
+    files.standaloneBuilds = workspace?.services.compactMapValues(\.standaloneBuild) ?? [:]
+    return Stack(
+      project ?? described?.project, files: files, engine: engine, logged: logged.all,
+      loggedServices: logs.map(\.service), site: site)
+  }
+
+  /// The packages that the manifests of a service list.
+  package func dependencies(of service: String, in model: Stack) -> [FailingProcess.Dependency] {
+    if let workspace { return (workspace.services[service]?.manifests ?? []).dependencies }
+    // A folder that the user names has the manifests themselves.
+    guard let build = model.build(of: service) else { return [] }
+    let paths = build.contextFiles.filter(Manifest.matches).prefix(8).map(build.projectPath)
+    return paths.map { path in
+      Manifest(path: path, text: String(decoding: readFile(path) ?? [], as: UTF8.self))
+    }.dependencies
+  }
+}
+
+extension [Manifest] {
+  /// The entries of those that the build installs, or else of all.
+  package var dependencies: [FailingProcess.Dependency] {
+    (contains(where: \.isBuilt) ? filter(\.isBuilt) : self).flatMap { manifest in
+      manifest.entries.map { entry in
+        FailingProcess.Dependency(
+          entry.name, manifest: manifest.path, line: entry.line,
+          isForDevelopment: entry.isForDevelopment)
+      }
+    }
   }
 }

@@ -62,7 +62,7 @@ struct AnalyzeCommand: Command {
   let loading: Background<TriageKnowledge>
   var knowledge: TriageKnowledge { loading.value }
   private let input: AnalyzeInput
-  private let usesProject: Bool
+  let usesProject: Bool
   /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
 
@@ -189,10 +189,7 @@ struct AnalyzeCommand: Command {
         ? SavedLogProject.sources(paths, terminal.environment) : paths.map(EvidenceSource.path)
       var analysis = analysis
       analysis.looksBesideBundle = true
-      var reading = try knowledge.analyze(sources, analysis, terminal: terminal)
-      if sources.count > paths.count {
-        reading.outcome.report.notes.append("Used this project's files too (off: --no-project).")
-      }
+      let reading = try knowledge.analyze(sources, analysis, terminal: terminal)
       return deliver(reading, of: paths, terminal)
     } catch {
       return error.outcome

@@ -94,6 +94,13 @@ struct PipeAnalysis: Sendable {
       watch?.take(bytes, pace)
       screen?.take(bytes, pace)
     }
+    if paths == ["-"], command.usesProject, analysis.selection == nil,
+      SavedLogProject(at: ".", context.environment)?.hasFiles == true
+    {
+      analysis.projectOfPipe = { [environment = context.environment] intake, tail in
+        SavedLogProject(at: ".", environment)?.files(for: intake, pipedTail: tail)
+      }
+    }
     Interruption.holdAll()
     defer {
       screen?.close()

@@ -1,3 +1,4 @@
+import Basics
 import CauseSources
 import ComposeFile
 import Diagnosis
@@ -14,6 +15,10 @@ extension TriageConclusion {
     report.isLive = stack.workspace?.isLive ?? false
     let site = stack.evidence.site
     report.folder = site.hasFiles ? stack.workspace?.folder : nil
+    if let workspace = stack.workspace, workspace.isOfSavedLog == true {
+      let name = stack.project?.name?.value ?? workspace.folder.lastPathPart ?? ""
+      report.notes.append("Used the files of project \(name) too (off: --no-project).")
+    }
     guard report.assessment.isBroken || !site.deniedFiles.isEmpty else { return }
     var sentences: [String] = []
     if site.isRemote { sentences.append("Mounted files, ports and disks are those of the server.") }

@@ -53,7 +53,7 @@ final class ServicePlaces {
         let isForProxy = $0.key == "labels" && owner == .other
         return Line($0, isForProxy ? .server : Self.keys.contains($0.key) ? owner : .other)
       }
-      for (path, target) in textFiles(of: other)
+      for (path, target) in textFiles(of: other) + model.copiedFiles(of: other)
       where settings.lines.count < Self.maxLines && files[path] == nil {
         files[path] = owner
         if owner == .service { settings.targets[path] = target }

@@ -325,7 +325,7 @@ final class StackTimelines {
       let lines = output.bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
       let hasFailed =
         EngineMessage.list(output: output.bytes).contains(where: \.isFailure)
-        || FailedBuild(output.bytes, source: output.path) != nil
+
       // What build tools print is no symptom once the build has gone on.
       let passed = hasFailed ? nil : lines.lastIndex(where: EngineMessage.isProgress)
       for (number, line) in lines.enumerated().dropFirst(passed ?? 0) where !line.isEmpty {

@@ -30,7 +30,11 @@ extension TriageConclusion {
   /// The planner of edits and diffs; nil where no settings are known.
   private func planner(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyPlanner? {
     let (evidence, base) = (stack.evidence, explained.diagnosis.base)
-    guard let project = evidence.project ?? evidence.described?.project else { return nil }
+    let hasDockerfile = !stack.model.files.standaloneBuilds.isEmpty
+    guard
+      let project = evidence.project ?? evidence.described?.project ?? evidence.writtenProject
+        ?? (hasDockerfile ? stack.model.project : nil)
+    else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }
@@ -41,6 +45,8 @@ extension TriageConclusion {
     }
     known.activities = stack.pass.activities
     known.model = stack.model
+    known.hasNoContainer = evidence.workspace?.plan != nil
+    known.hasNamesake = evidence.workspace?.plan?.otherFolder != nil
     known.health = base.health.services
     known.clusterNodes = base.clusterNodes
     known.userChanges = (evidence.workspace?.difference ?? Difference()).userChanges(

@@ -1,3 +1,4 @@
+import Intake
 import CauseSources
 import ComposeFile
 import Diagnosis
@@ -7,6 +8,22 @@ import Places
 import StackModel
 
 extension ExplainedStack {
+  /// Leads each error that has no other place to the line of the sources with its words.
+  private mutating func addSourceLines(of stack: ObservedStack) {
+    for (position, line) in decisive.enumerated()
+    where line.places.isEmpty && stack.code(of: line)?.file == nil {
+      let messages = stack.workspace?.services[line.service]?.messages ?? []
+      guard
+        let found = messages.first(where: { message in line.evidence.text.contains(message.words) })
+      else { continue }
+      decisive[position].places = [
+        Place(
+          file: found.file, line: found.line, text: found.text, marked: found.words,
+          note: "the error has these words", isWrong: false)
+      ]
+    }
+  }
+
   /// Adds what the compose files say about each cause: the key that it depends on.
   mutating func addDetails(of stack: ObservedStack, _ places: ServicePlaces) {
     let explained = Set(diagnosis.causes.filter { $0.confidence > .possible }.map(\.incident))
@@ -16,7 +33,9 @@ extension ExplainedStack {
       decisive[position].places += places.keys(of: line.service)
         .image("a pull may have brought a version without that option")
     }
-    for (index, cause) in diagnosis.causes.enumerated() where cause.confidence > .possible {
+    defer { addSourceLines(of: stack) }
+    for (index, cause) in diagnosis.causes.enumerated()
+    where cause.confidence > .possible && cause.places.isEmpty {
       guard let position = decisive.firstIndex(where: { $0.service == cause.incident }) else {
         continue
       }

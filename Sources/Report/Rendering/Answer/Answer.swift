@@ -36,7 +36,7 @@ struct Answer {
     let selected = FaultSelection(report).faults
     let sentence = selected.first?.headline ?? assessment.sentence
     let rest = sentence == assessment.sentence ? [] : assessment.caveats
-    let subject = UnnamedLog(among: assessment.services)
+    let subject = UnnamedLog(in: report)
     faults = selected.map { subject.named(in: $0) }
     headline = subject.named(in: sentence)
     caveats = ([report.selection?.sentence].compactMap { $0 } + rest + report.notes).distinct()
@@ -99,7 +99,7 @@ struct Answer {
       remarks.append(
         Remark(
           label: .help,
-          text: "for exit statuses and settings, run logtriage in the compose folder"))
+          text: "for exit statuses and settings, run logtriage alone, beside its compose file"))
     }
     return remarks
   }

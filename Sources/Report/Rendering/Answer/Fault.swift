@@ -2,6 +2,11 @@ import ReportModel
 import Diagnosis
 import Findings
 
+extension FoundCause {
+  /// Whether it names the lines at fault itself, which need not be those that its remedy edits.
+  var showsOwnLines: Bool { !places.isEmpty || isComposeState }
+}
+
 /// One block of the short answer: a service, what is wrong with it, the evidence and the fix.
 struct Fault {
   /// A line of a log, or a message of the engine.
@@ -117,6 +122,7 @@ struct Fault {
   mutating func mark(_ places: [Place]) {
     for index in quotes.indices { quotes[index].objects += places.map(\.marked) }
     guard remedy?.edits.isEmpty ?? true, cause?.isComposeState != true,
+      cause?.places.isEmpty ?? true,
       excerpts.flatMap(\.lines).allSatisfy({ $0.marked == nil })
     else { return }
     let shown = excerpts.flatMap { excerpt in excerpt.lines.map { "\(excerpt.file):\($0.number)" } }

@@ -122,7 +122,15 @@ struct FaultSelection {
       headline: headline(of: cause, name: name), services: services + (incident?.affected ?? []),
       cause: cause, remedy: remedy)
     fault.quotes = quotes(for: cause, services, supporting)
-    fault.excerpts = FileExcerpt.of(remedy, supporting)
+    fault.excerpts =
+      cause.places.isEmpty
+      ? FileExcerpt.of(cause.showsOwnLines ? nil : remedy, supporting)
+      : FileExcerpt.of(cause.places)
+    for (index, quote) in fault.quotes.enumerated()
+    where cause.isComposeState && quote.evidence.around == nil {
+      let message = cause.title.split(separator: ": ", maxSplits: 1).dropFirst().first
+      fault.quotes[index].isInHeadline = message.map(quote.evidence.text.hasSuffix) ?? false
+    }
     // A marked line or the engine's own message needs no explanation.
     let isPlain =
       cause.supporting == [cause.id] && cause.isComposeState || !fault.excerpts.isEmpty
@@ -133,8 +141,12 @@ struct FaultSelection {
     let isQuoted =
       !fault.quotes.isEmpty || cause.failureClass == .portTaken && isPlain
       || incident.flatMap { statuses[$0.root]?.faultTitle } == cause.title
+    // The output of Compose is no service, and has no state.
+    let isOfOutput = cause.isComposeState && cause.service == nil
     let states =
-      incident.map { incident in
+      isOfOutput
+      ? []
+      : incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)
         return [
           facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil),

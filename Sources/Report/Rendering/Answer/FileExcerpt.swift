@@ -72,6 +72,15 @@ struct FileExcerpt: Equatable {
     return []
   }
 
+  /// The lines that a cause itself names.
+  static func of(_ places: [Place]) -> [FileExcerpt] {
+    places.map { place in
+      let marked = place.marked.isEmpty ? nil : place.marked
+      return FileExcerpt(
+        file: place.file, lines: [Line(number: place.line, text: place.text, marked: marked)])
+    }
+  }
+
   private static func change(of edit: Remedy.Edit) -> String {
     guard !edit.new.isEmpty else { return "remove this" }
     // For `./data:/data:ro`, write "remove :ro" instead of "should be data".

@@ -23,9 +23,10 @@ struct FixOutline {
   /// A repair with more commands is a script, which stops at its first failure.
   private static let maxCommands = 2
   private static let maxCommandLines = 4
-  private static let maxDiffLines = 5
+  private static let maxDiffLines = 6
 
-  init(_ remedy: Remedy) {
+  /// `marksEdits` is false where the marked lines are the cause's own, so that the diff is shown.
+  init(_ remedy: Remedy, marksEdits: Bool = true) {
     self.remedy = remedy
     let steps = remedy.steps.filter { $0.kind != .optional }
     let characters = steps.map(\.action.count).reduce(0, +)
@@ -34,7 +35,7 @@ struct FixOutline {
     if !remedy.takenBack.isEmpty {
       // The changed lines stand above the fix.
       edits = .listed([])
-    } else if FileExcerpt.showsAllEdits(of: remedy) {
+    } else if marksEdits, FileExcerpt.showsAllEdits(of: remedy) {
       edits = .marked
     } else {
       edits = rows.count <= Self.maxDiffLines ? .listed(rows) : .tooLong

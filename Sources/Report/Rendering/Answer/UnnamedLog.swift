@@ -1,26 +1,47 @@
+import Diagnosis
+import ReportModel
 import Findings
 
-/// Calls the writer of a pipe without prefixes "the container"; its name in JSON stays `stdin`.
+/// Calls the writer of a log "the container" where only a pipe or a file's name stands for it.
+///
+/// Its name in JSON stays `stdin`, or that of the file.
 struct UnnamedLog {
-  private let isPresent: Bool
+  /// Nil if all services have real names.
+  private let name: String?
 
-  private static let name = "stdin"
+  /// The words by which people name a file after what it is, and not after its service.
+  private static let wordsOfFiles: Set<Substring> = [
+    "docker", "container", "log", "logs", "out", "output", "saved", "error", "errors", "debug",
+    "crash", "full",
+    "latest", "tmp", "temp", "dump",
+  ]
 
-  init(among services: [ServiceStatus]) { isPresent = services.contains { $0.name == Self.name } }
+  init(in report: TriageReport) {
+    let services = report.assessment.services.map(\.name)
+    let files = report.inputs.filter(\.used).map(\.path)
+    name = services.first { service in
+      let words = service.lowercased().split { character in !character.isLetter }
+      let isNamedAfterFile = services.count == 1 && files.count == 1 && files[0].contains(service)
+      return service == "stdin" || (isNamedAfterFile && !Self.wordsOfFiles.isDisjoint(with: words))
+    }
+  }
 
   /// Replaces only the first such word, since a quoted line may follow it.
   func named(in sentence: String) -> String {
     var words = sentence.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-    let forms = ["", ":", "."].map { Self.name + $0 }
-    guard isPresent, let index = words.firstIndex(where: forms.contains) else { return sentence }
-    words[index] = "the container" + String(words[index].dropFirst(Self.name.count))
+    guard let name else { return sentence }
+    let forms = ["", ":", "."].map { mark in name + mark }
+    guard let index = words.firstIndex(where: forms.contains) else { return sentence }
+    words[index] = "the container" + String(words[index].dropFirst(name.count))
     return words.joined(separator: " ")
   }
 
   func named(in fault: Fault) -> Fault {
     var result = fault
     result.headline = named(in: fault.headline)
-    result.facts = fault.facts.map { $0.hasPrefix(Self.name) ? named(in: $0) : $0 }
+    result.facts = fault.facts.map { fact in
+      name.map(fact.hasPrefix) == true ? named(in: fact) : fact
+    }
     return result
   }
 }

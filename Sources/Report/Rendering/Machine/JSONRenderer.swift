@@ -95,6 +95,7 @@ extension JSONRenderer {
         ([cause.explanation] + cause.facts).filter { !$0.isEmpty }.joined(separator: " ")),
       "class": .optional(cause.failureClass?.rawValue),
       "objects": .strings(cause.objects),
+      "places": Self.places(cause.places),
       "service": .optional(cause.service),
       "incident": .optional(cause.incident),
       "guess": .bool(isGuess),
@@ -123,18 +124,23 @@ extension JSONRenderer {
         "source": .string($0.source), "line": .optional(integer: $0.line), "text": .string($0.text),
       ])
     }
-    let places = line.places.map {
-      JSONOutput.members([
-        "file": .string($0.file), "line": .integer($0.line), "text": .string($0.text),
-        "marked": .string($0.marked), "note": .string($0.note), "wrong": .bool($0.isWrong),
-        "replacement": .optional($0.replacement),
-      ])
-    }
     return .object(
       [("service", .string(line.service))] + quote(line.evidence) + [
         ("class", .optional(line.failureClass?.rawValue)), ("objects", .strings(line.objects)),
-        ("also", .array(also)), ("places", .array(places)),
+        ("also", .array(also)), ("places", Self.places(line.places)),
       ] + around(line.evidence))
+  }
+
+  private static func places(_ places: [Place]) -> JSONOutput {
+    .array(
+      places.map { place in
+        .members([
+          "file": .string(place.file), "line": .integer(place.line), "text": .string(place.text),
+          "marked": .string(place.marked), "note": .string(place.note),
+          "wrong": .bool(place.isWrong),
+          "replacement": .optional(place.replacement),
+        ])
+      })
   }
 
   private func ruledOut(_ cause: RuledOutCause) -> JSONOutput {

@@ -86,7 +86,7 @@ struct TerminalAnswer {
       page.verbatim(check.command, indent: 7) { _ in .note }
     }
     guard let remedy = fault.remedy else { return }
-    let outline = FixOutline(remedy)
+    let outline = FixOutline(remedy, marksEdits: fault.cause?.showsOwnLines != true)
     if let danger = outline.danger { page.remark("danger", .bad, danger) }
     if let fixCommand, canApply, remedy.isAutomatic {
       page.remark("fix", .good, remedy.title)

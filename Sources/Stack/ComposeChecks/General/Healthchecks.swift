@@ -33,7 +33,7 @@ extension StackChecks {
 
   private func port(_ service: ComposeService) -> Finding? {
     guard let check = service.healthcheck, let probed = check.probedPort,
-      let known = ListeningPorts(service), known.isComplete, !known.ports.contains(probed)
+      let known = stack.listeningPorts(of: service), known.isComplete, !known.ports.contains(probed)
     else { return nil }
     return CheckRule("compose/healthcheck-port-differs").finding(
       .warning, service,

@@ -1,3 +1,4 @@
+import Builds
 import ComposeFile
 import Findings
 import StackModel
@@ -9,7 +10,7 @@ extension StackChecks {
     let isComplete =
       stack.files.isComplete
       || stack.services.contains { service in
-        service.expectedFiles.contains { readFile($0) != nil }
+        expectedFiles(of: service).contains { readFile($0) != nil }
       }
     return stack.services.flatMap { service in
       scripts(service, readFile)
@@ -17,11 +18,21 @@ extension StackChecks {
     }
   }
 
+  /// The mounted paths and the Dockerfile, which can be read when the whole project is available.
+  private func expectedFiles(of service: ComposeService) -> [String] {
+    let dockerfile = stack.project.buildOptions(of: service)?.dockerfile
+    return (service.volumes.map(\.projectSource) + [dockerfile]).compactMap(\.self).filter { path in
+      !path.isEmpty
+    }
+  }
+
   private func scripts(_ service: ComposeService, _ readFile: ComposeProject.FileReader)
     -> [Finding]
   {
     let mounted = stack.mountedFiles(of: service).map { ($0.path, $0.bytes) }
-    let built = service.builtScripts(readFile).compactMap { path in
+    let started =
+      stack.build(of: service.name)?.image?.scriptsStartedAsCopied(by: service.commandWords) ?? []
+    let built = started.compactMap { path in
       readFile(path).map { (path, $0) }
     }
     return (mounted + built).filter { Self.isBrokenScript($0.1) }.prefix(1).map { path, _ in
@@ -75,36 +86,5 @@ extension StackChecks {
     return missing(
       service.environmentFiles, "env_file", "Make the file, or write `required: false` with it.")
       + missing(service.labelFiles, "label_file", "Make the file, or remove the key.")
-  }
-}
-
-extension ComposeService {
-  /// The mounted paths and the Dockerfile, which can be read when the whole project is available.
-  fileprivate var expectedFiles: [String] {
-    volumes.compactMap(\.projectSource).filter { !$0.isEmpty } + (dockerfilePath.map { [$0] } ?? [])
-  }
-
-  private var buildFolder: String? {
-    guard let context = build?.context, !context.contains("://") else { return nil }
-    return context == "." || context == "./" ? "" : ProjectPath.joined("", context)
-  }
-
-  private var dockerfilePath: String? {
-    buildFolder.flatMap { ProjectPath.joined($0, build?.dockerfile ?? "Dockerfile") }
-  }
-
-  /// The scripts in the build's folder that its Dockerfile starts: `ENTRYPOINT ["/app/start.sh"]`.
-  fileprivate func builtScripts(_ readFile: ComposeProject.FileReader) -> [String] {
-    guard let folder = buildFolder, let path = dockerfilePath, let bytes = readFile(path) else {
-      return []
-    }
-    let text = String(decoding: bytes.prefix(1 << 16), as: UTF8.self)
-    let starts = text.split(whereSeparator: \.isNewline).filter { line in
-      line.hasPrefix("ENTRYPOINT") || line.hasPrefix("CMD")
-    }
-    let words = starts.flatMap { $0.split { " \t[],\"'".contains($0) } }
-    return words.filter { $0.hasSuffix(".sh") }.compactMap { word in
-      word.split(separator: "/").last.flatMap { ProjectPath.joined(folder, String($0)) }
-    }
   }
 }

@@ -82,7 +82,8 @@ extension StackChecks {
 
   private func notListening(_ service: ComposeService) -> [Finding] {
     guard let product = service.officialProduct, !product.ports.isEmpty,
-      WeaviateNode(service) == nil, !service.mountsConfiguration, service.command == nil,
+      WeaviateNode(service) == nil, !service.mountsConfiguration,
+      stack.copiedFiles(of: service).isEmpty, service.command == nil,
       service.entrypoint == nil, !service.setsPort, product.kind != "kafka"
     else { return [] }
     return service.ports.compactMap { port in

@@ -18,6 +18,19 @@ package struct ListeningPorts {
     "PORT", "HTTP_PORT", "SERVER_PORT", "APP_PORT", "LISTEN_PORT", "FLASK_RUN_PORT",
   ]
 
+  /// The ports of some `listen` directives; nil if there is none, or a template fills one in.
+  init?(_ directives: [Setting], of service: ComposeService, areAll: Bool) {
+    let written = Set(
+      directives.compactMap { directive in Int(directive.text.split(separator: ":").last ?? "") })
+    guard let first = directives.first, !written.isEmpty, directives.allSatisfy(\.value.isLiteral)
+    else { return nil }
+    ports = areAll ? written : written.union(service.likelyPorts)
+    main = ports.count == 1 ? ports.first : nil
+    isComplete = areAll
+    isSure = false
+    evidence = first.evidence
+  }
+
   /// Nil when nothing is known.
   package init?(_ service: ComposeService) {
     let declared = service.declaredPorts

@@ -117,7 +117,7 @@ struct AddressMismatches {
         || !server.certainPorts.contains(requested) && !isSet(requested, in: server)
     else { return nil }
     // A server that is set up for this port has not opened it yet, and its client is right.
-    if let known = ListeningPorts(server), known.main == requested,
+    if let known = stack.listeningPorts(of: server), known.main == requested,
       known.isSure || known.isComplete && logged.isEmpty
     {
       return nil
@@ -131,7 +131,7 @@ struct AddressMismatches {
         ?? "\(wrong.settingName) has no port, which means \(requested)",
       note: "\(server.name) listens on \(ports.map(String.init).listed(max: 6))",
       certainty: certainty(ofClosed: requested, in: server), connection: connection,
-      server: server.name, source: ListeningPorts(server)?.evidence,
+      server: server.name, source: stack.listeningPorts(of: server)?.evidence,
       corrections: right.map {
         [SettingMismatch.Correction(wrong, connection.port == nil ? "\(wrong.raw):\($0)" : "\($0)")]
       } ?? [])
@@ -148,7 +148,7 @@ struct AddressMismatches {
         \.port)
     let ports = reachable.map(Set.init) ?? listening
     if ports.count == 1 { return ports.first }
-    return ListeningPorts(server)?.main.flatMap { ports.contains($0) ? $0 : nil }
+    return stack.listeningPorts(of: server)?.main.flatMap { ports.contains($0) ? $0 : nil }
   }
 
   /// Whether a setting of the server itself has a port, as `--api-port 8001` has.
@@ -167,7 +167,7 @@ struct AddressMismatches {
     if stack.observation(of: server.name).listeners != nil {
       return stack.observation(of: client.name).isSettled ? .proven : .likely
     }
-    guard let known = ListeningPorts(server), !known.ports.contains(port) else { return .doubtful }
+    guard let known = stack.listeningPorts(of: server), !known.ports.contains(port) else { return .doubtful }
     if known.isComplete && known.isSure { return .likely }
     // A known server takes another port only from a setting that names it.
     let isAllRead = !server.mountsConfiguration || !stack.mountedFiles(of: server).isEmpty

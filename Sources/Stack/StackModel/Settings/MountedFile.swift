@@ -1,8 +1,9 @@
+package import Builds
 import Basics
 package import ComposeFile
 package import Findings
 
-/// A file of the project that a service gets through a bind mount or as a config.
+/// A file of the project that a service gets through a bind mount, as a config, or by `COPY`.
 package struct MountedFile: Sendable {
   /// The path within the input.
   package let path: String
@@ -44,6 +45,10 @@ package struct InputFiles {
   package let paths: [String]
   /// Whether a file that cannot be read is not there; a saved bundle may lack some.
   package let isComplete: Bool
+  /// The names of the project's files, most of which are no part of the input.
+  package var listing: ProjectListing
+  /// The builds that no compose file names, by the name of the log that fits them.
+  package var standaloneBuilds: [String: Build.Options] = [:]
 
   private static let maxPerService = 64
 
@@ -51,6 +56,7 @@ package struct InputFiles {
     paths: [String] = [], isComplete: Bool = false, readFile: ComposeProject.FileReader? = nil
   ) {
     (self.paths, self.isComplete, self.readFile) = (paths.sorted(), isComplete, readFile)
+    listing = ProjectListing(someFiles: self.paths)
   }
 
   /// The path and the target of each file that a service mounts, alone or with its folder.

@@ -1,3 +1,4 @@
+import Builds
 import Diagnosis
 import Findings
 import Intake
@@ -25,7 +26,7 @@ import Testing
     known.modules = ["src/till/cash.py"]
     known.manifests = texts.map { path, text in
       var manifest = Manifest(path: path, text: text)
-      manifest.note(dockerfile: dockerfile)
+      manifest.note(dockerfile: Dockerfile(Array(dockerfile.utf8)))
       manifest.saved = SourceStack.time(50)
       return manifest
     }

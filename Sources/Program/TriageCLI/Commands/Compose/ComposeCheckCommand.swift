@@ -34,7 +34,8 @@ struct ComposeCheckCommand: Command {
     let (project, readFile) = ComposeFiles(files).project(
       environmentFiles: words.all("--env-file"), commandContext)
     let mounted = EditableFiles(project: project, folder: ComposeFiles(files).folder + ".").all
-    let input = InputFiles(paths: mounted.map(\.path), isComplete: true, readFile: readFile)
+    var input = InputFiles(paths: mounted.map(\.path), isComplete: true, readFile: readFile)
+    input.addListing(of: project, in: ComposeFiles(files).folder + ".")
     let findings = CheckList.all.findings(in: Stack(project, files: input)).all
     let output =
       words["--format"] == "json"

@@ -1,0 +1,95 @@
+import Basics
+import ComposeFile
+import Diagnosis
+import Docker
+import FileMismatches
+import Findings
+import Intake
+import StackModel
+
+/// Proposes the failure of a build: the one that an output shows, or one that the files prove.
+struct FailedBuildCause: CauseSource {
+  let stack: ObservedStack
+
+  /// About two lines of a terminal; the quote has the rest.
+  private static let maxHeadlineCharacters = 130
+
+  func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
+    // In a saved stack, the containers may be newer than the output.
+    let isCurrent = stack.evidence.engine.inspections.isEmpty || stack.workspace?.isLive == true
+    guard let failure = stack.evidence.failedBuild, isCurrent else { return risks }
+    var candidate = candidate(of: failure)
+    candidate.ground = .failedBuild
+    candidate.cause.incident = incidents.first?.root
+    return [candidate]
+  }
+
+  private func candidate(of failure: FailedBuild) -> Candidate {
+    let diagnosis = BuildDiagnosis(failure, in: stack.model, dependencies: stack.dependencies)
+    let name = diagnosis.service.flatMap(stack.model.service(named:))?.name ?? failure.service
+    let error = (diagnosis.error?.text ?? "").trimmingPrefix("failed to compute cache key: ")
+    // Before the missing path of a COPY stands only the builder's id of the context.
+    let message =
+      error.hasPrefix("failed to calculate checksum")
+      ? error.drop { character in character != "\"" } : error
+    // The program that a step lacks is not the container's start command.
+    let failureClass = stack.decisive.values.first { line in
+      line.evidence.location == diagnosis.error?.location
+    }?.failureClass
+    var candidate = Candidate(
+      .buildFailed, "\(name ?? "The image") cannot be built: \(Self.shortened(message))",
+      link: .proof,
+      failureClass: failureClass == .startCommandBroken ? .moduleMissing : failureClass)
+    candidate.quote(diagnosis.error)
+    candidate.cause.places = diagnosis.places
+    if let mismatch = diagnosis.mismatch {
+      candidate.cause.facts = [mismatch.sentence + "."]
+    } else if diagnosis.places.isEmpty, !failure.instruction.isEmpty {
+      candidate.cause.facts = [
+        "Build step \(failure.position) failed: \(Self.shortened(failure.instruction[...]))"
+      ]
+    }
+    candidate.repair = Self.repair(diagnosis.correction, of: diagnosis.service)
+    return candidate
+  }
+
+  /// The cause for a service without an image, whose files cannot be built.
+  func proven(for service: String) -> Candidate? {
+    guard let mismatch = ProvenMismatches(of: service, in: stack.model).ofBuild else { return nil }
+    var candidate = Candidate(
+      .buildFailed, "\(service) cannot be built: \(mismatch.statement)", service: service)
+    candidate.cause.places = [mismatch.place].compactMap(\.self)
+    candidate.repair = Self.repair(mismatch.correction, of: service)
+    return candidate
+  }
+
+  /// A container keeps its old image while its build fails.
+  private var risks: [Candidate] {
+    stack.findings.all("compose/build-must-fail").compactMap { finding in
+      guard let service = finding.service, finding.severity == .error,
+        stack.container(of: service) != nil,
+        let place = finding.samples.first?.location
+      else { return nil }
+      return Candidate(
+        risk: .buildFailed, of: service,
+        "\(service) cannot be built again. \(finding.title) (\(place)).")
+    }
+  }
+
+  private static func repair(_ correction: FileCorrection?, of service: String?) -> Repair? {
+    guard var correction else { return nil }
+    correction.isOfFailedBuild = true
+    return .corrected(correction, service: service)
+  }
+
+  /// Cuts between words, so that no part of a secret is left that redaction would miss.
+  private static func shortened(_ text: Substring) -> String {
+    let words = text.split(separator: " ")
+    var length = 0
+    let kept = words.prefix { word in
+      length += word.count + 1
+      return length <= maxHeadlineCharacters
+    }
+    return kept.joined(separator: " ") + (kept.count < words.count ? " …" : "")
+  }
+}

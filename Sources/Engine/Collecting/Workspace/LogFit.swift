@@ -1,0 +1,190 @@
+import LogImport
+import EvidenceFiles
+import Diagnosis
+import Basics
+import ComposeChecks
+import ComposeFile
+import Docker
+import FileMismatches
+import Findings
+import Intake
+import LogStream
+import StackModel
+
+/// The facts by which some logs belong to a project: a service's name, a step of a build, a frame or
+/// a message of the sources, or an error that the files bear out.
+struct LogFit {
+  /// The end of a log or of Compose's output.
+  struct Input {
+    let file: EvidenceFile
+    /// The lines behind each prefix of Compose; those without one have the empty key.
+    private(set) var lines: [String: [String]] = [:]
+
+    init(_ file: EvidenceFile, tail: [UInt8]) {
+      self.file = file
+      guard file.failedBuild == nil else { return }
+      for line in EngineMessage.withoutColours(String(decoding: tail, as: UTF8.self)).split(
+        whereSeparator: \.isNewline)
+      {
+        let word = line.prefix { character in character.isAlphanumeric(or: "_.-") }
+        let rest = line[word.endIndex...].drop { character in character == " " }
+        let hasPrefix = word.first?.isLetter == true && rest.first == "|"
+        lines[hasPrefix ? String(word) : "", default: []].append(
+          String(hasPrefix ? rest.dropFirst(2) : line))
+      }
+    }
+
+    var prefixes: [String] { lines.keys.filter { prefix in !prefix.isEmpty }.sorted() }
+  }
+
+  /// What the project has on the errors of each service that the logs are about.
+  private(set) var services: [String: Workspace.Service] = [:]
+  /// The service of each log whose lines name none, by its path.
+  private(set) var owners: [String: String] = [:]
+  /// The message with which Compose has refused the files.
+  private(set) var refusal: String?
+
+  private let stack: Stack
+  private let folder: ProjectFolder
+
+  private static let maxServices = 64
+  private static let maxErrorLines = 40
+
+  /// Nil unless each input fits. The service of a lone Dockerfile has no name that could be trusted.
+  init?(_ inputs: [Input], _ project: ComposeProject, _ folder: ProjectFolder, trustsNames: Bool) {
+    var files = InputFiles(isComplete: true) { path in folder.bytes(of: path, limit: 256 << 10) }
+    if project.services.contains(where: { service in service.build != nil }) {
+      files.listing = folder.listing
+    }
+    stack = Stack(project, files: files)
+    self.folder = folder
+    let loose = inputs.map(\.file).filter { file in
+      file.kind == .log && file.entry.isRereadable && file.path != "-"
+    }
+    let named = trustsNames ? LogOwners(project, []).owners(of: loose, logged: []) : [:]
+    var fitting: Set<String> = []
+    for input in inputs {
+      let path = input.file.path
+      let isPrefixed = trustsNames && input.file.kind == .composeLog
+      if (trustsNames && addPrefixed(input)) || addBuild(of: input) || addMessage(of: input)
+        || (!isPrefixed && addUnnamed(input, owner: named[path]))
+      {
+        fitting.insert(path)
+      }
+    }
+    guard inputs.map(\.file.path).allSatisfy(fitting.contains) else { return nil }
+  }
+
+  /// `ServiceFiles` expects a word, such as the engine's time, before each message.
+  private static func stamped(_ lines: [String]) -> ArraySlice<UInt8> {
+    ArraySlice(
+      lines.map { line in (line.first?.isNumber == true ? "" : "- ") + line + "\n" }.joined().utf8)
+  }
+
+  private func examined(_ name: String, _ lines: [String] = []) -> Workspace.Service? {
+    stack.service(named: name).map { service in
+      ServiceFiles(of: service, in: stack.project, folder).examined(
+        for: Self.stamped(lines), mayHaveFailed: true)
+    }
+  }
+
+  private mutating func addPrefixed(_ input: Input) -> Bool {
+    let logs = input.prefixes.map { prefix in
+      LogName(paths: [], isCombined: false, container: prefix)
+    }
+    let names = ContainerServices.joined(StackFacts.serviceNames([], stack.project), logs: logs)
+    let known = input.prefixes.filter { prefix in names[prefix] != nil }
+    // Another project has a `db` too.
+    guard known.count * 2 > input.prefixes.count else { return false }
+    for (name, prefixes) in Dictionary(
+      grouping: known.prefix(Self.maxServices), by: { prefix in names[prefix] ?? "" })
+    {
+      services[name] = examined(name, prefixes.flatMap { prefix in input.lines[prefix] ?? [] })
+    }
+    return true
+  }
+
+  private mutating func addBuild(of input: Input) -> Bool {
+    guard let failure = input.file.failedBuild,
+      let name = BuildDiagnosis(failure, in: stack).service
+    else { return false }
+    services[name] = examined(name)
+    return true
+  }
+
+  /// A last message of Compose or of the engine that is about this project.
+  private mutating func addMessage(of input: Input) -> Bool {
+    let lines = (input.lines[""] ?? []).suffix(4).map { text in
+      Evidence(source: input.file.path, text: text)
+    }
+    let errors = lines.compactMap(StatedError.init)
+    let isExternal = errors.contains { error in
+      error.kind == .external && !stack.project.externalResources(named: error.name).isEmpty
+    }
+    let refused = errors.first { error in
+      error.kind == .refusal && error.isBorneOut(by: stack.project, mistakes: mistakes)
+    }
+    let service = lines.firstResult(serviceOfFailedStart)
+    guard isExternal || refused != nil || service != nil else { return false }
+    if let service, services[service] == nil { services[service] = examined(service) }
+    refusal = refused?.line.text
+    owners[input.file.path] = service ?? LineSource.compose.rawValue
+    return true
+  }
+
+  private var mistakes: [String] {
+    let findings = CheckList.general(skippingHostsIn: []).findings(in: stack).all.filter {
+      finding in finding.severity == .error
+    }
+    let warnings = stack.project.warnings.filter { warning in warning.kind != .notRead }
+    return findings.map { finding in "\(finding.service ?? "") \(finding.title)" }
+      + warnings.map { warning in
+        warning.kind == .variable ? warning.message : "\(warning.service ?? "") \(warning)"
+      }
+  }
+
+  private func serviceOfFailedStart(_ line: Evidence) -> String? {
+    guard let message = EngineMessage.list(output: Array(line.text.utf8)).first, message.isFailure
+    else { return nil }
+    guard message.name.isEmpty else {
+      return ContainerServices.service(of: message.name, in: stack.project)
+    }
+    return StartDiagnosis(line, of: nil, in: stack) { name in
+      examined(name)?.manifests?.dependencies ?? []
+    }?.service
+  }
+
+  /// The one service after which a log is named, or whose sources or start it shows.
+  private mutating func addUnnamed(_ input: Input, owner: String?) -> Bool {
+    guard input.file.kind.isLog else { return false }
+    let lines = ([""] + input.prefixes).flatMap { prefix in input.lines[prefix] ?? [] }
+    let names =
+      owner.map { name in [name] } ?? stack.project.services.prefix(Self.maxServices).map(\.name)
+    let hasOwnFrames = ServiceFiles.ownFrames(in: Self.stamped(lines)).contains { frame in
+      frame.path.first == "/"
+    }
+    let found = names.compactMap { name in
+      examined(name, lines).map { known in (name: name, known: known) }
+    }
+    .filter { name, known in
+      if owner != nil || !known.sources.isEmpty { return true }
+      // Frames of which the project has none are those of another program.
+      return !hasOwnFrames && (known.messages != nil || explainsError(in: lines, of: name, known))
+    }
+    guard found.count == 1, let (name, known) = found.first else { return false }
+    services[name] = services[name] ?? known
+    owners[input.file.path] = name
+    return true
+  }
+
+  /// A start command or a runtime is common to many projects, so the files must also explain an error.
+  private func explainsError(in lines: [String], of name: String, _ known: Workspace.Service)
+    -> Bool
+  {
+    var process = FailingProcess(containerOf: name, in: stack)
+    process.dependencies = known.manifests?.dependencies ?? []
+    let last = lines.suffix(Self.maxErrorLines).distinct()
+    return process.isShown(in: last.joined(separator: "\n"))
+      && last.contains { text in process.mismatch(for: Evidence(source: "", text: text)) != nil }
+  }
+}

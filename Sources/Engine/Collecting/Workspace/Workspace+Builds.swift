@@ -1,0 +1,37 @@
+import Basics
+import Builds
+import ComposeFile
+import Intake
+import StackModel
+
+extension Workspace {
+  private static let maxBuildFileBytes = 256 << 10
+
+  /// Notes the listing of a project with builds, and returns the files that explain those builds.
+  ///
+  /// Those are Dockerfiles, ignore files, start scripts and nginx's configuration, and no source code.
+  mutating func addBuilds(of project: ComposeProject, in folder: ProjectFolder) -> [CollectedStack
+    .Member]
+  {
+    let built = project.services.prefix(64).filter { service in service.build != nil }
+    guard !built.isEmpty else { return [] }
+    let paths = built.flatMap { service -> [String] in
+      guard let build = project.buildOptions(of: service).flatMap(folder.build) else { return [] }
+      let scripts = build.neededStages.flatMap { stage in
+        let executed = stage.steps.filter { step in step.keyword == "RUN" }.flatMap(\.words)
+        return build.image(of: stage).scripts(startedBy: service.commandWords + executed)
+      }
+      let configuration = build.image?.copiedConfiguration(for: service).map(\.path) ?? []
+      return [build.options.dockerfile, build.ignoreFile?.path].compactMap(\.self)
+        + scripts.prefix(8) + configuration
+    }
+    let members = paths.distinct().compactMap { path -> CollectedStack.Member? in
+      guard let bytes = folder.bytes(of: path, limit: Self.maxBuildFileBytes), !bytes.contains(0)
+      else { return nil }
+      return CollectedStack.Member(name: path, bytes: bytes)
+    }
+    listing = folder.listing
+    buildFiles = members.map(\.name)
+    return members
+  }
+}

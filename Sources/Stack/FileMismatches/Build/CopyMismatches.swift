@@ -1,0 +1,159 @@
+import Basics
+import Builds
+import Findings
+
+/// Says why the builder does not find the source of a `COPY` or `ADD`.
+struct CopyMismatches {
+  let step: Step
+  let image: BuiltImage
+
+  private var build: Build { image.build }
+  private var context: String { build.options.context.isEmpty ? "." : build.options.context }
+
+  func mismatch(for error: StatedError) -> FileMismatch? {
+    guard let copy = step.copy else { return nil }
+    if let comment { return comment }
+    let path = ImagePath.relative(error.name)
+    guard
+      let source = copy.sources.first(where: { source in source.path == path })
+        ?? copy.sources.first(where: { source in
+          !source.isLiteral && path.hasSuffix(ImagePath.parent(of: source.path))
+        })
+    else { return nil }
+    if let name = copy.from {
+      return build.stage(named: name).map { stage in missing(source, in: stage) }
+    }
+    if build.listing.presence(of: build.projectPath(source.path)).exists {
+      return image.exclusion(of: source.path)
+    }
+    return missing(source)
+  }
+
+  /// The mismatch that the files prove without a log. A wildcard may match nothing.
+  var proven: FileMismatch? {
+    guard let copy = step.copy, copy.from == nil else { return nil }
+    return comment
+      ?? copy.sources.filter(\.isLiteral).firstResult { source in
+        switch build.listing.presence(of: build.projectPath(source.path)) {
+        case .absent: missing(source)
+        case .unknown: nil
+        case .file, .folder: image.exclusion(of: source.path)
+        }
+      }
+  }
+
+  /// Docker takes a comment after an instruction for more arguments.
+  private var comment: FileMismatch? {
+    let number = step.instruction.lines.upperBound
+    guard step.words.contains("#"), case let line = image.dockerfile[number],
+      let start = line.firstRange(of: " # ")
+    else { return nil }
+    let lines = [
+      line[start.lowerBound...].trimmingBlanks, line[..<start.lowerBound].trimmingBlanks,
+    ]
+    return FileMismatch(
+      .file, "the comment after \(step.keyword) is read as paths",
+      at: image.place(of: step, marking: "#")
+    )
+    .corrected(
+      "Give the comment its own line", by: image.dockerfile.replacing(number...number, with: lines))
+  }
+
+  private func missing(_ source: Copy.Source) -> FileMismatch {
+    let place = image.place(of: step, marking: source.text)
+    if !source.text.hasPrefix("../"), let right = intended(source.path), right.isPlainName {
+      return FileMismatch(
+        .file, "the build's context, \(context), has \(right) and no \(source.path)", at: place
+      )
+      .corrected("Copy \(right)", by: replacingSource(source.text, with: right))
+    }
+    let folders = sequence(first: build.options.context) { folder in
+      folder.isEmpty ? nil : ImagePath.parent(of: folder)
+    }
+    let outer = folders.dropFirst().first { folder in
+      build.listing.presence(of: ImagePath.joined(folder, source.path)).exists
+    }
+    if outer != nil || source.text.hasPrefix("../") {
+      let folder =
+        outer.map { folder in folder.isEmpty ? "the project's folder" : folder }
+        ?? "a folder that holds it"
+      return FileMismatch(
+        .file, "the path \(source.text) lies outside of the build's context, \(context)", at: place
+      )
+      .corrected("Make \(folder) the context, and write the sources of each COPY from there")
+    }
+    return FileMismatch(.file, "the build's context, \(context), has no \(source.path)", at: place)
+      .corrected("Create \(build.projectPath(source.path)) before the build").asLikely
+  }
+
+  /// The one path of the context that has the same end, or is spelt nearly the same.
+  private func intended(_ path: String) -> String? {
+    func exists(_ other: String) -> Bool {
+      build.listing.presence(of: build.projectPath(other)).exists
+    }
+    if !build.options.context.isEmpty,
+      let inner = ImagePath.remainder(of: path, below: build.options.context), exists(inner)
+    {
+      return inner.isEmpty ? "." : inner
+    }
+    guard !PathMismatches.mayBeSecret(path) else { return nil }
+    if let folder = ImagePath.remainder(
+      of: ImagePath.parent(of: build.options.dockerfile), below: build.options.context),
+      case let beside = ImagePath.joined(folder, path), exists(beside)
+    {
+      return beside
+    }
+    let namesakes = build.contextFiles.filter { file in
+      file.hasSuffix("/" + path) || path.hasSuffix("/" + file)
+    }
+    return namesakes.count == 1
+      ? namesakes[0] : PathMismatches.similar(to: path, among: build.contextFiles)
+  }
+
+  /// The destination may be the same word, and stays.
+  private func replacingSource(_ word: String, with new: String) -> SourceText? {
+    guard
+      let (number, range) = image.dockerfile.occurrences(of: word, in: step.instruction.lines).first
+    else { return nil }
+    let line = image.dockerfile[number]
+    return image.dockerfile.replacing(
+      number...number, with: [line[..<range.lowerBound] + new + line[range.upperBound...]])
+  }
+
+  private func missing(_ source: Copy.Source, in stage: Stage) -> FileMismatch {
+    var mismatch = FileMismatch(
+      .file, "the stage \(stage.reference) makes no /\(source.path)",
+      at: image.place(of: step, marking: source.text))
+    guard let folder = stage.process.workingFolder, folder != "/",
+      !("/" + source.path).isWithin(folder)
+    else { return mismatch }
+    mismatch.statement += "; it works in \(folder)"
+    guard source.text.first != "/" else { return mismatch }
+    return mismatch.corrected(
+      "Write the whole path, since --from begins at /",
+      by: replacingSource(source.text, with: "\(folder)/\(source.path)"))
+  }
+}
+
+extension BuiltImage {
+  /// The rule of the ignore file that keeps a path of the context out of the build.
+  func exclusion(of path: String) -> FileMismatch? {
+    guard !path.isEmpty, let file = build.ignoreFile, let text = ignoreText,
+      let rule = file.rule(excluding: path),
+      build.listing.presence(of: build.projectPath(path)) == .file || !file.mayInclude(below: path)
+    else { return nil }
+    let lines = rule.line...rule.line
+    let mismatch = FileMismatch(
+      .file, "a rule of \(file.path) keeps \(path) out of the build",
+      at: text.place(lines, marking: text[rule.line].trimmingBlanks))
+    if PathMismatches.mayBeSecret(path) {
+      return mismatch.corrected(
+        "Give \(path) to the container by a mount or env_file, since an image would pass it on")
+    }
+    let edited = rule.text == path ? text.replacing(lines, with: []) : text.appending(["!" + path])
+    let isEnough = IgnoreFile(path: file.path, edited.bytes).rule(excluding: path) == nil
+    return mismatch.corrected(
+      "Let \(path) into the build", by: isEnough && path.isPlainName ? edited : nil,
+      caution: "Whoever gets the image can then read \(path).")
+  }
+}

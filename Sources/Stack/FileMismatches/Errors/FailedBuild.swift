@@ -1,0 +1,222 @@
+import Basics
+package import Builds
+import BuiltInPatterns
+import Docker
+package import Findings
+
+/// The failure with which the output of `docker build` or `docker compose build` ends.
+package struct FailedBuild {
+  /// `RUN pip install flask`; empty if the build failed before its first step.
+  package private(set) var instruction: String = ""
+  /// The step's number, as in `2/4`.
+  package private(set) var position: String = ""
+  /// The service that Compose names in its last line.
+  package private(set) var service: String?
+  /// The first word of the step's label, which is a service or a stage.
+  package private(set) var label: String?
+  /// The first line of the instruction, where BuildKit quotes the Dockerfile.
+  package private(set) var quoted: Evidence?
+  /// What the step printed, without BuildKit's numbers and times.
+  private var output: [Evidence] = []
+  /// The builder's own last word.
+  private var ending: Evidence?
+  private var isClassic = false
+
+  private typealias Line = (number: Int, text: String)
+
+  /// The end of an output that is searched.
+  private static let maxBytes = 2 << 20
+  private static let maxOutputLines = 120
+  private static let endings = BuiltInPatterns.words("build/endings")
+  private static let summaries = BuiltInPatterns.words("build/summaries")
+  /// The lines after which an earlier failure is over.
+  private static let successes = [
+    "Attaching to ", "Successfully built ", "#0 building with ", "#1 [internal]",
+  ]
+
+  /// Reads the output of BuildKit or of the earlier builder; nil unless its last build has failed.
+  package init?(_ bytes: [UInt8], source: String) {
+    var lines: [Line] = []
+    for (index, raw) in bytes.splitAtLineFeeds().enumerated().reversed()
+    where bytes.count - raw.startIndex <= Self.maxBytes || raw.starts(with: "Step ".utf8) {
+      let whole = String(decoding: raw.prefix(8192), as: UTF8.self)
+      let text = (whole.containsBytes(of: "\u{1B}") ? EngineMessage.withoutColours(whole) : whole)
+        .trimmingBlanks
+      if Self.isSuccess(text) { break }
+      if !text.isEmpty { lines.append((index + 1, text)) }
+      if Self.isClassicHeader(text) { break }
+    }
+    lines.reverse()
+    guard readBuildKit(lines, source) || readClassic(lines, source) else { return nil }
+  }
+
+  /// Whether an output ends with a failed build, and has no lines of containers before it.
+  package static func isAll(of bytes: [UInt8]) -> Bool {
+    FailedBuild(bytes, source: "") != nil
+      && !bytes.splitAtLineFeeds().contains { line in line.starts(with: "Attaching to ".utf8) }
+  }
+
+  /// The known errors of the step, the most telling first.
+  var errors: [StatedError] {
+    // The ending of a `RUN` only repeats its command.
+    let lines =
+      output.filter { line in !Self.isSummary(line) }
+      + [ending].compactMap(\.self).filter { line in
+        !line.text.hasPrefix("process \"") && !line.text.hasPrefix("The command '")
+      }
+    return lines.reversed().compactMap(StatedError.init).sorted { one, other in
+      one.rank < other.rank
+    }
+  }
+
+  /// The line that says best why the build has failed.
+  package var error: Evidence? { errors.first?.line ?? lastError }
+
+  /// The line that is most likely the error, where none is known.
+  var lastError: Evidence? {
+    let telling = output.filter { line in !Self.isSummary(line) && line.text.contains(" ") }
+    let marks = [
+      "error", "err!", "fatal", "fail", "cannot", "unable", "not found", "no such", "denied",
+    ]
+    let marked = telling.suffix(40).filter { line in
+      marks.contains(where: line.text.lowercased().containsBytes)
+    }
+    // npm repeats its mark on each line of its advice, so its first one is the error.
+    let error =
+      marked.last { line in !line.text.hasPrefix("npm ") && !line.text.contains("gyp ERR!") }
+      ?? marked.first
+    return error ?? telling.last ?? ending
+  }
+
+  /// The failed step in a build; nil if its Dockerfile does not have that instruction.
+  package func step(in build: Build) -> Step? {
+    let steps = build.stages.flatMap(\.steps)
+    if let quoted {
+      return steps.first { step in
+        step.line == quoted.line
+          && Self.essence(step.instruction.text).hasPrefix(Self.essence(quoted.text))
+      }
+    }
+    let same = steps.filter { step in
+      Self.essence(step.instruction.text) == Self.essence(instruction)
+    }
+    guard isClassic else {
+      return same.first { step in build.stages[step.stage].name == label } ?? same.first
+    }
+    // The earlier builder numbers all instructions of the file.
+    let number = Int(position.prefix(while: \.isNumber)) ?? 0
+    let numbered = build.dockerfile.instructions.dropFirst(max(0, number - 1)).first
+    return same.first { step in step.instruction == numbered }
+  }
+
+  /// What all ways to print an instruction have in common.
+  private static func essence(_ text: String) -> String {
+    String(
+      text.lowercased().filter { character in
+        !character.isWhitespace && !"\\`\"'…".contains(character)
+      }.prefix(300))
+  }
+
+  private static func isSummary(_ line: Evidence) -> Bool {
+    summaries.contains(where: line.text.containsBytes)
+  }
+
+  /// pip also prints "Successfully built", but with names in place of an image's id.
+  private static func isSuccess(_ text: String) -> Bool {
+    guard successes.contains(where: text.hasPrefix) else { return false }
+    return !text.hasPrefix("Successfully") || text.suffix(12).allSatisfy(\.isHexDigit)
+  }
+
+  // MARK: BuildKit
+
+  /// BuildKit repeats the failed step between two rules, quotes the Dockerfile, and sums up.
+  private mutating func readBuildKit(_ lines: [Line], _ source: String) -> Bool {
+    if let last = lines.last(where: { line in line.text.containsBytes(of: "failed to solve: ") }),
+      let mark = last.text.firstRange(of: "failed to solve: ")
+    {
+      ending = Evidence(
+        source: source, line: last.number, text: String(last.text[mark.upperBound...]))
+      let words = last.text[..<mark.lowerBound].split(whereSeparator: " :".contains)
+      service = words.drop { word in word != "target" }.dropFirst().first.map(String.init)
+    }
+    quoted = Self.quotedLine(in: lines)
+    guard
+      let start = lines.lastIndex(where: { line in
+        line.text.hasPrefix("> [") && line.text.last == ":"
+      }),
+      case let header = lines[start].text.dropFirst(2).dropLast(),
+      let close = header.firstRange(of: "] ")
+    else { return ending != nil }
+    let names = header[..<close.lowerBound].dropFirst().split(separator: " ").map(String.init)
+    label = names.dropLast().first
+    if let number = names.last, number.contains("/") {
+      position = number
+      instruction = String(header[close.upperBound...])
+    }
+    let repeated = lines[(start + 1)...].prefix { line in !line.text.hasPrefix("------") }
+    let whole = Self.progress(of: String(header), in: lines[..<start])
+    output = (whole.count > repeated.count ? whole : Array(repeated)).suffix(Self.maxOutputLines)
+      .map { line in
+        Evidence(source: source, line: line.number, text: Self.withoutTime(line.text))
+      }
+    return ending != nil || !position.isEmpty
+  }
+
+  /// All lines of one step, such as `#7 0.41 text`; the summary has only the last ten.
+  private static func progress(of header: String, in lines: ArraySlice<Line>) -> [Line] {
+    guard
+      let start = lines.first(where: { line in
+        line.text.hasPrefix("#") && line.text.hasSuffix(header)
+      })
+    else { return [] }
+    let prefix = start.text.dropLast(header.count)
+    return lines.filter { line in
+      line.text.hasPrefix(prefix) && line.text.dropFirst(prefix.count).first?.isNumber == true
+    }
+  }
+
+  private static func withoutTime(_ text: String) -> String {
+    let timed = text.first == "#" ? text.dropFirst().drop(while: \.isNumber).dropFirst() : text[...]
+    let seconds = timed.prefix { character in character != " " }
+    return Double(seconds) == nil ? text : timed[seconds.endIndex...].trimmingBlanks
+  }
+
+  /// The first line such as `5 | >>> RUN make` below `Dockerfile:5`.
+  private static func quotedLine(in lines: [Line]) -> Evidence? {
+    let rule = String(repeating: "-", count: 20)
+    guard let start = lines.indices.filter({ index in lines[index].text == rule }).dropLast().last,
+      start > 0,
+      let marked = lines[start...].first(where: { line in line.text.containsBytes(of: " | >>>") }),
+      let number = Int(marked.text.prefix(while: \.isNumber))
+    else { return nil }
+    return Evidence(
+      source: String(lines[start - 1].text.prefix { character in character != ":" }), line: number,
+      text: marked.text.drop { character in character != ">" }.dropFirst(3).trimmingBlanks)
+  }
+
+  // MARK: The earlier builder
+
+  private static func isClassicHeader(_ text: String) -> Bool {
+    text.hasPrefix("Step ")
+      && text.dropFirst(5).drop { character in character.isNumber || character == "/" }.hasPrefix(
+        " : ")
+  }
+
+  /// The earlier builder writes `Step 2/4 : RUN make`, the output, and a line on the failure.
+  private mutating func readClassic(_ lines: [Line], _ source: String) -> Bool {
+    guard let header = lines.first?.text, Self.isClassicHeader(header),
+      let colon = header.firstRange(of: " : "),
+      let end = lines.indices.dropFirst().suffix(6).first(where: { index in
+        Self.endings.contains(where: lines[index].text.containsBytes)
+      })
+    else { return false }
+    position = String(header[..<colon.lowerBound].dropFirst("Step ".count))
+    instruction = String(header[colon.upperBound...])
+    isClassic = true
+    ending = Evidence(source: source, line: lines[end].number, text: lines[end].text)
+    output = lines[1..<end].suffix(Self.maxOutputLines)
+      .filter { line in !["--->", "Removing intermediate"].contains(where: line.text.hasPrefix) }
+      .map { line in Evidence(source: source, line: line.number, text: line.text) }
+    return true
+  }
+}

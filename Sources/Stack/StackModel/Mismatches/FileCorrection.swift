@@ -1,0 +1,15 @@
+/// What ends a mismatch between an error and the project's files.
+package struct FileCorrection: Sendable {
+  /// What to do, without a secret.
+  package var action: String
+  /// The corrected files by their paths in the input; empty where no edit is certain.
+  package var files: [String: [UInt8]] = [:]
+  /// What the edit changes besides the fault.
+  package var caution: String?
+  /// Whether a change by hand takes effect only in a new image.
+  package var needsBuild: Bool = true
+  /// Whether the mismatch keeps the image from being built.
+  package var isOfFailedBuild: Bool = false
+
+  package init(_ action: String) { self.action = action }
+}
