@@ -296,6 +296,9 @@ let package = Package(
         "BuiltInPatterns", "ComposeChecks", "ComposeFile", "ComposePatch", "Findings", "StackModel",
         "WeaviateTriage", "YAML",
       ], exclude: ["Goldens"]),
+    tests(
+      "Stack/BuildsTests",
+      ["Basics", "Builds", "ComposeFile", "FileMismatches", "Findings", "StackModel", "YAML"]),
     tests("Stack/DockerTests", ["ComposeFile", "Docker", "Findings", "StackModel"]),
     tests("Causes/DiagnosisTests", ["Diagnosis", "Findings", "Health", "Remedies", "YAML"]),
     tests(

@@ -8,6 +8,7 @@ rules:
       - 'npm ERR! Missing script: "{file}"'
       - 'npm error Missing script: "{file}"'
       - 'no such file or directory, open ''{file}package.json'''
+    unless: [' imported from /']
     source: 'Node.js'
     examples:
       match:

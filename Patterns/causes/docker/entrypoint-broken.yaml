@@ -39,9 +39,17 @@ next-check:
   command: "docker inspect --format '{{json .Config.Entrypoint}} {{json .Config.Cmd}}' {container}"
   why: 'this command shows the script that the container starts with'
 remedy:
-  title: 'Give the scripts Unix line endings and the executable bit'
+  title: 'Make the start script runnable'
   steps:
-    - do: 'Give the start script Unix line endings and the executable bit, and check that its path is right'
+    - do: 'Give the start script Unix line endings; the kernel does not find the interpreter of its #! line'
+      when: [shell/carriage-return, compose/entrypoint-crlf, check/entrypoint-crlf, shell/entrypoint-missing]
+    - do: 'Give the start script the executable bit'
+      when: [shell/not-executable, container/start-not-executable, check/entrypoint-not-executable]
+    - do: 'Correct the path of the start command, at which the container has no file'
+      when: [container/start-entrypoint-missing]
+      unless: [shell/carriage-return, compose/entrypoint-crlf, check/entrypoint-crlf, shell/entrypoint-missing]
+    - do: 'Begin the start script with its #! line'
+      when: [shell/exec-format]
     - do: 'Build and start {service}'
       operation: rebuild
 source: 'see the sources of its signatures and checks'

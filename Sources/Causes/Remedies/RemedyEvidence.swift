@@ -21,8 +21,8 @@ package struct RemedyEvidence {
   package var projectFiles: [String] = []
   /// The newest files that each service mounts.
   package var mountedFiles: [String: [(path: String, saved: Timestamp)]] = [:]
-  /// Whether the engine has said that the project has no container; a log does not tell.
-  package var hasNoContainer: Bool = false
+  /// How Compose would start the project, if the engine has said that it has no container.
+  package var planned: ComposeInvocation?
   /// Whether a start would take over the containers of another folder's project of the same name.
   package var hasNamesake: Bool = false
   /// The last lines of a service's log.

@@ -23,6 +23,8 @@ extension RemedyPlanner {
       // Another command or another image does other things, which only the user can agree to.
       remedy.effect.raise(to: .needsAnswer)
     }
+    // A build or a start that now succeeds has proven the edit, whatever the program does next.
+    remedy.effect.isProvenByFiles = correction.isOfFailedBuild || service == nil
     decide(&remedy, files, for: cause)
     return remedy
   }
@@ -36,39 +38,47 @@ extension RemedyPlanner {
 
   private func nextSteps(after correction: FileCorrection, of name: String?) -> [Remedy.Step] {
     guard !evidence.hasNamesake else { return [] }
-    let services = evidence.model.services
-    func starting(_ task: String, _ names: [String]) -> [Remedy.Step] {
-      guard !names.isEmpty, evidence.hasNoContainer else { return [] }
-      return [
-        Remedy.Step(
-          task, operations: names.map { name in evidence.stack.operation(.create, on: name) })
-      ]
-    }
     guard let name else {
-      guard !correction.files.isEmpty else { return [] }
-      return starting(
-        "Start the project",
-        text.project(with: correction.files).services.filter(\.profiles.isEmpty).map(\.name))
+      return correction.files.isEmpty ? [] : startingProject(with: correction.files)
     }
-    guard let service = services.first(where: { service in service.name == name }) else {
-      return []
+    guard let service = evidence.model.service(named: name) else { return [] }
+    if correction.isOfFailedBuild, evidence.planned != nil {
+      return [step("Build \(name)", .build, [name])] + startingProject(with: correction.files)
     }
-    let needsBuild =
-      correction.files.isEmpty
-      ? correction.needsBuild && service.build != nil
-      : serviceToBuild(after: correction.files, among: [name]) != nil
-    guard needsBuild || !correction.files.isEmpty else {
+    // With the build as a step of its own, a rollback does not try the one that fails.
+    if correction.isOfFailedBuild, !evidence.containers.isEmpty {
       return [
-        Remedy.Step(
-          "Recreate \(name)", operations: [evidence.stack.operation(.recreate(.named), on: name)])
+        step("Build \(name)", .build, [name]), step("Recreate \(name)", .recreate(.named), [name]),
       ]
     }
-    // A failed build has kept Compose from creating any container.
-    guard correction.isOfFailedBuild, evidence.hasNoContainer else {
-      return activation.steps(for: correction.files, rebuilt: needsBuild ? name : nil)
+    guard correction.files.isEmpty || correction.isOfFailedBuild else {
+      return activation.steps(
+        for: correction.files, rebuilt: serviceToBuild(after: correction.files, among: [name]))
     }
-    let build = Remedy.Step(
-      "Build \(name)", operations: [evidence.stack.operation(.build, on: name)])
-    return [build] + starting("Start the project", services.map(\.name))
+    guard correction.needsBuild, service.build != nil else {
+      return [step("Recreate \(name)", .recreate(.named), [name])]
+    }
+    return [step("Build and recreate \(name)", .recreate(.built), [name])]
+  }
+
+  /// Starts a project that has no container; a log alone does not show that.
+  private func startingProject(with files: [String: [UInt8]]) -> [Remedy.Step] {
+    guard let planned = evidence.planned else { return [] }
+    let active = text.project(with: files).services.filter { service in
+      service.profiles.isEmpty
+        || service.profiles.map(\.value).contains(where: planned.profiles.contains)
+    }
+    return [step("Start the project", .create, active.map(\.name))]
+  }
+
+  private func step(_ task: String, _ action: ContainerOperation.Action, _ services: [String])
+    -> Remedy.Step
+  {
+    let operations = services.map { name in
+      var operation = evidence.stack.operation(action, on: name)
+      operation.invocation = evidence.planned ?? operation.invocation
+      return operation
+    }
+    return Remedy.Step(task, operations: operations)
   }
 }

@@ -78,7 +78,7 @@ package struct Workspace: Codable, Equatable, Sendable {
     /// For a container in trouble: the past of its image, and the project files that its log names.
     package var imageHistory: ImageHistory?
     package var namedFiles: [String]?
-    /// For a service that may have failed: the manifests, and a file of each own module that it misses.
+    /// For a build or a failed import: the manifests, and a file of each own module that it misses.
     package var manifests: [Manifest]?
     package var modules: [String]?
     package var messages: [Message]?

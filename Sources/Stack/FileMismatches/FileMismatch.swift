@@ -46,7 +46,7 @@ package struct FileMismatch {
 
   /// The statement with a capital letter, unless it begins with a name.
   package var sentence: String {
-    let isOrdinaryWord = ["the ", "a ", "an ", "no", "only ", "neither ", "line ", "host "]
+    let isOrdinaryWord = ["the ", "a ", "an ", "no", "only ", "neither ", "line "]
       .contains(where: statement.hasPrefix)
     return isOrdinaryWord ? statement.prefix(1).uppercased() + statement.dropFirst() : statement
   }

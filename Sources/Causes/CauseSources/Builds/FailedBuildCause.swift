@@ -11,8 +11,8 @@ import StackModel
 struct FailedBuildCause: CauseSource {
   let stack: ObservedStack
 
-  /// About two lines of a terminal; the quote has the rest.
-  private static let maxHeadlineCharacters = 130
+  /// About three lines of a terminal; the quote has the rest.
+  private static let maxHeadlineCharacters = 180
 
   func candidates(for incidents: [IncidentSymptoms]) -> [Candidate] {
     // In a saved stack, the containers may be newer than the output.
@@ -84,7 +84,7 @@ struct FailedBuildCause: CauseSource {
 
   /// Cuts between words, so that no part of a secret is left that redaction would miss.
   private static func shortened(_ text: Substring) -> String {
-    let words = text.split(separator: " ")
+    let words = text.split(separator: " ", omittingEmptySubsequences: false)
     var length = 0
     let kept = words.prefix { word in
       length += word.count + 1

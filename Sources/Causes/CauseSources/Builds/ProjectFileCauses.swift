@@ -14,7 +14,8 @@ struct ProjectFileCauses: CauseSource {
     incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
       incident in
       var candidate =
-        ofError(of: incident.root) ?? ofEarlyExit(of: incident.root) ?? ofListener(in: incident)
+        ofError(of: incident.root) ?? incident.services.sorted().firstResult(ofEarlyExit)
+        ?? ofListener(in: incident)
       candidate?.cause.incident = incident.root
       return candidate
     }
@@ -43,7 +44,7 @@ struct ProjectFileCauses: CauseSource {
       engineError.isEmpty
       ? [] : [Evidence(source: stack.evidence.engine.inspections.source, text: engineError)]
     guard let line = stack.decisive[service] else { return ofEngine }
-    return ofEngine + [line.evidence] + (line.failureClass == nil ? line.also : [])
+    return ofEngine + [line.evidence] + (line.failureClass?.mayLieInSource ?? true ? line.also : [])
   }
 
   private func ofEarlyExit(of service: String) -> Candidate? {

@@ -17,10 +17,13 @@ struct LogFit {
   /// The end of a log or of Compose's output.
   struct Input {
     let file: EvidenceFile
+    /// The service that the file's name or first lines show.
+    let owner: String?
     /// The lines behind each prefix of Compose; those without one have the empty key.
     private(set) var lines: [String: [String]] = [:]
 
-    init(_ file: EvidenceFile, tail: [UInt8]) {
+    init(_ file: EvidenceFile, tail: [UInt8], namedAfter owner: String?) {
+      self.owner = owner
       self.file = file
       guard file.failedBuild == nil else { return }
       for line in EngineMessage.withoutColours(String(decoding: tail, as: UTF8.self)).split(
@@ -58,16 +61,13 @@ struct LogFit {
     }
     stack = Stack(project, files: files)
     self.folder = folder
-    let loose = inputs.map(\.file).filter { file in
-      file.kind == .log && file.entry.isRereadable && file.path != "-"
-    }
-    let named = trustsNames ? LogOwners(project, []).owners(of: loose, logged: []) : [:]
+
     var fitting: Set<String> = []
     for input in inputs {
       let path = input.file.path
       let isPrefixed = trustsNames && input.file.kind == .composeLog
       if (trustsNames && addPrefixed(input)) || addBuild(of: input) || addMessage(of: input)
-        || (!isPrefixed && addUnnamed(input, owner: named[path]))
+        || (!isPrefixed && addUnnamed(input, owner: trustsNames ? input.owner : nil))
       {
         fitting.insert(path)
       }
@@ -84,7 +84,7 @@ struct LogFit {
   private func examined(_ name: String, _ lines: [String] = []) -> Workspace.Service? {
     stack.service(named: name).map { service in
       ServiceFiles(of: service, in: stack.project, folder).examined(
-        for: Self.stamped(lines), mayHaveFailed: true)
+        for: Self.stamped(lines))
     }
   }
 

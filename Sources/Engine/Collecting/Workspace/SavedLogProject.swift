@@ -35,7 +35,10 @@ package struct SavedLogProject {
       !paths.contains(where: { path in [".tar", ".tgz", ".zip"].contains(where: path.containsBytes)
       }),
       let project = SavedLogProject(at: start, environment), project.hasFiles,
-      let files = project.files(for: EvidenceIntake(named))
+      case let areInside = paths.allSatisfy({ path in
+        FolderProject.resolved(path).isWithin(project.folder.path)
+      }),
+      let files = project.files(for: EvidenceIntake(named), trustsFileNames: areInside)
     else { return named }
     return named + [.collected(files)]
   }
@@ -48,17 +51,23 @@ package struct SavedLogProject {
   }
 
   /// The project's files; nil unless each input has a fact that fits them, and none that contradicts.
-  package func files(for intake: EvidenceIntake, pipedTail: [UInt8] = []) -> CollectedStack? {
+  ///
+  /// The name of a file counts only within the project, since anybody may send an `api.log`.
+  package func files(
+    for intake: EvidenceIntake, pipedTail: [UInt8] = [], trustsFileNames: Bool = false
+  ) -> CollectedStack? {
     guard !intake.files.isEmpty,
       intake.files.allSatisfy({ file in file.kind.isLog || file.kind == .composeOutput })
     else { return nil }
+    let project = choice?.project(environment)
+    let owners =
+      trustsFileNames ? LogOwners(project, []).owners(of: intake.files(.log), logged: []) : [:]
     let inputs = intake.files.map { file in
       let tail =
         file.entry.isRereadable
         ? try? file.tail(Self.tailBytes, within: EvidenceReader.maxFileBytes) : pipedTail
-      return LogFit.Input(file, tail: tail ?? [])
+      return LogFit.Input(file, tail: tail ?? [], namedAfter: owners[file.path])
     }
-    let project = choice?.project(environment)
     if let project, let fit = LogFit(inputs, project, folder, trustsNames: true) {
       return files(of: project, fit, isWritten: true)
     }

@@ -128,7 +128,7 @@ struct ServiceFiles {
   }
 
   /// What the project has on the errors at the end of a log, in which a word precedes each message.
-  func examined(for log: ArraySlice<UInt8>, mayHaveFailed: Bool) -> Workspace.Service {
+  func examined(for log: ArraySlice<UInt8>) -> Workspace.Service {
     var known = Workspace.Service()
     guard !mounted.isEmpty || !built.isEmpty else { return known }
     known.sources = sourceLines(in: log)
@@ -136,7 +136,7 @@ struct ServiceFiles {
       in: (mounted + built).filter(Self.isSourceCode), of: folder)
     known.messages = messages.isEmpty ? nil : messages
     let failed = FailedImport.all(in: log)
-    guard !failed.isEmpty || mayHaveFailed else { return known }
+    guard !failed.isEmpty || build != nil else { return known }
     known.modules = failed.compactMap { failure in
       (mounted + built).first { failure.folder(holding: $0) != nil }
     }

@@ -47,7 +47,7 @@ struct WorkspaceSurvey {
     let files = ServiceFiles(of: service, in: project, folder)
     let container = container(of: service.name)
     let log = (container.flatMap { logs[$0.id] } ?? []).suffix(Self.logTailBytes)
-    var known = files.examined(for: log, mayHaveFailed: container?.isInTrouble ?? true)
+    var known = files.examined(for: log)
     known.missingBuildFile = files.missingBuildFile
     guard let container else { return known }
     let named = container.isInTrouble ? self.files(namedIn: log) : []

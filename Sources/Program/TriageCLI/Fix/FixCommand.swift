@@ -61,7 +61,7 @@ struct FixCommand: Command {
       return usageError("--yes needs --apply")
     }
     let source = try FixSource(words, terminal)
-    let diagnosis = try source.diagnose(isReviewed: true)
+    let diagnosis = try source.firstDiagnosis()
     guard words.has("--apply") else {
       let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
       let status: ExitStatus = isKnown ? .nothingFound : .found

@@ -1,3 +1,5 @@
+import Platform
+import EvidenceFiles
 import Essentials
 import Analysis
 import Diagnosis
@@ -13,6 +15,10 @@ struct FixSource {
   private let input: AnalyzeInput
   /// What is read where the engine does not know the folder's project.
   private let fallback: [String]?
+  /// The saved output of a failed build, which no container shows.
+  private var buildLogs: [EvidenceSource] = []
+  /// Whether a project without containers is an error, unless an edit lets it start.
+  private var needsContainers = false
   private let knowledge: TriageKnowledge
   private let terminal: Terminal
   private let redacts: Bool
@@ -56,16 +62,21 @@ struct FixSource {
       ?? "logtriage fix"
     // With --apply, standard input is for the confirmation, not for a log.
     let paths = words.operands.isEmpty && words.has("--apply") ? ["."] : words.operands
+    let areBuildLogs = words.has("--apply") && Self.areBuildLogs(paths)
+    if areBuildLogs { buildLogs = paths.map(EvidenceSource.path) }
     if paths.count == 1, options.isEmpty, FolderProject.isProject(paths[0]) {
       let folder = URL(filePath: paths[0]).absoluteURL.standardized.path(percentEncoded: false)
-      input = .running(RunningStack(.init(folder: folder), terminal.environment), composeFile: nil)
+      var stack = RunningStack(.init(folder: folder), terminal.environment)
+      stack.acceptsUnstarted = words.has("--apply")
+      needsContainers = stack.acceptsUnstarted && !RepairJournals.isOpen(in: folder)
+      input = .running(stack, composeFile: nil)
       fallback = words.has("--apply") ? nil : paths
     } else {
       fallback = nil
       do {
         var terminal = terminal
         if words.has("--apply") { terminal.inputIsPiped = false }
-        input = try AnalyzeInput.of(words.operands, terminal, options: options)
+        input = try AnalyzeInput.of(areBuildLogs ? [] : words.operands, terminal, options: options)
       } catch {
         throw FixFailure(reason: error.description, kind: .usage)
       }
@@ -78,8 +89,26 @@ struct FixSource {
     self.knowledge = knowledge
   }
 
+  private static func areBuildLogs(_ paths: [String]) -> Bool {
+    guard paths.allSatisfy({ path in FileSystem.kind(of: path) == .file }),
+      case let files = EvidenceIntake(paths: paths).files
+    else { return false }
+    return !files.isEmpty && files.allSatisfy { file in file.failedBuild != nil }
+  }
+
+  /// The diagnosis with which `fix` begins; after a repair, the output of an earlier build says nothing.
+  func firstDiagnosis() throws(FixFailure) -> FixDiagnosis {
+    let diagnosis = try diagnose(isReviewed: true, adding: buildLogs)
+    let hasEdit = diagnosis.assessment.remedies.contains { remedy in !remedy.files.isEmpty }
+    guard needsContainers, diagnosis.containers.isEmpty, !hasEdit else { return diagnosis }
+    throw FixFailure(
+      reason: "the project in this folder has no container; logtriage says what its start needs")
+  }
+
   /// Analyses the input; the review asks the engine what the remedies would change besides.
-  func diagnose(isReviewed: Bool) throws(FixFailure) -> FixDiagnosis {
+  func diagnose(isReviewed: Bool, adding logs: [EvidenceSource] = []) throws(FixFailure)
+    -> FixDiagnosis
+  {
     switch input {
     case .paths(let paths):
       return try diagnose(SavedLogProject.sources(paths, terminal.environment), isRunning: false)
@@ -96,7 +125,8 @@ struct FixSource {
       }
       // A restart silences many faults, so what a repair sees while it waits is no good state.
       if !isReviewed { collected.remember = nil }
-      let diagnosis = try diagnose([.collected(collected)], isRunning: true, isReviewed: isReviewed)
+      let diagnosis = try diagnose(
+        [.collected(collected)] + logs, isRunning: true, isReviewed: isReviewed)
       // Without the engine's description of the containers, no repair can be planned.
       guard !diagnosis.containers.isEmpty || collected.problems.isEmpty else {
         throw FixFailure(reason: collected.problems.joined(separator: "; "), kind: .unavailable)

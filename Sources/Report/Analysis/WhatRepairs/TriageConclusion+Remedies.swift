@@ -45,7 +45,7 @@ extension TriageConclusion {
     }
     known.activities = stack.pass.activities
     known.model = stack.model
-    known.hasNoContainer = evidence.workspace?.plan != nil
+    known.planned = evidence.workspace?.plan == nil ? nil : evidence.workspace?.planned
     known.hasNamesake = evidence.workspace?.plan?.otherFolder != nil
     known.health = base.health.services
     known.clusterNodes = base.clusterNodes

@@ -12,9 +12,10 @@ extension ExplainedStack {
   private mutating func addSourceLines(of stack: ObservedStack) {
     for (position, line) in decisive.enumerated()
     where line.places.isEmpty && stack.code(of: line)?.file == nil {
+      let text = ([line.evidence] + line.also).map(\.text).joined(separator: "\n")
       let messages = stack.workspace?.services[line.service]?.messages ?? []
       guard
-        let found = messages.first(where: { message in line.evidence.text.contains(message.words) })
+        let found = messages.first(where: { message in text.contains(message.words) })
       else { continue }
       decisive[position].places = [
         Place(

@@ -59,7 +59,7 @@ struct TerminalAnswer {
       guard !quote.isInHeadline else { continue }
       page.quote(quote.text(width: width), around: quote.evidence.around)
     }
-    for excerpt in fault.excerpts {
+    for excerpt in fault.excerpts where !Self.isInDiff(excerpt, of: fault) {
       page.location(excerpt.location, link: links[excerpt.file])
       let indent = max(2, 4 - excerpt.digits)
       for row in excerpt.rows(width: page.columns - indent) {
@@ -78,6 +78,13 @@ struct TerminalAnswer {
       page.prose(
         "\(Phrase.count(others.count, "other change")): \(Phrase.list(others))", style: .faint)
     }
+  }
+
+  /// Whether the diff of the fix begins with the same line, to which the excerpt adds no note.
+  private static func isInDiff(_ excerpt: FileExcerpt, of fault: Fault) -> Bool {
+    guard let remedy = fault.remedy, fault.cause?.places.isEmpty == false else { return false }
+    let diff = FixOutline(remedy, marksEdits: false).diff
+    return diff.first == excerpt.location && diff.dropFirst().first?.first == "-"
   }
 
   private func advice(for fault: Fault, on page: inout TerminalPage) {

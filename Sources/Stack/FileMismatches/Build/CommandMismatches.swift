@@ -157,6 +157,18 @@ struct CommandMismatches {
       "Run the command through a shell, with sh -c", by: isWhole ? command.throughShell : nil)
   }
 
+  /// Whether a host follows an option for listening, and not one that names a peer.
+  private static func isListenAddress(_ host: String, among tokens: [String]) -> Bool {
+    let words = tokens.flatMap { token in token.split(separator: "=") }
+    let options = [
+      "--host", "--hostname", "--bind", "--binding", "--listen", "--address", "--ip", "-b", "-h",
+      "-H", "-S", "runserver",
+    ]
+    return zip(words, words.dropFirst()).contains { option, value in
+      options.contains(String(option)) && value.hasPrefix(host)
+    }
+  }
+
   var loopbackListener: FileMismatch? {
     guard let command = process.commands.last else { return nil }
     let caution = "Other containers, and everybody who reaches a published port, can then connect."
@@ -164,7 +176,9 @@ struct CommandMismatches {
     for host in ["127.0.0.1", "localhost"]
     where command.text.occurrences(of: host, in: command.lines).count == 1 {
       // The stack model has the addresses in a command of Compose.
-      guard !command.isOfCompose else { return nil }
+      guard !command.isOfCompose, Self.isListenAddress(host, among: command.tokens) else {
+        return nil
+      }
       return FileMismatch(
         .loopback, "the server listens on \(host), which only its own container reaches",
         at: command.place(marking: host)

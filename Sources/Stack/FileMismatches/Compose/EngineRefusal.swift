@@ -60,7 +60,7 @@ package struct EngineRefusal {
       at: text.place(lines, marking: name)
     )
     .corrected(
-      "Write the number of the host's group in its place; getent group \(name) shows it",
+      "Write the number of the host's group in its place, as getent group \(name) shows it",
       needsBuild: false)
   }
 
@@ -80,7 +80,8 @@ package struct EngineRefusal {
       .map { own in "\(other.name) publishes too (\(own.origin))" }
     }
     let mismatch = FileMismatch(
-      .hostPort, "host port \(port) is taken" + (rival.map { rival in ", which " + rival } ?? ""),
+      .hostPort,
+      "the host port \(port) is taken" + (rival.map { rival in ", which " + rival } ?? ""),
       at: text.place(
         text.lines(of: mapping.origin), marking: "\(port):\(mapping.target.lowerBound)"))
     let published = stack.services.flatMap(\.ports).compactMap(\.published)

@@ -77,6 +77,7 @@ package struct FailedBuild {
     let telling = output.filter { line in !Self.isSummary(line) && line.text.contains(" ") }
     let marks = [
       "error", "err!", "fatal", "fail", "cannot", "unable", "not found", "no such", "denied",
+      "could not", "can't", "invalid", "must ",
     ]
     let marked = telling.suffix(40).filter { line in
       marks.contains(where: line.text.lowercased().containsBytes)
@@ -85,7 +86,7 @@ package struct FailedBuild {
     let error =
       marked.last { line in !line.text.hasPrefix("npm ") && !line.text.contains("gyp ERR!") }
       ?? marked.first
-    return error ?? telling.last ?? ending
+    return error ?? ending ?? telling.last
   }
 
   /// The failed step in a build; nil if its Dockerfile does not have that instruction.

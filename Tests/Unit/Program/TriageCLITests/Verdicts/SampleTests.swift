@@ -6,7 +6,8 @@ import Testing
 /// The reports of `samples/`, whole, as a person reads them.
 @Suite struct SampleTests {
   static let names = [
-    "async-replication-disabled", "connection-leak", "healthy-cluster", "naive-repair-lost-schema",
+    "async-replication-disabled", "broken-build", "connection-leak", "healthy-cluster",
+    "naive-repair-lost-schema",
     "nginx-upstream-timeout", "postgres-wrong-password", "quorum-lost",
     "same-compose-file-newer-version", "slow-night", "three-outages",
   ]
@@ -41,6 +42,7 @@ import Testing
   @Test(
     arguments: [
       ("async-replication-disabled", "faulty", ["weaviate/raft-not-joined"]),
+      ("broken-build", "faulty", ["compose/build-failed"]),
       ("connection-leak", "faulty", ["postgres/connections-exhausted"]),
       ("healthy-cluster", "healthy", []),
       ("naive-repair-lost-schema", "faulty", ["weaviate/raft-merged-diverged"]),

@@ -1,3 +1,4 @@
+import TestSupport
 import Collecting
 import Intake
 import Testing
@@ -5,6 +6,33 @@ import Testing
 /// A saved log is read with the project in whose folder it lies.
 @Suite struct SavedLogTests {
   private static let trace = "TypeError: no cart\n    at open (/app/shop.js:1:6)\n"
+
+  @Test(arguments: [
+    ("Error: Cannot find module '/app/server.js'\n", true),
+    ("Error: Cannot find module '/app/worker.js'\n", false),
+    ("ERROR the basket has no owner\n", true), ("ERROR the article has no author\n", false),
+    ("Step 3/4 : COPY . .\nCOPY failed: no space\n", true),
+    ("Step 3/4 : COPY a .\nCOPY failed: no space\n", false),
+  ])
+  func aDockerfileAloneIsAProject(log: String, fits: Bool) throws {
+    let folder = try TemporaryFolder()
+    try folder.write("Dockerfile", "FROM node\nWORKDIR /app\nCOPY . .\nCMD node server.js\n")
+    try folder.write("src/server.js", "console.error('the basket has no owner')\n")
+    try folder.write("out.txt", (log.hasPrefix("Step") ? "Step 1/4 : FROM node\n" : "") + log)
+    #expect(
+      (SavedLogProject.sources([folder.path + "/out.txt"], [:], in: folder.path).count == 2) == fits
+    )
+  }
+
+  @Test(arguments: [("files", true), ("posts", false)])
+  func aRefusalOfComposeMustBeTrueOfTheFiles(volume: String, fits: Bool) throws {
+    let project = try MadeProject("services: {api: {image: node, volumes: ['files:/files']}}")
+    try project.save(
+      "out.txt", "service \"api\" refers to undefined volume \(volume): invalid compose project\n")
+    #expect(
+      (SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path).count == 2)
+        == fits)
+  }
 
   @Test(arguments: [("", 2), ("/logs", 1)])
   func aProjectAboveTheReadableFoldersIsNotRead(readable: String, sources: Int) throws {
@@ -19,7 +47,9 @@ import Testing
   @Test(arguments: [
     ("out.txt", trace, true), ("api_logs.txt", "ERROR no cart\n", true),
     ("out.txt", "shop-api-1  | ERROR no cart\n", true), ("out.txt", "ERROR no cart\n", false),
-    ("out.txt", "api-1  | ERROR no cart\nblog-1  | up\n", false), ("../api.log", trace, false),
+    ("out.txt", "api-1  | ERROR no cart\nblog-1  | up\n", false),
+    ("../api.log", "ERROR no cart\n", false),
+    ("out.txt", "TypeError: no post\n    at open (/app/blog.js:1:6)\n", false),
   ])
   func itMustFitAService(name: String, log: String, fits: Bool) throws {
     let project = try MadeProject("services: {api: {image: node, volumes: ['./api:/app']}}")

@@ -86,11 +86,19 @@ extension CheckCase {
       rule: "entrypoint-crlf", fires: services("a: {build: ./a}"),
       isSilent: services("a: {build: ./b}"),
       files: [
-        "a/Dockerfile": "FROM x\nENTRYPOINT [\"/app/start.sh\"]\n",
+        "a/Dockerfile": "FROM x\nCOPY . /app\nENTRYPOINT [\"/app/start.sh\"]\n",
         "a/start.sh": "#!/bin/sh\r\nexec x\r\n",
-        "b/Dockerfile": "FROM x\nENTRYPOINT [\"/app/start.sh\"]\n",
+        "b/Dockerfile": "FROM x\nCOPY . /app\nENTRYPOINT [\"/app/start.sh\"]\n",
         "b/start.sh": "#!/bin/sh\nexec x\r\n",
       ]),
+    CheckCase(
+      rule: "build-must-fail", fires: services("a: {build: {context: ., target: dev}}"),
+      isSilent: services("a: {build: {context: ., target: base}}"),
+      files: ["Dockerfile": "FROM x AS base\n"]),
+    CheckCase(
+      rule: "start-command-malformed", fires: services("a: {build: .}"),
+      isSilent: services("a: {build: ., command: date -u}"),
+      files: ["Dockerfile": "FROM debian\nCMD [\"date -u\"]\n"]),
     CheckCase(
       rule: "bind-source-missing",
       fires: services(

@@ -7,8 +7,10 @@ extension CheckList {
   /// Checks a project; with `hasAllFiles`, what `readFile` lacks is not there.
   func findings(
     in project: ComposeProject, readFile: ComposeProject.FileReader? = nil,
-    hasAllFiles: Bool = false
+    paths: [String] = [], hasAllFiles: Bool = false
   ) -> FindingSet {
-    findings(in: Stack(project, files: InputFiles(isComplete: hasAllFiles, readFile: readFile)))
+    findings(
+      in: Stack(
+        project, files: InputFiles(paths: paths, isComplete: hasAllFiles, readFile: readFile)))
   }
 }

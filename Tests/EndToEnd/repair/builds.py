@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+"""Checks on a real engine that a mistake in a Dockerfile is shown with its diff, and repaired after a question.
+
+usage: Tests/EndToEnd/repair/builds.py LOGTRIAGE [CASE...]
+"""
+
+import shlex
+import sys
+
+from harness import BASE, Project, require_images, run_cases
+
+TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
+AGREE = f"echo y | {TERMINAL} $LT fix --apply"
+COMPOSE = "services:\n  api:\n    build: .\n    init: true\n"
+SERVER = "import http.server as h\nh.test(h.SimpleHTTPRequestHandler, port=8000)\n"
+TOKEN = "kq7-walnut-93xv"
+
+
+def made(name: str, steps: str, compose: str = COMPOSE) -> Project:
+    dockerfile = f'FROM {BASE}\nENV API_TOKEN {TOKEN}\n{steps}\nCMD ["python3", "-u", "/app/server.py"]\n'
+    return Project(name, {"compose.yaml": compose, "Dockerfile": dockerfile, "src/server.py": SERVER})
+
+
+def expect(text: str, *parts: str) -> None:
+    assert all(part in text for part in parts) and TOKEN not in text, text
+
+
+def wrong_path() -> None:
+    """The pipe, the bundle and the ticket have the diff; --yes only shows it, and an answer applies it."""
+    with made("wrong-path", "COPY src /app/src") as project:
+        added = '+CMD ["python3", "-u", "/app/src/server.py"]'
+        expect(project.run("docker compose up --build 2>&1 | $LT", status=1), "Dockerfile:4", added)
+        project.run("$LT collect -o bundle.tar.gz")
+        expect(project.run("tar -xzOf bundle.tar.gz"), "COPY src")
+        expect(project.run("$LT bundle.tar.gz --format markdown", status=1), added)
+        expect(project.run("$LT fix --apply --yes", status=1), "NOT APPLIED")
+        expect(project.run(AGREE), "\nREPAIRED")
+
+
+def missing_source() -> None:
+    """The files alone show why a COPY has failed."""
+    with made("missing-source", "COPY server.py /app/") as project:
+        added = "+COPY src/server.py /app/"
+        expect(project.run("docker compose up --build 2>&1 | $LT", status=1), "api cannot be built", added)
+        expect(project.run("$LT", status=1), "api cannot be built", added)
+        expect(project.run(AGREE), "\nREPAIRED")
+
+
+def failed_run() -> None:
+    """A saved build log is repaired beside a container that still has the old image."""
+    with made("failed-run", "COPY src /app") as project:
+        project.run("docker compose up -d --build && sed -i '3a RUN source /etc/profile' Dockerfile")
+        project.run("! docker compose build > build.log 2>&1")
+        expect(project.run("$LT build.log", status=1), "source: not found", "+RUN . /etc/profile")
+        expect(project.run(AGREE + " build.log"), "\nREPAIRED")
+
+
+def second_failure() -> None:
+    """An edit after which the build still fails is taken back."""
+    with made("second-failure", "COPY server.py /app/\nRUN false") as project:
+        before = (project.folder / "Dockerfile").read_text()
+        expect(project.run(AGREE), "NOT REPAIRED", "\nTAKEN BACK")
+        assert (project.folder / "Dockerfile").read_text() == before
+
+
+def refused_file() -> None:
+    """Compose's refusal finds the project, and its edit lets the project start."""
+    with made("refused-file", "COPY src /app", COMPOSE + "    volumes: [files:/files]\n") as project:
+        expect(project.run("docker compose up 2>&1 | $LT", status=1), "Compose refuses", "+  files:")
+        expect(project.run(AGREE), "\nREPAIRED")
+
+
+def long_pipe() -> None:
+    """The end of a long log without prefixes finds the project, and that of another program does not."""
+    with made("long-pipe", "COPY src /app/src") as project:
+        for script, fits in [("server.py", True), ("blog.py", False)]:
+            error = f"python3: can't open file '/app/{script}': [Errno 2] No such file or directory"
+            report = project.run(f'{{ seq -f "loading part %g of the price list" 4000; echo "{error}"; }} | $LT', status=1)
+            assert ("Dockerfile" in report and "api:" in report) == fits, report
+
+
+if __name__ == "__main__":
+    require_images()
+    CASES = [wrong_path, missing_source, failed_run, second_failure, refused_file, long_pipe]
+    sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))

@@ -1,0 +1,3 @@
+#include <stdio.h>
+
+int main(void) { return puts("no pictures are waiting") < 0; }
