@@ -28,9 +28,9 @@ next-check:
   command: '{run:ls} -la'
   why: 'this command shows where the files are in the image'
 remedy:
-  title: 'Correct the command, or copy the file into the image'
+  title: 'Correct the start command'
   steps:
-    - do: 'Correct the path in command: or working_dir:, or copy the file into the image in the Dockerfile'
+    - do: 'Correct the start command, so that it names what the image has'
     - do: 'Build and start {service}'
       operation: rebuild
 source: 'see the sources of its signatures and checks'

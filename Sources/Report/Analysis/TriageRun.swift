@@ -133,7 +133,7 @@ package struct TriageRun {
     if let pipe = intake.files.first(where: { file in !file.entry.isRereadable }),
       let owner = pipe.container
     {
-      names.services[LogChoice.stem(of: pipe.path)] = owner
+      names.services[pipe.path] = owner
     }
     if let parts { return (LogPass(parts, index, names: names), nil) }
     let choice = LogChoice(sets.map(\.name), projects: folders) { names.services[$0] }

@@ -14,6 +14,7 @@ AGREE = f"echo y | {TERMINAL} $LT fix --apply"
 COMPOSE = "services:\n  api:\n    build: .\n    init: true\n"
 SERVER = "import http.server as h\nh.test(h.SimpleHTTPRequestHandler, port=8000)\n"
 TOKEN = "kq7-walnut-93xv"
+REPAIRED = "REPAIRED  No fault is left"
 
 
 def made(name: str, steps: str, compose: str = COMPOSE) -> Project:
@@ -34,7 +35,7 @@ def wrong_path() -> None:
         expect(project.run("tar -xzOf bundle.tar.gz"), "COPY src")
         expect(project.run("$LT bundle.tar.gz --format markdown", status=1), added)
         expect(project.run("$LT fix --apply --yes", status=1), "NOT APPLIED")
-        expect(project.run(AGREE), "\nREPAIRED")
+        expect(project.run(AGREE), REPAIRED)
 
 
 def missing_source() -> None:
@@ -43,7 +44,7 @@ def missing_source() -> None:
         added = "+COPY src/server.py /app/"
         expect(project.run("docker compose up --build 2>&1 | $LT", status=1), "api cannot be built", added)
         expect(project.run("$LT", status=1), "api cannot be built", added)
-        expect(project.run(AGREE), "\nREPAIRED")
+        expect(project.run(AGREE), REPAIRED)
 
 
 def failed_run() -> None:
@@ -52,7 +53,7 @@ def failed_run() -> None:
         project.run("docker compose up -d --build && sed -i '3a RUN source /etc/profile' Dockerfile")
         project.run("! docker compose build > build.log 2>&1")
         expect(project.run("$LT build.log", status=1), "source: not found", "+RUN . /etc/profile")
-        expect(project.run(AGREE + " build.log"), "\nREPAIRED")
+        expect(project.run(AGREE + " build.log"), REPAIRED)
 
 
 def second_failure() -> None:
@@ -67,7 +68,7 @@ def refused_file() -> None:
     """Compose's refusal finds the project, and its edit lets the project start."""
     with made("refused-file", "COPY src /app", COMPOSE + "    volumes: [files:/files]\n") as project:
         expect(project.run("docker compose up 2>&1 | $LT", status=1), "Compose refuses", "+  files:")
-        expect(project.run(AGREE), "\nREPAIRED")
+        expect(project.run(AGREE), REPAIRED)
 
 
 def long_pipe() -> None:

@@ -65,7 +65,7 @@ struct AdviceConditions {
       case .settingInvalid where isGeneral && service.written != nil && !hasPlace: .undecided(nil)
       case .wrongPlatform where isGeneral && !namesProcessor: .undecided(nil)
       case .fileMissing: ofMissingFile
-      // The Dockerfile has not shown whether the command or the image is wrong.
+      // The Dockerfile has not shown whether the command or the image is wrong, so any advice would guess.
       case .startCommandBroken where cause.id == "app/command-wrong" && service.isBuilt:
         check("{run:ls} -la", "this command shows where the files are in the image")
       case .startCommandBroken where cause.supporting.contains("shell/exec-format"):

@@ -56,7 +56,7 @@ package struct LogChoice {
     }
     let parts = log.first.split(separator: "/").map(String.init)
     let name = log.fileName
-    if name == "-" { return "stdin" }
+    if name == "-" { return known(name) ?? "stdin" }
     let stem = Self.stem(of: name)
     // `web/stdout.log` is the log of web.
     if let folder = parts.dropLast().last, streams.contains(stem), known(stem) == nil {

@@ -25,7 +25,8 @@ struct CheckCase: Sendable, CustomStringConvertible {
       path == "compose.yaml" ? Array(text.utf8) : files[path].map { Array($0.utf8) }
     }
     let project = ComposeProject(files: ["compose.yaml"], readFile: read)
-    return CheckList.all.findings(in: project, readFile: read).all("compose/" + rule)
+    return CheckList.all.findings(in: project, readFile: read, paths: Array(files.keys)).all(
+      "compose/" + rule)
   }
 }
 
