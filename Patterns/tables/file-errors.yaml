@@ -66,7 +66,7 @@
   match: ["^E: Version '{version}' for '{name}' was not found", 'breaks: world[{name}={version}]']
 - kind: release
   match:
-    - "The repository '{name:word} {version:host}{} Release' {} a Release file"
+    - "The repository '{name:word} {version:word} Release' {} a Release file"
     - 'Failed to fetch {name}/dists/{version:host}/{}404'
 - {kind: package-lists, match: ['Failed to fetch {name:word}.deb {}404']}
 - {kind: confirmation, match: ['Do you want to continue{}Abort.']}
@@ -133,7 +133,7 @@
 - {kind: program, name: git, match: ['You need to install git', "Couldn't find the binary git", 'syscall spawn git', 'Bad git executable']}
 - {kind: program, name: gpg, match: ['gnupg, gnupg2 and gnupg1 do not seem to be installed']}
 - kind: line-ends
-  match: ["\\r': No such file", "\\r’: No such file", "\\r': command not found", '^M: bad interpreter', 'set: Illegal option -$']
+  match: ["\\r': No such file", "\\r’: No such file", "\\r': command not found", 'sh^M: bad interpreter', 'set: Illegal option -$']
 - kind: program
   match:
     - 'exec: "{name}": executable file not found'

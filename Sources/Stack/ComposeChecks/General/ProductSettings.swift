@@ -34,8 +34,12 @@ extension StackChecks {
       let variable = service[environment: name]
         ?? service[environment: "KAFKA_CFG_ADVERTISED_LISTENERS"]
     else { return nil }
-    let ends = variable.value.split(separator: ",").flatMap { Endpoint.all(in: String($0)) }
-    guard !ends.isEmpty, ends.allSatisfy(\.isLoopback) else { return nil }
+    let listeners = variable.value.split(separator: ",")
+    let ends = listeners.flatMap { listener in Endpoint.all(in: String(listener)) }
+    // A listener that cannot be read, such as one with an underscore in its name, may be the right one.
+    guard !ends.isEmpty, ends.count >= listeners.count, ends.allSatisfy(\.isLoopback) else {
+      return nil
+    }
     guard let client = stack.clients(of: service).first else { return nil }
     return CheckRule("compose/kafka-advertises-localhost").finding(
       .error, service, "Kafka advertises \(ends.map(\.host).joined(separator: ", "))",

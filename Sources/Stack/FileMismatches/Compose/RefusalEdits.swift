@@ -54,7 +54,10 @@ package struct RefusalEdits {
         )
       ]
     } else if warning.kind == .unreadable {
-      edits = syntaxEdits(at: line, in: text) + syntaxEdits(at: max(1, line - 1), in: text)
+      // The parser notices a missing colon or quote only in the next line.
+      edits =
+        indentEdits(at: line, in: text)
+        + [line, max(1, line - 1)].flatMap { number in syntaxEdits(at: number, in: text) }
     }
     let before = refusals(with: text)
     let valid = edits.compactMap { action, edited in
@@ -136,13 +139,23 @@ package struct RefusalEdits {
       ? text.replacing(second, with: []) : nil
   }
 
+  private func indentEdits(at number: Int, in text: SourceText) -> [(
+    action: String, text: SourceText?
+  )] {
+    (max(1, number - 12)...(number + 1)).map(text.indent).distinct().map { indent in
+      (
+        "Indent the line like its neighbours",
+        text.replacing(number...number, with: [indent + text[number].trimmingBlanks])
+      )
+    }
+  }
+
   private func syntaxEdits(at number: Int, in text: SourceText) -> [(
     action: String, text: SourceText?
   )] {
     let line = text[number]
     let content = line.trimmingBlanks
-    let indents = (max(1, number - 12)...(number + 1)).map(text.indent).distinct()
-    var lines = indents.map { indent in ("Indent the line like its neighbours", indent + content) }
+    var lines: [(action: String, text: String)] = []
     if let end = line.lastIndex(of: "]"), line[end...].dropFirst().trimmingBlanks == "|| exit 1" {
       lines.append(
         (

@@ -27,7 +27,7 @@ import Testing
   /// `(cmd ["--flag"] "a" "b")`; only commands have their arguments in it.
   private static func start(ofTree instruction: Instruction) -> String {
     func quoted(_ words: [String]) -> String {
-      let escapes = ["\\'": "'", "\\u{08}": "\\b", "\\u{0C}": "\\f"]
+      let escapes = ["\\'": "'", "\\0": "\\x00", "\\u{08}": "\\b", "\\u{0C}": "\\f"]
       return escapes.reduce(words.map(\.debugDescription).joined(separator: " ")) { text, escape in
         text.replacing(escape.key, with: escape.value)
       }

@@ -111,7 +111,7 @@ import YAML
     let edit = project.edit(
       after: "RUN pip install -r list.txt",
       prints: "[Errno 2] No such file or directory: 'list.txt'")
-    #expect((edit != nil) == isMoved)
+    #expect(edit != nil && (edit == "COPY list.txt /list.txt") != isMoved)
   }
 
   @Test(arguments: [

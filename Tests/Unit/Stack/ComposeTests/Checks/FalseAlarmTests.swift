@@ -8,6 +8,18 @@ import Testing
 
 /// Stacks that work, each of a kind on which a check once warned.
 @Suite struct FalseAlarmTests {
+  @Test(arguments: [(",INSIDE_ONLY://kafka:29092", false), ("", true)])
+  func kafkaMayAdvertiseLocalhostBesideItsName(second: String, isReported: Bool) {
+    let text = """
+      services:
+        kafka:
+          image: apache/kafka:4.0.0
+          environment: {KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://localhost:9092\(second)'}
+        api: {image: 'shop:1', environment: {KAFKA_BOOTSTRAP_SERVERS: 'kafka:29092'}}
+      """
+    #expect(Self.warnings(text).contains("compose/kafka-advertises-localhost") == isReported)
+  }
+
   /// The ids of what is reported at warning or above.
   private static func warnings(_ text: String, _ files: [String: String] = [:]) -> [String] {
     let files = files.merging(["compose.yaml": text]) { $1 }
