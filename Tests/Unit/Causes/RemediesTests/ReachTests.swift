@@ -68,7 +68,7 @@ import Testing
       + service.volumes.compactMap { $0.projectSource.flatMap { files[$0] } }
   }
 
-  @Test(arguments: Sweep.of(UInt64(0)..<72, few: 23))
+  @Test(arguments: Sweep.of(UInt64(0)..<72, few: 14))
   func anUnattendedRepairChangesNoServiceThatDoesNotFail(seed: UInt64) {
     let (stack, spared) = Self.generated(seed: seed)
     let remedy = Self.repair(stack)

@@ -19,7 +19,7 @@ import Testing
     arguments: [
       ("async-replication-disabled", "healthy-cluster", 0, "not-shown"),
       ("healthy-cluster", "quorum-lost", 1, "broke"),
-      ("quorum-lost", "quorum-lost", 1, "unchanged"),
+      ("postgres-wrong-password", "postgres-wrong-password", 1, "unchanged"),
       ("healthy-cluster", "healthy-cluster", 0, "clean"),
     ])
   func theStatusIsThatOfTheSecond(

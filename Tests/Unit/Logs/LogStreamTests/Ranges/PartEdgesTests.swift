@@ -97,7 +97,7 @@ import Testing
     }
   }
 
-  @Test("sound parts hold the records of the whole", arguments: Sweep.of(0..<20, few: 5))
+  @Test("sound parts hold the records of the whole", arguments: Sweep.of(0..<20, few: 2))
   func soundPartsAreTheWhole(seed: Int) throws {
     var sound = 0
     for run in 0..<10 { sound += try Self.sound(seed: seed * 10 + run) }

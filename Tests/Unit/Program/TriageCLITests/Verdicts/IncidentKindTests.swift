@@ -272,8 +272,8 @@ import Testing
     "nights-weaviate/weaviate-2",
   ]
 
-  @Test(arguments: nights) func anOutageKeepsItsRootWhenTheLogIsCutNearItsEnd(night: String) throws
-  {
+  @Test(arguments: Sweep.of(nights, few: 3))
+  func anOutageKeepsItsRootWhenTheLogIsCutNearItsEnd(night: String) throws {
     let log = Repository.recorded.appending(path: night + "/compose.log.gz").path
     func told(_ options: String...) throws -> Told {
       try Told(AnalyzeCommand.run(arguments: [log, "--json"] + options).output)
