@@ -441,6 +441,12 @@
 - id: compose/weaviate/raft-even-voters
   summary: The number of voters is even, which tolerates no more failures than one voter fewer.
 
+# StopGrace
+- id: compose/weaviate/stop-grace-short
+  summary: A node of a cluster gets no more than ten seconds to stop.
+  proves: >-
+    When nodes stop together, the last one needs longer. The engine kills it, which can leave a gap in a vector index.
+
 # RaftJoinContent
 - id: compose/weaviate/raft-join-names
   summary: RAFT_JOIN lists names that are no node's CLUSTER_HOSTNAME while a node's own name is missing.

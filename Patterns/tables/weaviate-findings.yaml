@@ -32,6 +32,9 @@
   severity: error
   title: This node does not know a collection that others hold
 
+- id: weaviate/api/compression-mixed
+  severity: error
+
 - id: weaviate/api/compression-shared
   severity: info
 
@@ -144,6 +147,10 @@
 - id: weaviate/api/not-ready
   severity: error
   proves: It has no RAFT leader, has not loaded its data, or gossip reports it unhealthy.
+
+- id: weaviate/api/filter-incomplete
+  severity: error
+  title: A filter finds fewer objects than the node stores
 
 - id: weaviate/api/objects-equal
   severity: info

@@ -97,6 +97,10 @@ package final class ObjectNode: @unchecked Sendable {
     lock.withLock { objects[Self.key(collection, tenant)]?[id] }
   }
 
+  package func remove(_ id: String, in collection: String) {
+    lock.withLock { objects[Self.key(collection, nil)]?[id] = nil }
+  }
+
   package func count(_ collection: String, tenant: String? = nil) -> Int {
     lock.withLock { objects[Self.key(collection, tenant)]?.count ?? 0 }
   }

@@ -1,6 +1,6 @@
 title: A node counts the objects of a collection wrongly
 explanation: >-
-  All replicas hold the same ids and versions, so an index on one node is wrong. Counts per node:
+  The node counts other objects than it stores, so an index is wrong and filters may miss objects. Counts:
   {weaviate/api/count-wrong:counts}.
 class: data-damaged
 applies-to: weaviate

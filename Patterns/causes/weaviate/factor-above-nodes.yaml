@@ -5,7 +5,7 @@ explanation: >-
 class: setting-invalid
 applies-to: weaviate
 evidence:
-  - {finding: weaviate/replication/factor-above-nodes, expected: true}
+  - {finding: weaviate/replication/factor-above-nodes, expected: true, decisive: true}
   - {finding: compose/weaviate/minimum-factor-above-nodes, counts: 2}
 requires:
   - weaviate/replication/factor-above-nodes
@@ -15,6 +15,7 @@ refuted-by:
     because: a node is missing; with it there would be enough
   - finding: weaviate/api/alone-in-gossip
     because: a node is alone; the cluster is not formed
+explains: [weaviate/api/request-failed, weaviate/client/*]
 risk-when:
   - finding: compose/weaviate/minimum-factor-above-nodes
     explanation: REPLICATION_MINIMUM_FACTOR is above the number of nodes; no collection can be created.
@@ -36,6 +37,7 @@ remedy:
       otherwise: []
     - do: Check for one cluster whose replicas agree and whose objects can be read
       command: '{cluster:verify}'
+      when: [compose/weaviate/minimum-factor-above-nodes]
       otherwise: []
     - do: >-
         Create the collection with a replicationConfig.factor of at most {weaviate.count}, the

@@ -10,8 +10,9 @@ evidence:
   - {finding: weaviate/storage/vector-log-cut, counts: 0}
   - {finding: weaviate/index-beyond-repair, counts: 0}
 requires: [weaviate/api/index-gap, weaviate/index-untested]
+repair-when: [weaviate/index-decidable]
 leads-to: [weaviate/unclean-shutdown]
-explains: [weaviate/storage/wal-corrupt, weaviate/storage/commit-log-truncated]
+explains: [weaviate/storage/wal-corrupt, weaviate/storage/commit-log-truncated, weaviate/storage/multi-vector-skipped, weaviate/storage/vector-graph-odd]
 remedy:
   title: Get the missing vectors into the index
   danger:
@@ -20,14 +21,14 @@ remedy:
         The clients are stopped, and each node with a gap restarts twice. Searches in these
         collections find nothing until the rebuild ends. Pause all other programs that write.
   steps:
-    - do: Rebuild the indexes that have gaps
+    - do: Test all indexes, and rebuild those that have a gap or stay in doubt
       unless: [weaviate/index-beyond-repair]
       why: >-
         no object is rewritten, and the settings that the rebuild needs are removed afterwards. A
         replica that no rebuild mends is filled again from the others
       command: '{cluster:rebuild-index} --yes'
     - do: >-
-        No rebuild helps here: flat and dynamic indexes have none, or one was tried, and no replica
+        No rebuild helps here: only HNSW indexes have one, or it was tried, and no replica
         can replace the index. Create the collection anew and import its objects, or copy them to a
         new cluster with logtriage cluster copy. To accept the gap, pass --ignore weaviate/index-gap
       when: [weaviate/index-beyond-repair]

@@ -34,4 +34,8 @@ remedy:
       operation: recreate
       otherwise:
         - do: Recreate the changed container; a restart would keep the old settings
+    - do: >-
+        A module that calls a provider also needs its API key. If the client should use a module that is
+        enabled already, name that one in its collection instead
+      optional: true
 source: see the sources of its signatures and checks

@@ -12,7 +12,8 @@ remedy:
   title: Go on with the repair, unless it still runs; what is done is skipped
   danger: >-
     Do not start nodes or clients by hand, and keep the folders named before-repair. The nodes start with
-    the compose file as it is now.
+    the compose file as it is now. Nothing may write to Weaviate meanwhile: an object that is deleted
+    before it was copied, or before nodes are emptied again, comes back.
   apply-fixes-of:
     - compose/weaviate/raft-join-unset
     - compose/weaviate/raft-join-differs

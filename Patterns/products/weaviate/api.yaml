@@ -254,6 +254,7 @@ rules:
     match:
       - 'the dynamic index can only be created when async indexing is enabled'
       - 'the dynamic index can only be created under async indexing'
+    in: text
     proves: ASYNC_INDEXING is not set on this node.
     proves-not: A fault of the server.
     also:

@@ -63,6 +63,7 @@ rules:
     title: A backup to the local file system was refused in a cluster
     severity: error
     match: 'local filesystem backend is not viable for backing up a node cluster'
+    in: text
     proves: A cluster needs shared storage for its backups.
     proves-not: A fault of the server.
     also:

@@ -265,6 +265,7 @@ rules:
     title: A text search was run on a collection without a vectorizer
     severity: warning
     match: 'Make sure a vectorizer module is configured for this'
+    in: text
     proves: The collection has no module that could turn the text into a vector.
     proves-not: A fault of the server.
     also:

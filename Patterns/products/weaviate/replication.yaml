@@ -122,6 +122,7 @@ rules:
     severity: error
     match: 'setup caps replication at {maximum:int}: got {got:int}'
     versions: '>=1.37.4'
+    in: text
     proves: REPLICATION_MAXIMUM_FACTOR is lower than the factor that was asked for.
     proves-not: A fault of the server.
     also:
@@ -140,6 +141,7 @@ rules:
       - 'could not find enough weaviate nodes for replication: {have:int} available, {want:int} requested'
       - 'not enough storage replicas: found {have:int} want {want:int}'
       - 'not enough replicas: found {have:int} want {want:int}'
+    in: text
     proves: 'The request was refused. The line gives the number of visible nodes and of requested replicas.'
     proves-not: Whether a node is missing or the factor is too high.
     also:
@@ -155,6 +157,7 @@ rules:
     title: A replication factor is below the configured minimum
     severity: error
     match: 'setup requires a minimum replication factor of {minimum:int}: got {got:int}'
+    in: text
     proves: REPLICATION_MINIMUM_FACTOR is higher than the factor that was asked for.
     proves-not: A fault of the server.
     also:

@@ -755,6 +755,23 @@ rules:
       no-match:
         - '{"error":"x","level":"error","msg":"tombstone cleanup errord","time":"2026-01-02T03:04:05Z"}'
 
+  - id: weaviate/storage/multi-vector-skipped
+    title: The start skipped entries of a multi-vector index
+    severity: info
+    match: 'skipping node with invalid doc mapping data'
+    where:
+      class: '{collection:word}'
+    proves: Search does not find the objects of these entries.
+    proves-not: That objects are lost, or that the index was not rebuilt since.
+    also:
+      - weaviate/storage/vector-graph-odd
+    source: live servers, 1.39.0
+    examples:
+      match:
+        - '{"action":"restore_doc_mappings","class":"Docs","level":"error","msg":"skipping node with invalid doc mapping data","node_id":7,"time":"2026-01-02T03:04:05Z"}'
+      no-match:
+        - '{"class":"Docs","level":"info","msg":"restored doc mappings","time":"2026-01-02T03:04:05Z"}'
+
   - id: weaviate/storage/vector-graph-odd
     title: The log of a vector index has unexpected entries
     severity: warning

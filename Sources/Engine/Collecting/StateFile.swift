@@ -5,13 +5,15 @@ package import Platform
 /// A private file of the state folder; a missing or damaged one reads as nothing.
 package struct StateFile: Sendable {
   private let path: String
+  private let maxBytes: Int
 
-  private static let maxBytes = 1 << 20
-
-  package init(_ path: String) { self.path = path }
+  package init(_ path: String, maxBytes: Int = 1 << 20) {
+    self.path = path
+    self.maxBytes = maxBytes
+  }
 
   var bytes: [UInt8] {
-    (try? FileDescriptor(reading: path, isBlocking: false).contents(limit: Self.maxBytes)) ?? []
+    (try? FileDescriptor(reading: path, isBlocking: false).contents(limit: maxBytes)) ?? []
   }
 
   package func value<Value: Decodable>() -> Value? {

@@ -10,6 +10,8 @@ package struct ProductRemarks {
   package var effects: [Effect] = []
   /// Sentences on what could not be examined.
   package var caveats: [String] = []
+  /// By the id of a risk, the command for it.
+  package var riskCommands: [String: String] = [:]
 
   package init() {}
 }

@@ -74,6 +74,24 @@ package struct ClusterView: Sendable {
     followers.values.sorted { ($1.count, $0.first ?? "") < ($0.count, $1.first ?? "") }
   }
 
+  /// Whether the nodes follow several leaders, or hold different collections.
+  package var isSplit: Bool {
+    groups.count > 1 || Set(views.compactMap(\.localCollections)).count > 1
+  }
+
+  /// False only if the replicas of each shard have equally many objects in their files.
+  func mayHaveUnevenReplicas(of collection: String) -> Bool {
+    guard nodeCount > 1 else { return false }
+    let shards: [NodeStatus.Shard] = (listing.first?.nodes ?? []).flatMap { $0.shards ?? [] }
+    let byName = Dictionary(grouping: shards.filter { $0.collection == collection }, by: \.name)
+    return byName.isEmpty
+      || byName.values.contains { replicas in
+        let counts = Set(replicas.map(\.writtenObjects))
+        let assigned: Int = replicas[0].assignedReplicas ?? replicas.count
+        return assigned > 1 && (replicas.count < assigned || counts.count > 1 || counts == [0])
+      }
+  }
+
   /// The service of a node name, where known.
   package func service(of node: String) -> String? {
     expected.first { $0.node == node }?.service ?? views.first { $0.node == node }?.service

@@ -16,6 +16,8 @@ package struct CollectionSchema: Equatable, Sendable {
   /// The names of its vectors, sorted; empty if it has one vector without a name.
   package var vectorNames: [String]
   var compressedVectors: Int
+  /// Those of the compressed vectors that have an HNSW index.
+  var compressedGraphs: Int
   /// The modules that it is configured to call, sorted by name.
   var modules: [Module]
 
@@ -55,9 +57,9 @@ package struct CollectionSchema: Equatable, Sendable {
     vectorizers = Set(named + [value["vectorizer"]?.string ?? "none"])
       .filter { $0 != "none" && !$0.isEmpty }.sorted()
     vectorNames = vectors.keys.sorted()
-    compressedVectors = IndexSettings.all(in: value).count { index in
-      ["pq", "sq", "bq", "rq"].contains(where: index.has)
-    }
+    let indexes: [IndexSettings] = IndexSettings.all(in: value)
+    compressedVectors = indexes.count(where: \.isCompressed)
+    compressedGraphs = indexes.count(where: \.isCompressedGraph)
     let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
     modules = configured.flatMap { ($0?.members ?? [:]).map { Module($0.key, $0.value) } }
       .filter { $0.name != "none" }.sorted { $0.name < $1.name }

@@ -134,7 +134,7 @@ extension NodeView {
   private mutating func add(_ value: JSONValue, for response: SavedResponse) {
     let listed = value["nodes"]?.elements.compactMap(NodeStatus.init)
     switch response.request {
-    case .ready, .live, .repair, .damage:
+    case .ready, .live, .repair, .damage, .oldData:
       break
     case .equalObjects(let collection):
       equalObjects[collection] = value["count"]?.integer

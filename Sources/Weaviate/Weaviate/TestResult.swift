@@ -5,7 +5,7 @@ package enum TestResult: Equatable, Sendable {
   case unknown(Reason)
 
   /// Why a test could not decide; bundles store the raw value.
-  package enum Reason: String, Error, Sendable {
+  package enum Reason: String, CaseIterable, Error, Sendable {
     case tooSlow = "the test timed out"
     case noAnswer = "the node did not answer"
     case inactive = "its tenant is inactive"
@@ -14,16 +14,19 @@ package enum TestResult: Equatable, Sendable {
     case queued = "objects still wait to be indexed"
     case unsupported = "the test cannot decide with these settings or ids"
     case olderRelease = "an older release of logtriage could not decide"
+    case refused = "the node refuses the test's query"
+    case graphQLOff = "the node has DISABLE_GRAPHQL"
+    case notLoaded = "its shard is not loaded"
+    case unprovenKind = "no test is proven for this kind of index"
+    case incomplete = "its slices do not add up to all objects"
+    case miscounted = "a filter does not count the stored objects"
+    case sharedCodes = "this release mixes up compressed vectors"
+    case overwrittenCodes = "an earlier release has mixed up its compressed vectors"
+  }
 
-    /// What lets `cluster verify` decide, as the start of a sentence that ends with that command.
-    package var advice: String {
-      switch self {
-      case .inactive: "Activate the tenant, and run"
-      case .hidden: "Put an administrator's key into WEAVIATE_API_KEY, and run"
-      case .queued: "Pause the programs that write, and run"
-      default: "To test everything, run"
-      }
-    }
+  /// Whether a report keeps it until the node starts again; a repeat would only burden the node.
+  var holdsForRun: Bool {
+    self == .passed || [.refused, .unsupported, .incomplete, .miscounted].contains(reason)
   }
 
   /// Nil unless the result is unknown.

@@ -40,7 +40,8 @@ package struct CopyReport: Equatable, Sendable {
 
     /// The sources that count more objects than they listed.
     package var unlisted: [Count] {
-      failure == nil ? sources.filter { $0.isComplete && $0.total > tally.compared } : []
+      failure == nil
+        ? sources.filter { $0.isComplete && $0.total > tally.compared + tally.deleted } : []
     }
 
     /// Whether the comparison found everything of the sources on the target.

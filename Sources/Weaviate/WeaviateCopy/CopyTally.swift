@@ -15,6 +15,8 @@ package struct CopyTally: Equatable, Sendable {
   package var failed = 0
   /// Objects that the final comparison read from the sources.
   package var compared = 0
+  /// Objects that it left out, since they were copied earlier and then deleted on the target.
+  package var deleted = 0
   /// Those of `compared` that the target lacks or has with other content.
   package var different = 0
   /// Those of `different` that the target lacks.
@@ -56,6 +58,7 @@ package struct CopyTally: Equatable, Sendable {
   mutating func resetComparison(to earlier: [Sample]) {
     (compared, different, absent, outdated, undecided) = (0, 0, 0, 0, 0)
     (extraVectors, danglingReferences, droppedVectors) = (0, 0, 0)
+    deleted = 0
     entries.removeAll { !earlier.contains($0) && !$0.isTenant }
   }
 
@@ -93,6 +96,7 @@ package struct CopyTally: Equatable, Sendable {
     kept += other.kept
     failed += other.failed
     compared += other.compared
+    deleted += other.deleted
     different += other.different
     danglingReferences += other.danglingReferences
     droppedVectors += other.droppedVectors

@@ -6,6 +6,8 @@ struct PartitionReader {
   let target: CopyServer
   private var cursors: [SourceCursor]
   private var after = ""
+  /// The objects that were left out, since they were copied earlier and then deleted on the target.
+  private(set) var deleted: Int = 0
   /// The id before the current page, and the number of objects on it.
   private var current = (after: "", count: 0)
 
@@ -51,13 +53,20 @@ struct PartitionReader {
     target.copy.ledger?.addHistories(to: &page)
     let unsettled = page.indices.filter { index in
       page[index].target == nil
-        ? confirmsAbsence || page[index].id > listedUpTo : !page[index].isIdentical
+        ? confirmsAbsence || page[index].id > listedUpTo || isDeleted(page[index])
+        : !page[index].isIdentical
     }
     for (index, object) in zip(unsettled, try Self.refresh(unsettled.map { page[$0] }, on: target))
     {
       page[index] = object
     }
-    return page
+    let remaining: [ObjectVersions] = page.filter { !isDeleted($0) }
+    deleted += page.count - remaining.count
+    return remaining
+  }
+
+  private func isDeleted(_ object: ObjectVersions) -> Bool {
+    target.copy.ledger?.isDeleted(object) ?? false
   }
 
   /// Those of some just written objects of the current page that a source has changed since.

@@ -266,11 +266,21 @@ def start_before_the_data_is_aside() -> None:
 
 
 @case
-def damaged_journal() -> None:
+def marks_stand_in_for_the_journal() -> None:
+    for loss in "rm *-repair.json", "truncate -s 20 *-repair.json":
+        cluster = Cluster(**SPLIT)
+        cluster.run(SET_ASIDE)
+        cluster.shell(loss)
+        cluster.refuses("repair-open", "verify")
+        cluster.joins()
+
+
+@case
+def damaged_journal_of_an_older_release() -> None:
     cluster = Cluster(**SPLIT)
     cluster.run(SET_ASIDE)
     cluster.run(START)
-    cluster.shell("truncate -s 20 *-repair.json")
+    cluster.shell("truncate -s 20 *-repair.json && rm -r volumes/*/before-repair/.repair")
     _, rename, recover = cluster.refuses("journal-unreadable", "verify")
     cluster.shell(rename)
     early = cluster.again()

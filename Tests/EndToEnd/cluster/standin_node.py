@@ -227,7 +227,7 @@ def graphql(query):
     if "consistencyLevel:ALL" in query: fill(name)
     prefix, after = ("".join(re.findall(pattern, query)) for pattern in (r'valueText:"([^"*]*)\*"', r'after:"([^"]*)"'))
     found, surplus = [one for one in listing(name) if one["id"].startswith(prefix) and one["id"] > after], 0
-    if "nearObject" in query:
+    if "nearObject" in query or "nearVector" in query:
         missing = {id for shard, holders in shards(name).items() for id in ask(NAME if NAME in holders else holders[0], "unindexed", name, shard)}
         found = [one for one in found if "vector" in one and one["id"] not in missing]
     elif not prefix: surplus = len(list((DATA / name.lower()).glob("miscounted*")))

@@ -364,11 +364,11 @@ class Stack:
 
     def graphql(self, store, service, owner, body):
         name = re.search(r"(?:Aggregate|Get) *\{ *(\w+)", body)[1]
-        if "Aggregate" in body and "nearObject" in body: return 200, {"data": {"Aggregate": {name: [{"meta": {"count": len(store.objects[name]) * (service not in self.unindexed)}}]}}}
+        if "Aggregate" in body and "nearVector" in body: return 200, {"data": {"Aggregate": {name: [{"meta": {"count": len(store.objects[name]) * (service not in self.unindexed)}}]}}}
         if "Aggregate" in body:
             count = len(store.objects.get(name, {})) if owner or name != "Article" else self.counts.get(service, len(store.objects.get(name, {})))
             return 200, {"errors": [{"message": "closed"}]} if count is None else {"data": {"Aggregate": {name: [{"meta": {"count": count}}]}}}
-        first = "valueText" in body and not ("nearObject" in body and service in self.unindexed) or 'after:\\"\\"' in body
+        first = "valueText" in body and not ("nearVector" in body and service in self.unindexed) or 'after:\\"\\"' in body
         if first and "consistencyLevel:ALL" in body: self.note("read at ALL", name, "through", service); self.counts, self.stale = {}, self.stale if self.has_missed_deletes(name) else ()
         return 200, {"data": {"Get": {name: [{"_additional": {"id": id}} for id in store.objects.get(name, {}) if first]}}}
 

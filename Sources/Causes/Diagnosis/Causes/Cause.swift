@@ -122,6 +122,8 @@ package struct Cause: Sendable {
   var isLastResort = false
   /// Whether it is an unfinished repair, beside which no other cause is reported.
   var isOpenRepair = false
+  /// The findings with which its remedy is offered although it is only possible.
+  var repairWhen: [String] = []
   /// Whether a client reports it, and its server is the place of the repair.
   var isAtServer = false
   /// The product that the stack must run; nil for any.

@@ -39,6 +39,7 @@ package struct CauseFile {
     "title", "explanation", "prior", "applies-to", "evidence", "requires", "refuted-by",
     "over-when", "risk-when", "leads-to", "explains", "confused-with", "missing", "next-check",
     "remedy", "source", "last-resort", "at-server", "class", "afterwards", "open-repair",
+    "repair-when",
   ]
 
   private func cause(_ root: YAMLNode, id: String) throws(CauseFileError) -> Cause {
@@ -47,6 +48,7 @@ package struct CauseFile {
       failureClass: try failureClass(root["class"]),
       isLastResort: root["last-resort"]?.text == "true",
       isOpenRepair: root["open-repair"]?.text == "true",
+      repairWhen: strings(root["repair-when"]),
       isAtServer: root["at-server"]?.text == "true", appliesTo: product,
       evidence: try list(root["evidence"]).map(link),
       requires: groups(root["requires"]),

@@ -26,11 +26,13 @@ struct CauseFileSource {
     let wanted = fixes.flatMap(\.fixes).map(\.service).first { !$0.isEmpty }
     let service = scored.service ?? wanted ?? service(of: scored)
     candidate.cause.service = service
+    if scored.isAccepted || !matched.text.findings(file?.repairWhen ?? []).isEmpty {
+      candidate.repair = file?.remedy.map { .planned($0, scored, matched.text) }
+    }
     guard scored.isAccepted else { return candidate }
     candidate.ground =
       file?.isOpenRepair == true ? .openRepair : scored.isLastResort ? .lastResort : .causeFile
     candidate.cause.incident = (scored.incident ?? service).map(scope.base.health.root)
-    candidate.repair = file?.remedy.map { .planned($0, scored, matched.text) }
     return candidate
   }
 

@@ -104,8 +104,25 @@ struct MismatchSource {
     if mismatch.kind == .sharedSecret, texts.contains(where: { $0.contains("401 Unauthorized") }) {
       return isNamed ? .sameClassAndNamed : .sameClass
     }
+    // An application may hide the address, and say only which product it cannot use.
+    if mismatch.kind == .localhost, let product = mismatch.product, !namesAddress,
+      accepted.allSatisfy(\.isLastResort),
+      texts.contains(where: { Self.calls(product, absentIn: $0) })
+    {
+      return .sameClassAndNamed
+    }
     if showing.isEmpty, !isOfItsClass { return isNamed ? .named : .silent }
     return isNamed ? .sameClassAndNamed : showing.isEmpty ? .silent : .sameClass
+  }
+
+  /// Whether a text says that a product is out of reach, which no answer of that product does.
+  private static func calls(_ product: String, absentIn text: String) -> Bool {
+    let signs = [
+      "not ready", "not live", "not running", "not available", "unavailable", "reachable",
+      "connect",
+    ]
+    let lowered: String = text.lowercased()
+    return lowered.contains(product) && signs.contains { lowered.contains($0) }
   }
 
   /// Whether a text has a host with a port; a time of day has two colons.

@@ -2,27 +2,32 @@ package import Findings
 
 /// Decides which findings are over, by a later line of the same service or by an API state.
 package struct ResolutionRules {
-  private typealias Resolver = (finding: Finding, ends: [Pattern])
+  private typealias Resolver = (finding: Finding, ends: [Pattern], spares: Set<String>)
 
   /// By subject, since a line ends lines of its own service only: a stack may have a thousand.
   private var lines: [Subject?: [Resolver]] = [:]
   private var states: [Resolver] = []
 
   /// Takes rules that map a finding's id to the findings that it ends: ids, or `prefix/*`.
+  ///
+  /// `!id` takes one finding out of a prefix.
   package init(_ findings: [Finding], rules: [String: [String]]) {
     for finding in findings {
-      guard let ends = rules[finding.id]?.map(Pattern.init) else { continue }
+      guard let rule = rules[finding.id] else { continue }
+      let ends = rule.filter { !$0.hasPrefix("!") }.map(Pattern.init)
+      let spares = Set(rule.filter { $0.hasPrefix("!") }.map { String($0.dropFirst()) })
       if finding.kind == .log {
-        lines[finding.subject, default: []].append((finding, ends))
+        lines[finding.subject, default: []].append((finding, ends, spares))
       } else {
-        states.append((finding, ends))
+        states.append((finding, ends, spares))
       }
     }
   }
 
   package func isOver(_ finding: Finding) -> Bool {
     func applies(_ resolver: Resolver) -> Bool {
-      resolver.finding.id != finding.id && resolver.ends.contains { $0.matches(finding.id) }
+      resolver.finding.id != finding.id && !resolver.spares.contains(finding.id)
+        && resolver.ends.contains { $0.matches(finding.id) }
     }
     if finding.kind == .log, finding.severity >= .warning, states.contains(where: applies) {
       return true

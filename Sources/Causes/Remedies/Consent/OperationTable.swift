@@ -32,7 +32,7 @@ struct OperationTable {
     let name = operation.service.service
     switch operation.action {
     case .recreate, .restart, .stop, .moveVolume:
-      return evidence.isUp(name) ? interrupting(name) : repeating(name)
+      return evidence.isUp(name) ? interrupting(name, in: remedy) : repeating(name)
     case .start, .create:
       return operation.startedIfDown.filter { !evidence.isUp($0) }.flatMap(repeating)
     case .changeOwner, .changeMode:
@@ -70,8 +70,12 @@ struct OperationTable {
 
   // MARK: Rows
 
-  private func interrupting(_ name: String) -> [Concern] {
+  private func interrupting(_ name: String, in remedy: Remedy) -> [Concern] {
     if evidence.clusterNodes.contains(name) {
+      let ended: [String] = remedy.operations.filter(\.endsProcess).map(\.service.service)
+      let away: Int = evidence.clusterNodes.count { ended.contains($0) || !evidence.isUp($0) }
+      // A node has no sessions to lose, and takes the quorum with it only if it is one of two.
+      guard away > 1 || evidence.clusterNodes.count == 2 else { return [] }
       let text = "This interrupts nodes of the cluster that run; requests fail meanwhile."
       return [Concern(text, kind: .interruptsCluster)]
     }

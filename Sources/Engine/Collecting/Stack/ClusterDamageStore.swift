@@ -8,6 +8,9 @@ package struct ClusterDamageStore {
   private let folder: String?
   private let engine: String
 
+  /// A record has a reading for each tenant that has passed.
+  private static let maxBytes: Int = 32 << 20
+
   package init(_ environment: [String: String]) {
     folder = MemoryStore.active(environment).map { $0.folder + "/damage" }
     engine = EngineLocation.identity(environment)
@@ -18,7 +21,7 @@ package struct ClusterDamageStore {
     -> KnownDamage
   {
     let name = String(FNV.hash("\(project ?? "")\n\(service)\n\(engine)".utf8), radix: 16)
-    let file = folder.map { StateFile("\($0)/\(name)") }
+    let file = folder.map { StateFile("\($0)/\(name)", maxBytes: Self.maxBytes) }
     let stored = KnownDamage(file?.bytes ?? [])
     var damage: KnownDamage = stored
     change(&damage)

@@ -34,13 +34,20 @@ extension LiveEvidence {
     }
     let testSeconds: Double = known.contains(where: \.isOpen) ? timeout : Self.routineTestSeconds
     let project = evidence(of: Reading(inspections: inspections)).project
+    let histories = zip(containers, known).map { container, damage in
+      (container.service, damage.history(resuming: container.runStart))
+    }
+    let limits: [Int] = containers.map {
+      NodeReader.maxResults(setting: $0.variable("QUERY_MAXIMUM_RESULTS"))
+    }
+    let transport: any NodeTransport = transport(to: endpoints, containers)
     let queries = ClusterQueries(project: project, inspections: inspections) {
-      [environment, program, bearer, usesContainerKeys] nodes in
-      let transport = ContainerTransport(
-        WebTransport(environment: environment), engine: program.name, environment: environment)
+      [environment, bearer, usesContainerKeys] nodes in
       var query = NodeQuery(nodes, transport: transport, bearer: bearer)
       (query.timeout, query.progress, query.indexTestServices) = (timeout, progress, Set(tested))
       query.indexTestSeconds = testSeconds
+      query.indexHistories = Dictionary(histories) { first, _ in first }
+      query.maxResults = limits.min() ?? query.maxResults
       if usesContainerKeys {
         query.ownKeys = { ClusterContainerKeys.keys(for: $0, inspections, environment) }
       }
@@ -59,7 +66,35 @@ extension LiveEvidence {
       guard damage != KnownDamage() || tested.contains(container.service) else { return nil }
       return SavedResponse(.damage, text: damage.text, service: container.service, source: "memory")
     }
-    return responses + damages + journals(inspections)
+    return responses + damages + journals(inspections) + marks(in: containers, timeout: timeout)
+  }
+
+  private func transport(to endpoints: [NodeEndpoint], _ containers: [ContainerInspection])
+    -> any NodeTransport
+  {
+    var ids: [String: String] = [:]
+    for node in endpoints {
+      ids[node.base] = containers.first { $0.service == node.service && !$0.isOneOff }?.id
+    }
+    let direct = ContainerTransport(
+      WebTransport(environment: environment), engine: program.name, environment: environment)
+    return OwnLogins(environment).noting(direct, containers: ids)
+  }
+
+  /// For each node with data that is set aside, what its volume says of that; it need not run.
+  private func marks(in containers: [ContainerInspection], timeout: Double) -> [SavedResponse] {
+    func path(_ name: String, in node: ContainerInspection) -> String {
+      let data: String = node.variable("PERSISTENCE_DATA_PATH") ?? "data"
+      return (data.hasPrefix("/") ? "" : node.workingDirectory + "/") + "\(data)/\(name)"
+    }
+    let nodes: [ContainerInspection] = containers.filter { !$0.isOneOff }
+    let haveOldData: [Bool] = program.exist(
+      nodes.map { ($0.id, path(RepairMark.oldData, in: $0)) }, seconds: timeout)
+    return zip(nodes, haveOldData).compactMap { node, hasOldData in
+      guard hasOldData else { return nil }
+      let mark: [UInt8]? = program.file(path(RepairMark.progress, in: node), in: node.id)
+      return RepairEvidence.response(ofMark: mark ?? [], service: node.service)
+    }
   }
 
   /// The progress of repairs, which the folder has also after `docker compose down`.

@@ -10,9 +10,11 @@ struct UncleanEnds {
   /// The log of each container, by its id.
   let logs: [String: [UInt8]]
 
-  private func wasKilled(_ node: ContainerInspection) -> Bool {
-    let hasDied = events.contains {
-      $0.action == "die" && $0.exitCode ?? 0 != 0 && $0.service == node.service
+  /// `accounted` is the second before which kills are known already.
+  private func wasKilled(_ node: ContainerInspection, since accounted: Int) -> Bool {
+    let hasDied = events.contains { event in
+      event.action == "die" && event.exitCode ?? 0 != 0 && event.service == node.service
+        && (event.time?.nanoseconds ?? .max) / 1_000_000_000 >= Int64(accounted)
     }
     return hasDied || node.state.exitCode != 0 || node.restartCount > 0
       || StartLog(logs[node.id] ?? []).showsUncleanEnd
@@ -20,7 +22,7 @@ struct UncleanEnds {
 
   /// Adds what is seen now to what is known of a node.
   func update(_ damage: inout KnownDamage, of node: ContainerInspection) {
-    if wasKilled(node) { damage.noteKill(before: node.runStart) }
+    if wasKilled(node, since: damage.accountedUntil) { damage.noteKill(before: node.runStart) }
     let earlier: [String] = events.filter {
       $0.project == node.project && $0.service == node.service
         && ["start", "die"].contains($0.action)

@@ -36,6 +36,14 @@ extension [DockerInvocation: BatchResponse] {
 extension DockerProgram {
   private static let maxRunning = 8
 
+  /// Whether each container has its path; only the start of a large folder is read.
+  package func exist(_ paths: [(container: String, path: String)], seconds: Double) -> [Bool] {
+    let copies: [DockerInvocation] = paths.map { .archive($0.container, path: $0.path) }
+    let responses = query(
+      copies.map { BatchRequest(invocation: $0, maxBytes: 4096) }, until: .now + .seconds(seconds))
+    return copies.map { ArchiveHead(responses[$0]?.output ?? []) != nil }
+  }
+
   /// Runs commands concurrently, started in order.
   ///
   /// Those not finished at the deadline are killed and left out.

@@ -21,7 +21,7 @@ struct FixCommand: Command {
         name: "--revert", summary: "with --yes, or for the script: also revert changes of your own"),
       OptionSyntax(
         name: "--repair-cluster",
-        summary: "with --yes: agree to stop a Weaviate cluster and move its data"),
+        summary: "with --yes: agree to stop several Weaviate nodes, or move data"),
       OptionSyntax(
         name: "--with-other-changes",
         summary: "go on although a new container gets other edits or another image too"),

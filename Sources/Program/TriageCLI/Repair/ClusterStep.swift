@@ -1,4 +1,5 @@
 import Basics
+import Collecting
 import Diagnosis
 import Live
 import Platform
@@ -14,6 +15,8 @@ enum ClusterStep {
     var status: ExitStatus = .found
     /// Whether the next step leaves this cluster, so that the same repair is of no use afterwards.
     private var isFinal = false
+    /// Whether the next step edits the settings of a node, which `fix` deploys only when told to.
+    private var editsSettings = false
 
     init(_ error: any Error, isInterrupted: Bool) {
       switch error as? RepairError {
@@ -21,13 +24,16 @@ enum ClusterStep {
       case .refused(let kind, let text, let way):
         (reason, next) = ("\(text) (\(kind.rawValue))", way)
         isFinal = kind == .noRepairInPlace
+        editsSettings = kind == .rebuildDisabled
       case .failed(let text, let way): (reason, next) = (text, way)
       default: (reason, status) = ("\(error)", .incomplete)
       }
     }
 
     /// The next step for a user who ran `again`, and not the step itself.
-    func nextStep(again: String) -> String {
+    func nextStep(again command: String) -> String {
+      let option = " --with-other-changes"
+      let again: String = editsSettings ? command.replacing(option, with: "") + option : command
       let advice = RepairError.advice(next, resumedBy: again)
       return isFinal || advice != next ? "\(advice)." : "\(advice). Then run `\(again)`."
     }
@@ -87,6 +93,7 @@ enum ClusterStep {
     let transport = ContainerTransport(
       WebTransport(environment: environment, perHost: 16),
       engine: DockerProgram(environment: environment).name, environment: environment)
-    return try ClusterRepair(options, host: host, transport: transport)
+    return try ClusterRepair(
+      options, host: host, transport: OwnLogins(environment).noting(transport))
   }
 }

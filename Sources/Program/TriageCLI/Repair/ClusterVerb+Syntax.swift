@@ -49,7 +49,7 @@ extension ClusterVerb {
       [
         OptionSyntax(
           name: "--collection", value: .text("NAME"),
-          summary: "only this collection, even if no test can decide on it", isRepeatable: true),
+          summary: "only this collection, whatever the test says", isRepeatable: true),
         .confirmation,
       ]
     case .recover:

@@ -27,6 +27,9 @@ extension TriageConclusion {
     let remarks = stack.product.remarks(on: diagnosis)
     diagnosis.effects += remarks.effects
     diagnosis.caveats += remarks.caveats
+    for (index, risk) in diagnosis.risks.enumerated() {
+      diagnosis.risks[index].command = remarks.riskCommands[risk.id] ?? risk.command
+    }
     diagnosis.recovered = diagnosis.recovered.map(stack.product.explained)
     diagnosis.isErrorLocated = diagnosis.incidents.contains {
       observed.decisive[$0.root].flatMap(observed.trace) != nil

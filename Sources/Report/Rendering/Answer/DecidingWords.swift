@@ -14,6 +14,9 @@ enum DecidingWords {
     "fail", "cannot", "unable", "fatal", "panic", "unexpected", "error", "exception",
   ]
 
+  /// What stands before the message in an error of a client library.
+  private static let answerOpenings = ["[{'message'", #"[{"message""#, " failed with message"]
+
   /// Words up to a colon, a comma or a field, with what they contribute to the reason.
   private struct Clause {
     var words: [String] = []
@@ -40,6 +43,10 @@ enum DecidingWords {
     let words = message.isEmpty ? all[...] : message
     let whole = words.joined(separator: " ")
     guard DisplayWidth.of(whole) > width else { return whole }
+    if let answer = serverAnswer(in: whole) {
+      let text = of(answer, keywords: keywords, objects: objects, width: width - 1)
+      return text.first == "…" ? text : "…" + text
+    }
     let keywords =
       ((failureStems + keywords).map { Hit(word: $0.lowercased(), weight: 1) }
       + objects.map { Hit(word: $0.lowercased(), weight: 3) }).filter { $0.word.count > 1 }
@@ -61,12 +68,27 @@ enum DecidingWords {
   static func of(_ error: LoggedError, width: Int) -> String {
     let text = SanitizedText.line(error.text)
     guard DisplayWidth.of(text) > width else { return text }
+    if let answer = serverAnswer(in: text) {
+      let type = Wrapping.cut(String(text.prefix { $0 != ":" }), width: width / 2) + ": … "
+      return type
+        + of(answer, keywords: [], width: width - DisplayWidth.of(type)).trimmingPrefix("…")
+    }
     let joint =
       text.ranges(of: " … ").last
       ?? (text.last?.isLetter == true ? text.ranges(of: ": ").last : nil)
     let reason = joint.map { " " + text[$0.upperBound...] } ?? ""
     let end = 4 * DisplayWidth.of(reason) <= 3 * width ? reason : ""
     return Wrapping.cut(text, width: width - DisplayWidth.of(end)) + end
+  }
+
+  /// The message of a server that a client's error passes on, behind words that say nothing.
+  private static func serverAnswer(in text: String) -> String? {
+    let ends = answerOpenings.compactMap { text.ranges(of: $0).last?.upperBound }
+    guard let start = ends.max() else { return nil }
+    let rest: Substring = text[start...].drop { ": '\"".contains($0) }
+    let closings = ["'}]", "\"}]"].compactMap { rest.firstRange(of: $0)?.lowerBound }
+    let answer: Substring = rest[..<(closings.min() ?? rest.endIndex)]
+    return answer.contains(" ") ? String(answer) : nil
   }
 
   /// The consecutive clauses that fit and have the most weight; of equal ones, the first.

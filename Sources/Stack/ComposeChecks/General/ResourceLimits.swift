@@ -41,8 +41,9 @@ extension StackChecks {
       return isWeaviate
         ? CheckRule("compose/stop-grace-short").finding(
           .neutral, service, "stop_grace_period is not set (10 s)",
-          proves: "A Weaviate node may take longer to close its shards; a kill is recovered from "
-            + "the write-ahead logs at the next start.") : nil
+          proves:
+            "A Weaviate node may take longer to close its shards; a kill loses no object, but "
+            + "can leave a gap in a vector index.") : nil
     }
     guard grace.value < .seconds(5) else { return nil }
     let written = service.node["stop_grace_period"]?.text ?? "\(grace.value)"

@@ -72,6 +72,11 @@ package struct RefusedLogin: Codable, Equatable, Sendable {
   package let second: UInt32
   package let message: String
 
+  package init(second: UInt32, message: String) {
+    self.second = second
+    self.message = message
+  }
+
   /// The seconds around a query's start in which the server logs its refusal.
   private static let delay = -1.0...8.0
 

@@ -40,12 +40,12 @@ enum CountChecks {
       return [Finding(api: "counts-equal", about: subject, samples: samples)]
     }
     let listed = cluster.views.compactMap { $0.equalObjects[collection.name] }.first
-    if let listed, let node = miscounting(collection, listed: listed) {
-      return [
+    if let nodes = listed.map({ miscounting(collection, listed: $0) }), !nodes.isEmpty {
+      return nodes.map { node in
         Finding(
           api: "count-wrong", about: .service(cluster.service(of: node) ?? node), samples: samples,
           values: ["counts": [text], "collection": [collection.name]])
-      ]
+      }
     }
     if listed != nil {
       let note = "all replicas of \(collection.name) list the same objects, but count \(text)"
@@ -73,15 +73,20 @@ enum CountChecks {
     return result
   }
 
-  /// The one node whose count is off, where those of the others agree and are nearer to the listing.
-  private static func miscounting(_ collection: Placement.Collection, listed: Int) -> String? {
+  /// The nodes whose count is off.
+  ///
+  /// Beside a writer that can be only one, where the others agree and are nearer to the listing.
+  private static func miscounting(_ collection: Placement.Collection, listed: Int) -> [String] {
+    if collection.recounts == collection.counts {
+      return collection.counts.filter { $0.value != listed }.keys.sorted()
+    }
     let distances = collection.counts.mapValues { abs(Double($0) - Double(listed)) }
     guard let node = distances.max(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key else {
-      return nil
+      return []
     }
     var others = collection
     others.counts[node] = nil
-    return collection.countsDiffer && !others.countsDiffer ? node : nil
+    return collection.countsDiffer && !others.countsDiffer ? [node] : []
   }
 
   /// The nodes with the fewest objects, or the one that counts more than several that agree.

@@ -1,7 +1,7 @@
 import Basics
 import Findings
 
-/// Turns the readings of `IndexTest` into at most two findings for each node.
+/// Turns the readings of `IndexTest` into findings.
 enum IndexChecks {
   static func findings(_ cluster: ClusterView) -> [Finding] {
     cluster.views.flatMap { view -> [Finding] in
@@ -22,23 +22,54 @@ enum IndexChecks {
           api: "indexes-complete", title: title, about: .service(view.service),
           samples: [(view.source(.indexTest), title)])
       ]
-    } + cluster.views.prefix(1).flatMap(sharedCompression)
+    } + cluster.views.prefix(1).flatMap(sharedCompression) + miscounts(cluster)
   }
 
-  /// These releases keep the codes of all named vectors in one bucket (`weaviate/weaviate #9240`).
+  /// A fault where several vectors of a shard are compressed already, and else a note.
   private static func sharedCompression(_ view: NodeView) -> [Finding] {
-    let names: [String] = (view.schema ?? []).filter { $0.compressedVectors > 1 }.map(\.name)
-    guard !names.isEmpty, let version = view.version,
-      VersionRange("<1.32.8")?.admits(version) == true
+    let exposed: [CollectionSchema] = (view.schema ?? []).filter { $0.compressedVectors > 1 }
+    guard !exposed.isEmpty, let version = view.version, IndexSettings.sharesCodes(in: version)
     else { return [] }
+    let shards: [NodeStatus.Shard] = (view.nodes ?? []).flatMap { $0.shards ?? [] }
+    let compressed = Set(shards.filter(\.isCompressed).map(\.collection))
+    let damaged = exposed.filter { $0.compressedGraphs > 1 && compressed.contains($0.name) }
+    let names: [String] = (damaged.isEmpty ? exposed : damaged).map(\.name).sorted()
     let title: String =
-      "On \(version), the compressed vectors of \(names.sorted().listed(max: 3)) can overwrite each "
+      "On \(version), the compressed vectors of \(names.listed(max: 3)) can overwrite each "
       + "other, so that search finds wrong objects after a restart"
     return [
       Finding(
-        api: "compression-shared", title: title, about: .service(view.service),
-        samples: [(view.source(.schema), title)], values: ["note": [title]])
+        api: damaged.isEmpty ? "compression-shared" : "compression-mixed", title: title,
+        about: .service(view.service), samples: [(view.source(.schema), title)],
+        values: damaged.isEmpty ? ["note": [title]] : ["collection": names])
     ]
+  }
+
+  /// The nodes whose filter does not count the objects that they store.
+  private static func miscounts(_ cluster: ClusterView) -> [Finding] {
+    cluster.views.compactMap { view -> Finding? in
+      let wrong: [IndexReading] = (view.indexes ?? []).filter { $0.filterSurplus != 0 }
+      let refillable: IndexReading? = wrong.first { hasSoundReplica($0.collection, cluster) }
+      // Without a replica to compare, only too low a count proves that filters miss objects.
+      guard let reading = refillable ?? wrong.first(where: { $0.filterSurplus < 0 }) else {
+        return nil
+      }
+      return Finding(
+        api: refillable == nil ? "filter-incomplete" : "count-wrong", about: .service(view.service),
+        samples: [(view.source(.indexTest), reading.sentence)],
+        values: [
+          "counts": ["on \(view.displayName), \(reading.sentence)"],
+          "collection": [reading.collection],
+        ])
+    }
+  }
+
+  private static func hasSoundReplica(_ collection: String, _ cluster: ClusterView) -> Bool {
+    cluster.views.contains { view in
+      let isReplicated: Bool = view.schema?.first { $0.name == collection }?.canBeRefilled ?? false
+      let readings: [IndexReading] = (view.indexes ?? []).filter { $0.collection == collection }
+      return isReplicated && readings.allSatisfy { $0.filterSurplus == 0 }
+    }
   }
 
   private static func finding(

@@ -10,7 +10,7 @@ package struct IndexReading: Equatable, Sendable {
   /// Nil for the vector without a name.
   package var vector: String?
   package var result: TestResult
-  /// False for a flat or dynamic index, which the server cannot rebuild.
+  /// False for a type of index that the server cannot rebuild.
   package var hasRebuild: Bool = true
   /// The tested objects that the index should have, and those of them that a search does not find.
   package var expected: Int = 0
@@ -19,6 +19,10 @@ package struct IndexReading: Equatable, Sendable {
   package var untested: Int = 0
   /// The length of one vector; it is not saved.
   package var dimensions: Int = 0
+  /// How many more objects a filter counts than are stored; negative for fewer.
+  package var filterSurplus: Int = 0
+  /// Where the next test goes on, if this one ran out of time.
+  var checkpoint: SliceTest.Checkpoint?
 
   package var isGap: Bool { result == .failed }
 
@@ -28,8 +32,8 @@ package struct IndexReading: Equatable, Sendable {
 
   /// Whether it is about the other index, or stands for it.
   func covers(_ other: IndexReading) -> Bool {
-    ["", other.collection].contains(collection) && [nil, other.tenant].contains(tenant)
-      && [nil, other.vector].contains(vector)
+    guard collection.isEmpty || collection == other.collection else { return false }
+    return (tenant ?? other.tenant) == other.tenant && (vector ?? other.vector) == other.vector
   }
 
   /// The collection with its tenant and vector, for messages.
@@ -47,6 +51,12 @@ package struct IndexReading: Equatable, Sendable {
       let share: String = "\(untested > 0 ? "at least " : "")\(Phrase.number(missing)) of \(all)"
       return "search misses \(share) objects of \(name); none is lost"
     }
+    if filterSurplus != 0 {
+      let difference: String = filterSurplus > 0 ? "more" : "fewer"
+      return
+        "a filter counts \(Phrase.number(abs(filterSurplus))) \(difference) objects of \(name) "
+        + "than are stored"
+    }
     let extent: String =
       expected > 0 && untested > 0 ? "tested for \(tested) of \(all) objects" : "not tested"
     return "the vector index of \(name) was \(extent): \(reason.rawValue)"
@@ -60,11 +70,21 @@ package struct IndexReading: Equatable, Sendable {
     members["found"] = caveat == nil ? .number(Double(expected - missing)) : nil
     members["untested"] = untested > 0 ? .number(Double(untested)) : nil
     members["rebuild"] = hasRebuild ? nil : .bool(false)
+    members["filterSurplus"] = filterSurplus == 0 ? nil : .number(Double(filterSurplus))
+    if let checkpoint {
+      members["lastSlice"] = .string(checkpoint.last.prefix)
+      members["covered"] = .number(Double(checkpoint.covered))
+      members["withoutVector"] = .number(Double(checkpoint.withoutVector))
+      members["total"] = .number(Double(checkpoint.total))
+    }
     return .object(members)
   }
 }
 
 extension IndexReading {
+  /// A result that stands for all indexes.
+  package init(ofAll result: TestResult) { self.init(collection: "", result: result) }
+
   /// Reads a saved reading; nil without a valid name of a collection.
   init?(_ value: JSONValue) {
     guard let name = value["collection"]?.string, name.isEmpty || NodeQuery.isPlain(name) else {
@@ -75,6 +95,12 @@ extension IndexReading {
       collection: name, tenant: value["tenant"]?.string, vector: value["vector"]?.string,
       result: .passed, hasRebuild: value["rebuild"]?.bool ?? true, expected: count("expected"),
       untested: count("untested"))
+    filterSurplus = Int(Int32(clamping: value["filterSurplus"]?.integer ?? 0))
+    if let prefix = value["lastSlice"]?.string, ReplicaDifference.isID(prefix) {
+      checkpoint = SliceTest.Checkpoint(
+        last: IDSlice(prefix: prefix), covered: count("covered"),
+        withoutVector: count("withoutVector"), total: count("total"))
+    }
     guard value["found"] == nil || count("found") < expected else { return }
     var caveat: String? = value["caveat"]?.string
     // Older releases saved the gaps of these kinds with a doubt that has proved groundless.

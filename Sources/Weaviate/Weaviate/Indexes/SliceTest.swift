@@ -1,202 +1,236 @@
 import Essentials
-import JSON
 import Platform
 
-/// Tests one vector index in slices: the objects whose ids begin alike.
+/// Tests one vector index in slices of ids.
 ///
 /// A filtered search skips what is not indexed, so it finds fewer objects than the filter alone
 /// counts. A slice that differs is divided until its ids can be listed, and the missing ones read.
+/// The test passes only if the slices add up to all objects.
 final class SliceTest {
   private typealias Unknown = TestResult.Reason
+
+  /// How far a test has come without finding a gap, for the next one to go on.
+  struct Checkpoint: Equatable, Sendable {
+    var last: IDSlice
+    /// The objects in all slices up to that one, and those of them without a vector.
+    var covered: Int
+    var withoutVector: Int
+    /// The plain count when the test began.
+    var total: Int
+  }
 
   /// An object from before the test that has a vector, and that a search did not find.
   private struct Suspect {
     var id: String
-    var slice: String
+    var slice: IDSlice
     /// Whether a write of it cannot be under way any more.
     var isOld: Bool
   }
 
-  private let node: NodeReader
+  private let queries: IndexQueries
   private let settings: IndexSettings
+  private let resumed: Checkpoint?
   private let startMilliseconds = Int(Date().timeIntervalSince1970 * 1000)
   private var reading: IndexReading
-  /// The object near which all searches look.
-  private var probe: String = ""
+  private var search: String = ""
+  private var total: Int
+  private var covered: Int
+  private var withoutVector: Int
   private var suspects: [Suspect] = []
   /// The objects that search misses in slices which were not divided.
   private var counted: Int = 0
-  private var withoutVector: Int = 0
+  /// Whether the parts of a slice did not add up to it.
+  private var hasRemainder: Bool = false
 
+  /// A filter costs by the ids that it matches, so slices are planned to be no larger.
+  private static let plannedSlice = 5_000
   /// The default of `flatSearchCutoff`; it also bounds the server's memory for one search.
   private static let maxSlice = 40_000
-  private static let maxListed = 100
+  /// If so many ids in a row share so many more digits, their slice may exceed `maxSlice`.
+  private static let denseSample = (ids: 8, digits: 3)
   /// After so many suspects, and no object without a vector, further differences are only counted.
   private static let enoughSuspects = 10
   private static let longestWriteMilliseconds = 60_000
-  private static let idLength = 36
-  private static let hyphenOffsets: Set<Int> = [8, 13, 18, 23]
 
-  init(_ node: NodeReader, _ settings: IndexSettings, of collection: String, tenant: String?) {
-    (self.node, self.settings) = (node, settings)
-    reading = IndexReading(
-      collection: collection, tenant: tenant, vector: settings.vector, result: .passed,
-      hasRebuild: settings.type == "hnsw")
+  init(
+    _ node: NodeReader, _ settings: IndexSettings, of index: IndexReading,
+    from checkpoint: Checkpoint? = nil
+  ) {
+    queries = IndexQueries(node: node, index: index)
+    self.settings = settings
+    resumed = checkpoint
+    reading = index
+    reading.checkpoint = checkpoint
+    total = checkpoint?.total ?? 0
+    covered = checkpoint?.covered ?? 0
+    withoutVector = checkpoint?.withoutVector ?? 0
   }
 
   func run() -> IndexReading {
-    var stored = 0
     do throws(Unknown) {
-      stored = try count("")
-      guard stored > 0, try findProbe() else { return reading }
-      try test("", stored: stored)
-      try confirmRecentSuspects(stored: stored)
+      try testIndex()
+      reading.result = .passed
     } catch {
       reading.result = .unknown(error)
-      reading.untested = max(0, stored - reading.expected - withoutVector)
+      reading.untested = max(0, total - covered)
       suspects.removeAll { !$0.isOld }
     }
-    guard !suspects.isEmpty else { return reading }
-    reading.missing = suspects.count + counted
-    // No server has shown how exact a search of several vectors for each object is.
-    let isProven: Bool = !settings.has("multivector") || reading.missing == reading.expected
-    reading.result = isProven ? .failed : .unknown(.unsupported)
+    if !suspects.isEmpty {
+      reading.result = .failed
+      reading.missing = suspects.count + counted
+    }
+    reading.expected = max(reading.missing, covered - withoutVector)
+    if reading.result != .unknown(.tooSlow) { reading.checkpoint = nil }
     return reading
   }
 
-  private func test(_ slice: String, stored: Int) throws(Unknown) {
-    guard stored > 0 else { return }
+  private func testIndex() throws(Unknown) {
+    total = try queries.total()
+    guard let probe = try queries.firstObjectWithVector() else { return }
+    reading.dimensions = probe.vector.count
+    search = queries.search(near: probe)
+    switch settings.kind.test {
+    case .noTest: throw .unprovenKind
+    case .anyResult: try testWhetherEmpty(probe)
+    case .slices:
+      try walk(.all)
+      try confirmRecentSuspects()
+      if suspects.isEmpty { try requireAllCovered() }
+    }
+  }
+
+  private func testWhetherEmpty(_ probe: IndexQueries.Object) throws(Unknown) {
+    guard try !queries.hasResult(search) else { throw .unprovenKind }
+    Poller.sleep(seconds: 0.5)
+    guard try !queries.isIndexing(), try queries.total() == total else { throw .queued }
+    guard try !queries.hasResult(search) else { throw .unprovenKind }
+    suspects = [Suspect(id: probe.id, slice: .all, isOld: true)]
+    covered = total
+    counted = max(0, total - 1)
+  }
+
+  // MARK: Slices
+
+  /// Tests a slice of unknown size; one that may be large is divided without being counted.
+  private func walk(_ slice: IDSlice) throws(Unknown) {
+    if let last = resumed?.last, slice.isDone(after: last) { return }
+    let isBegun: Bool = resumed.map { slice.encloses($0.last) } ?? false
+    if !isBegun, try !mayBeLarge(slice) { return try test(slice, stored: queries.count(in: slice)) }
+    for part in slice.parts { try walk(part) }
+  }
+
+  private func mayBeLarge(_ slice: IDSlice) throws(Unknown) -> Bool {
+    guard !slice.hasMixedCase else { return false }
+    if slice.share(of: total) > Self.plannedSlice { return true }
+    guard total - covered >= Self.maxSlice else { return false }
+    // Ids that count up, or begin with a time, all lie in a few slices.
+    let sample = try queries.objects(after: slice.cursor, limit: Self.denseSample.ids)
+    guard sample.count == Self.denseSample.ids else { return false }
+    let start: Substring = sample[0].id.prefix(slice.prefix.count + Self.denseSample.digits)
+    return start.hasPrefix(slice.prefix.lowercased())
+      && sample.allSatisfy { $0.id.hasPrefix(start) }
+  }
+
+  private func test(_ slice: IDSlice, stored: Int) throws(Unknown) {
+    guard stored > 0 else { return finish(slice, stored: 0) }
     guard stored < Self.maxSlice else { return try divide(slice, stored: stored) }
-    let found: Int = try count(slice, searching: stored)
+    let found: Int = try queries.count(in: slice, foundBy: search, limit: stored)
     // A new object would stand in for a missing one, so the count must not have changed.
-    let after: Int = try count(slice)
-    if found == stored, after == stored { return reading.expected += stored }
+    let after: Int = try queries.count(in: slice)
+    if found == stored, after == stored { return finish(slice, stored: stored) }
     guard max(stored, after) < settings.exactBelow else { return try divide(slice, stored: after) }
     if suspects.count >= Self.enoughSuspects, withoutVector == 0, after == stored {
-      reading.expected += stored
       counted += max(0, stored - found)
-    } else if after < Self.maxListed, let ids = try unfoundIDs(in: slice) {
-      try examine(ids, in: slice, stored: after)
+    } else if after < queries.maxListed, let ids = try queries.ids(in: slice, missedBy: search) {
+      try examine(ids, in: slice)
     } else {
-      try divide(slice, stored: after)
+      return try divide(slice, stored: after)
     }
+    finish(slice, stored: after)
   }
 
-  private func divide(_ slice: String, stored: Int) throws(Unknown) {
-    guard slice.count < Self.idLength else { throw .unsupported }
-    let start: String = Self.hyphenOffsets.contains(slice.count) ? slice + "-" : slice
-    var covered = 0
-    for digit in "0123456789abcdef" {
-      let part: Int = try count("\(start)\(digit)")
-      covered += part
-      // The parts add up to the whole, apart from writes, unless the server misreads the filter.
-      guard covered <= 2 * stored + Self.maxListed else { throw .unsupported }
-      try test("\(start)\(digit)", stored: part)
-    }
-    guard covered >= stored / 2 else { throw .unsupported }
+  private func finish(_ slice: IDSlice, stored: Int) {
+    covered += stored
+    guard suspects.isEmpty, !hasRemainder else { return }
+    reading.checkpoint = Checkpoint(
+      last: slice, covered: covered, withoutVector: withoutVector, total: resumed?.total ?? total)
   }
+
+  private func divide(_ slice: IDSlice, stored: Int) throws(Unknown) {
+    guard !slice.parts.isEmpty else { throw .unsupported }
+    var sum = 0
+    for part in slice.parts where !part.endsInCapital || sum != stored {
+      let count: Int = try queries.count(in: part)
+      sum += count
+      // No writer explains this much, so the server misreads the filter.
+      guard sum <= 2 * stored + queries.maxListed else { throw .unsupported }
+      try test(part, stored: count)
+    }
+    if sum != stored, try queries.count(in: slice) == stored { hasRemainder = true }
+  }
+
+  // MARK: The sum
+
+  /// Fails unless the slices add up to the plain count, or else to the objects that are listed.
+  private func requireAllCovered() throws(Unknown) {
+    let totals: [Int] = [resumed?.total ?? total, total, try queries.total()].sorted()
+    if !hasRemainder, (totals[0]...totals[2]).contains(covered) { return }
+    let mayList: Bool = total < Self.maxSlice || queries.node.secondsLeft.isInfinite
+    guard totals[0] == totals[2], mayList else { throw .incomplete }
+    let listed: Int = try countUnchangedObjects()
+    if listed == covered { return }
+    // Objects that came and went between two reports leave no trace in the listing.
+    guard resumed == nil, try queries.total() == total else { throw .incomplete }
+    reading.filterSurplus = covered - listed
+    throw .miscounted
+  }
+
+  /// Counts by listing; it fails if somebody has written since the test began.
+  private func countUnchangedObjects() throws(Unknown) -> Int {
+    var count = 0
+    var page = try queries.objects(after: "", limit: queries.maxListed)
+    while let last = page.last {
+      guard page.allSatisfy({ $0.written < startMilliseconds }) else { throw .incomplete }
+      count += page.count
+      page = try queries.objects(after: last.id, limit: queries.maxListed)
+    }
+    return count
+  }
+
+  // MARK: Missing objects
 
   /// Reads the objects that a search did not find.
-  private func examine(_ ids: [String], in slice: String, stored: Int) throws(Unknown) {
-    var (found, vectorless) = ([Suspect](), 0)
+  private func examine(_ ids: [String], in slice: IDSlice) throws(Unknown) {
+    var found: [Suspect] = []
+    var vectorless = 0
     for id in ids {
-      let object = try node.get("/v1/objects/\(reading.collection)/\(id)?\(objectQuery)")
-      let written: Int = object["lastUpdateTimeUnix"]?.integer ?? 0
-      if dimensions(of: object) == 0 {
+      let object = try queries.object(id)
+      if object.vector.isEmpty {
         vectorless += 1
-      } else if written < startMilliseconds {
-        let isOld: Bool = written < startMilliseconds - Self.longestWriteMilliseconds
+      } else if object.written < startMilliseconds {
+        let isOld: Bool = object.written < startMilliseconds - Self.longestWriteMilliseconds
         found.append(Suspect(id: id, slice: slice, isOld: isOld))
       }
     }
-    if !found.isEmpty, try isIndexing() { throw .queued }
+    if !found.isEmpty, try queries.isIndexing() { throw .queued }
     suspects += try stillMissing(found)
     withoutVector += vectorless
-    reading.expected += max(found.count, stored - vectorless)
   }
 
   /// A batch stores its objects before it indexes them, so recent ones count only if nothing moves.
-  private func confirmRecentSuspects(stored: Int) throws(Unknown) {
+  private func confirmRecentSuspects() throws(Unknown) {
     guard !suspects.isEmpty, !suspects.contains(where: \.isOld) else { return }
     Poller.sleep(seconds: 0.5)
     let lasting: [Suspect] = try stillMissing(suspects)
     if lasting.isEmpty, counted == 0 { return suspects = [] }
-    guard lasting.count == suspects.count, try count("") == stored else { throw .queued }
+    guard lasting.count == suspects.count, try queries.total() == total else { throw .queued }
   }
 
   private func stillMissing(_ earlier: [Suspect]) throws(Unknown) -> [Suspect] {
     var ids: Set<String> = []
     for slice in Set(earlier.map(\.slice)) {
-      ids.formUnion(try unfoundIDs(in: slice) ?? earlier.map(\.id))
+      ids.formUnion(try queries.ids(in: slice, missedBy: search) ?? earlier.map(\.id))
     }
     return earlier.filter { ids.contains($0.id) }
-  }
-
-  // MARK: Requests
-
-  private var objectQuery: String {
-    "include=vector" + (reading.tenant.map { "&tenant=\($0)" } ?? "")
-  }
-
-  private func dimensions(of object: JSONValue) -> Int {
-    (reading.vector.map { object["vectors"]?[$0] } ?? object["vector"])?.elements.count ?? 0
-  }
-
-  /// Looks for the first object that has the vector; false if there is none.
-  private func findProbe() throws(Unknown) -> Bool {
-    while reading.dimensions == 0 {
-      let limit: Int = probe.isEmpty ? 1 : Self.maxListed
-      let page = try node.get(
-        "/v1/objects?class=\(reading.collection)&limit=\(limit)&after=\(probe)&\(objectQuery)")
-      guard ReplicaDifference.versions(in: page, after: probe) != nil else { throw .noAnswer }
-      let objects: [JSONValue] = page["objects"]?.elements ?? []
-      guard let next = objects.first(where: { dimensions(of: $0) > 0 }) ?? objects.last else {
-        return false
-      }
-      (probe, reading.dimensions) = (next["id"]?.string ?? "", dimensions(of: next))
-    }
-    return true
-  }
-
-  private func isIndexing() throws(Unknown) -> Bool {
-    NodeStatus.all(in: try node.get("/v1/nodes/\(reading.collection)?output=verbose"))
-      .flatMap { $0.shards ?? [] }.contains { reading.isAbout($0) && $0.isIndexing }
-  }
-
-  private var search: String {
-    let target: String = reading.vector.map { #",targetVectors:["\#($0)"]"# } ?? ""
-    return #"nearObject:{id:"\#(probe)"\#(target)},"#
-  }
-
-  /// The objects of a slice; with a limit, those that a search finds.
-  private func count(_ slice: String, searching limit: Int? = nil) throws(Unknown) -> Int {
-    let arguments: String = limit.map { "\(search)objectLimit:\($0)," } ?? ""
-    let row: JSONValue? = try rows("Aggregate", arguments, slice, "meta{count}").first
-    guard let count = row?["meta"]?["count"]?.integer, (0..<1 << 40).contains(count) else {
-      throw .noAnswer
-    }
-    return count
-  }
-
-  /// The ids that the filter lists and a search does not; nil if the slice has outgrown a list.
-  private func unfoundIDs(in slice: String) throws(Unknown) -> [String]? {
-    func ids(_ arguments: String) throws(Unknown) -> [String] {
-      try rows("Get", "\(arguments)limit:\(Self.maxListed),", slice, "_additional{id}")
-        .compactMap { $0["_additional"]?["id"]?.string }.filter(ReplicaDifference.isID)
-    }
-    let (stored, found) = (try ids(""), try ids(search))
-    guard max(stored.count, found.count) < Self.maxListed else { return nil }
-    return Set(stored).subtracting(found).sorted()
-  }
-
-  private func rows(_ verb: String, _ arguments: String, _ slice: String, _ fields: String)
-    throws(Unknown) -> [JSONValue]
-  {
-    let tenant: String = reading.tenant.map { #"tenant:"\#($0)","# } ?? ""
-    let all: String = tenant + arguments + HTTPRequest.filter(idPrefix: slice)
-    let query = "{\(verb){\(reading.collection)(\(all)){\(fields)}}}"
-    let rows = try node.get("/v1/graphql", graphQL: query)["data"]?[verb]?[reading.collection]
-    guard let rows, rows.isArray else { throw .noAnswer }
-    return rows.elements
   }
 }

@@ -9,6 +9,7 @@ package struct StartLog {
   private static let cleanEnd = "closing raft-rpc server"
   private static let recoveries: [String] = [
     "write-ahead-log ended abruptly", "WAL file truncated",
+    "skipping node with invalid doc mapping data",
   ]
 
   package init(_ bytes: [UInt8]) { self.bytes = bytes }

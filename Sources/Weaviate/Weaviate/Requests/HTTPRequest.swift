@@ -19,6 +19,8 @@ package struct HTTPRequest: Equatable, Sendable {
   /// The timeout in seconds.
   package var timeout: Double
   package var maxResponseBytes: Int
+  /// Whether only a test sends it, so that its refusal says nothing about the requests of clients.
+  var isOfDataTest: Bool = false
 
   package init(
     _ method: Method = .get, _ url: String, headers: [String] = [], bearer: String? = nil,

@@ -15,6 +15,10 @@ package struct NodeQuery: Sendable {
   package var acceptedKeys: [NodeEndpoint: String] = [:]
   /// The services whose vector indexes are tested.
   package var indexTestServices: Set<String> = []
+  /// By service, what is known before that test.
+  package var indexHistories: [String: IndexTest.History] = [:]
+  /// The lowest QUERY_MAXIMUM_RESULTS of the nodes.
+  package var maxResults: Int = NodeReader.maxResults(setting: nil)
   /// The seconds for those tests; nil for one timeout.
   package var indexTestSeconds: Double?
   /// The seconds for comparing the objects of replicas; nil for a part of the timeout.
@@ -32,6 +36,8 @@ package struct NodeQuery: Sendable {
   private let transport: any NodeTransport
   /// The maximum number of collections that are queried individually.
   private static let maxCollections = 60
+  /// Above this size, a count with a filter takes a busy node several seconds.
+  private static let maxFilteredCount = 50_000
 
   package init(_ endpoints: [NodeEndpoint], transport: any NodeTransport, bearer: String? = nil) {
     self.endpoints = endpoints
@@ -76,8 +82,9 @@ package struct NodeQuery: Sendable {
     outcome.responses += completed.map(\.saved)
     outcome.keyless = Set(alive.filter { bearer != nil && keys[$0] == .some(nil) })
     let details = details(completed, &outcome.notes)
-    let detailed = send(
+    let surveyed = send(
       details.map { Exchange($0.endpoint, $0.request, bearer: keys[$0.endpoint] ?? nil) })
+    let detailed: [Exchange] = withOwnCounts(surveyed, general: completed)
     outcome.responses += (detailed + send(detailed.compactMap(Self.readAfterCount))).map(\.saved)
     let recounted = recounts(of: detailed, schemas: completed)
     outcome.responses += recounted
@@ -87,24 +94,44 @@ package struct NodeQuery: Sendable {
     let tested = ready.filter { $0.saved.status == 200 }.map(\.endpoint).filter {
       indexTestServices.contains($0.service) && !silent.contains($0)
     }
+    let isDenied: Bool = completed.contains(where: \.response.isDenied)
+    outcome.responses += indexTests(of: tested, after: outcome.responses, keys, isDenied: isDenied)
+    return outcome
+  }
+
+  private func indexTests(
+    of nodes: [NodeEndpoint], after responses: [SavedResponse], _ keys: [NodeEndpoint: String?],
+    isDenied: Bool
+  ) -> [SavedResponse] {
+    guard !nodes.isEmpty else { return [] }
+    let cluster = ClusterView(expected: [], responses: responses)
+    // A read would wait for replicas that do not exist, and their nodes would log that.
+    guard !cluster.isSplit else { return [] }
     let deadline: ContinuousClock.Instant = .now + .seconds(indexTestSeconds ?? timeout)
-    for (number, node) in tested.enumerated() {
+    return nodes.enumerated().map { number, node in
       progress("testing the vector indexes of \(node.service)")
-      let share: Double = (deadline - .now) / .seconds(tested.count - number)
-      var readings: [IndexReading] = IndexTest(reader(of: node, keys, seconds: share)).run()
+      let share: Double = (deadline - .now) / .seconds(nodes.count - number)
+      var test = IndexTest(
+        reader(of: node, keys, seconds: share), after: indexHistories[node.service])
+      if let view = cluster.view(ofService: node.service) {
+        test.mayQuery = LoadedShards(view).include
+      }
+      var readings: [IndexReading] = test.run()
       // A key without any role gets an empty schema.
-      if readings.isEmpty, completed.contains(where: \.response.isDenied) {
+      if readings.isEmpty, isDenied {
         readings = [IndexReading(collection: "", result: .unknown(.hidden))]
       }
-      outcome.responses.append(result(.indexTest, ["indexes": .array(readings.map(\.json))], node))
+      return result(.indexTest, ["indexes": .array(readings.map(\.json))], node)
     }
-    return outcome
   }
 
   private func reader(of node: NodeEndpoint, _ keys: [NodeEndpoint: String?], seconds: Double)
     -> NodeReader
   {
-    NodeReader(base: node.base, bearer: keys[node] ?? nil, transport: transport, seconds: seconds)
+    var reader = NodeReader(
+      base: node.base, bearer: keys[node] ?? nil, transport: transport, seconds: seconds)
+    reader.maxResults = maxResults
+    return reader
   }
 
   /// The result of a test, in the form in which responses are saved.
@@ -129,7 +156,8 @@ package struct NodeQuery: Sendable {
       progress("comparing the replicas of \(name)")
       let count: Int? = try? ReplicaDifference.compare { after in
         try readers.map { node in
-          let page: JSONValue = try node.get("/v1/objects?class=\(name)&limit=200&after=\(after)")
+          let page: JSONValue = try node.get(
+            "/v1/objects?class=\(name)&limit=\(min(200, maxResults))&after=\(after)")
           guard let versions = ReplicaDifference.versions(in: page, after: after) else {
             throw TestResult.Reason.noAnswer
           }
@@ -261,6 +289,7 @@ package struct NodeQuery: Sendable {
       collections = Array(collections.prefix(Self.maxCollections))
     }
     let alive = endpoints.filter { endpoint in completed.contains { $0.endpoint == endpoint } }
+    let isIntact: Bool = ClusterIntactCheck(view).objection == nil && alive == endpoints
     var result: [(NodeEndpoint, SavedResponse.APIRequest)] = []
     for (index, endpoint) in alive.enumerated() {
       let node = view.view(ofService: endpoint.service)
@@ -276,8 +305,9 @@ package struct NodeQuery: Sendable {
         if collection.hasTenants {
           if index == 0 { result.append((endpoint, .tenants(collection.name))) }
         } else {
-          let isLocal = node?.countsLocally ?? true
-          result.append((endpoint, isLocal ? .count(collection.name) : .ownCount(collection.name)))
+          // From 1.37 on, a plain count would wait for the replicas that are out of reach.
+          let isPlain: Bool = isIntact || node?.countsLocally != false
+          result.append((endpoint, isPlain ? .count(collection.name) : .ownCount(collection.name)))
           result.append((endpoint, .shards(collection.name)))
           if loads { result.append((endpoint, .nodesOf(collection.name))) }
         }
@@ -285,6 +315,28 @@ package struct NodeQuery: Sendable {
       }
       if index == 0, hasReplicationAPI { result.append((endpoint, .operations)) }
     }
+    return result
+  }
+
+  /// Replaces the plain counts that cover all replicas by each node's own count.
+  ///
+  /// That reads every id, so a large collection gets it only if the files of its replicas differ.
+  private mutating func withOwnCounts(_ surveyed: [Exchange], general: [Exchange]) -> [Exchange] {
+    let versions: [Exchange] = general.filter { $0.request == .meta }
+    let cluster = ClusterView(expected: [], responses: (versions + surveyed).map(\.saved))
+    var own: [(index: Int, exchange: Exchange)] = []
+    for (index, item) in surveyed.enumerated() where item.response.status != 0 {
+      guard case .count(let name) = item.request,
+        cluster.view(ofService: item.endpoint.service)?.countsLocally == false
+      else { continue }
+      let size: Int = cluster.views.compactMap { $0.counts[name] }.max() ?? 0
+      guard size <= Self.maxFilteredCount || cluster.mayHaveUnevenReplicas(of: name) else {
+        continue
+      }
+      own.append((index, Exchange(item.endpoint, .ownCount(name), bearer: item.bearer)))
+    }
+    var result: [Exchange] = surveyed
+    for (index, item) in zip(own.map(\.index), send(own.map(\.exchange))) { result[index] = item }
     return result
   }
 

@@ -9,8 +9,17 @@ package struct NodeReader {
   private let start = ContinuousClock.now
   /// Tells that a signal has come, which ends the test as its time does.
   package var isInterrupted: () -> Bool = { false }
+  /// The node's QUERY_MAXIMUM_RESULTS; it refuses a higher limit, and logs that as an error.
+  package var maxResults: Int = NodeReader.maxResults(setting: nil)
 
   private static let maxResponseSeconds = 300.0
+  private static let overtimeSeconds = 15.0
+
+  /// The limit that a value of QUERY_MAXIMUM_RESULTS stands for.
+  package static func maxResults(setting: String?) -> Int {
+    guard let limit = setting.flatMap({ Int($0) }), limit > 0 else { return 10_000 }
+    return limit
+  }
 
   /// `seconds` is the time for all requests, and may be infinite.
   package init(base: String, bearer: String?, transport: any NodeTransport, seconds: Double) {
@@ -23,12 +32,14 @@ package struct NodeReader {
   func get(_ path: String, graphQL: String? = nil) throws(TestResult.Reason) -> JSONValue {
     guard secondsLeft > 0 else { throw .tooSlow }
     // A server logs an error if its client hangs up, so the last request may outlast the test.
-    let request = HTTPRequest(
+    var request = HTTPRequest(
       graphQL == nil ? .get : .post, base + path, bearer: bearer,
       body: graphQL.map(HTTPRequest.graphQLBody),
-      timeout: min(secondsLeft + 5, Self.maxResponseSeconds))
+      timeout: min(secondsLeft + Self.overtimeSeconds, Self.maxResponseSeconds))
+    request.isOfDataTest = true
     let response: HTTPResponse = transport.response(to: request)
     if response.status == 404, path.hasPrefix("/v1/objects/") { return .null }
+    if !response.isSuccess, response.message.contains("api is disabled") { throw .graphQLOff }
     guard response.status == 200, let value = JSONValue(response.body, leavingOut: ["properties"])
     else {
       throw response.isDenied ? .hidden : response.failure == .timedOut ? .tooSlow : .noAnswer

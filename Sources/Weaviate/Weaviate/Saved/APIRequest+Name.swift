@@ -21,6 +21,7 @@ extension SavedResponse.APIRequest {
     case .equalObjects(let collection): "equal-objects-\(collection)"
     case .repair: "repair"
     case .damage: "known-damage"
+    case .oldData: "old-data"
     case .indexTest: "index-test"
     case .firstObject(let collection): "first-object-\(collection)"
     case .tenants(let collection): "tenants-\(collection)"
@@ -31,7 +32,7 @@ extension SavedResponse.APIRequest {
   init?(name: String) {
     let fixed: [Self] = [
       .ready, .live, .meta, .nodes, .nodesVerbose, .statistics, .schema, .schemaLocal, .operations,
-      .shardingState(""), .repair, .damage, .indexTest,
+      .shardingState(""), .repair, .damage, .oldData, .indexTest,
     ]
     // `count-own-` comes before its own prefix, `count-`.
     let prefixes: KeyValuePairs<String, (String) -> Self> = [

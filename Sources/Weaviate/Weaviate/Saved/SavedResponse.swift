@@ -33,6 +33,8 @@ package struct SavedResponse: Sendable {
     case repair
     /// The `KnownDamage` of a node; it is read from the state folder, and never sent.
     case damage
+    /// The mark of the data that a repair has set aside; it is read from the volume, and never sent.
+    case oldData
   }
 
   /// The service whose API responded.
@@ -53,7 +55,7 @@ extension SavedResponse {
   }
 
   /// Whether this program has written it, and no node.
-  package var isRecord: Bool { request == .repair || request == .damage }
+  package var isRecord: Bool { [.repair, .damage, .oldData].contains(request) }
 
   /// Combines the files of an API folder: `<service>/<name>.json`, `.txt` and `.status`.
   ///

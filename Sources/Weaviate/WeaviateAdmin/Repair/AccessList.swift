@@ -81,6 +81,18 @@ struct AccessList: Equatable, Sendable {
     }
   }
 
+  /// Whether a permission of a role is for a collection, by its name or by a pattern short of all.
+  func role(_ role: String, mayName collection: String) -> Bool {
+    let permissions = roles.first { $0["name"]?.string == role }?["permissions"]?.elements ?? []
+    let scopes: [JSONValue] = permissions.flatMap(\.members.values)
+    return scopes.compactMap { $0["collection"]?.string?.lowercased() }.contains { pattern in
+      guard !NodeQuery.isPlain(pattern) else { return pattern == collection.lowercased() }
+      // A pattern is a regular expression, of which only the literal start is compared.
+      let start: Substring = pattern.prefix { $0.isAlphanumeric(or: "_") }
+      return pattern != "*" && (pattern.contains("|") || collection.lowercased().hasPrefix(start))
+    }
+  }
+
   /// The role here that allows exactly what one of another list did: itself, or its renamed copy.
   func equivalent(of role: String, in old: AccessList) -> String? {
     guard !Self.builtInRoles.contains(role) else { return role }

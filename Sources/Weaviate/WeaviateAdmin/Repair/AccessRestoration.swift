@@ -18,6 +18,11 @@ struct AccessRestoration {
   private(set) var requests: [[Request]] = []
   /// The aliases that lead to another collection than they did.
   private(set) var redirections: [String] = []
+  /// The roles that a user does not get, each with the reason.
+  private(set) var withheld: [String] = []
+  private(set) var needsNewKeys: Bool = false
+  /// The collections of the cluster that only share their name with one left in the old data.
+  var namesakes: [String] = []
 
   private let present: AccessList
   private let presentUsers: [AccessList.User]
@@ -47,8 +52,9 @@ struct AccessRestoration {
       }
     }
     for user in old.users {
-      let roles: [String] = user.assignedRoles.compactMap { present.equivalent(of: $0, in: old) }
-      if roles.count < user.assignedRoles.count { phrases.append(Self.lack(of: user.name)) }
+      let due: [String] = dueRoles(of: user, in: old)
+      let roles: [String] = due.compactMap { present.equivalent(of: $0, in: old) }
+      if roles.count < due.count { phrases.append(Self.lack(of: user.name)) }
       let current: AccessList.User? = presentUsers.first(where: user.sharesName)
       if isSame(user, of: service, as: current) {
         var lacking: [String] = roles.filter { current?.roles.contains($0) != true }
@@ -58,7 +64,7 @@ struct AccessRestoration {
             continue
           }
           lacking.removeAll { $0 == copy }
-          phrases.append(
+          withheld.append(
             "the user \(user.name) does not get \(copy), which only a merge may have given")
         }
         guard !lacking.isEmpty else { continue }
@@ -71,6 +77,20 @@ struct AccessRestoration {
           "the user \(user.name) of \(service) lacks roles, since another key has that name too")
       }
     }
+  }
+
+  /// The roles of a user without those that would open another collection than they did.
+  private mutating func dueRoles(of user: AccessList.User, in old: AccessList) -> [String] {
+    var due: [String] = []
+    for role in user.assignedRoles {
+      if let other = namesakes.first(where: { old.role(role, mayName: $0) }) {
+        withheld.append(
+          "the user \(user.name) is not given \(role), since \(other) is another collection now")
+      } else {
+        due.append(role)
+      }
+    }
+    return due
   }
 
   /// Whether the name stands for nobody else in the cluster.
@@ -103,6 +123,7 @@ struct AccessRestoration {
     let clash: String =
       isClash ? " (that of \(service); the name belongs to somebody else in the cluster)" : ""
     phrases.append("the user \(user.name) needs a new API key\(clash)")
+    needsNewKeys = true
     guard isFree else { return }
     var chain: [Request] = [Request(path: "users/db/\(name.percentEncoded)")]
     if !user.isActive { chain.append(Request(path: "users/db/\(name.percentEncoded)/deactivate")) }

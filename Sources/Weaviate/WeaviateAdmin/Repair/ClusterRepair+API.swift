@@ -29,6 +29,11 @@ extension ClusterRepair {
       next: "Put an administrator's key into WEAVIATE_API_KEY, or name its file with --key-file")
   }
 
+  /// The highest limit that all nodes accept.
+  var maxResults: Int {
+    nodes.map { NodeReader.maxResults(setting: $0.environment["QUERY_MAXIMUM_RESULTS"]) }.min() ?? 1
+  }
+
   /// The keys to try, the user's first.
   ///
   /// One that may not see the cluster goes last, since its lists would silently omit things.

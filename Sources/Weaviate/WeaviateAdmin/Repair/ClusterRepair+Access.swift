@@ -3,6 +3,15 @@ import Basics
 import JSON
 import Weaviate
 
+/// What the users of emptied nodes do not have in the cluster, each as a phrase.
+struct MissingAccess {
+  var lacking: [String]
+  var redirected: [String] = []
+  /// The roles that are rightly not given, and for which no client waits.
+  var withheld: [String] = []
+  var needsNewKeys: Bool = false
+}
+
 /// Carrying the users, roles and aliases of emptied nodes into the cluster.
 extension ClusterRepair {
   /// What a node lists; nil if it cannot answer now or hides its roles from the key.
@@ -79,31 +88,35 @@ extension ClusterRepair {
   }
 
   /// Prints the requests that restore users, and returns a phrase for all that the cluster lacks.
-  func missingAccess(_ journal: RepairJournal) throws -> (lacking: [String], redirected: [String]) {
+  func missingAccess(_ journal: RepairJournal) throws -> MissingAccess {
     let unread: [String] = nodes.filter {
       $0.storesAccess && journal.aside.contains($0.service)
         && journal.inventory.access[$0.service] == nil
     }.map { "the users of \($0.service) could not be listed, and may have lost access" }
     let lists = oldAccess(journal)
-    guard !lists.isEmpty else { return (unread, []) }
+    guard !lists.isEmpty else { return MissingAccess(lacking: unread) }
     let present = try access(of: nodes[0]) ?? AccessList(.null)
     let kept: [AccessList] = nodes.services.filter { !journal.aside.contains($0) }
       .compactMap { journal.inventory.access[$0] }
     var restoration = AccessRestoration(
       present: present, kept: (journal.isOpen ? kept + [present] : kept).flatMap(\.users),
       nodes: nodes)
+    restoration.namesakes = try collections(on: nodes[0]).map(\.name).filter(journal.isLeft)
     for (service, old) in lists {
       restoration.add(old, of: service, mayBeMerged: !journal.wereAllApart)
     }
     if !restoration.requests.isEmpty {
       let owner: String = nodes[0].rootUsers.first ?? "an administrator"
       host.log("to restore the users, first set WEAVIATE_API_KEY to the key of \(owner).")
-      host.log("each new user is answered with its key:")
+      host.log(
+        "each new user is answered with its key, which its clients need instead of the old one:")
     }
     for chain in restoration.requests.distinct() {
       host.log("  " + chain.map(shellLine).joined(separator: " && "))
     }
-    return ((unread + restoration.phrases).distinct(), restoration.redirections)
+    return MissingAccess(
+      lacking: (unread + restoration.phrases).distinct(), redirected: restoration.redirections,
+      withheld: restoration.withheld.distinct(), needsNewKeys: restoration.needsNewKeys)
   }
 
   private func shellLine(_ request: AccessRestoration.Request) -> String {

@@ -9,10 +9,20 @@ struct DataCheck {
   var results: [String: TestResult] = [:]
   /// The questions that no test can answer, each as a phrase.
   var unseen: Set<String> = []
+  /// The partitions whose idle replicas list the same objects, and count them differently.
+  var miscounts: [String: Miscount] = [:]
   /// The objects of each collection without tenants.
   var counts: [String: Int] = [:]
   /// The way on for each problem that a report does not show.
   var next: [String: String] = [:]
+}
+
+/// The counts of a filter that differ between replicas.
+struct Miscount {
+  var phrase: String
+  var collection: CollectionSchema
+  /// The node whose count is farthest from the objects that are listed.
+  var node: RepairNode
 }
 
 /// The checks that take too long for a report: every tenant, and every id and version.
@@ -46,7 +56,7 @@ extension ClusterRepair {
       let samples = JSONValue(page.body, leavingOut: ["properties"])?["objects"]?.elements ?? []
       guard !node.isOn("DISABLE_GRAPHQL") else {
         check.results["the count of \(node.service), which has DISABLE_GRAPHQL,"] = .unknown(
-          .unsupported)
+          .graphQLOff)
         continue
       }
       guard let count = try count(partition, on: node) else {
@@ -71,10 +81,33 @@ extension ClusterRepair {
       // A node that has just started can refuse a listing.
       return Pending(reason)
     }
-    if Set(counts).count > 1 {
-      let numbers: String = counts.map(String.init).joined(separator: ", ")
-      check.unseen.insert("why a filter counts \(numbers) objects of \(partition.displayName)")
+    if counts.count == nodes.count, Set(counts).count > 1 {
+      check.miscounts[partition.displayName] = try miscount(of: partition, in: collection, counts)
     }
     return nil
+  }
+
+  /// Counts again; beside a writer, equal replicas pass through a common number.
+  private func miscount(
+    of partition: CopyPartition, in collection: CollectionSchema, _ first: [Int]
+  )
+    throws -> Miscount?
+  {
+    var seen: [[Int]] = first.map { [$0] }
+    for _ in 0..<3 {
+      host.pause(1)
+      for (index, node) in nodes.enumerated() {
+        if let count = try count(partition, on: node) { seen[index].append(count) }
+      }
+      let highestLow: Int = seen.compactMap { $0.min() }.max() ?? 0
+      if seen.allSatisfy({ $0.max() ?? 0 >= highestLow }) { return nil }
+    }
+    let listed: Int = try forEachDifference(in: partition) { _ in }
+    let counts: [Int] = seen.compactMap(\.last)
+    let farthest = zip(nodes, counts).max { abs($0.1 - listed) < abs($1.1 - listed) }
+    let numbers: String = zip(nodes, counts).map { "\($0.service) \($1)" }.joined(separator: ", ")
+    return Miscount(
+      phrase: "a filter miscounts the \(listed) objects of \(partition.displayName) (\(numbers))",
+      collection: collection, node: farthest?.0 ?? nodes[0])
   }
 }

@@ -32,12 +32,17 @@ extension ClusterRepair {
     return found.filter(\.isCertain).map(\.sentence)
   }
 
-  /// A sentence for each folder of old data that the journal does not account for.
-  func unaccountedOldData(_ journal: RepairJournal) -> [String] {
-    nodes.filter { node in
-      (journal.stage < .recovered || !journal.aside.contains(node.service))
+  /// The warning about old data for which neither a journal nor a mark accounts; nil without any.
+  func unaccountedOldData(_ journal: RepairJournal) throws -> String? {
+    let marked: Set<String> =
+      try journal.stage < .recovered ? [] : marks().services.union(journal.aside)
+    let unmarked: [RepairNode] = nodes.filter { node in
+      !marked.contains(node.service)
         && (try? exec(node, ["ls", "\(node.dataPath)/\(Self.asideFolder)"])) != nil
-    }.map { "no journal here says that \(Self.asideFolder) of \($0.service) was copied back" }
+    }
+    guard !unmarked.isEmpty else { return nil }
+    return RepairMark.warning(
+      aboutUnmarked: unmarked.services, among: nodes.services, recover: command("recover"))
   }
 
   /// Lists what repairs left in the volumes and this folder or switched on, and how to undo each.

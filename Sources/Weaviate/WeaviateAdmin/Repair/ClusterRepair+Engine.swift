@@ -48,10 +48,21 @@ extension ClusterRepair {
 
   // MARK: Containers
 
-  /// A minute for nodes to write their memory to disk, unless the compose file sets a time.
+  /// A minute for nodes to write their memory to disk, or the longer time of the compose file.
+  ///
+  /// It is always passed, since a container keeps the time with which it was created.
   func grace(_ nodes: [RepairNode]) -> [String] {
-    nodes.allSatisfy { config["services"]?[$0.service]?["stop_grace_period"] != nil }
-      ? [] : ["-t", "60"]
+    let written = nodes.compactMap { config["services"]?[$0.service]?["stop_grace_period"]?.string }
+    return ["-t", "\(written.map(Self.seconds).reduce(60, max))"]
+  }
+
+  /// The whole seconds of a duration as Compose prints it, such as `1m30s`.
+  private static func seconds(in duration: String) -> Int {
+    let factors: [Substring: Double] = ["h": 3600, "m": 60, "s": 1]
+    let parts = zip(duration.split(whereSeparator: \.isLetter), duration.split { !$0.isLetter })
+    let seconds: [Double] = parts.map { number, unit in (Double(number) ?? 0) * (factors[unit] ?? 0)
+    }
+    return Int(exactly: seconds.reduce(0, +).rounded(.up)) ?? 0
   }
 
   func stop(_ nodes: [RepairNode]) throws {
@@ -144,10 +155,18 @@ extension ClusterRepair {
   func script(
     _ text: String, on node: RepairNode, in folder: String = ".", reading lines: [String]
   ) throws -> [String] {
+    try withInputFile(lines.map { $0 + "\n" }.joined()) { file in
+      try script(text, on: node, in: folder, input: file)
+    }
+  }
+
+  /// Puts a text into a temporary file, for the standard input of a call.
+  @discardableResult
+  func withInputFile<Result>(_ text: String, _ work: (String) throws -> Result) throws -> Result {
     let file = ".logtriage-list.txt"
     defer { host.remove(file) }
-    try host.write(lines.map { $0 + "\n" }.joined(), to: file)
-    return try script(text, on: node, in: folder, input: file)
+    try host.write(text, to: file)
+    return try work(file)
   }
 
   /// Runs a script beside a node, in its data path or a folder below it, and returns its lines.

@@ -137,6 +137,7 @@ extension ClusterRepair {
   /// The shell command that ends an open repair by hand.
   func abandonment() throws -> String {
     let removal: String = Self.shellLine(["rm", "-f", journalPath])
-    return try [clientStart(), removal].compactMap { $0 }.joined(separator: " && ")
+    return try (markRemovals() + [clientStart(), removal].compactMap { $0 }).joined(
+      separator: " && ")
   }
 }

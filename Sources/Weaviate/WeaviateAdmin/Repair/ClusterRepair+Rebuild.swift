@@ -16,17 +16,18 @@ extension ClusterRepair {
   /// The seconds to wait for compression, which took five on real servers.
   private static let compressionSeconds = 60.0
 
-  /// Ends the gaps that these nodes show; in the `named` collections also where a gap is not proven.
+  /// Ends the gaps and doubts of these nodes; `named` collections are rebuilt whatever a test says.
   package func rebuildIndexes(through wanted: [RepairNode], named: [String]) throws {
     let found: [OpenIndex] = try testBeforeRebuild()
     let isResumed: Bool = try !journal().rebuilding.isEmpty
-    for phrase in found.phrases { host.log(phrase) }
+    for phrase in found.filter({ $0.reading.result != .passed }).phrases { host.log(phrase) }
     let plan = try rebuildPlan(for: found, through: wanted, named: named)
     if !isResumed, !plan.beyondRepair.isEmpty, plan.targets.isEmpty || !named.isEmpty {
       throw refusal(ofGaps: plan.beyondRepair)
     }
+    try noteRebuild(of: plan.heldElsewhere)
     guard isResumed || !plan.targets.isEmpty else {
-      return host.log("no vector index has a proven gap")
+      return try endWithoutRebuild(found, named: named)
     }
     // The earlier run may have left objects in the queue of an index that has no rebuild.
     let queued: [RepairNode] = isResumed ? (plan.refills + plan.beyondRepair).map(\.node) : []
@@ -63,7 +64,28 @@ extension ClusterRepair {
     let unmended: [OpenIndex] = open.filter { index in
       index.reading.isGap && (tried + plan.beyondRepair).contains(where: index.isSame)
     }
+    let mended: [OpenIndex] = attempts.rebuilt.filter { index in
+      !open.contains { $0.isSame(as: index) && $0.reading.outlastsRebuild }
+    }
+    try noteRebuild(of: mended)
+    open.removeAll {
+      $0.reading.result == .unknown(.overwrittenCodes) && mended.contains(where: $0.isSame)
+    }
     try finishRebuild(open: open, unmended: unmended, refused: attempts.refused)
+  }
+
+  /// Says what is left to do; it fails if a collection that the user has named has no rebuild.
+  private func endWithoutRebuild(_ found: [OpenIndex], named: [String]) throws {
+    let asked: [OpenIndex] = found.filter { named.contains($0.reading.collection) }
+    let open: [OpenIndex] = named.isEmpty ? suspects(among: found) : asked
+    let step: DecidingStep? = open.compactMap { decidingStep(for: $0.reading) }.min()
+    if let step, let first = asked.first {
+      throw RepairError.failed(
+        "the vector index of \(first.reading.name) cannot be rebuilt", next: advice(step))
+    }
+    if !asked.isEmpty { host.log("the server has no rebuild for this type of index") }
+    host.log("no vector index has a proven gap")
+    if let step { host.log("next: \(advice(step))") }
   }
 
   /// The indexes that one command works on.
@@ -72,6 +94,7 @@ extension ClusterRepair {
     var named: [String]
     var planned: [OpenIndex]
     var refused: [OpenIndex] = []
+    var rebuilt: [OpenIndex] = []
   }
 
   /// Tests all indexes; it starts the nodes of an open rebuild, and stops clients that hide a gap.
@@ -85,15 +108,15 @@ extension ClusterRepair {
       try startAll()
     }
     try wait(for: nodes)
-    let found: [OpenIndex] = try openIndexes(through: nodes)
-    let busy = suspects(among: found).map(\.reading).filter { $0.result == .unknown(.queued) }
+    let found: [OpenIndex] = try testedIndexes(through: nodes)
+    let busy = suspects(among: found).map(\.reading).filter(\.isBlurredByWrites)
     guard !busy.isEmpty else { return found }
     let clients = try runningClients()
     try confirm(Self.pausePlan(clients) + "test the indexes again, and rebuild those with a gap")
     try record { $0.rebuilding = ($0.rebuilding + busy.map(\.collection)).distinct() }
     try pause(clients)
     _ = try follow(queueBacklog)
-    return try openIndexes(through: nodes)
+    return try testedIndexes(through: nodes)
   }
 
   private func finishRebuild(open: [OpenIndex], unmended: [OpenIndex], refused: [OpenIndex]) throws
@@ -106,13 +129,16 @@ extension ClusterRepair {
     }
     if try !journal().isOpen { try resumeClients() }
     for phrase in open.phrases { host.log("note: \(phrase)") }
-    if let index = refused.first(where: open.hasDifference) {
+    if let index = refused.first(where: { !$0.reading.isGap || open.hasDifference(in: $0) }) {
       let logs: String = Self.shellLine(["docker"] + prefix + ["logs", index.node.service])
       throw RepairError.failed(
         "\(index.node.service) refuses to rebuild the vector index of \(index.reading.name)",
         next: "End the error above, or the one in `\(logs)`, and run {command} again")
     }
     guard unmended.isEmpty else { throw refusal(ofGaps: unmended) }
+    if let busy = suspects(among: open).first(where: \.reading.isBlurredByWrites) {
+      throw writerFailure(busy.sentence)
+    }
     host.log("the rebuild has ended, and the nodes have their own settings")
     host.log("`\(command("verify"))` checks the cluster, and lists what was moved aside")
   }
@@ -125,7 +151,9 @@ extension ClusterRepair {
     var (next, lasting) = (round, [OpenIndex]())
     repeat {
       attempts.refused += try next.filter { try !request($0) }.map(\.index)
-      try waitForIndexes(next.map(\.index).filter { !attempts.refused.contains($0) })
+      let accepted: [OpenIndex] = next.map(\.index).filter { !attempts.refused.contains($0) }
+      try waitForIndexes(accepted)
+      attempts.rebuilt += accepted
       lasting = try openIndexes(through: nodes)
       // An object that was half indexed shows as missing only after a restart.
       let new = try lasting.filter {
@@ -263,7 +291,7 @@ extension ClusterRepair {
       .lackingRebuildSettings.isEmpty
   }
 
-  private func hasTemporarySettings(_ node: RepairNode) throws -> Bool {
+  func hasTemporarySettings(_ node: RepairNode) throws -> Bool {
     try !node.lackingRebuildSettings.isEmpty && runsRebuilds(node)
   }
 
@@ -308,6 +336,14 @@ extension ClusterRepair {
     }
     try wait(for: nodes)
   }
+}
+
+extension IndexReading {
+  /// Whether the test may decide once nobody writes.
+  fileprivate var isBlurredByWrites: Bool { [.queued, .incomplete].contains(result.reason) }
+
+  /// Whether it shows damage, or may, although the index was just rebuilt.
+  fileprivate var outlastsRebuild: Bool { isGap || [.queued, .miscounted].contains(result.reason) }
 }
 
 extension RepairNode {

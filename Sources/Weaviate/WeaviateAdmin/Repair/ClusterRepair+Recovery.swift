@@ -133,6 +133,7 @@ extension ClusterRepair {
     try record {
       ($0.stage, $0.aside, $0.inventory) = (.started, emptied.services, inventory)
       ($0.read, $0.restored) = ([], [])
+      $0.generation += 1
     }
   }
 

@@ -50,6 +50,7 @@ extension ClusterRepair {
       try script("[ ! -e $1 ] || mv $1 $1.$(date +%s)", on: node, [Self.asideFolder])
     }
     if !goesOn { host.remove(ledgerPath) }
+    journal.generation = earlier.generation + 1
     try record { $0 = journal }
     try pause(clients)
     if journal.stage == .listed { try saveSchemas() } else { try addCollectionsMadeSince() }

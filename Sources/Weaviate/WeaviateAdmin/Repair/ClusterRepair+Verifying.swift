@@ -33,7 +33,10 @@ extension ClusterRepair {
       "To get it back, run `\(command("set-aside --yes", nodes.services))`, and continue with "
       + "{fix}"
     if orphans, let strays { throw refusal(.collectionInNoSchema, strays, next: recovery) }
-    let emptied: [String] = try stored.map { try shardLosses($0, journal, &check) } ?? []
+    // What seems lost may only be set aside.
+    let unaccounted: String? = try unaccountedOldData(journal)
+    var emptied: [String] = []
+    if let stored, unaccounted == nil { emptied = try shardLosses(stored, journal, &check) }
     var verdict = ClusterVerdict(nodeCount: nodes.count)
     try addShortfalls(wholeness, check, journal, to: &verdict)
     try releaseClients(journal, &verdict)
@@ -41,13 +44,17 @@ extension ClusterRepair {
       $0.verifiedLosses = emptied + (strays.map { ["\($0), whose files remain"] } ?? [])
       if $0.isOpen { ($0.stage, $0.ended) = (.finished, Int(host.now)) }
     }
-    try recordLostParts(named: lost)
+    if unaccounted == nil { try recordLostParts(named: lost) }
     let ended: RepairJournal = try self.journal()
-    verdict.losses = ended.losses + ended.doubtfulLosses + unaccountedOldData(journal)
+    verdict.losses = ended.losses + ended.doubtfulLosses
+    if let unaccounted { verdict.shortfalls.append(unaccounted) }
+    verdict.remarks += journal.deletedSince.sorted(by: <).map { collection, count in
+      "\(count.counting("object")) of \(collection) vanished after being copied, taken for deleted"
+    }
     if !emptied.isEmpty { verdict.next = "Import the objects of the lost shards again" }
     if strays != nil { verdict.next = RepairError.advice(recovery) }
     verdict.hasOldFiles = try listLeftovers(
-      journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty)
+      journal, keepsData: !verdict.losses.isEmpty || !journal.left.isEmpty || unaccounted != nil)
     for part in check.unseen.sorted() { host.log("not checked: \(part)") }
     for note in wholeness.notes { host.log("note: \(note)") }
     return verdict
@@ -63,20 +70,27 @@ extension ClusterRepair {
 
   /// Starts the clients that the repair stopped, if their users, roles and aliases are as before.
   private func releaseClients(_ journal: RepairJournal, _ verdict: inout ClusterVerdict) throws {
-    let (lacking, redirected) = try missingAccess(journal)
+    let access: MissingAccess = try missingAccess(journal)
+    let (lacking, redirected) = (access.lacking, access.redirected)
     let stopped = try Set(journal.clients.values).subtracting(runningClients().values).sorted()
     let waits: Bool =
       (journal.isOpen || journal.awaitsAccess) && !stopped.isEmpty
       && !(lacking + redirected).isEmpty
-    try record { $0.awaitsAccess = waits }
-    verdict.remarks = lacking
+    try record { journal in
+      journal.awaitsAccess = waits
+      journal.awaited = waits ? Array((redirected + lacking).prefix(20)) : []
+      if waits, access.needsNewKeys { journal.hasNewKeys = true }
+    }
+    verdict.remarks = lacking + access.withheld
     if journal.isOpen { verdict.shortfalls += redirected } else { verdict.remarks += redirected }
     // A writer would fill queues that the end of the rebuild has to wait for.
     if journal.rebuilding.isEmpty { try resumeClients() }
     guard waits else { return }
     verdict.shortfalls.append("the clients (\(stopped.listed(max: 10))) stay stopped")
+    let keys: String =
+      access.needsNewKeys ? "put each new key into the settings of its clients, " : ""
     verdict.next =
-      "Restore these users, roles and aliases, and run `\(command("verify"))`, which then starts the "
+      "Restore these users, roles and aliases, \(keys)and run `\(command("verify"))`, which then starts the "
       + "clients. If they need none of them, run `\(startCommand(stopped))`"
   }
 
@@ -96,32 +110,46 @@ extension ClusterRepair {
     let untested: [String] = check.results.compactMap { subject, result in
       result.reason.map { "\(subject) was not tested: \($0.rawValue)" }
     }.sorted()
+    let miscounts: [Miscount] = check.miscounts.values.sorted { $0.phrase < $1.phrase }
     verdict.shortfalls =
-      wholeness.faults.map(Wholeness.phrase) + (gaps + undecided).phrases
+      wholeness.faults.map(Wholeness.phrase) + miscounts.prefix(10).map(\.phrase)
+      + (gaps + undecided).phrases
       + (isRepair ? untested : [])
     for note in isRepair
       ? [] : untested + open.filter({ !$0.reading.isGap && !undecided.contains($0) }).phrases
     {
       host.log("note: \(note)")
     }
-    let reasons = (undecided.map(\.reading.result) + (isRepair ? Array(check.results.values) : []))
-      .compactMap(\.reason)
+    let otherTests: [IndexReading] =
+      isRepair ? check.results.values.map(IndexReading.init(ofAll:)) : []
+    let step: DecidingStep? = (undecided.map(\.reading) + otherTests).compactMap(decidingStep).min()
     let schema: [CollectionSchema] = try collections(on: nodes[0])
     if !journal.rebuilding.isEmpty {
       verdict.shortfalls.append("a rebuild of vector indexes is not finished")
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
     } else if !wholeness.faults.isEmpty {
       verdict.next = "Run `logtriage`, which shows the repair"
+    } else if let miscount = miscounts.first {
+      verdict.next = wayOn(from: miscount)
     } else if gaps.contains(where: { !journal.isBeyondRepair($0.reading, in: schema) }) {
       verdict.next = "Run `\(command("rebuild-index --yes"))`"
     } else if !gaps.isEmpty {
       verdict.next = "No rebuild helps; run `logtriage`, which shows what is left to do"
-    } else if let reason = reasons.first {
-      verdict.next = "\(reason.advice) `\(command("verify"))`"
+    } else if let step {
+      verdict.next = advice(step)
     }
     if let note = journal.leftNote(command: command("serve-old --yes")) {
       verdict.shortfalls.append(note)
     }
+  }
+
+  private func wayOn(from miscount: Miscount) -> String {
+    let name: String = miscount.collection.name
+    guard miscount.collection.canBeRefilled else {
+      return "Import the objects of \(name) into a new collection, and keep this one until then"
+    }
+    let refill = command("repair-shards --yes", ["--collection", name, miscount.node.service])
+    return "Pause the programs that write, and run `\(refill)`"
   }
 
   /// Tests all indexes; where a queue or a late answer leaves damage open, once more after a wait.
@@ -165,6 +193,7 @@ extension ClusterRepair {
     }
     var query = NodeQuery(endpoints, transport: transport)
     (query.timeout, query.comparisonSeconds) = (60, options.timeout ?? Self.patience)
+    query.maxResults = maxResults
     for (node, endpoint) in zip(nodes, endpoints) {
       query.acceptedKeys[endpoint] = try acceptedKey(of: node)
     }

@@ -32,6 +32,7 @@ package struct ClusterRepair: Sendable {
     let routes = Mutex<[String: String]>([:])
     /// The keys of each service, in the order in which they are tried.
     let keys = Mutex<[String: [String]]>([:])
+    let marks = Mutex<RepairMark.Reading?>(nil)
   }
 
   let memory = Memory()

@@ -96,13 +96,29 @@ extension ClusterRepair {
   func resumeClients() throws {
     let clients = try journal().clients
     guard !clients.isEmpty, try !journal().awaitsAccess else { return }
+    let renews: Bool = try journal().hasNewKeys
+    if renews { try renew(clients) }
     for (id, service) in clients.sorted(by: { $0.key < $1.key })
-    where (try? docker(["start", id])) == nil {
+    where !renews && (try? docker(["start", id])) == nil {
       // `docker compose down` has removed that container.
       try compose(["up", "-d", "--no-deps", "--no-recreate", service])
     }
-    try record { $0.clients = [:] }
+    try record { journal in
+      journal.clients = [:]
+      journal.hasNewKeys = false
+    }
     host.log("started the clients again: \(Self.names(clients))")
+  }
+
+  /// Starts clients with the settings of the compose file; `docker start` would keep a dead key.
+  private func renew(_ clients: [String: String]) throws {
+    for service in Set(clients.values).sorted() {
+      let scale = "\(service)=\(clients.values.count { $0 == service })"
+      try compose(["up", "-d", "--no-deps", "--no-build", "--scale", scale, service])
+    }
+    host.log(
+      "note: the old keys of users who were created anew get 401; a client that still has one needs "
+        + "the new key and a new container")
   }
 
   /// The shell command that starts the stopped clients; nil without any.

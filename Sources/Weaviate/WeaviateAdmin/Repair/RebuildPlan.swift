@@ -3,7 +3,7 @@ import Findings
 import JSON
 import Weaviate
 
-/// A vector index that is not known to be complete, as the test through one node shows it.
+/// A vector index, as the test through one node shows it.
 struct OpenIndex: Equatable {
   var node: RepairNode
   var reading: IndexReading
@@ -32,6 +32,8 @@ struct RebuildPlan {
   /// The gaps without a rebuild, whose replica other nodes can fill again.
   var refills: [OpenIndex] = []
   var beyondRepair: [OpenIndex] = []
+  /// The indexes in doubt on nodes that hold no shard of them.
+  private(set) var heldElsewhere: [OpenIndex] = []
 
   /// The gaps that something is done about.
   var targets: [OpenIndex] { (likely + reserve).map(\.index) + refills }
@@ -42,9 +44,15 @@ struct RebuildPlan {
     let rebuilds: [Rebuild] = gaps.map { gap in
       Rebuild(index: gap, shards: all.filter { placement.serves($0, on: gap.node.name) })
     }.filter { !$0.shards.isEmpty }
+    if !placement.holders.isEmpty {
+      heldElsewhere += gaps.filter { index in
+        !index.reading.isGap && !rebuilds.contains { $0.index == index }
+      }
+    }
     let isAnyKilled: Bool = rebuilds.contains { killed.contains($0.index.node.service) }
     for rebuild in rebuilds {
-      let isCertain: Bool = rebuild.shards.count == all.count
+      // Without a gap, no later test could tell whether the other nodes have to follow.
+      let isCertain: Bool = rebuild.shards.count == all.count || !rebuild.index.reading.isGap
       if isCertain || !isAnyKilled || killed.contains(rebuild.index.node.service) {
         likely.append(rebuild)
       } else {
@@ -69,8 +77,10 @@ struct RebuildPlan {
     }
     guard !phrases.isEmpty else { return "finish the rebuild of vector indexes" }
     let readings: [IndexReading] = (likely.map(\.index) + refills).map(\.reading)
-    let objects: Int = readings.map(\.expected).reduce(0, +)
-    let bytes: Int = readings.map { $0.expected * $0.dimensions * MemoryLayout<Float>.size }.reduce(
+    let objects: Int = readings.map { $0.expected + $0.untested }.reduce(0, +)
+    let bytes: Int = readings.map {
+      ($0.expected + $0.untested) * $0.dimensions * MemoryLayout<Float>.size
+    }.reduce(
       0, +)
     return phrases.joined(separator: "; ")
       + ". That indexes up to \(Phrase.count(objects, "object")), whose queue needs about "
@@ -84,7 +94,7 @@ extension ClusterRepair {
   /// The oldest release on which the rebuild has healed a gap.
   private static let firstRebuildingRelease: [Int] = [1, 27]
 
-  /// The gaps that these nodes show; in the `named` collections also differences that prove none.
+  /// Plans for gaps and for doubts that no test ends; with `named`, for all of these collections.
   func rebuildPlan(for open: [OpenIndex], through wanted: [RepairNode], named: [String]) throws
     -> RebuildPlan
   {
@@ -92,11 +102,11 @@ extension ClusterRepair {
     if let unknown = named.first(where: { name in !schema.contains { $0.name == name } }) {
       throw refusal(ofUnknown: unknown, in: schema)
     }
-    let gaps: [OpenIndex] = open.filter { index in
-      guard !named.isEmpty else { return index.reading.isGap }
-      return named.contains(index.reading.collection)
-        && [.failed, .unknown(.unsupported)].contains(index.reading.result)
-    }
+    let chosen = open.filter { named.isEmpty || named.contains($0.reading.collection) }
+    let unproven: [OpenIndex] = try named.isEmpty ? doubts(among: chosen) : chosen
+    let gaps: [OpenIndex] =
+      chosen.filter(\.reading.isGap)
+      + unproven.filter { wanted.contains($0.node) && Self.canRebuildUnproven($0.reading, schema) }
     // Whoever names a collection wants another try.
     let earlier: RepairJournal = named.isEmpty ? try journal() : RepairJournal()
     let killed = Set(try nodes.filter { try !gaps.isEmpty && wasKilled($0) }.services)
@@ -107,12 +117,12 @@ extension ClusterRepair {
       guard let collection = schema.first(where: { $0.name == reading.collection }) else {
         continue
       }
-      if seen.allSatisfy({ earlier.isBeyondRepair($0.reading, in: schema) }) {
+      if seen.allSatisfy({ $0.reading.isGap && earlier.isBeyondRepair($0.reading, in: schema) }) {
         plan.beyondRepair += seen
       } else if try reading.hasRebuild && runs(node, atLeast: Self.firstRebuildingRelease) {
         plan.add(seen, try placement(of: collection, on: node), killed: killed)
-      } else if collection.canBeRefilled {
-        plan.refills += seen
+      } else if collection.canBeRefilled, reading.isGap {
+        plan.refills += seen.filter(\.reading.isGap)
       } else {
         plan.beyondRepair += seen
       }
@@ -120,29 +130,91 @@ extension ClusterRepair {
     return plan
   }
 
+  /// The indexes in doubt for which a rebuild is the step, also those of an interrupted rebuild.
+  private func doubts(among tested: [OpenIndex]) throws -> [OpenIndex] {
+    let begun: [String] = try journal().rebuilding
+    let interrupted: [OpenIndex] = try tested.filter { index in
+      try index.reading.result.reason != nil && begun.contains(index.reading.collection)
+        && hasTemporarySettings(index.node)
+    }
+    let suspected = suspects(among: tested).filter { decidingStep(for: $0.reading) == .rebuild }
+    return suspected + interrupted.filter { !suspected.contains($0) }
+  }
+
+  /// Whether a reading without a gap is about one index that the server can rebuild now.
+  private static func canRebuildUnproven(_ reading: IndexReading, _ schema: [CollectionSchema])
+    -> Bool
+  {
+    guard let collection = schema.first(where: { $0.name == reading.collection }),
+      collection.hasTenants == (reading.tenant != nil)
+    else { return false }
+    // Where vectors share their codes, the rebuild of one damages the other.
+    return reading.hasRebuild
+      && ![.failed, .unknown(.inactive), .unknown(.sharedCodes)].contains(reading.result)
+  }
+
+  func decidingStep(for reading: IndexReading) -> DecidingStep? {
+    let wasCutShort: Bool = options.timeout != nil && reading.result == .unknown(.tooSlow)
+    return DecidingStep(reading, isFullTest: !wasCutShort)
+  }
+
+  func advice(_ step: DecidingStep) -> String {
+    step.advice(verify: command("verify"), rebuild: command("rebuild-index --yes"))
+  }
+
   private func wasKilled(_ node: RepairNode) throws -> Bool {
+    try showsKill(node) || damage(of: node).isSuspected
+  }
+
+  private func showsKill(_ node: RepairNode) throws -> Bool {
     let lines: [String] = try logs(of: [node], "--tail", "20000")
     return try StartLog(Array(lines.joined(separator: "\n").utf8)).showsUncleanEnd
       || inspection(of: node)?["RestartCount"]?.integer ?? 0 > 0
-      || damage(of: node).isSuspected
+  }
+
+  /// The indexes that have not passed their test.
+  func openIndexes(of names: [String] = [], through wanted: [RepairNode]) throws -> [OpenIndex] {
+    try testedIndexes(of: names, through: wanted).filter { $0.reading.result != .passed }
   }
 
   /// Tests the indexes of some collections through these nodes; all of them for no names.
-  func openIndexes(of names: [String] = [], through wanted: [RepairNode]) throws -> [OpenIndex] {
+  func testedIndexes(of names: [String] = [], through wanted: [RepairNode]) throws -> [OpenIndex] {
     try wanted.flatMap { node -> [OpenIndex] in
       var reader = try NodeReader(
         base: base(of: node), bearer: acceptedKey(of: node), transport: transport,
         seconds: options.timeout ?? .infinity)
       reader.isInterrupted = { [host] in host.isInterrupted }
-      let readings: [IndexReading] = IndexTest(reader).run(collections: names)
+      reader.maxResults = maxResults
+      let history = names.isEmpty ? damage(of: node).history(resuming: nil) : nil
+      let readings: [IndexReading] = IndexTest(reader, after: history).run(collections: names)
       guard !host.isInterrupted else { throw RepairError.interrupted }
-      if names.isEmpty {
-        let started: String = try inspection(of: node)?["State"]?["StartedAt"]?.string ?? ""
-        let run = Int((Timestamp(rfc3339: started)?.nanoseconds ?? 0) / 1_000_000_000)
-        damage(of: node) { $0.note(readings, in: run) }
-      }
-      return readings.filter { $0.result != .passed }.map { OpenIndex(node: node, reading: $0) }
+      if names.isEmpty { try remember(readings, of: node) }
+      return readings.map { OpenIndex(node: node, reading: $0) }
     }
+  }
+
+  private func remember(_ readings: [IndexReading], of node: RepairNode) throws {
+    let run: Int = try runStart(of: node)
+    // No report may have seen the kill, and it matters only where a test is unknown.
+    let isAfterKill: Bool = try readings.contains { $0.result.reason != nil } && showsKill(node)
+    damage(of: node) { known in
+      if isAfterKill { known.noteKill(before: run) }
+      known.note(readings, in: run)
+    }
+  }
+
+  /// Ends the doubt about indexes that were rebuilt, also where no test can pass them.
+  func noteRebuild(of indexes: [OpenIndex]) throws {
+    for node in nodes where indexes.contains(where: { $0.node == node }) {
+      let own: [IndexReading] = indexes.filter { $0.node == node }.map(\.reading)
+      let run: Int = try runStart(of: node)
+      damage(of: node) { $0.noteRebuild(of: own, in: run) }
+    }
+  }
+
+  private func runStart(of node: RepairNode) throws -> Int {
+    let started: String = try inspection(of: node)?["State"]?["StartedAt"]?.string ?? ""
+    return Int((Timestamp(rfc3339: started)?.nanoseconds ?? 0) / 1_000_000_000)
   }
 
   /// The damage that is known of a node, after a change.
@@ -162,7 +234,7 @@ extension ClusterRepair {
 
   /// What the user has to know before indexes are rebuilt; it changes nothing.
   package func forecastOfRebuild(through wanted: [RepairNode], named: [String]) throws -> [String] {
-    let plan = try rebuildPlan(for: openIndexes(through: nodes), through: wanted, named: named)
+    let plan = try rebuildPlan(for: testedIndexes(through: nodes), through: wanted, named: named)
     return plan.targets.isEmpty ? [] : ["The repair will \(plan.phrase)."]
   }
 

@@ -18,7 +18,7 @@ struct RecoveryRounds {
   private var gone: Set<ShardCopy> = []
 
   init(repair: ClusterRepair, sources: [OldData], target: RepairNode) throws {
-    ledger = try repair.ledger()
+    ledger = try LedgerStore(repair, holder: sources[0].owner).open()
     (self.repair, self.sources, self.target) = (repair, sources, target)
   }
 
@@ -132,7 +132,7 @@ struct RecoveryRounds {
     }
     var read: [ShardCopy] = []
     for collection in report.collections
-    where try collection.tally.compared > 0
+    where try collection.tally.compared + collection.tally.deleted > 0
       || opened.allSatisfy({ try $0.holdsOnlyDeletes(collection.name) })
     {
       read += served.filter { $0.folder == collection.name.lowercased() }
@@ -141,6 +141,12 @@ struct RecoveryRounds {
         "\(collection.tally.undecided) objects of \(collection.name) may have a newer version in "
           + ClusterRepair.asideFolder)
     }
-    try repair.record { $0.read.formUnion(read.map(\.key)) }
+    try repair.record { journal in
+      journal.read.formUnion(read.map(\.key))
+      for collection in report.collections
+      where collection.tally.deleted > journal.deletedSince[collection.name] ?? 0 {
+        journal.deletedSince[collection.name] = collection.tally.deleted
+      }
+    }
   }
 }

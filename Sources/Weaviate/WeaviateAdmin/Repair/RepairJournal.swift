@@ -1,8 +1,7 @@
-import WeaviateCopy
 import JSON
 package import Weaviate
 
-/// What the commands of one repair tell each other, through a file in the current folder.
+/// What the commands of one repair tell each other, through a file here and its `RepairMark`.
 package struct RepairJournal: Equatable, Sendable {
   /// How far the repair of a split has come; each value says what is done.
   package enum Stage: String, CaseIterable, Comparable, Sendable {
@@ -40,7 +39,17 @@ package struct RepairJournal: Equatable, Sendable {
   /// By index, how many objects search still missed after all that could be tried.
   var unmended: [String: Int] = [:]
   /// Whether the clients stay stopped until their users, roles and aliases are as before.
-  var awaitsAccess: Bool = false
+  package var awaitsAccess: Bool = false
+  /// What they wait for, each as a phrase.
+  package var awaited: [String] = []
+  /// Whether a user had to be created anew, so that a client may need another key.
+  var hasNewKeys: Bool = false
+  /// By collection, the copied objects that were deleted before a copy was resumed.
+  var deletedSince: [String: Int] = [:]
+  /// Grows whenever nodes are emptied: what was copied before is absent then, and not deleted.
+  var generation: Int = 1
+  /// Tells the newer of two copies: the time of the last change in milliseconds, or more.
+  package var revision: Int = 0
   /// Whether each node led a cluster of its own, so that no merge has mixed their roles.
   var wereAllApart: Bool = false
   /// The collections that the user leaves in the old data.
@@ -129,6 +138,9 @@ package struct RepairJournal: Equatable, Sendable {
       "rebuilding": list(rebuilding), "compressed": list(compressed),
       "awaitsAccess": .bool(awaitsAccess), "apart": .bool(wereAllApart),
       "unmended": .object(unmended.mapValues(number)), "doubtfulLosses": list(doubtfulLosses),
+      "awaited": list(awaited), "renewsClients": .bool(hasNewKeys),
+      "generation": number(generation),
+      "deletedSince": .object(deletedSince.mapValues(number)), "revision": number(revision),
       "access": .object(inventory.access.mapValues(\.json)),
     ]
     return JSONValue.object(members).line + "\n"
@@ -156,6 +168,11 @@ extension RepairJournal {
     }
     (verifiedLosses, doubtfulLosses) = (list("verifiedLosses"), list("doubtfulLosses"))
     (compressed, awaitsAccess) = (list("compressed"), value["awaitsAccess"]?.bool ?? false)
+    awaited = list("awaited")
+    hasNewKeys = value["renewsClients"]?.bool ?? false
+    deletedSince = (value["deletedSince"]?.members ?? [:]).compactMapValues(\.integer)
+    generation = min(value["generation"]?.integer ?? 1, 1 << 50)
+    revision = min(value["revision"]?.integer ?? 0, 1 << 50)
     wereAllApart = value["apart"]?.bool ?? false
     unmended = (value["unmended"]?.members ?? [:]).compactMapValues(\.integer)
     inventory.access = (value["access"]?.members ?? [:]).mapValues(AccessList.init)
@@ -173,35 +190,38 @@ extension ClusterRepair {
   /// The folder with the parts of the `VersionLedger`.
   var ledgerPath: String { journalPath.dropLast(4) + "versions" }
 
-  func ledger() throws -> VersionLedger {
-    let (host, folder) = (host, ledgerPath)
-    let count: Int = (0...).first { host.size(of: "\(folder)/\($0 + 1)") == nil } ?? 0
-    // Older releases copied without a ledger.
-    if host.size(of: "\(folder)/state") == nil {
-      try host.write(journal().read.isEmpty ? "whole" : "partial", to: "\(folder)/state")
+  /// The newer one of the journal in this folder and the marks in the volumes.
+  func journal() throws -> RepairJournal { try newestJournal().journal }
+
+  private func newestJournal() throws -> (journal: RepairJournal, isMark: Bool) {
+    let own: RepairJournal? =
+      host.size(of: journalPath) == nil
+      ? RepairJournal() : host.read(journalPath).flatMap(RepairJournal.init)
+    if let mark = try marks().newest {
+      let isNewer: Bool = own.map { $0.revision < mark.revision } ?? false
+      // A file that is unreadable, or about no data that was set aside, cannot end that repair.
+      let isOverlooked: Bool = mark.isOpen && (own ?? RepairJournal()).stage == .none
+      if isNewer || isOverlooked { return (mark, true) }
     }
-    guard let state = host.read("\(folder)/state") else { throw refusal(ofUnreadable: folder) }
-    return VersionLedger(parts: count, isPartial: state != "whole") { number in
-      host.read("\(folder)/\(number)")
-    } store: { number, text in
-      try host.write(text, to: "\(folder)/\(number)")
-    }
+    guard let own else { throw refusal(ofUnreadable: journalPath) }
+    return (own, false)
   }
 
-  func journal() throws -> RepairJournal {
-    guard host.size(of: journalPath) != nil else { return RepairJournal() }
-    guard let journal = host.read(journalPath).flatMap(RepairJournal.init) else {
-      throw refusal(ofUnreadable: journalPath)
-    }
-    return journal
-  }
-
-  /// Changes the journal, and writes it if it differs.
+  /// Changes the journal, and writes it and its marks if it differs.
   func record(_ change: (inout RepairJournal) -> Void) throws {
-    let before = try journal()
+    let (before, isMark) = try newestJournal()
     var after = before
     change(&after)
-    if after != before { try host.write(after.text, to: journalPath) }
+    after.revision = before.revision
+    guard after != before || isMark && before.isOpen else { return }
+    if isMark {
+      // The files here are outdated, or belong to another account.
+      try keepOlder(ledgerPath)
+      try keepOlder(journalPath)
+    }
+    after.revision = max(before.revision + 1, Int(host.now * 1000))
+    try host.write(after.text, to: journalPath)
+    try writeMarks(after)
   }
 
   func recordLoss(_ sentence: String) throws {

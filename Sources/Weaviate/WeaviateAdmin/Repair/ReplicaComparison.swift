@@ -7,11 +7,14 @@ import Weaviate
 /// A listing shows what the asked node holds itself, and repairs nothing.
 extension ClusterRepair {
   /// Visits the objects that differ; one that a client changes meanwhile does not count.
+  ///
+  /// Returns how many objects the first node lists.
+  @discardableResult
   func forEachDifference(
     in partition: CopyPartition, _ visit: (ReplicaDifference) throws -> Void
-  ) throws {
-    var limit = 500
-    try ReplicaDifference.compare(
+  ) throws -> Int {
+    var limit: Int = min(500, maxResults)
+    return try ReplicaDifference.compare(
       pages: { after in
         try nodes.map { try versions(of: partition, after: after, limit: &limit, on: $0) }
       }, visit: visit)

@@ -39,6 +39,8 @@ struct ObjectVersions {
     target?.differences(from: newest).isEmpty == true && differentLists.isEmpty
   }
 
+  var needsWrite: Bool { isReplaceable && !isIdentical }
+
   /// When the target's content was written first: for a known copy, the time of its original.
   var targetTime: Int {
     target?.updated == history.written ? history.original : target?.updated ?? 0

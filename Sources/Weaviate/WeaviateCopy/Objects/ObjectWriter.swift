@@ -11,7 +11,7 @@ struct ObjectWriter {
   /// The first objects that were replaced as copies of an older source.
   private(set) var replacedCopies: [String] = []
   /// The objects that the current call has written.
-  private var written: [ObjectVersions] = []
+  private(set) var written: [ObjectVersions] = []
   private var rejectedInARow = 0
   private var givenUp = 0
 

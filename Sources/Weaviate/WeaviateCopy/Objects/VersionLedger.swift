@@ -14,6 +14,8 @@ package final class VersionLedger: Sendable {
     var original = 0
     /// The version whose write was announced, and not compared yet.
     var pending = 0
+    /// The generation of the target that was seen to have the object.
+    var storedIn = 0
   }
 
   private struct State {
@@ -26,18 +28,22 @@ package final class VersionLedger: Sendable {
   }
 
   private let state: Mutex<State>
+  private let generation: Int?
   private let read: @Sendable (Int) -> String?
   private let store: @Sendable (Int, String) throws -> Void
   private static let maxOlderEntries = 3_000_000
 
   /// `read` returns what `store` got, from part 1 on; `isPartial` says that copies ran without a ledger.
+  ///
+  /// Within one `generation`, from 1 on, only a delete takes an object out of the target.
   package init(
-    parts: Int, isPartial: Bool, read: @escaping @Sendable (Int) -> String?,
+    parts: Int, isPartial: Bool, generation: Int? = nil, read: @escaping @Sendable (Int) -> String?,
     store: @escaping @Sendable (Int, String) throws -> Void
   ) {
     var first = State(isPartial: isPartial)
     for index in 0..<parts { Self.append(read(index + 1), to: &first) }
     (self.read, self.store) = (read, store)
+    self.generation = generation
     state = Mutex(first)
   }
 
@@ -60,9 +66,24 @@ package final class VersionLedger: Sendable {
 
   /// Notes the writes that these objects are about to get, so that no kill hides one.
   func announce(_ objects: [ObjectVersions]) throws(CopyError) {
-    try update(objects.filter { $0.isReplaceable && !$0.isIdentical }) {
+    try update(objects.filter(\.needsWrite)) {
       $1.pending = $0.newest.updated
     }
+  }
+
+  /// Notes that the target has these objects, as they were read before their writes.
+  func acknowledge(_ objects: [ObjectVersions]) throws(CopyError) {
+    guard let generation else { return }
+    try update(objects) { object, entry in
+      // The history is from before the announcement, which must not be undone.
+      if object.needsWrite { entry.pending = object.newest.updated }
+      entry.storedIn = generation
+    }
+  }
+
+  /// Whether the target had an object, and lacks it now.
+  func isDeleted(_ object: ObjectVersions) -> Bool {
+    object.target == nil && object.history.storedIn == generation
   }
 
   /// Notes which version the target has of objects that were just compared.
@@ -71,7 +92,8 @@ package final class VersionLedger: Sendable {
       guard let target = object.target, object.hasValues,
         entry.pending == object.newest.updated || object.targetTime < object.newest.updated
       else { return }
-      entry = Entry(written: target.updated, original: object.newest.updated)
+      entry = Entry(
+        written: target.updated, original: object.newest.updated, storedIn: entry.storedIn)
     }
   }
 
@@ -83,7 +105,8 @@ package final class VersionLedger: Sendable {
       var entry = object.history
       change(object, &entry)
       guard entry != object.history else { continue }
-      part += "\(Self.key(object)) \(entry.written) \(entry.original) \(entry.pending)\n"
+      part += "\(Self.key(object)) \(entry.written) \(entry.original) \(entry.pending) "
+      part += "\(entry.storedIn)\n"
     }
     guard !part.isEmpty, let first = objects.first, let ids = Self.ids(of: objects) else { return }
     part = "\(ids.lowerBound)/\(ids.upperBound)/\(first.partition.displayName)\n" + part
@@ -93,7 +116,8 @@ package final class VersionLedger: Sendable {
         Self.append(part, to: &state)
       }
     } catch {
-      throw CopyError(message: "the times of copied objects cannot be saved in this folder")
+      throw CopyError(
+        message: "the times of copied objects cannot be saved in this folder or the volume")
     }
   }
 
@@ -112,13 +136,16 @@ package final class VersionLedger: Sendable {
     }
   }
 
-  /// Reads the lines of the form `KEY WRITTEN ORIGINAL PENDING`.
+  /// Reads the lines of the form `KEY WRITTEN ORIGINAL PENDING GENERATION`; older releases wrote no generation.
   private static func entries(in part: String?) -> [(key: UInt64, entry: Entry)] {
     (part ?? "").split(separator: "\n").compactMap { line in
       let fields: [Substring] = line.split(separator: " ")
       let times: [Int] = fields.dropFirst().prefix(3).compactMap { Int($0) }
       guard times.count == 3, let key = UInt64(fields[0]) else { return nil }
-      return (key, Entry(written: times[0], original: times[1], pending: times[2]))
+      let storedIn: Int = fields.dropFirst(4).first.flatMap { Int($0) } ?? 0
+      return (
+        key, Entry(written: times[0], original: times[1], pending: times[2], storedIn: storedIn)
+      )
     }
   }
 

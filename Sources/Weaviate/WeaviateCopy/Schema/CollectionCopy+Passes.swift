@@ -20,8 +20,7 @@ extension CollectionCopy {
         var writer = ObjectWriter(partition, to: target.server)
         defer { report.tally.add(writer.tally) }
         while let page = try reader.next(confirmsAbsence: false) {
-          try ledger?.announce(page)
-          let written = try writer.write(page.filter { self.stage(of: $0.newest) == stage })
+          let written = try write(page.filter { self.stage(of: $0.newest) == stage }, with: &writer)
           try followChanges(of: written, reader, withReferences: false)
           let done = report.tally.read + writer.tally.read
           show(.objects, done: done, of: expected)
@@ -33,6 +32,19 @@ extension CollectionCopy {
     report.remarks.append(
       "objects that had the content of an older source were taken for its copies and replaced, "
         + "such as \(replacedCopies.joined(separator: ", "))")
+  }
+
+  /// Writes a page, and tells the ledger before and after; returns the objects that were written.
+  private func write(_ page: [ObjectVersions], with writer: inout ObjectWriter) throws(CopyError)
+    -> [ObjectVersions]
+  {
+    try ledger?.announce(page)
+    var failure: CopyError?
+    do { _ = try writer.write(page) } catch { failure = error }
+    let written = Set(writer.written.map(\.id))
+    try ledger?.acknowledge(page.filter { $0.target != nil || written.contains($0.id) })
+    if let failure { throw failure }
+    return writer.written
   }
 
   private func show(_ pass: ClusterCopy.Pass, done: Int, of expected: Int) {
@@ -54,8 +66,7 @@ extension CollectionCopy {
       var writer = ObjectWriter(partition, to: target.server)
       defer { addRewrites(writer.tally) }
       while let page = try reader.next(confirmsAbsence: false) {
-        try ledger?.announce(page)
-        try followChanges(of: writer.write(page), reader, withReferences: false)
+        try followChanges(of: write(page, with: &writer), reader, withReferences: false)
         done += page.count
         show(.objects, done: done, of: report.tally.read)
       }
@@ -127,6 +138,7 @@ extension CollectionCopy {
         let done = report.tally.compared + comparison.tally.compared
         show(.comparison, done: done, of: report.tally.read)
       }
+      report.tally.deleted += reader.deleted
       if comparison.tally.compared == 0 { try expectShard(of: partition) }
       try count(partition, on: nodes)
     }

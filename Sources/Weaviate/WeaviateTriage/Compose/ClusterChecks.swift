@@ -22,7 +22,7 @@ struct ClusterChecks {
       nodeValues, nodeMemory, nodeAccess, nodeHealthchecks, settingChecks,
     ]
     if cluster.isMultiNode {
-      groups += [raftJoinUnset, raftPorts, gossipFounder, correctSettings]
+      groups += [raftJoinUnset, raftPorts, gossipFounder, correctSettings, stopGrace]
     } else if isOnlyCluster, let fixedNames {
       // Of several independent nodes, one with a name proves nothing about the others.
       groups.append([fixedNames])

@@ -7,11 +7,11 @@ import Findings
 /// the causes of the earliest stage keep their repair.
 struct CauseOrder {
   private enum Stage: Comparable {
-    case damagesData, keepsFromRunning, membership, replicas, indexes, afterwards
+    case damagesData, keepsFromRunning, membership, replicas, indexes, access, afterwards
   }
 
   let nodes: Set<String>
-  /// The clients that an unfinished rebuild has stopped, and will start again.
+  /// The stopped clients that must not start before the cluster is repaired.
   let pausedClients: Set<String>
 
   private static let stagesByID: [String: Stage] = [
@@ -21,6 +21,7 @@ struct CauseOrder {
     "weaviate/cluster-auth-differs": .membership, "weaviate/replicas-diverged": .replicas,
     "weaviate/async-replication-off": .replicas, "weaviate/count-wrong": .replicas,
     "weaviate/index-gap": .indexes, "weaviate/rebuild-unfinished": .indexes,
+    "weaviate/compression-mixed": .indexes, "weaviate/clients-held": .access,
     "weaviate/objects-lost": .afterwards,
   ]
   private static let stagesByClass: [FailureClass?: Stage] = [

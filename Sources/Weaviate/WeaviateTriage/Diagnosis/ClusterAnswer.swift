@@ -33,6 +33,8 @@ struct ClusterAnswer {
     hints["weaviate/data-not-persistent"] =
       hint("compose/weaviate/data-path-not-on-volume")
       + (isEmpty && losses.isEmpty ? [Self.allLost] : [])
+    hints["weaviate/clients-held"] = found.all("weaviate/client-held")
+      .flatMap { $0.values["reason"] ?? [] }.map { "It waits because \($0)." }
     hints["weaviate/index-gap"] = gaps
     hints["weaviate/rebuild-unfinished"] = hints["weaviate/index-gap"]
     let differing = found.all("weaviate/api/counts-differ").first

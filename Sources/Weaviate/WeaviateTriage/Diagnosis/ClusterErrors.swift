@@ -18,6 +18,16 @@ enum ClusterErrors {
     return needs + WeaviateErrorSettings(model, logged: logged).findings
   }
 
+  /// The refusals of a replication factor that no node's return has ended.
+  static func lastingRefusals(_ findings: FindingSet, _ cluster: ClusterView) -> [String] {
+    let aboveNodes = "weaviate/replication/factor-above-nodes"
+    let wanted: Int = findings.all(aboveNodes).numbers("want").max() ?? 0
+    return [
+      "weaviate/replication/factor-below-minimum", "weaviate/replication/factor-above-maximum",
+    ]
+      + (wanted > cluster.listedNames.count ? [aboveNodes] : [])
+  }
+
   /// The findings without the data paths of nodes that never started, because of quotes in values.
   ///
   /// A path with quotes lies on no volume, and such a container holds nothing to be saved.

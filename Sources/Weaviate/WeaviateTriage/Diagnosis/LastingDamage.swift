@@ -19,7 +19,8 @@ struct LastingDamage {
     let logging: [String] = found.all("weaviate/storage/vector-log-cut").compactMap(\.subject?.name)
     return services.compactMap(earlierGap) + services.compactMap(olderVersion)
       + services.compactMap(unchangedLimit)
-      + Set(services + logging).sorted().compactMap(untested) + [beyondRepair].compactMap { $0 }
+      + Set(services + logging).sorted().flatMap(untested) + services.compactMap(loggedGap)
+      + [beyondRepair].compactMap { $0 }
   }
 
   private func record(of service: String) -> SavedResponse? {
@@ -28,6 +29,10 @@ struct LastingDamage {
 
   private func damage(of service: String) -> KnownDamage? {
     record(of: service).map { KnownDamage($0.body) }
+  }
+
+  private func runStart(of service: String) -> Int {
+    inspections.first { $0.service == service }?.runStart ?? 0
   }
 
   private func seen(_ id: String, _ service: String) -> Finding? {
@@ -68,28 +73,65 @@ struct LastingDamage {
     return result
   }
 
+  /// No test shows the gap of a multi-vector, but the start logs the entries that it skips.
+  private func loggedGap(of service: String) -> Finding? {
+    guard let skipped = seen("weaviate/storage/multi-vector-skipped", service),
+      gaps(of: service).isEmpty, let known = damage(of: service)
+    else { return nil }
+    let collections: [String] = skipped.values["collection"] ?? []
+    let isOpen: Bool = doubts(of: service).contains { collections.contains($0.collection) }
+    // The tests of older releases let such an index pass.
+    let hasPassedUnproven: Bool = !known.hasReadings && !known.needsTest(in: runStart(of: service))
+    guard isOpen || hasPassedUnproven else { return nil }
+    let title = "The vector index of \(collections.listed(max: 3)) has lost entries"
+    var result = finding("weaviate/api/index-gap", .error, title, service)
+    result.samples = skipped.samples
+    return result
+  }
+
+  /// The unknown results that leave a kill or a gap open.
+  private func doubts(of service: String) -> [IndexReading] {
+    let known: KnownDamage? = damage(of: service)
+    let isLogCut: Bool = seen("weaviate/storage/vector-log-cut", service) != nil
+    return (cluster.view(ofService: service)?.indexes ?? []).filter { reading in
+      if isLogCut, reading.result == .unknown(.olderRelease) { return true }
+      // Without a record, only a sign of a kill has brought the test about.
+      return known?.isLeftOpen(by: reading) ?? (reading.result.reason != nil)
+    }
+  }
+
+  private func steps(of service: String) -> [DecidingStep] {
+    doubts(of: service).compactMap { DecidingStep($0, isFullTest: false) }
+  }
+
+  /// The first step towards a decision on all indexes that are in doubt.
+  var decidingStep: DecidingStep { cluster.views.map(\.service).flatMap(steps).min() ?? .verify }
+
   /// A node that was killed, and whose indexes were not tested to the end since.
-  private func untested(_ service: String) -> Finding? {
+  private func untested(_ service: String) -> [Finding] {
     let view: NodeView? = cluster.view(ofService: service)
     let cut: Finding? = seen("weaviate/storage/vector-log-cut", service)
     let known: KnownDamage? = damage(of: service)
-    // Without a record, only a sign of a kill has brought the test about.
-    let open: IndexReading? = view?.indexes?.first { reading in
-      known?.isLeftOpen(by: reading) ?? (reading.result.reason != nil)
-        || cut != nil && reading.result == .unknown(.olderRelease)
-    }
-    let run: Int = inspections.first { $0.service == service }?.runStart ?? 0
+    let steps: [DecidingStep] = steps(of: service)
+    let run: Int = runStart(of: service)
     let isSuspected: Bool =
       cut != nil && known?.needsTest(in: run) != false
       || known?.isSuspected == true && view?.ready == 200
-    guard open != nil || view?.indexes == nil && isSuspected else { return nil }
+    let isOpen: Bool = steps.contains { $0 != .upgrade } || view?.indexes == nil && isSuspected
+    guard isOpen, !cluster.isSplit else { return [] }
     var result = finding(
       "weaviate/index-untested", .warning,
       "Its vector indexes have passed no test since a kill or a repair",
       service)
     result.samples = cut?.samples ?? result.samples
-    result.values = ["advice": [(open?.result.reason ?? .noAnswer).advice]]
-    return result
+    let advice: String = (steps.min() ?? .verify).advice(
+      verify: "logtriage cluster verify", rebuild: "logtriage cluster rebuild-index --yes")
+    result.values = ["advice": [advice]]
+    guard steps.contains(where: \.isTakenByRebuild), found.contains("weaviate/api/whole") else {
+      return [result]
+    }
+    let title = "A full test or a rebuild ends the doubt"
+    return [result, finding("weaviate/index-decidable", .neutral, title, service)]
   }
 
   /// A container keeps its image, so what its log says of the data's version holds while it exists.

@@ -4,7 +4,7 @@ import Findings
 package import Weaviate
 import WeaviateAdmin
 
-/// What the journal of a repair tells the diagnosis.
+/// What the journal of a repair, or its mark in the volumes, tells the diagnosis.
 package struct RepairEvidence: Sendable {
   let journal: RepairJournal
   private let saved: SavedResponse
@@ -12,8 +12,10 @@ package struct RepairEvidence: Sendable {
   private let unreadable: String?
 
   var causeID: String? { unreadable == nil ? journal.causeID : "weaviate/journal-unreadable" }
-  /// The clients that wait for the end of a rebuild.
-  var pausedClients: Set<String> { journal.rebuilding.isEmpty ? [] : Set(journal.clients.values) }
+  /// The clients that wait for the end of a rebuild, or for their users, roles and aliases.
+  var pausedClients: Set<String> {
+    journal.rebuilding.isEmpty && !journal.awaitsAccess ? [] : Set(journal.clients.values)
+  }
 
   /// The progress in a journal, or the fact that it cannot be read, as a response.
   package static func response(of bytes: [UInt8], named name: String, service: String)
@@ -25,9 +27,38 @@ package struct RepairEvidence: Sendable {
     return SavedResponse(.repair, text: text, service: service, source: name)
   }
 
-  /// Nil unless the responses have a journal.
-  init?(_ responses: [SavedResponse]) {
-    guard let saved = responses.first(where: { $0.request == .repair }) else { return nil }
+  /// The progress in the mark of old data as a response; an empty object if it has none.
+  package static func response(ofMark bytes: [UInt8], service: String) -> SavedResponse {
+    let text: String = RepairJournal(String(decoding: bytes, as: UTF8.self))?.progress ?? "{}"
+    return SavedResponse(.oldData, text: text, service: service, source: RepairMark.progress)
+  }
+
+  /// The services with old data for which neither a mark nor a journal accounts.
+  static func unmarked(in records: [SavedResponse]) -> [String] {
+    let journals = records.filter { $0.request == .repair }.map { Self(saved: $0).journal }
+    let accounted: [String] = journals.filter { $0.stage != .none }.flatMap(\.aside)
+    return records.filter { $0.request == .oldData && Self(saved: $0).journal.stage == .none }
+      .map(\.service).filter { !accounted.contains($0) }.sorted()
+  }
+
+  /// The record that counts: an open repair before any other; nil without a journal or a mark.
+  init?(_ records: [SavedResponse]) {
+    let journals: [Self] = records.filter { $0.request == .repair }.map(Self.init(saved:))
+    let marks: [Self] = records.filter { $0.request == .oldData }.map(Self.init(saved:))
+    let all: [Self] = journals + marks.filter { $0.journal.stage != .none }
+    let current: [Self] = all.filter { record in !all.contains { $0.supersedes(record) } }
+    guard let chosen = current.first(where: \.journal.isOpen) ?? current.first else { return nil }
+    self = chosen
+  }
+
+  /// Whether it is a later record about the same nodes; a project can have several clusters.
+  private func supersedes(_ other: Self) -> Bool {
+    let hasNothingOpen: Bool = other.causeID == nil && other.journal.rebuilding.isEmpty
+    return journal.revision > other.journal.revision
+      && (hasNothingOpen || journal.aside.contains(where: other.journal.aside.contains))
+  }
+
+  private init(saved: SavedResponse) {
     self.saved = saved
     journal = RepairJournal(String(decoding: saved.body, as: UTF8.self)) ?? RepairJournal()
     unreadable = JSONValue(saved.body)?["unreadable"]?.string
@@ -91,6 +122,21 @@ package struct RepairEvidence: Sendable {
         values)
     }
     return FindingSet(all)
+  }
+
+  /// A finding for each client that a finished repair still holds back.
+  func heldClients(running: Set<String>) -> [Finding] {
+    guard journal.awaitsAccess, !journal.isOpen else { return [] }
+    let phrases: [Substring] = journal.awaited.prefix(5).map { $0.prefix(300) }
+    let reason: String =
+      phrases.isEmpty
+      ? "users, roles or aliases are not as before" : phrases.joined(separator: "; ")
+    return pausedClients.subtracting(running).sorted().map { client in
+      Finding(
+        id: "weaviate/client-held", kind: .api, severity: .error,
+        title: "A repair of the cluster keeps it stopped", subject: .service(client),
+        samples: [Evidence(source: saved.source, text: reason)], values: ["reason": [reason]])
+    }
   }
 
   /// The services that keep their data in an open repair, and the names of their voters.

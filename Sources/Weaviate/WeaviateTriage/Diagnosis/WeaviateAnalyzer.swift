@@ -25,6 +25,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   /// What this program has kept about repairs and damage.
   private var records: [SavedResponse] = []
   private var repair: RepairEvidence?
+  /// The ids of the logged refusals that a whole cluster would repeat.
+  private var lastingRefusals: [String] = []
+  private var decidingStep: DecidingStep = .verify
+  /// The stopped clients that no report advises to start.
+  private var pausedClients: Set<String> = []
   /// The nodes of other compose projects.
   private var otherProjects: Set<String> = []
 
@@ -32,7 +37,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package var name: String { "weaviate" }
   package var composeChecks: CheckList { .all }
-  package var resolutionRules: [String: [String]] { ClusterFindings.endings }
+  package var resolutionRules: [String: [String]] {
+    var rules: [String: [String]] = ClusterFindings.endings
+    rules["weaviate/api/whole"]? += lastingRefusals.map { "!\($0)" }
+    return rules
+  }
 
   package mutating func read(
     responses files: [(path: String, bytes: [UInt8])], service: (String, String) -> String?
@@ -111,10 +120,15 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     findings = ClusterErrors.withoutUnusedDataPaths(findings, evidence)
     findings = ClusterErrors.withoutDataSetAside(findings, evidence.engine)
     findings = repair?.applied(to: findings) ?? findings
+    let running = Set(inspections.filter(\.state.isRunning).map(\.service))
+    findings.merge(FindingSet(repair?.heldClients(running: running) ?? []))
+    pausedClients = (repair?.pausedClients ?? []).union(clientsOfSplit(evidence)).subtracting(
+      running)
     let lasting = LastingDamage(
       found: findings, cluster: reading.cluster, records: records, inspections: inspections,
       journal: repair?.journal ?? RepairJournal())
     findings.merge(FindingSet(lasting.findings))
+    decidingStep = lasting.decidingStep
     caveats = ["index-unproven", "compression-shared"].compactMap { name in
       findings.all("weaviate/api/\(name)").first.map { $0.title + "." }
     }
@@ -129,9 +143,19 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
         "No line links the Weaviate servers; if they should be one cluster, run logtriage in the "
           + "compose folder.")
     }
+    lastingRefusals = ClusterErrors.lastingRefusals(findings, reading.cluster)
     starts = NodeStarts(findings)
     answer = ClusterAnswer(findings, reading.cluster, gaps: lasting.gapSentences)
     return ClusterErrors.correctingDowngrades(findings, evidence.engine)
+  }
+
+  /// The clients of a split cluster; what they write makes the split worse.
+  private func clientsOfSplit(_ evidence: StackEvidence) -> [String] {
+    guard reading.cluster.isSplit, let project = evidence.project else { return [] }
+    let stack = Stack(project, files: InputFiles(readFile: evidence.readFile))
+    let members: [String] = layout.expected.map(\.service)
+    return stack.services.filter { members.contains($0.name) }.flatMap { stack.clients(of: $0) }
+      .map(\.name).filter { !members.contains($0) }
   }
 
   package var nodes: [ServiceIdentity] {
@@ -172,6 +196,8 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     // The text of a risk can hold facts, but no commands of steps.
     base.facts["weaviate.readdress"] = commands.line(.readdress)
     base.facts["weaviate.verify"] = commands.line(.verify)
+    base.facts["weaviate.rebuild"] = commands.line(.rebuildIndex) + " --yes"
+    base.facts["weaviate.recover"] = commands.line(.recover)
     // A ready node counts as serving even if it belongs to no cluster of this stack.
     if !readyServices.isEmpty { base.values.names["serving"] = readyServices }
     base.values.names["weaviate.endpoints"] = reading.endpoints(layout)
@@ -180,7 +206,9 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
   package func refined(_ candidate: Candidate) -> Candidate {
     var refined = candidate.ground == .openRepair ? candidate : answer.located(candidate)
     // Neither a journal nor a test needs a second kind of evidence.
-    let proofs: Set<String> = ["weaviate/api/index-gap", "weaviate/rebuild-open"]
+    let proofs: Set<String> = [
+      "weaviate/api/index-gap", "weaviate/rebuild-open", "weaviate/client-held",
+    ]
     if refined.cause.id == repair?.causeID || !proofs.isDisjoint(with: refined.cause.supporting) {
       refined.cause.confidence = .confirmed
     }
@@ -189,7 +217,7 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
 
   package func arranged(_ causes: [DiagnosedCause]) -> [DiagnosedCause] {
     CauseOrder(
-      nodes: Set(layout.expected.map(\.service)), pausedClients: repair?.pausedClients ?? []
+      nodes: Set(layout.expected.map(\.service)), pausedClients: pausedClients
     ).arranged(causes)
   }
 
@@ -207,14 +235,11 @@ package struct WeaviateAnalyzer: ProductAnalyzer {
     if [.faulty, .unknown].contains(diagnosis.verdict) {
       remarks.effects = reading.effects + answer.effects(of: diagnosis.causes)
     }
-    remarks.caveats = caveats
-    if let advice = diagnosis.base.findings.all("weaviate/index-untested").first?.values["advice"]?
-      .first,
-      let verify = diagnosis.base.facts["weaviate.verify"]
-    {
-      remarks.caveats.append(
-        "Search may miss objects since a kill or a repair. \(advice) `\(verify)`.")
-    }
+    let data = DataRemarks(base: diagnosis.base, cluster: reading.cluster)
+    remarks.caveats =
+      data.aboutOldData(on: RepairEvidence.unmarked(in: records)) + caveats
+      + data.aboutIndexes(next: decidingStep) + data.aboutStops(causes: diagnosis.causes)
+    remarks.riskCommands["weaviate/stop-grace-short"] = data.stopGraceDiff
     let silent = responses.filter { $0.status == 0 }.map(\.service).distinct()
     if diagnosis.verdict != .faulty, !silent.isEmpty {
       remarks.caveats.append("Some requests to \(silent.listed(max: 3)) got no answer.")

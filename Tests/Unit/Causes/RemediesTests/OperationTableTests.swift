@@ -15,7 +15,7 @@ import Testing
     var status = "running"
     var state = ServiceStatus.State.failing
     var client: (settings: String, state: ServiceStatus.State)?
-    var isNode = false
+    var nodes: Set<String> = []
     var isMountEmpty = false
 
     func judged(_ action: ContainerOperation.Action) -> Remedy {
@@ -36,7 +36,7 @@ import Testing
       var evidence = RemedyEvidence(
         stack: Deployment(services: [service]), findings: FindingSet(), containers: [container])
       evidence.model = Stack(project, engine: engine)
-      evidence.clusterNodes = isNode ? ["it"] : []
+      evidence.clusterNodes = nodes
       let states = [("it", state)] + (client.map { [("client", $0.state)] } ?? [])
       for (name, state) in states {
         evidence.health[name] = ServiceHealth(
@@ -92,9 +92,15 @@ import Testing
     #expect(Case(settings: "image: shop").isAsked(.run(words)) == isAsked)
   }
 
+  @Test func aSingleNodeNeedsNoConsentOfACluster() {
+    let node = Case(settings: "image: semitechnologies/weaviate", nodes: ["it"])
+    #expect(node.judged(.recreate(.same)).effect.kind == .corrects)
+  }
+
   @Test(arguments: [("running", RemedyEffect.Kind.interruptsCluster), ("exited", .corrects)])
   func aNodeThatRunsNeedsTheConsentOfItsCluster(status: String, kind: RemedyEffect.Kind) {
-    let node = Case(settings: "image: semitechnologies/weaviate", status: status, isNode: true)
+    let node = Case(
+      settings: "image: semitechnologies/weaviate", status: status, nodes: ["it", "peer"])
     #expect(node.judged(.recreate(.same)).effect.kind == kind)
   }
 

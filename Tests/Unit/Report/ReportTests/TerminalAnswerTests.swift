@@ -190,6 +190,13 @@ extension TriageReport {
     #expect(cut.contains("password authentication") && DisplayWidth.of(cut) <= width)
   }
 
+  @Test func theErrorOfAClientIsCutToTheAnswerOfItsServer() {
+    let line =
+      "StatusError: Object was not added! Unexpected status code: 422, with response body: "
+      + "{'error': [{'message': 'shard count is 2'}]}."
+    #expect(DecidingWords.of(line, keywords: [], width: 70) == "…shard count is 2")
+  }
+
   @Test func aWrappedErrorKeepsItsEnd() {
     let line =
       "ERROR index failed: health check of the search service: rpc error: code = 14: "

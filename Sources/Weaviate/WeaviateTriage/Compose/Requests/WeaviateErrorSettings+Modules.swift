@@ -7,6 +7,20 @@ import StackModel
 extension WeaviateErrorSettings {
   var moduleFindings: [Finding] {
     providerKeys + refusedProviderKeys + modulesOff + backupModules + dockerHost + vectorLengths
+      + emptyEmbeddingModels
+  }
+
+  /// A client that should compute the vectors itself, and whose setting for the model is empty.
+  private var emptyEmbeddingModels: [Finding] {
+    clients(errors("request/no-vectorizer")).compactMap { client in
+      let models = client.environment.filter { variable in
+        variable.name.contains("EMBED") && variable.name.contains("MODEL")
+      }
+      guard let empty = models.first, models.allSatisfy(\.value.isEmpty) else { return nil }
+      return finding(
+        "embedding-model-empty", client, "\(empty.name) of \(client.name) is empty",
+        objects: [empty.name])
+    }
   }
 
   private var providerKeys: [Finding] {

@@ -3,19 +3,46 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Bundles that have the journal of a repair, in the form of older releases.
+/// Bundles that have the journal of a repair, or the mark of its old data.
 struct OpenRepairTests {
   private func report(stage: String, losses: String = "", _ options: [String]) throws -> String {
+    try report(["repair": record(stage, #""losses":[\#(losses)]"#)], options)
+  }
+
+  private func record(_ stage: String, _ members: String) -> String {
+    #"{"format":1,"stage":"\#(stage)","aside":["weaviate-node1"],"shards":[],\#(members)}"#
+  }
+
+  private func report(_ records: [String: String], _ options: [String] = []) throws -> String {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let bundle = folder.url.appending(path: "bundle")
     try FileManager.default.copyItem(
       at: Repository.samples.appending(path: "healthy-cluster"), to: bundle)
-    try folder.write(
-      "bundle/api/weaviate-node1/repair.json",
-      #"{"format":1,"stage":"\#(stage)","aside":["weaviate-node1"],"shards":[],"losses":[\#(losses)]}"#
-    )
-    return AnalyzeCommand.run(arguments: [bundle.path()] + options).output
+    for (name, text) in records { try folder.write("bundle/api/weaviate-node1/\(name).json", text) }
+    return AnalyzeCommand.run(arguments: [bundle.path(), "--width", "1000"] + options).output
+  }
+
+  @Test(arguments: [(nil, true), (1, true), (3, false)] as [(Int?, Bool)])
+  func `An open mark counts unless a later journal ends it`(revision: Int?, isOpen: Bool) throws {
+    var records = ["old-data": record("started", #""revision":2"#)]
+    records["repair"] = revision.map { record("finished", #""revision":\#($0)"#) }
+    #expect(try report(records).contains("[weaviate/repair-unfinished]") == isOpen)
+  }
+
+  @Test(arguments: [true, false])
+  func `Old data without a mark or a journal gets a warning`(hasJournal: Bool) throws {
+    var records = ["old-data": "{}"]
+    if hasJournal { records["repair"] = record("finished", #""losses":[]"#) }
+    let text = try report(records)
+    #expect(text.contains("--yes --to weaviate-node2 weaviate-node1") != hasJournal, "\(text)")
+    #expect(!text.contains("fix --apply"))
+  }
+
+  @Test(arguments: [true, false]) func `A report says why a client waits`(waits: Bool) throws {
+    let members = #""clients":{"1":"shop"},"awaitsAccess":\#(waits),"awaited":["an alias moved"]"#
+    let text = try report(["repair": record("finished", members)])
+    #expect(text.contains("an alias moved") == waits, "\(text)")
   }
 
   @Test(arguments: [("moved", true), ("recovered", true), ("finished", false), ("x", false)])

@@ -30,6 +30,33 @@ import Testing
     #expect(try stack.report().contains("+      QUERY_MAXIMUM_RESULTS") == isChanged)
   }
 
+  @Test(arguments: [
+    (
+      "could not find enough weaviate nodes for replication: 1 available, 2 requested",
+      "factor-above-nodes"
+    ),
+    (#"Cannot query field "rerank" on type "NoteAdditional"."#, "generative-module-off"),
+    ("cannot have both shardingConfig and multiTenancyConfig", "schema-contradictory"),
+  ])
+  func aRefusalThatOnlyTheClientLogsIsTheCause(answer: String, cause: String) throws {
+    var stack = Self.stack()
+    stack.keepLogging("app", "ERROR the request failed: \(answer)")
+    #expect(try stack.report().contains(#""cause": "weaviate/\#(cause)""#))
+  }
+
+  @Test(arguments: [("Weaviate is not ready", true), ("the price list is not ready", false)])
+  func localhostIsBlamedIfTheErrorMissesWeaviate(error: String, isBlamed: Bool) throws {
+    var stack = Self.stack()
+    stack.files["compose.yaml"] = """
+      services:
+        weaviate: {image: '\(WeaviateStack.image)', ports: ['8080:8080']}
+        app: {build: ., ports: ['80:80'], environment: {WEAVIATE_URL: 'http://localhost:8080'}}
+
+      """
+    stack.keepLogging("app", "ERROR RuntimeError: \(error)")
+    #expect(try stack.report().contains("http://weaviate:8080") == isBlamed)
+  }
+
   @Test func independentNodesMayHaveOneName() throws {
     var stack = Self.stack(nodes: ["w", "other"])
     for name in ["w", "other"] {

@@ -6,6 +6,11 @@ extension CheckCase {
 
   private static let raft: [CheckCase] = [
     CheckCase(
+      rule: "weaviate/stop-grace-short",
+      fires: NodesText(extra: [1: ["stop_grace_period: 10s"], 2: ["stop_grace_period: 30s"]]).text,
+      isSilent: NodesText(count: 1).text,
+      fixes: ["w1.stop_grace_period=1m", "w3.stop_grace_period=1m"]),
+    CheckCase(
       rule: "weaviate/raft-join-unset",
       fires: NodesText(nodes: [2: ["RAFT_JOIN": "", "RAFT_BOOTSTRAP_EXPECT": ""]]).text,
       isSilent: NodesText(

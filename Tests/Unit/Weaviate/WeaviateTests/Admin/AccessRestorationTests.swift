@@ -49,6 +49,16 @@ import Testing
     #expect(result.phrases.joined().contains("somebody else"))
   }
 
+  @Test(arguments: [("Notes", false), ("No*", false), ("Note", true), ("Or*", true), ("*", true)])
+  func noRoleIsGivenForAnotherCollectionOfTheSameName(pattern: String, isGiven: Bool) {
+    let role = #""roles":[{"name":"r","permissions":[{"data":{"collection":"\#(pattern)"}}]}]"#
+    let holder = #""assignments":{"r":[{"userId":"dave","userType":"db_env_user"}]}"#
+    var result = AccessRestoration(present: Self.list(role), kept: [], nodes: [Self.node("b")])
+    result.namesakes = ["Notes"]
+    result.add(Self.list("\(role),\(holder)"), of: "b")
+    #expect(result.requests.isEmpty != isGiven && result.withheld.isEmpty == isGiven)
+  }
+
   @Test func theSameUserGetsTheMissingRole() {
     let result = restoration(
       Self.bob(created: "1"), present: Self.bob(created: "1", role: "viewer"))

@@ -13,6 +13,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     /// What a plain count and a filtered count have too many.
     var surplus: Int = 0
     var filteredSurplus: Int = 0
+    var hasGraphQL: Bool = true
     /// The shards that have object files.
     var files: [String] = ["article/a", "article/b", "article/c"]
   }
@@ -57,6 +58,14 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     return try repair.verify(orphans: false, lost: lost)
   }
 
+  /// The nodes have the settings of a rebuild, so that none is recreated.
+  func rebuild(named: [String] = []) throws {
+    var options = ClusterRepair.Options()
+    options.isConfirmed = true
+    let repair = try ClusterRepair(options, host: self, transport: self)
+    try repair.rebuildIndexes(through: repair.nodes, named: named)
+  }
+
   // MARK: The nodes
 
   func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
@@ -66,6 +75,10 @@ final class SimulatedCluster: RepairHost, NodeTransport {
         address.target == "/v1/nodes" || address.target.hasPrefix("/v1/nodes/")
         ? "/v1/nodes?output=verbose" : address.target
       if path.contains("sharding-state") { return HTTPResponse(status: 403) }
+      if path == "/v1/graphql", !replicas[Int(address.port) - 1].hasGraphQL {
+        return HTTPResponse(
+          status: 422, body: Array(#"{"message":"graphql api is disabled"}"#.utf8))
+      }
       if let text = bodies[path] ?? body(request, path, replicas[Int(address.port) - 1]) {
         return HTTPResponse(status: 200, body: Array(text.utf8))
       }
@@ -86,7 +99,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     func id(_ number: Int) -> String { "\(10_000 + number)" }
     func object(_ number: Int) -> String {
       let vector: String =
-        number < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1]}"#
+        number < own.withoutVector ? "" : #","vector":[1],"vectors":{"title":[1],"body":[1]}"#
       return #"{"id":"\#(id(number))","lastUpdateTimeUnix":\#(own.version)\#(vector)}"#
     }
     if path.hasPrefix("/v1/objects/") {
@@ -97,7 +110,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
       return #"{"objects":[\#(objects.joined(separator: ","))]}"#
     }
     guard let query = request.body else { return nil }
-    let isSearch: Bool = query.contains("nearObject")
+    let isSearch: Bool = query.contains("near")
     let slice: String = query.idPrefix
     let ids: [String] = ((isSearch ? own.withoutVector + own.unindexed : 0)..<own.objects).map(id)
       .filter { $0.hasPrefix(slice) }
@@ -106,7 +119,7 @@ final class SimulatedCluster: RepairHost, NodeTransport {
       return #"{"data":{"Get":{"Article":[\#(rows.joined(separator: ","))]}}}"#
     }
     let surplus: Int = query.contains("where") ? own.filteredSurplus : own.surplus
-    let count: Int = ids.count + (isSearch || !slice.isEmpty ? 0 : surplus)
+    let count: Int = ids.count + (isSearch || !id(0).hasPrefix(slice) ? 0 : surplus)
     return #"{"data":{"Aggregate":{"Article":[{"meta":{"count":\#(count)}}]}}}"#
   }
 
@@ -120,11 +133,18 @@ final class SimulatedCluster: RepairHost, NodeTransport {
     {
       return replicas[number - 1].files.map { "9 ./\($0)/lsm/objects/1.db\n" }.joined()
     }
+    if words.contains("wget") { log("requested a rebuild") }
+    if words.contains("df") { return "/dev/sda 100 10 90 10% /data" }
+    if words.contains("--all") { return "id" }
+    if words.first == "container" {
+      return #"[{"Config":{"Env":["ASYNC_INDEXING=true","DEBUG_ENDPOINTS_ENABLED=true"]}}]"#
+    }
     guard words.contains("config") else { return "" }
     let services: [String] = (1...replicas.count).map {
       """
       "weaviate-\($0)":{"image":"a/weaviate:1","ports":[{"target":8080,"published":"\($0)"}],
-      "environment":{"CLUSTER_HOSTNAME":"node\($0)"}}
+      "environment":{"CLUSTER_HOSTNAME":"node\($0)","DISABLE_GRAPHQL":"\(!replicas[$0 - 1].hasGraphQL)",
+      "ASYNC_INDEXING":"true","DEBUG_ENDPOINTS_ENABLED":"true"}}
       """
     }
     return #"{"services":{\#(services.joined(separator: ","))}}"#

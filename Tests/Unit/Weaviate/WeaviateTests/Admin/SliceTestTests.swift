@@ -1,89 +1,83 @@
 @testable import Weaviate
-import JSON
 import Synchronization
 import Testing
 
-/// A node with 2^20 objects, whose ids are a common start and five hexadecimal digits.
-private final class LargeNode: NodeTransport {
-  private let start: String
-  private let unindexed: [String]
-  private let withoutVector: [String]
-  /// Whether a client adds an object to each large slice just before it is searched.
-  private let hasWriter: Bool
-  private let written = Mutex<[String]>([])
-  let requests = Atomic<Int>(0)
-
-  init(
-    start: String = "", unindexed: [String] = [], withoutVector: [String] = [],
-    hasWriter: Bool = false
-  ) {
-    (self.start, self.hasWriter) = (start, hasWriter)
-    (self.unindexed, self.withoutVector) = (
-      unindexed.map { start + $0 }, withoutVector.map { start + $0 }
-    )
-  }
-
-  func test(maxRequests: Int = .max) -> IndexReading {
-    var node = NodeReader(base: "", bearer: nil, transport: self, seconds: .infinity)
-    node.isInterrupted = { self.requests.load(ordering: .relaxed) >= maxRequests }
-    return SliceTest(node, IndexSettings(type: "hnsw", config: .null), of: "A", tenant: nil).run()
-  }
-
-  func send(_ requests: [HTTPRequest]) -> [HTTPResponse] {
-    self.requests.add(requests.count, ordering: .relaxed)
-    return requests.map { HTTPResponse(status: 200, body: Array(body($0).utf8)) }
-  }
-
-  private func body(_ request: HTTPRequest) -> String {
-    guard let query = request.body else {
-      if request.url.contains("class=") { return #"{"objects":[{"id":"0","vector":[1]}]}"# }
-      return withoutVector.contains { request.url.contains($0) } ? "{}" : #"{"vector":[1]}"#
-    }
-    let (slice, isSearch) = (query.idPrefix, query.contains("nearObject"))
-    let digits: Int = min(5, start.count + 5 - slice.count)
-    let old: Int = start.hasPrefix(slice) || slice.hasPrefix(start) ? 1 << (4 * digits) : 0
-    if hasWriter, isSearch, digits > 2, slice.hasSuffix("7") {
-      written.withLock { $0.append(slice + "000a") }
-    }
-    let new: [String] = written.withLock { $0.filter { $0.hasPrefix(slice) } }
-    let absent: [String] =
-      isSearch ? (unindexed + withoutVector).filter { $0.hasPrefix(slice) } : []
-    if query.contains("Get") {
-      let ids: [String] = ("0123456789abcdef".map { "\(slice)\($0)" } + new).filter {
-        !absent.contains($0)
-      }
-      let rows: String = ids.map { #"{"_additional":{"id":"\#($0)"}}"# }.joined(separator: ",")
-      return #"{"data":{"Get":{"A":[\#(rows)]}}}"#
-    }
-    // Above the cutoff, a search overlooks some objects of a whole index.
-    let count: Int = old + new.count - absent.count - (isSearch && old >= 40_000 ? 20 : 0)
-    return #"{"data":{"Aggregate":{"A":[{"meta":{"count":\#(count)}}]}}}"#
-  }
-}
-
 @Suite struct SliceTestTests {
-  @Test(arguments: ["", "00000000-0000-4000-8000-0"])
+  private static let sequential = "00000000-0000-4000-8000-0000000"
+
+  @Test(arguments: ["", sequential])
   func oneMissingObjectInAMillionIsFoundBesideAWriter(start: String) {
-    let node = LargeNode(start: start, unindexed: ["c7e31"], hasWriter: true)
-    let (reading, requests) = (node.test(), node.requests.load(ordering: .relaxed))
-    #expect(reading.isGap && reading.missing == 1 && reading.expected >= 1 << 20 && requests < 2000)
+    let reading = LargeNode(.init(start: start, unindexed: [0xc7e31], hasWriter: true)).test()
+    #expect(reading.isGap && reading.missing == 1 && reading.expected >= LargeNode.size)
   }
 
   @Test func neitherAWriterNorObjectsWithoutAVectorAreAGap() {
-    #expect(LargeNode(withoutVector: ["00001", "c7e31"], hasWriter: true).test().result == .passed)
+    #expect(
+      LargeNode(.init(withoutVector: [1, 0xc7e31], hasWriter: true)).test().result == .passed)
+  }
+
+  @Test func idsInCapitalsAreTested() {
+    let reading = LargeNode(.init(unindexed: [0xabcde], hasCapitals: true)).test()
+    #expect(reading.missing == 1 && reading.expected == LargeNode.size)
   }
 
   @Test func aLargeGapIsCountedWithoutReadingEachObject() {
-    let node = LargeNode(unindexed: (0..<100).map { String(0x10000 + $0 * 9001, radix: 16) })
-    let (reading, requests) = (node.test(), node.requests.load(ordering: .relaxed))
-    #expect(reading.missing == 100 && requests < 2000)
+    let node = LargeNode(.init(unindexed: (0..<100).map { 0x10000 + $0 * 9001 }))
+    #expect(node.test().missing == 100 && node.requests < 3000)
   }
 
   @Test(arguments: [
-    ("00001", "misses at least 1 of 1,048,576"),
-    ("fff01", "of 1,048,576 objects: the test timed out"),
+    (1, "misses at least 1 of 1,048,576"), (0xfff01, "of 1,048,576 objects: the test timed out"),
   ])
-  func aTestThatRunsOutOfTimeSaysHowFarItCame(missing: String, words: String) {
-    #expect(LargeNode(unindexed: [missing]).test(maxRequests: 200).sentence.contains(words))
+  func aTestThatRunsOutOfTimeSaysHowFarItCame(missing: Int, words: String) {
+    #expect(LargeNode(.init(unindexed: [missing])).test(seconds: 4).sentence.contains(words))
+  }
+
+  /// What reports ask and remember, with the reading of each.
+  private func reports(_ count: Int, on node: LargeNode, seconds: Double) -> [IndexReading] {
+    var damage = KnownDamage()
+    return (0..<count).map { _ in
+      _ = NodeQuery([NodeEndpoint(service: "s", node: "n", base: "http://s")], transport: node)
+        .run()
+      let reading = node.test(seconds: seconds, after: damage.history(resuming: 1))
+      damage.note([reading], in: 1)
+      damage = KnownDamage(Array(damage.text.utf8))
+      return reading
+    }
+  }
+
+  @Test(arguments: [("1.32.5", ""), ("1.39.0", ""), ("1.39.0", sequential)])
+  func twentyReportsLeaveNoErrorInTheLogOfASlowNode(version: String, start: String) {
+    let node = LargeNode(.init(start: start, version: version, withoutVector: [7], maxResults: 50))
+    let tested: [Int] = reports(20, on: node, seconds: 4).map(\.expected)
+    #expect(node.loggedErrors == [])
+    #expect(zip(tested, tested.dropFirst()).allSatisfy { $0 < $1 })
+  }
+
+  @Test(arguments: [([], .passed), ([0xfff01], .failed)] as [([Int], TestResult)])
+  func reportsGoOnUntilTheyDecide(unindexed: [Int], result: TestResult) {
+    let readings = reports(5, on: LargeNode(.init(unindexed: unindexed)), seconds: 30)
+    #expect(readings.last?.result == result && readings.last?.expected == LargeNode.size)
+  }
+
+  @Test func aNewRunIsTestedFromItsStart() {
+    var damage = KnownDamage()
+    damage.note([LargeNode().test(seconds: 1)], in: 1)
+    #expect(damage.history(resuming: 2).earlier.isEmpty)
+  }
+
+  @Test(
+    arguments: [
+      (HTTPRequest.matchAllFilter, false, ["context canceled"]), ("nearObject", false, []),
+      ("nearObject", true, ["nearObject params: vector not found"]), ("Aggregate", true, []),
+    ] as [(String, Bool, [String])])
+  func onlyHangUpsAndRefusedTestsAreOwnErrors(query: String, isTest: Bool, expected: [String]) {
+    let noted = Mutex<[String]>([])
+    var request = HTTPRequest(.post, "/v1/graphql", body: query)
+    request.isOfDataTest = isTest
+    _ = ErrorNotingTransport(LargeNode()) { _, words in noted.withLock { $0.append(words) } }
+      .response(to: request)
+    let words: [String] = noted.withLock { $0 }
+    #expect(words == expected)
   }
 }

@@ -14,12 +14,16 @@ private final class Rounds: Sendable {
 
   /// Copies a version; the ledger is read anew, as after a kill.
   @discardableResult
-  func copy(version: Int, title: String? = nil, isPartial: Bool = false) throws -> CopyTally {
+  func copy(version: Int, title: String? = nil, isPartial: Bool = false, generation: Int? = nil)
+    throws -> CopyTally
+  {
     let source = try ObjectNode(version: "1.32.5", time: version * 1_000)
     let property: ObjectNode.Fields = ["name": "title", "dataType": ["text"]]
     source.add("Notes", ["properties": [property]])
     source.put(id, in: "Notes", ["properties": ["title": title ?? "v\(version)"]])
-    let ledger = VersionLedger(parts: parts.withLock { $0.count }, isPartial: isPartial) { number in
+    let ledger = VersionLedger(
+      parts: parts.withLock { $0.count }, isPartial: isPartial, generation: generation
+    ) { number in
       self.parts.withLock { $0[number - 1] }
     } store: { _, part in
       self.parts.withLock { $0.append(part) }
@@ -38,8 +42,29 @@ private final class Rounds: Sendable {
   @Test(arguments: [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]])
   func theNewestVersionWinsInAnyOrder(order: [Int]) throws {
     let rounds = try Rounds()
-    for version in order { #expect(try rounds.copy(version: version).undecided == 0) }
+    for version in order {
+      #expect(try rounds.copy(version: version, generation: 1).undecided == 0)
+    }
     #expect(rounds.title == "v3")
+  }
+
+  @Test(arguments: [(1, nil), (2, "v1")] as [(Int, String?)])
+  func aCopiedObjectStaysDeletedUnlessNodesWereEmptied(generation: Int, title: String?) throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1, generation: 1)
+    // The run was killed before its comparison.
+    rounds.parts.withLock { $0.removeLast(1) }
+    rounds.cluster.target.remove(rounds.id, in: "Notes")
+    let tally = try rounds.copy(version: 1, generation: generation)
+    #expect(rounds.title == title && tally.isComplete && tally.deleted == 2 - generation)
+  }
+
+  @Test func anAnnouncedWriteThatNeverArrivedIsRepeated() throws {
+    let rounds = try Rounds()
+    try rounds.copy(version: 1, generation: 1)
+    rounds.parts.withLock { $0.removeLast(2) }
+    rounds.cluster.target.remove(rounds.id, in: "Notes")
+    #expect(try rounds.copy(version: 1, generation: 1).copied == 1)
   }
 
   @Test func aVersionThatReturnsToOldContentWins() throws {

@@ -28,18 +28,33 @@ private typealias Replica = SimulatedCluster.Replica
       case 5: replicas[node].objects = 5
       case 6: replicas[node].unindexed = 1 + random(2)
       case 7: replicas[1].surplus = 4
-      default: replicas[node].filteredSurplus = random(9)
+      case 8: replicas[node].filteredSurplus = 1 + random(9)
+      default: break
       }
     }
     let nodes = SimulatedCluster(replicas, cluster)
-    let isWell: Bool = kinds.allSatisfy { $0 > 7 }
+    let isWell: Bool = kinds.allSatisfy { $0 > 8 }
     #expect(nodes.report.allSatisfy { $0.severity < .error } == isWell)
     #expect(((try? nodes.verify())?.isWhole == true) == isWell)
   }
 
-  @Test func equalListsOutrankUnequalCounts() throws {
+  @Test func unequalCountsOfIdleReplicasAreAFault() throws {
     let nodes = SimulatedCluster([8, 10, 0].map { Replica(surplus: $0) })
-    #expect(try nodes.verify().isWhole && nodes.report.allSatisfy { $0.severity < .error })
+    let wrong = nodes.report.filter { $0.id == "weaviate/api/count-wrong" }.map(\.subject?.name)
+    #expect(try !nodes.verify().isWhole && wrong == ["weaviate-1", "weaviate-2"])
+  }
+
+  @Test(arguments: [3, -1]) func theReplicaWhoseFilterMiscountsIsRefilled(surplus: Int) throws {
+    let nodes = SimulatedCluster([0, 0, surplus].map { Replica(filteredSurplus: $0) })
+    let next: String = try nodes.verify().next ?? ""
+    #expect(next.contains("repair-shards --yes --collection Article weaviate-3"))
+  }
+
+  @Test(arguments: [(-1, true), (2, false)])
+  func withoutAReplicaOnlyTooLowACountIsAFault(surplus: Int, isFault: Bool) throws {
+    let nodes = SimulatedCluster([Replica(filteredSurplus: surplus)])
+    #expect(nodes.report.contains { $0.id == "weaviate/api/filter-incomplete" } == isFault)
+    #expect(try nodes.verify().isWhole != isFault)
   }
 
   @Test func whatOnlyVerifyReadsHasItsOwnWayOn() {
@@ -153,6 +168,7 @@ private typealias Replica = SimulatedCluster.Replica
     (#""vectorIndexType":"flat""#, false), (#""vectorIndexType":"dynamic""#, false),
     (#""vectorIndexConfig":{"pq":{"enabled":true}}"#, true),
     (#""vectorIndexConfig":{"flatSearchCutoff":5}"#, true),
+    (#""vectorIndexConfig":{"multivector":{"enabled":true,"muvera":{"enabled":true}}}"#, true),
   ])
   func aGapCountsInEachTriedKind(settings: String, hasRebuild: Bool) {
     let nodes = SimulatedCluster([Replica(unindexed: 2)], settings: settings)
@@ -218,6 +234,24 @@ private typealias Replica = SimulatedCluster.Replica
         "/v1/schema/Article/tenants": #"[{"name":"t"},{"name":"u","activityStatus":"COLD"}]"#
       ])
     #expect(readings(nodes).filter(\.isGap).map(\.name) == ["Article (tenant t, vector title)"])
+  }
+
+  @Test(arguments: [true, false]) func aReportLoadsNoShard(isLoaded: Bool) {
+    let shard = #"{"name":"t","class":"Article","loaded":\#(isLoaded)}"#
+    let nodes = SimulatedCluster(
+      [Replica(unindexed: 2)], settings: #""multiTenancyConfig":{"enabled":true}"#,
+      bodies: [
+        "/v1/schema/Article/tenants": #"[{"name":"t"}]"#,
+        "/v1/nodes?output=verbose": #"{"nodes":[{"name":"node1","shards":[\#(shard)]}]}"#,
+      ])
+    #expect(nodes.report.contains { $0.id == "weaviate/api/index-gap" } == isLoaded)
+  }
+
+  @Test func aReportLeavesTheIndexesOfASplitAlone() {
+    var cluster = FakeCluster(3)
+    cluster.nodes[1].leader = cluster.nodes[1].name
+    let nodes = SimulatedCluster([Replica(), Replica(), Replica()], cluster)
+    #expect(!nodes.report.contains { $0.id.hasPrefix("weaviate/api/index") })
   }
 
   @Test func aSearchThatFailsProvesNothing() {

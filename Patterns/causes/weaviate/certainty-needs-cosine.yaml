@@ -1,0 +1,15 @@
+title: A query asks for certainty without cosine
+explanation: >-
+  Certainty is defined only for the cosine distance.
+class: program-bug
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/request/certainty-needs-cosine, decisive: true}
+requires: [weaviate/request/certainty-needs-cosine]
+explains: [weaviate/api/request-failed, weaviate/client/*]
+remedy:
+  title: Correct the request of the client
+  steps:
+    - do: >-
+        Use distance instead of certainty in the query
+source: see the source of its signature

@@ -1,0 +1,15 @@
+title: A replication factor is out of the set bounds
+explanation: >-
+  REPLICATION_MINIMUM_FACTOR and REPLICATION_MAXIMUM_FACTOR limit the factor of every collection.
+class: setting-invalid
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/replication/factor-below-minimum, decisive: true}
+  - {finding: weaviate/replication/factor-above-maximum, decisive: true}
+requires: [weaviate/replication/factor-below-minimum, weaviate/replication/factor-above-maximum]
+explains: [weaviate/api/request-failed, weaviate/client/*]
+remedy:
+  title: Correct the request of the client
+  steps:
+    - do: Create the collection with a replicationConfig.factor within the bound that the error names
+source: see the sources of its signatures

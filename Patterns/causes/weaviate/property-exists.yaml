@@ -1,0 +1,15 @@
+title: A client adds a property that exists
+explanation: >-
+  Names of properties must differ in more than their case. The collection is unchanged.
+class: program-bug
+applies-to: weaviate
+evidence:
+  - {finding: weaviate/request/property-exists, decisive: true}
+requires: [weaviate/request/property-exists]
+explains: [weaviate/api/request-failed, weaviate/client/*]
+remedy:
+  title: Correct the request of the client
+  steps:
+    - do: >-
+        Let the client list each property once, and add one only if the schema lacks it
+source: see the source of its signature

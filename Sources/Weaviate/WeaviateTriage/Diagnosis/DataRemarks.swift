@@ -1,0 +1,59 @@
+import Diagnosis
+import Findings
+import StackModel
+import Weaviate
+import WeaviateAdmin
+
+/// The sentences about stored data that name a command for this stack.
+struct DataRemarks {
+  let base: EvidenceBase
+  let cluster: ClusterView
+
+  private func command(_ name: String) -> String { base.facts["weaviate.\(name)"] ?? "" }
+
+  func aboutOldData(on unmarked: [String]) -> [String] {
+    let nodes: [String] = cluster.expected.map(\.service)
+    let own: [String] = unmarked.filter(nodes.contains)
+    guard !own.isEmpty else { return [] }
+    let warning = RepairMark.warning(aboutUnmarked: own, among: nodes, recover: command("recover"))
+    return ["Warning: \(warning)."]
+  }
+
+  /// How to go on where indexes are not tested; `next` counts only after a sign of damage.
+  func aboutIndexes(next: DecidingStep) -> [String] {
+    if base.findings.contains("weaviate/index-untested") {
+      let advice: String = next.advice(verify: command("verify"), rebuild: command("rebuild"))
+      return ["Search may miss objects since a kill or a repair. \(advice)."]
+    }
+    let readings: [IndexReading] = cluster.views.flatMap { $0.indexes ?? [] }
+    guard readings.contains(where: { DecidingStep($0, isFullTest: false) == .verify }) else {
+      return []
+    }
+    return ["`\(command("verify"))` tests everything."]
+  }
+
+  /// How to prevent the next gap; risks are not shown beside a fault.
+  func aboutStops(causes: [FoundCause]) -> [String] {
+    guard causes.contains(where: { $0.id == "weaviate/index-gap" }), let stopGraceDiff else {
+      return []
+    }
+    return [
+      "An ordinary stop can kill a node and leave a gap. After the repair, give the nodes a longer "
+        + "stop_grace_period; `\(stopGraceDiff)` prints the diff."
+    ]
+  }
+
+  /// The command that prints the diff for a longer `stop_grace_period`; nil if none is needed.
+  var stopGraceDiff: String? {
+    let changes = base.findings.all("compose/weaviate/stop-grace-short").flatMap(\.fixes)
+    guard !changes.isEmpty else { return nil }
+    let options: [String] = base.stack.compose
+    let files: [String] = zip(options, options.dropFirst()).compactMap { option, value in
+      option == "-f" ? value : nil
+    }
+    let settings: [String] = changes.flatMap { change in
+      ["--set", "\(change.service).\(change.path)=\(change.value ?? "")"]
+    }
+    return ShellWord.line(["logtriage", "compose", "fix"] + files + settings)
+  }
+}
