@@ -588,12 +588,13 @@
     3: the server cannot start
 
 - command: memory
-  summary: list or forget the remembered good states
+  summary: list or delete what the state folder holds
   discussion:
     - >-
       When logtriage sees a service work, it keeps its compose, env and small mounted files, with
-      their secrets, to show and revert a later change. PROJECT is a name or a folder; without it,
-      all projects are meant. LOGTRIAGE_NO_REMEMBER=1 switches this off.
+      their secrets, to show and revert a later change; LOGTRIAGE_NO_REMEMBER=1 switches this off.
+      A repair keeps copies for --undo, and the files that it saves from a container. PROJECT is a
+      name or a folder; without it, all projects are meant.
   examples:
     - logtriage memory
     - logtriage memory --forget shop

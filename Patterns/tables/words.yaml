@@ -110,7 +110,7 @@
 
 # ContainerChanges
 - name: files/disposable-paths
-  words: [/run, /dev, /var/run, /var/lock, /var/cache, /var/log, /sbin/docker-init,
+  words: [/run, /dev, /var/run, /var/lock, /var/cache, /sbin/docker-init,
     /usr/sbin/docker-init, /etc/hosts, /etc/hostname, /etc/resolv.conf, /etc/mtab, /etc/ld.so.cache,
     /etc/localtime, /etc/timezone, /etc/ssl/certs, /etc/nginx/conf.d/default.conf]
 - name: files/disposable-prefixes
@@ -204,7 +204,8 @@
     container/not-running, container/not-started, container/running, container/recreated]
 - name: role/proof
   words: [container/published-port-on-loopback, check/published-port-on-loopback,
-    check/published-port-closed, check/data-not-writable, check/disk-full, check/memory-used-up]
+    check/published-port-closed, check/port-not-opened, check/data-not-writable, check/disk-full,
+    check/memory-used-up]
 
 # CauseFile
 - name: outage/findings

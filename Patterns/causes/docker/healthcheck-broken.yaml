@@ -22,6 +22,8 @@ requires:
 refuted-by:
   - finding: container/oom-killed
     because: 'the service itself is killed again and again'
+  - finding: check/port-not-opened
+    because: 'the check asks the port that the other settings name too'
 risk-when:
   - finding: compose/healthcheck-command-missing
     explanation: 'the health check calls a program that the image does not have'

@@ -31,7 +31,7 @@ remedy:
   title: 'Publish a different host port, or stop the process that uses it'
   apply-fixes-of: [compose/host-port-twice]
   steps:
-    - do: 'Let Docker choose a free host port. Services do not need it to reach each other'
+    - do: 'Publish another host port'
       set: {'ports.{taken-inner-port}': '{taken-port-moved}'}
       otherwise:
         - do: 'Change the host port of the mapping (before the colon), or stop the process that uses it'

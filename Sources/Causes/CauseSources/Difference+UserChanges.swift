@@ -18,6 +18,7 @@ extension Difference {
   /// The changes as the planner of remedies needs them, so that no editor undoes one unnoticed.
   package func userChanges(in model: Stack) -> UserChanges {
     var result = UserChanges(jobs: jobs(in: model))
+    result.unchangedServices = Set(provenServices ?? []).subtracting(changes.map(\.shown.service))
     for change in changes where change.shown.workedUntil != nil && change.isOwn != true {
       result.places[change.shown.name, default: []].insert(change.shown.place)
       let isOfJob = result.jobs.contains(change.shown.service)

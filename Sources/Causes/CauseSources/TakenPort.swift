@@ -23,16 +23,17 @@ package struct TakenPort: CauseSource {
         incidents.contains(where: { $0.services.contains(name) && $0.classes.contains(.portTaken) }
         ),
         let port = failure.values["port"]?.first,
-        let holder = holder(of: port), stack.project?[service: serviceName(holder)] == nil
+        let holder = holder(of: port), serviceName(holder) != name
       else { return nil }
       holders.insert(holder.name)
       var candidate = observed(port, of: name, holder)
       guard !isOrphan(holder) else { return candidate }
       let then = needsNewContainer(name) ? ", and start \(name) with --force-recreate" : ""
       // Another port harms no other project, so the remedy of the cause file stays.
-      (candidate.repair, candidate.cause.facts) = (
-        nil, ["To keep \(port), stop \(holder.name) instead\(then)."]
-      )
+      candidate.repair = nil
+      if !isOwnService(holder) {
+        candidate.cause.facts = ["To keep \(port), stop \(holder.name) instead\(then)."]
+      }
       return candidate
     }
     return causes
@@ -42,14 +43,6 @@ package struct TakenPort: CauseSource {
           "\(orphan.name) still runs, although the compose file no longer has \(orphan.service).",
           command: ShellWord.quoted(orphan.name).map { "docker stop \($0)" })
       }
-  }
-
-  /// What a remedy does that removes the host port, where the cause offers to stop its holder.
-  package static func remark(on remedy: Remedy?, of cause: FoundCause) -> String? {
-    guard cause.id == causeID, !cause.facts.isEmpty,
-      remedy?.edits.contains(where: \.new.isEmpty) == true
-    else { return nil }
-    return "Without a host port, Docker chooses a free one."
   }
 
   /// The cause for a service without a container, whose start would fail at a port.
@@ -82,15 +75,21 @@ package struct TakenPort: CauseSource {
     orphans.contains { $0.name == holder.name }
   }
 
+  private func isOwnService(_ holder: Workspace.Holder) -> Bool {
+    stack.project?[service: serviceName(holder)] != nil
+  }
+
+  private func description(of holder: Workspace.Holder) -> String {
+    if isOwnService(holder) { return serviceName(holder) }
+    if isOrphan(holder) { return "the orphan \(holder.name)" }
+    guard holder.isContainer else { return holder.name }
+    return "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
+  }
+
   private func observed(_ port: String, of service: String, _ holder: Workspace.Holder)
     -> Candidate
   {
-    let who =
-      isOrphan(holder)
-      ? "the orphan \(holder.name)"
-      : holder.isContainer
-        ? "the container \(holder.name)" + (holder.project.map { " (project \($0))" } ?? "")
-        : holder.name
+    let who = description(of: holder)
     var candidate = Candidate(
       .portHolder, link: .named, Self.causeID, "\(service) cannot start: \(who) holds port \(port)",
       service: service,

@@ -8,7 +8,7 @@ struct Activation {
   let text: ProjectText
   let evidence: RemedyEvidence
 
-  /// Recreates the services whose settings change, and restarts those that mount an edited file.
+  /// Recreates the services whose settings change, and reloads or restarts the other readers.
   ///
   /// A service that is not meant to run gets the edit at its next start, unless no other reads it.
   func steps(for files: [String: [UInt8]], rebuilt: String?) -> [Remedy.Step] {
@@ -20,12 +20,52 @@ struct Activation {
     let wanted = readers.filter { !evidence.standing(of: $0).isIdle }
     let renewed = wanted.isEmpty ? readers : wanted
     let recreated = renewed.filter(changed.contains)
-    let restarted = renewed.filter { !changed.contains($0) && $0 != rebuilt }
+    let mounting = renewed.filter { !changed.contains($0) && $0 != rebuilt }
+    let reloads = mounting.compactMap { reloading($0, after: files) }
+    let reloaded = reloads.flatMap(\.operations).map(\.service.service)
+    let restarted = mounting.filter { !reloaded.contains($0) }
     return [
       step("Build and recreate", .recreate(.built), rebuilt.map { [$0] } ?? []),
       step("Recreate", .recreate(.named), recreated),
       step("Restart", .restart, restarted),
-    ].compactMap { $0 }
+    ].compactMap { $0 } + reloads
+  }
+
+  private func reloading(_ name: String, after files: [String: [UInt8]]) -> Remedy.Step? {
+    guard let service = text.project[service: name],
+      let reload = Reload(of: service, after: files, in: text, evidence)
+    else { return nil }
+    var step = step("Reload", reload.action, [name])
+    if reload.needsSameFile { step?.task += ", or restart it if your editor replaces the file" }
+    return step
+  }
+
+  /// The remedy with serving replicas taken one at a time, or with a question where they cannot be.
+  func rollingReplicas(in planned: Remedy) -> Remedy {
+    guard planned.isApplicable else { return planned }
+    var remedy = planned
+    for (number, step) in planned.steps.enumerated() where step.kind == .automatic {
+      for (index, operation) in step.operations.enumerated() where operation.endsProcess {
+        let name = operation.service.service
+        guard evidence.hasServingReplicas(name) else { continue }
+        if canRoll(operation) {
+          remedy.steps[number].operations[index].isRolling = true
+          remedy.steps[number].why =
+            "fix --apply takes one replica at a time; this command stops all at once."
+        } else {
+          remedy.effect.add(RemedyEffect.Concern(stoppingReplicasOf: name))
+        }
+      }
+    }
+    return remedy
+  }
+
+  /// A replica is removed before its successor is made, so that must need nothing new or handed over.
+  private func canRoll(_ operation: ContainerOperation) -> Bool {
+    guard operation.service.sharers.isEmpty else { return false }
+    guard case .recreate(.same, _) = operation.action else { return operation.action == .restart }
+    let mounts = evidence.containers(of: operation.service.service).flatMap(\.mounts)
+    return operation.invocation?.program != .podman && !mounts.contains(where: \.isAnonymous)
   }
 
   /// Starts the services that are down and need one of some repaired services, directly or not.
@@ -50,7 +90,7 @@ struct Activation {
 
   /// Reloads the proxies that would keep the address which a service had before its new start.
   func reloadingProxies(of started: Set<String>) -> Remedy.Step? {
-    var reload = step("Reload", .reload, evidence.proxies("nginx", of: started).map(\.service))
+    var reload = step("Reload", .reloadNginx, evidence.proxies("nginx", of: started).map(\.service))
     reload?.task += ", since its upstream may get another address"
     return reload
   }

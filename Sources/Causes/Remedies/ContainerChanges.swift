@@ -61,12 +61,17 @@ package struct ContainerChanges {
     return words.contains { $0.hasSuffix("cache") } || isSetting && isOfStart
   }
 
+  /// Whether a path is that of a log, which no program needs again, though a person may.
+  package static func isLog(_ path: String) -> Bool {
+    // Kafka and RocksDB name their data `000003.log`.
+    path.isWithin("/var/log")
+      || path.hasSuffix(".log") && path.lastPathPart?.first?.isNumber == false
+  }
+
   package static func isDisposable(_ path: String) -> Bool {
     let parts = path.split(separator: "/")
-    // Kafka and RocksDB name their data `000003.log`.
-    let isTextLog = path.hasSuffix(".log") && parts.last?.first?.isNumber == false
     // Podman lists the folder of `/etc/mtab`, and not that link itself.
-    return isTextLog || path == "/etc" || disposablePaths.contains(where: path.isWithin)
+    return path == "/etc" || disposablePaths.contains(where: path.isWithin)
       || disposablePrefixes.contains(where: path.hasPrefix)
       || !disposableFolders.isDisjoint(with: parts)
       || disposableEndings.contains(where: path.hasSuffix)

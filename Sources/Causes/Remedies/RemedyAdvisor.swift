@@ -42,18 +42,21 @@ extension Assessment {
 /// Writes the remedies and the next check of a diagnosis, which it leaves as it is.
 package struct RemedyAdvisor {
   private let planner: RemedyPlanner?
+  private let evidence: RemedyEvidence?
   private let untrusted: Set<String>
   private let permitted: (Remedy) -> Remedy
 
   /// - Parameters:
   ///   - planner: Nil without a compose file; no remedy then has edits.
+  ///   - evidence: What shows that a remedy is a workaround, with or without files.
   ///   - untrusted: The ids of the causes whose remedies are never automatic.
   ///   - permitted: Replaces a remedy for which the evidence is not enough.
   package init(
-    planner: RemedyPlanner? = nil, untrusted: Set<String> = [],
+    planner: RemedyPlanner? = nil, evidence: RemedyEvidence? = nil, untrusted: Set<String> = [],
     permitted: @escaping (Remedy) -> Remedy = { $0 }
   ) {
     (self.planner, self.untrusted, self.permitted) = (planner, untrusted, permitted)
+    self.evidence = evidence
   }
 
   package func advice(for diagnosis: StackDiagnosis) -> Advice {
@@ -69,9 +72,7 @@ package struct RemedyAdvisor {
           planner?.remedy(correction, of: service, for: cause.score) ?? Remedy(correction.action)
         entry.remedy?.cause = cause.score.id
       case .reversed(let reversals, let forward):
-        let isAddition = reversals.first.map { $0.effect.restoredLines == 0 } ?? false
-        entry.remedy = planner?.remedy(
-          reversals, forward: correction(forward, ofAddition: isAddition), for: cause.score)
+        entry.remedy = planner?.remedy(reversals, forward: correction(forward), for: cause.score)
       case .planned(let plan, var scored, let text):
         let remedy = RemedyWriter().remedy(plan, for: scored, text)
         if !cause.isServiceCertain { entry.service = Self.service(changedBy: remedy, of: scored) }
@@ -94,6 +95,7 @@ package struct RemedyAdvisor {
         if scored.group != .failureClass || !result.remedy.steps.isEmpty {
           entry.remedy = result.remedy
         }
+        entry.remark = result.remark
         if let notice = result.notice { advice.notices.append(notice) }
       }
       entry.remedy?.incident = cause.score.incident
@@ -107,14 +109,11 @@ package struct RemedyAdvisor {
   }
 
   /// The remedy of a repair, if it corrects a mistake by an edit that `fix --apply` can make.
-  ///
-  /// The edit of a confirmed cause counts too, where a revert would remove what the user has added.
-  private func correction(_ repair: Repair?, ofAddition: Bool) -> Remedy? {
+  private func correction(_ repair: Repair?) -> Remedy? {
     guard case .planned(let plan, let scored, let text) = repair else { return nil }
     let result = completed(
       RemedyWriter().remedy(plan, for: scored, text), for: scored, plan, after: [])
-    let completes = ofAddition && scored.confidence == .confirmed && !result.remedy.files.isEmpty
-    return (result.isCorrection || completes) && result.remedy.isApplicable ? result.remedy : nil
+    return result.isCorrection && result.remedy.isApplicable ? result.remedy : nil
   }
 
   private func completed(
@@ -123,6 +122,11 @@ package struct RemedyAdvisor {
     let remedy = permitted(written)
     var result =
       planner?.completed(remedy, for: cause, plan: plan) ?? RemedyPlanner.Result(remedy: remedy)
+    if let evidence, let workaround = Workaround.of(result.remedy, for: cause, plan: plan, evidence)
+    {
+      workaround.mark(&result.remedy)
+      result.remark = workaround.fact
+    }
     // Two causes may want the same change; it is to be shown once.
     if let patch = result.remedy.patch, earlier.contains(where: { $0.patch == patch }) {
       result.remedy.referToDiffAbove()

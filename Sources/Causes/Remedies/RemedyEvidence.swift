@@ -19,7 +19,7 @@ package struct RemedyEvidence {
   package var userChanges: UserChanges = UserChanges()
   /// Files of the project that a log may name, relative to its folder.
   package var projectFiles: [String] = []
-  /// The newest files that each service mounts.
+  /// The newest files that each service mounts, but for those that a repair has reloaded.
   package var mountedFiles: [String: [(path: String, saved: Timestamp)]] = [:]
   /// How Compose would start the project, if the engine has said that it has no container.
   package var planned: ComposeInvocation?

@@ -15,7 +15,7 @@ package struct RemedyPlanner {
   private static var preferred: [any Editor.Type] {
     [
       MismatchEditor.self, NetworkEditor.self, DollarEditor.self, MemoryLimitEditor.self,
-      StartOrderEditor.self, MemoryVolumeEditor.self,
+      StartOrderEditor.self, MemoryVolumeEditor.self, HostPortEditor.self,
     ]
   }
   /// The editors that run only if the remedy has no setting changes.
@@ -50,6 +50,8 @@ package struct RemedyPlanner {
     var services: [String] = []
     /// Why its diff could not be made.
     var notice: String?
+    /// What shows that it is only a workaround.
+    var remark: String?
     /// Whether its edit corrects a mismatch or a misspelling.
     var isCorrection: Bool = false
   }
@@ -89,7 +91,7 @@ package struct RemedyPlanner {
   func judged(_ planned: Remedy) -> Remedy {
     // The repair of a cluster has its own consent, and its commands guard the data.
     guard !planned.isClusterRepair else { return planned }
-    var remedy = OperationTable(evidence: evidence).judged(planned)
+    var remedy = OperationTable(evidence: evidence).judged(activation.rollingReplicas(in: planned))
     let started = Set(remedy.operations.filter(\.starts).map(\.service.service))
     if remedy.isApplicable, started.isDisjoint(with: evidence.clusterNodes),
       let last = remedy.steps.lastIndex(where: { $0.kind == .automatic }),

@@ -72,7 +72,7 @@ struct Proposal {
   var danger: String?
   /// What the user can do in place of the edit.
   var alternative: Remedy.Step?
-  /// A manual step that activates the edit, instead of recreating or restarting containers.
+  /// The step that activates the edit, in place of those that `Activation` would take.
   var activation: Remedy.Step?
   /// A step that ends the fault with a smaller reach, so that the edit is only advice.
   var withoutEdit: Remedy.Step?

@@ -9,6 +9,8 @@ package struct UserChanges {
   package let jobs: Set<String>
   /// The changed services that kept running when they last worked, and so are no jobs.
   package var servers: Set<String> = []
+  /// The services that were seen at work with the very files and image that they have now.
+  package var unchangedServices: Set<String> = []
   package var lines: Set<String> = []
   /// The place of each change, typing errors too, by its file.
   package var places: [String: Set<String>] = [:]

@@ -44,9 +44,11 @@ package struct FixScript {
       ])
       let remedy = diagnosis.assessment.remedies[chosen]
       let warning = remedy.isFinal ? nil : remedy.effect.warning.map { Self.comment($0) }
-      // Unlike `patch`, `logtriage edit` leaves a record for `--undo`.
-      let isLocal = !diagnosis.containers.isEmpty || diagnosis.hasLocalFiles
-      let isRecorded = isLocal && !remedy.steps.contains(where: \.isResumable)
+      // Unlike `patch`, `logtriage edit` leaves a record for `--undo`. It also writes in place,
+      // without which a reload would read the former file of a mount.
+      let isRecorded =
+        (!diagnosis.containers.isEmpty || diagnosis.hasLocalFiles || !remedy.reloaded.isEmpty)
+        && !remedy.steps.contains(where: \.isResumable)
       parts.append(
         (warning ?? []) + review(of: remedy)
           + lines(ofRemedy: chosen, isRun: true, isRecorded: isRecorded)
@@ -69,9 +71,9 @@ package struct FixScript {
     return Self.joined(Array(parts.joined(separator: [""])))
   }
 
-  /// The steps of one remedy, as `fix --apply` shows them before it asks.
+  /// The steps of one remedy, as `fix --apply` shows them; its concerns come with the question.
   package func plan(ofRemedy index: Int) -> String {
-    Self.joined(lines(ofRemedy: index, isRun: true))
+    Self.joined(lines(ofRemedy: index, isRun: true, showsConcerns: false))
   }
 
   /// All remedies as comments, for `fix --apply` when it refuses and gives its own reasons.
@@ -171,8 +173,11 @@ package struct FixScript {
     return ["# Check the result", words.joined(separator: " ")]
   }
 
-  private func lines(ofRemedy index: Int, isRun: Bool, isRecorded: Bool = false) -> [String] {
-    let remedy = shownRemedy(index)
+  private func lines(
+    ofRemedy index: Int, isRun: Bool, isRecorded: Bool = false, showsConcerns: Bool = true
+  ) -> [String] {
+    var remedy = shownRemedy(index)
+    if !showsConcerns { remedy.effect.concerns = [] }
     let title = diagnosis.shown.cause(of: remedy)?.title ?? remedy.title
     var lines = Self.comment("\(title) [\(remedy.cause)]")
     if let danger = remedy.danger { lines += Self.comment("DANGER: \(danger)") }

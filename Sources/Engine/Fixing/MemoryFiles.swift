@@ -20,7 +20,7 @@ enum MemoryFiles {
       container.tmpfsPaths + container.mounts.filter { $0.type == "tmpfs" }.map(\.destination)
     var seen = 0
     while let path = waiting.popLast() {
-      guard !ContainerChanges.isDisposable(path) else { continue }
+      guard !ContainerChanges.isDisposable(path), !ContainerChanges.isLog(path) else { continue }
       seen += 1
       if let root, seen < maxEntries,
         let file = try? FileMetadata(path: root + path, followsLinks: false)

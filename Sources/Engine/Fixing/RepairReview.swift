@@ -27,6 +27,7 @@ package struct RepairReview {
   package func review(_ remedies: [Remedy]) -> (remedies: [Remedy], unanswered: [String]) {
     var services: [[String?]: ServiceReview] = [:]
     lazy var surroundings = Surroundings(site, seconds: seconds)
+    var sessions: [String: RemedyEffect.Concern?] = [:]
     var unanswered: [String] = []
     let reviewed = remedies.map { remedy in
       var remedy = remedy
@@ -52,7 +53,15 @@ package struct RepairReview {
         let open = complete(&remedy, by: service, operation)
         if isStrict { remedy.obstacles += open } else { unanswered += open.map(\.warning) }
       }
-      guard remedy.isApplicable, !remedy.isFinal else { return remedy }
+      guard !remedy.isFinal else { return remedy }
+      for container in site.containers
+      where remedy.ended.contains(container.service) && !container.isOneOff {
+        let concern =
+          sessions[container.id] ?? ExecProcesses.concern(in: container, site, seconds: seconds)
+        sessions.updateValue(concern, forKey: container.id)
+        if let concern { remedy.effect.add(concern) }
+      }
+      guard remedy.isApplicable else { return remedy }
       remedy.obstacles += filesInMemory(endedBy: remedy)
       let unknown = RemedyEffect.Concern("Could not check the engine's other containers.")
       let outside = surroundings.concerns(about: remedy)
@@ -65,8 +74,7 @@ package struct RepairReview {
 
   private func filesInMemory(endedBy remedy: Remedy) -> [Remedy.Obstacle] {
     let known = remedy.obstacles.filter { $0.kind == .unsavedData }.map(\.service)
-    let ended = Set(remedy.operations.filter(\.endsProcess).map(\.service.service)).subtracting(
-      known)
+    let ended = remedy.ended.subtracting(known)
     return site.containers.filter { $0.hasProcess && ended.contains($0.service) }
       .compactMap { MemoryFiles.obstacle(in: $0, root: $0.rootOnHost) }
   }

@@ -35,9 +35,11 @@ struct UnsavedFiles {
     for path in changes.possibleData(beside: kept, dataFolder: dataFolder) {
       func isData(isOfStart: Bool) -> Bool {
         dataFolder.map(path.isWithin) == true
-          || !ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart)
+          || !ContainerChanges.isLog(path)
+            && !ContainerChanges.isWrittenAgain(path, isOfStart: isOfStart)
       }
-      if data.count < Self.maxListedFiles, isData(isOfStart: false) {
+      if data.count < Self.maxListedFiles, isData(isOfStart: false) || ContainerChanges.isLog(path)
+      {
         checked += 1
         let archive =
           checked > Self.maxCheckedFiles ? nil : site.archive(of: path, in: container, limit: 4096)

@@ -22,6 +22,8 @@ package struct Workspace: Codable, Equatable, Sendable {
     package var path: String
     package var role: Role
     package var saved: Timestamp
+    /// Whether a repair has saved it, and made the running program read it.
+    package var isReloaded: Bool?
     /// The lines that git showed as changed, in a bundle of a version without `difference`.
     package var lines: [RecentChange.Line]?
     /// The commit of those lines; nil if they are not committed.

@@ -63,6 +63,7 @@ extension ContainerInspection {
     exposedPorts = config["ExposedPorts"].members.keys.sorted()
     healthcheck = config["Healthcheck"]["Test"].texts
     state = ContainerState(json: json["State"])
+    hasExecSessions = !json["ExecIDs"].texts.isEmpty
     restartCount = json["RestartCount"].integer ?? 0
     restartPolicy = host["RestartPolicy"]["Name"].text ?? ""
     if restartCount > 0, !["", "no"].contains(restartPolicy) { state.normalizePodmanStatus() }

@@ -35,11 +35,13 @@ package struct ContainerInspection: Equatable, Sendable {
   /// The folder that the process starts in; empty for the root.
   package var workingDirectory = ""
   package var exposedPorts: [String] = []
-  var healthcheck: [String] = []
+  package var healthcheck: [String] = []
   package var labels: [String: String] = [:]
 
   package var state = ContainerState()
   package var restartCount = 0
+  /// Whether the engine knows of a `docker exec` in it, which may be a health check.
+  package var hasExecSessions: Bool = false
   /// `no`, `always`, `on-failure`, `unless-stopped`; empty when not set.
   package var restartPolicy = ""
   package var limits = ContainerLimits()

@@ -243,11 +243,136 @@ def missing_semicolon() -> None:
         assert "\nREPAIRED" in project.run(APPLY)
 
 
+SHOP = """import http.server, os, socket, sys, time, urllib.parse
+class Page(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        status, cache = 200, urllib.parse.urlparse(os.environ["REDIS_URL"])
+        try:
+            if self.path in ("/cart", "/checkout"): socket.create_connection((cache.hostname, cache.port)).close()
+        except OSError:
+            print(f"redis.exceptions.ConnectionError: Error 111 connecting to {cache.netloc}. Connection refused.", file=sys.stderr)
+            status = 500
+        self.send_response(status)
+        self.end_headers()
+    do_POST = do_GET
+time.sleep(4)
+http.server.ThreadingHTTPServer(("", 8000), Page).serve_forever()
+"""
+UPLOAD = "head -c 2000000 /dev/zero | curl -so /dev/null --data-binary @- proxy/upload"
+
+
+def shop(name: str, visit: str, settings: str = "", cache: str = "localhost") -> Project:
+    """A proxy, an application whose cart needs the cache, and a visitor who repeats a command."""
+    compose = f"""{CACHE}  app:
+    image: {BASE}
+    init: true
+    command: python3 /shop.py
+    volumes: [./shop.py:/shop.py:ro]
+    environment:
+      REDIS_URL: redis://{cache}:6379
+    {settings}
+  proxy:
+    image: logtriage-lab/nginx:1
+    depends_on: [app]
+    volumes: [./site.conf:/etc/nginx/conf.d/site.conf:ro]
+  visitor:
+    image: {BASE}
+    init: true
+    command: sh -c 'until curl -sf app:8000; do sleep 1; done; sleep 4; while sleep 1; do {visit}; done'
+"""
+    site = "server {\n  listen 80;\n  location / {\n    proxy_pass http://app:8000;\n  }\n}\n"
+    return Project(name, {"compose.yaml": compose, "site.conf": site, "shop.py": SHOP})
+
+
+def await_fix(project: Project) -> None:
+    project.run("docker compose up -d")
+    project.run("$LT | grep -e --apply", timeout=120)
+
+
+def low_limit() -> None:
+    """A limit that has never sufficed is raised without a question, and by a reload."""
+    started = "docker inspect --format '{{.State.StartedAt}}' $(docker compose ps -q proxy)"
+    with shop("limit", UPLOAD, cache="cache") as project:
+        await_fix(project)
+        before = project.run(started)
+        assert "\nREPAIRED" in project.run(APPLY)
+        assert project.run(started) == before
+        # The reloaded file is newer than the proxy's start, and still no draft that a later repair must ask about.
+        project.run("sed -i s,//cache,//localhost, compose.yaml && docker compose up -d app")
+        project.run("docker compose exec -T visitor curl -s app:8000/cart; $LT fix > ../plan; grep 'Reload proxy' ../plan", timeout=120)
+        assert "would also load" not in project.run("cat ../plan")
+
+
+def workaround() -> None:
+    """A limit within which the route has worked is raised only after a question, and is no repair."""
+    with shop("workaround", UPLOAD, cache="cache") as project:
+        project.run("docker compose up -d proxy && docker compose exec -T app curl -sf -d a proxy/upload", timeout=120)
+        await_fix(project)
+        refused(project, "Find out why POST /upload needs more than before")
+        said = project.run(f"echo y | timeout 400 {TERMINAL} $LT fix --apply")
+        assert "WORKED AROUND" in said and said.count("This workaround hides") == 1, said
+
+
+def replicas() -> None:
+    """One replica serves while the other is replaced."""
+    visit = "curl -so /dev/null -m 3 proxy/cart; curl -so /dev/null -m 3 -w %{http_code}, proxy/ >> /run/answers"
+    with shop("replicas", visit, "deploy: {replicas: 2}") as project:
+        await_fix(project)
+        said = project.run(APPLY)
+        answers = project.run("docker compose exec -T visitor cat /run/answers")
+        assert "\nREPAIRED" in said and "502" not in answers, said + answers
+        assert len(project.run("docker compose ps -aq app").split()) == 2, said
+
+
+def untried_route() -> None:
+    with shop("untried", "curl -so /dev/null proxy/cart") as project:
+        await_fix(project)
+        project.run("docker compose exec -T visitor curl -s proxy/checkout")
+        said = project.run(APPLY, status=3)
+        assert "GET /checkout" in said.partition("NOT SHOWN YET")[2], said
+
+
+def unopened_port() -> None:
+    """A health check is not pointed at whichever port is open."""
+    compose = f"""services:
+  app:
+    image: {BASE}
+    init: true
+    command: python3 /shop.py
+    volumes: [./shop.py:/shop.py:ro]
+    expose: ["3000"]
+    healthcheck: {{test: "curl -fsS http://localhost:3000/", interval: 3s}}
+"""
+    with Project("unopened", {"compose.yaml": compose, "shop.py": SHOP}) as project:
+        project.run("docker compose up -d")
+        refused(project, "has not opened its port")
+
+
+def exec_process() -> None:
+    with Project("exec", {"compose.yaml": counter()}) as project:
+        project.run("docker compose up -d && docker compose exec -d app sleep 600")
+        refused(project, "This ends sleep")
+
+
+def container_files() -> None:
+    """A repair saves a log; `--undo` prints no command that loses a file; `--forget` leaves no copy."""
+    with Project("files", {"compose.yaml": counter()}) as project:
+        await_fix(project)
+        project.run("docker compose exec -T app sh -c 'echo paid-40 > /opt/sales.log'")
+        project.run(f"{APPLY} && grep -r paid-40 ../logtriage")
+        project.run("docker compose exec -T app sh -c 'echo kept > /opt/record'")
+        said = project.run("$LT fix --undo")
+        assert said.count("DANGER") == 1 and "/opt/record" in said and "\n  docker" not in said, said
+        assert not project.run("$LT memory --forget > /dev/null && find ../logtriage -type f -size +0")
+
+
 if __name__ == "__main__":
     require_images()
     cases = (
         nested_folder, other_tenant, test_host, restricted_user, default_password, half_run_job, dependent_job,
         shared_anchor, forgotten_client, stopped_server, other_project, bundle_script, corrected_variable,
-        missing_semicolon,
+        missing_semicolon, low_limit, workaround, replicas, untried_route, unopened_port, exec_process,
+        container_files,
     )
     sys.exit(run_cases({case.__name__: case for case in cases}, sys.argv[2:], at_once=4))

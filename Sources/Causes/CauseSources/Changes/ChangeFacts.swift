@@ -41,6 +41,13 @@ struct ChangeFacts {
   var isOfClient: Bool { failure.clients.contains(shown.service) }
   var isOfGit: Bool { shown.workedUntil == nil }
 
+  /// Whether its lines define a new service, which shows that the stack is still being set up.
+  var addsService: Bool {
+    let added = change.undo?.present.split(whereSeparator: \.isNewline) ?? []
+    return failure.newServices.contains { name in added.contains { $0.trimmingBlanks == "\(name):" }
+    }
+  }
+
   /// Whether the change can reach the failing service; a running server also reports what its
   /// clients do wrong.
   var isRelated: Bool {

@@ -12,6 +12,8 @@ enum ChangePolicy {
   static let maxSharedWords = 3
   /// Shorter words of an earlier error are in any line by chance.
   static let minFailedWordLength = 4
+  /// So many additions at once set up something new; two may be a mistake beside a harmless edit.
+  static let minAdditionsOfSetup = 3
   /// The changes that are looked at; a larger difference is a new project.
   static let maxChanges = 256
 }

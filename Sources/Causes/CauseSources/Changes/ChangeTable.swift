@@ -45,6 +45,8 @@ enum ChangeTable {
       Row(name: "beside-new-image", relation: .hint) { $0.isBesideNewImage },
       // A volume was dropped, and tables are missing.
       Row(name: "hides-data", relation: .linked(.sameClass)) { $0.isCause && $0.hidesData },
+      // A proxy was put in front of the application, and one route fails of a bug.
+      Row(name: "adds-a-service", relation: .hint) { $0.isCause && $0.addsService },
       // A line of haproxy.cfg was deleted, and every request gets 503.
       Row(name: "precedes-failure", relation: .linked(.followsChange)) { $0.isCause },
       // A label was added yesterday, and the stack has served requests since.

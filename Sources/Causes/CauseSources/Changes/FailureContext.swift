@@ -1,3 +1,4 @@
+import ComposeFile
 import Diagnosis
 import Docker
 import Findings
@@ -31,6 +32,8 @@ struct FailureContext {
   var affected: Set<String> = []
   var directClients: Set<String> = []
   var clients: Set<String> = []
+  /// The services of the stack that have no good state.
+  var newServices: Set<String> = []
   /// The errors in its log that are not about a peer, each with the time of its last occurrence.
   var errors: [Evidence] = []
   /// When it first refused the route that it keeps refusing.
@@ -62,6 +65,8 @@ extension FailureContext {
     let names = Set(changes.flatMap { [$0.shown.service] + ($0.succeeded ?? [:]).keys })
     directClients = names.filter { stack.model.dependencies(of: $0).contains(root) }
     clients = names.filter { servers($0).contains(root) }
+    newServices = Set(stack.model.services.map(\.name)).subtracting(
+      stack.difference.comparedServices)
     isFailing = stack.failing.contains(root) || !affected.isEmpty
     let isAtWork = stack.difference.provenServices?.contains { name in
       name == root || servers(name).contains(root)

@@ -41,7 +41,11 @@ struct Reverts {
 
   /// The trials, the smallest first: the named line of a block, single changes, pairs, then all.
   func trials(of suspects: [Suspect]) -> [Reversal] {
-    let free = suspects.filter { hold(of: $0) == nil && reversal(of: [$0]) != nil }
+    var free = suspects.filter { hold(of: $0) == nil && reversal(of: [$0]) != nil }
+    // Additions in several places are one piece of setting up, and the error points to none of them.
+    let additions = suspects.filter { $0.change.isAddition && $0.link == .followsChange }
+    let isSetup = additions.count >= ChangePolicy.minAdditionsOfSetup
+    if isSetup { free.removeAll { $0.link == .followsChange && !$0.isMistake } }
     let paired = free.indices.prefix(Self.maxTried.inPairs)
     let pairs: [[Int]] = paired.flatMap { second in (0..<second).map { [$0, second] } }
     let sets: [[Int]] =
@@ -91,9 +95,11 @@ struct Reverts {
     }
     var effect = suspects.allSatisfy(\.isMistake) ? RemedyEffect() : Self.effect(reverting: changes)
     effect.isNamedByError = suspects.allSatisfy { $0.link == .named }
-    return Reversal(
+    var reversal = Reversal(
       places: changes.map(\.shown.place), files: files,
       isHidden: changes.contains(where: \.isHidden), effect: effect)
+    reversal.removesAddition = changes.allSatisfy(\.isAddition)
+    return reversal
   }
 
   private static func effect(reverting changes: [Difference.Change]) -> RemedyEffect {
@@ -118,6 +124,15 @@ struct Reverts {
     (effect.removedLines, effect.restoredLines) = (removed.count, restored.count)
     effect.summary = phrases.joined(separator: " and ")
     return effect
+  }
+}
+
+extension Difference.Change {
+  /// Whether it adds lines, or words to a line.
+  fileprivate var isAddition: Bool {
+    func wordCount(_ text: String) -> Int { text.split { !$0.isAlphanumeric(or: "_-.") }.count }
+    return undo.map { wordCount($0.present) > wordCount($0.former) }
+      ?? shown.lines.allSatisfy(\.isAdded)
   }
 }
 

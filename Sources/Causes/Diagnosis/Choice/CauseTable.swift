@@ -111,12 +111,14 @@ enum CauseTable {
         },
         inherit: { own, replaced in own.keepIdentity(of: replaced) })
     case .composeOutput: CauseRow(yields: { !$1.saysLessThanCompose })
-    // A cause that is certain keeps its name, and its correction is tried before a revert.
+    // What the user has added stays if the error has a repair of its own. Otherwise a cause that
+    // is certain keeps its name, and its correction is tried before a former value.
     case .change:
       CauseRow(
         yields: { own, lower in
           lower.cause.group == .weaviate
             || own.link == .followsChange && lower.explainsFailure(without: own)
+            || lower.hasRepair(keeping: own)
             || own.remedy != nil && lower.ground != .lastResort
         },
         inherit: { own, replaced in
@@ -170,9 +172,7 @@ enum CauseTable {
     // The rule of a product knows its way from one version to another.
     case .imageVersion:
       CauseRow(
-        yields: { _, lower in
-          lower.complaints.contains { $0.values["fix"] != nil && $0.values["usual-fix"] == nil }
-        },
+        yields: { _, lower in lower.hasProductFix },
         inherit: { own, replaced in if own.cause.id == replaced.cause.id { own.finding = nil } })
     case .causeFile:
       CauseRow(
@@ -217,6 +217,32 @@ extension Candidate {
       || cause.supporting.contains("container/network-disconnected")
       || ground == .causeFile && cause.confidence == .confirmed && !restsOnFiles
         && cause.service != change.peer
+  }
+
+  /// Whether it says how to make a change work, so that the change need not be taken back.
+  ///
+  /// A deleted or overwritten value is another matter: only the change knows what it was.
+  fileprivate func hasRepair(keeping change: Candidate) -> Bool {
+    guard case .reversed(let reversals, _) = change.repair, repair != nil,
+      reversals.first?.effect.kind == .reverts
+    else { return false }
+    let suspected = change.link == .named ? reversals.prefix(1) : reversals[...]
+    guard suspected.allSatisfy(\.removesAddition) else { return false }
+    // The repair for a line that the program rejects is its removal.
+    let isRejected =
+      cause.failureClass == .settingInvalid && complaints.contains { $0.kind == .log }
+    return switch ground {
+    case .mismatch: link != .brokenConnection
+    case .dependency, .initScript: true
+    case .causeFile: !isRejected
+    case .lastResort: !isRejected && hasProductFix
+    default: false
+    }
+  }
+
+  /// Whether the rule of a product says what to do, and does not only repeat the usual guess.
+  fileprivate var hasProductFix: Bool {
+    complaints.contains { $0.values["fix"] != nil && $0.values["usual-fix"] == nil }
   }
 
   /// Whether it says no more than that the program raised an error.

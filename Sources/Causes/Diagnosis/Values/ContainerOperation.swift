@@ -40,8 +40,10 @@ package struct ContainerOperation: Equatable, Sendable {
     /// Part of a command that checks the result of the repair.
     case verify
 
-    /// Makes nginx read its files and resolve its upstreams again, which interrupts no request.
-    package static let reload: Action = .run(["nginx", "-s", "reload"])
+    /// These make a server read its files and resolve its upstreams again, and cut off no request.
+    package static let reloadNginx: Action = .run(["nginx", "-s", "reload"])
+    package static let reloadApache: Action = .run(["apachectl", "-k", "graceful"])
+    package static let reloadHAProxy: Action = .run(["sh", "-c", "kill -USR2 1"])
   }
 
   package var action: Action
@@ -50,6 +52,8 @@ package struct ContainerOperation: Equatable, Sendable {
   @Indirect package var invocation: ComposeInvocation?
   /// The engine's program in its printed command.
   package var client: String = "docker"
+  /// Whether `fix --apply` takes the replicas one at a time, which no command of compose does.
+  package var isRolling: Bool = false
 
   /// Whether the service's containers are replaced.
   package var recreates: Bool {
@@ -73,7 +77,7 @@ package struct ContainerOperation: Equatable, Sendable {
 
   package var builds: Bool { action == .build || action == .recreate(.built) }
 
-  package var reloads: Bool { action == .reload }
+  package var reloads: Bool { [.reloadNginx, .reloadApache, .reloadHAProxy].contains(action) }
 
   package var keepsCopy: Bool { if case .keepCopy = action { true } else { false } }
 

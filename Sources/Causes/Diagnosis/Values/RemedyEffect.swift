@@ -36,6 +36,16 @@ package struct RemedyEffect: Equatable, Sendable {
       self.job = job
     }
 
+    package init(stoppingReplicasOf service: String) {
+      self.init("This stops all replicas of \(service) at once.")
+    }
+
+    package init(endingSessionsOf service: String) {
+      self.init(
+        "Interrupting \(service) ends its sessions. Open transactions, and data that is only in "
+          + "memory, are lost.")
+    }
+
     /// The concern about files that were saved after the start of the service that mounts them.
     package init(loading files: [String], into service: String) {
       self.init(
@@ -56,6 +66,8 @@ package struct RemedyEffect: Equatable, Sendable {
   package var isProvenByFiles: Bool = false
   /// False for a change that is only suspected, since the failure began after it.
   package var isNamedByError: Bool = true
+  /// Whether it changes a setting under which the failing work has succeeded, and leaves the fault.
+  package var isWorkaround: Bool = false
 
   package init(_ kind: Kind = .corrects) { self.kind = kind }
 

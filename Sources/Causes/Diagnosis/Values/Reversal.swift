@@ -8,6 +8,9 @@ package struct Reversal {
   package let isHidden: Bool
   package let effect: RemedyEffect
 
+  /// Whether the user has added lines, or words to a line, and not merely changed a value.
+  package var removesAddition: Bool = false
+
   package init(places: [String], files: [String: [UInt8]], isHidden: Bool, effect: RemedyEffect) {
     (self.places, self.files, self.isHidden, self.effect) = (places, files, isHidden, effect)
   }

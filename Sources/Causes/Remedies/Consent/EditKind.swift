@@ -1,5 +1,6 @@
 import Diagnosis
 import Findings
+import StackModel
 
 /// What an edit does, as the table of consent tells edits apart.
 ///
@@ -35,6 +36,21 @@ extension EditKind {
     } else {
       // The causes of Weaviate write only what its release demands of a node.
       self = isOfRoute || cause.group == .weaviate ? .keepsTarget : .unlisted
+    }
+  }
+
+  /// The kind of an edit that leads a setting to the open port; nil if the closed one is meant.
+  init?(
+    moving origin: PortIntent.Origin, of service: String, from closed: Int, to open: Int,
+    in model: Stack
+  ) {
+    switch model.intent(of: origin, in: service, closed: closed, open: [open]) {
+    case .openPort: self = .keepsTarget
+    case .closedPort: return nil
+    case .unclear:
+      self = .changesTarget(
+        "\(service) may have failed to open port \(closed), and \(open) may be a private one. "
+          + "Use \(open) only if it is the port for clients.")
     }
   }
 

@@ -79,12 +79,7 @@ struct OperationTable {
       let text = "This interrupts nodes of the cluster that run; requests fail meanwhile."
       return [Concern(text, kind: .interruptsCluster)]
     }
-    if evidence.model.holdsState(name) {
-      let text =
-        "Interrupting \(name) ends its sessions. Open transactions, and data that is only in "
-        + "memory, are lost."
-      return [Concern(text)]
-    }
+    if evidence.model.holdsState(name) { return [Concern(endingSessionsOf: name)] }
     return repeating(name)
   }
 

@@ -85,10 +85,12 @@ enum HealthCheckEditor: Editor {
     }
     guard let wrong = (probed + fault.values("port").compactMap { Int($0) }).first, wrong != right,
       case let changed = lines.compactMap({ $0.replacing("\(wrong)", with: "\(right)") }),
-      changed.count == 1
+      changed.count == 1,
+      let kind = EditKind(
+        moving: .healthCheck, of: service.name, from: wrong, to: right, in: fault.evidence.model)
     else { return nil }
     return Proposal(
-      kind: .keepsTarget,
+      kind: kind,
       action: "Let the health check of \(service.name) use port \(right)",
       note: "\(service.name) listens on \(right)", files: fault.text.files(with: changed))
   }

@@ -12,7 +12,10 @@ enum PublishedPortEditor: Editor {
       let wrong = mappings.map(\.target.lowerBound).filter { !listening.contains($0) }
       let unpublished = listening.subtracting(mappings.map(\.target.lowerBound))
       guard wrong.count == 1, unpublished.count == 1, let right = unpublished.first,
-        fault.names(port: wrong[0])
+        fault.names(port: wrong[0]),
+        let kind = EditKind(
+          moving: .publishedPort, of: service.name, from: wrong[0], to: right,
+          in: fault.evidence.model)
       else { continue }
       // In `80:80` and in the long form, only one of the numbers is the container's port.
       for line in fault.text.lines(of: service) where line.key == "ports" {
@@ -23,7 +26,7 @@ enum PublishedPortEditor: Editor {
           after.map(\.published) == service.ports.map(\.published)
         else { continue }
         return Proposal(
-          kind: .keepsTarget,
+          kind: kind,
           action: "Publish container port \(right) of \(service.name) instead of \(wrong[0])",
           note: "\(service.name) listens on \(right)", files: files)
       }

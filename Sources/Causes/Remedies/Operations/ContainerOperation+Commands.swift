@@ -44,6 +44,20 @@ extension ContainerOperation {
     ShellWord.line((call.first == "podman-compose" ? [] : [client]) + call)
   }
 
+  /// The calls that end one replica, and those that bring it or its successor up.
+  package func calls(renewing replica: String, isAbsolute: Bool = false)
+    -> (stop: [[String]], start: [[String]])?
+  {
+    guard ShellWord.isSafe(replica) else { return nil }
+    guard case .recreate(let image, _) = action else {
+      return ([["stop", replica]], [["start", replica]])
+    }
+    var unforced = self
+    unforced.action = .recreate(image)
+    guard let up = unforced.call(isAbsolute: isAbsolute) else { return nil }
+    return ([["stop", replica]], [["rm", replica], up.words + ["--no-recreate"] + up.targets])
+  }
+
   /// The calls that remove the old container for podman-compose, after a build if one is wanted.
   ///
   /// Its `up` keeps a changed container, and `--force-recreate` replaces the dependencies too.

@@ -1,5 +1,5 @@
 import ComposeFile
-import Docker
+package import Docker
 import Findings
 import Health
 import StackModel
@@ -50,6 +50,11 @@ extension RemedyEvidence {
       && containers(of: server).allSatisfy(\.publishedPorts.isEmpty)
   }
 
+  /// Whether a service has several containers that run, and that no health check has given up on.
+  func hasServingReplicas(_ name: String) -> Bool {
+    containers(of: name).count(where: \.isServing) > 1 && health[name]?.isLooping != true
+  }
+
   /// Whether a container of the service runs, and not merely between two crashes.
   func isUp(_ name: String) -> Bool {
     let own = containers(of: name)
@@ -59,6 +64,10 @@ extension RemedyEvidence {
 }
 
 extension ContainerInspection {
+  package var isServing: Bool {
+    !isOneOff && state.status == "running" && state.health?.status != "unhealthy"
+  }
+
   /// Whether the engine shows a failure of this one replica.
   fileprivate var hasOwnFailure: Bool {
     state.status != "running" || restartCount > 0 || state.wasOutOfMemory

@@ -1,3 +1,4 @@
+import ComposeFile
 import StackModel
 
 /// Settings of a service with one part changed and all else kept.
@@ -36,11 +37,23 @@ extension DeployedService {
 }
 
 extension DeployedService.Port {
-  /// The mapping with a host port of the engine's choice.
+  /// The mapping with the next host port that a stack does not publish; replicas get a range.
   ///
-  /// Without its address a private port would become public.
-  var onAnyPort: String {
-    let host = address.map { $0.contains(":") && !$0.hasPrefix("[") ? "[\($0)]::" : "\($0)::" }
-    return (host ?? "") + inner + (networkProtocol == "tcp" ? "" : "/\(networkProtocol)")
+  /// The port is fixed, since clients must know it. Without its address it would become public.
+  func moved(in stack: Deployment, replicas: Int = 1) -> String? {
+    guard let taken = UInt16(published).map(Int.init), (1...256).contains(replicas) else {
+      return nil
+    }
+    let ranges = stack.services.flatMap { $0.written?.ports ?? [] }.compactMap(\.published)
+    // By custom, 80 becomes 8080 and 443 becomes 8443.
+    let start = taken < 1024 ? taken + 8000 : taken + 1
+    let first = stride(from: start, through: 65536 - replicas, by: 1).first { port in
+      !ranges.contains { $0.overlaps(port..<port + replicas) }
+    }
+    guard let first else { return nil }
+    let host = address.map { $0.contains(":") && !$0.hasPrefix("[") ? "[\($0)]:" : "\($0):" }
+    let ports = replicas == 1 ? "\(first)" : "\(first)-\(first + replicas - 1)"
+    return "\(host ?? "")\(ports):\(inner)"
+      + (networkProtocol == "tcp" ? "" : "/\(networkProtocol)")
   }
 }

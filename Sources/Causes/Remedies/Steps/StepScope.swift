@@ -1,3 +1,4 @@
+import ComposeFile
 package import Diagnosis
 package import StackModel
 
@@ -75,7 +76,9 @@ package struct StepScope {
   private func derived(_ name: String, of service: DeployedService) -> String? {
     switch name {
     case "taken-inner-port": service.port(published: found["port"]?.first)?.inner
-    case "taken-port-moved": service.port(published: found["port"]?.first)?.onAnyPort
+    case "taken-port-moved":
+      service.port(published: found["port"]?.first)?.moved(
+        in: stack, replicas: service.written?.replicaCount ?? 1)
     case "read-only-root":
       service.hasReadOnlyRoot && service.mount(holding: found["path"]?.first)?.isReadOnly != false
         ? "/" : nil

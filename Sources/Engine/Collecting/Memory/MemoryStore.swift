@@ -1,20 +1,12 @@
 import Essentials
 import Basics
-package import Findings
+import Findings
 import Live
 import LogStream
 import Platform
 
 /// The folder of good states: one private file for each project, replaced as a whole.
 package struct MemoryStore: Sendable {
-  /// What is kept of one project.
-  package struct Entry {
-    package let path: String
-    /// Nil for a file that cannot be read.
-    package let project: (name: String, folder: String)?
-    package let services: [(name: String, states: Int, seen: Timestamp, isProven: Bool)]
-  }
-
   enum Reading {
     case missing, damaged, laterVersion
     case memory(ProjectMemory)
@@ -79,24 +71,24 @@ package struct MemoryStore: Sendable {
     return true
   }
 
-  /// The projects, the last seen first.
-  package var entries: [Entry] {
-    files(ending: ".json").map { path, _ in
+  /// The projects, the last seen first; a draft may be of any of them.
+  var items: [StateItem] {
+    let drafts = files(ending: ".new").map(\.path)
+    return files(ending: ".json").map { path, _ in
       guard case .memory(let memory) = read(path) else {
-        return Entry(path: path, project: nil, services: [])
+        return StateItem("\(path) (unreadable)", paths: [path])
       }
-      return Entry(
-        path: path, project: (memory.project, memory.folder),
-        services: memory.services.sorted { $0.key < $1.key }.compactMap { name, states in
-          states.last.map { (name, states.count, $0.lastSeen, $0.isProven) }
-        })
+      var item = StateItem(
+        "\(memory.project) in \(memory.folder)", paths: [path] + drafts,
+        owners: [memory.project, memory.folder])
+      item.details = memory.services.sorted { $0.key < $1.key }.compactMap { name, states in
+        guard let last = states.last else { return nil }
+        let seen = last.isProven ? "at work" : "without a fault"
+        return
+          "\(name): \(states.count.counting("state")); \(seen) at \(Phrase.clock(last.lastSeen)) UTC"
+      }
+      return item
     }
-  }
-
-  /// Deletes a project's file and all drafts, and returns whether the file is gone.
-  package func forget(_ entry: Entry) -> Bool {
-    for path in files(ending: ".new").map(\.path) + [entry.path] { remove(path) }
-    return FileSystem.kind(of: entry.path) == nil
   }
 
   private func remove(_ path: String) { try? FileManager.default.removeItem(atPath: path) }

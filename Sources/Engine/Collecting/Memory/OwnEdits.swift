@@ -2,6 +2,7 @@ import Basics
 package import Diagnosis
 import Findings
 import Intake
+import Platform
 
 /// Hashes of the lines that repairs have written or removed, which are no changes of the user.
 package struct OwnEdits: Sendable {
@@ -27,7 +28,8 @@ package struct OwnEdits: Sendable {
   ///
   /// A repair does not depend on the list, so a failure to write it is not reported.
   package static func record(
-    _ files: [Remedy.EditedFile], in folder: String, environment: [String: String]
+    _ files: [Remedy.EditedFile], areReloaded: Bool = false, in folder: String,
+    environment: [String: String]
   ) {
     let known = OwnEdits(in: folder, environment: environment)
     guard let list = known.file else { return }
@@ -39,7 +41,8 @@ package struct OwnEdits: Sendable {
           known.hashes(of: change.lines.joined(separator: [0x0A]), in: file.path, isAdded: false)
         }
     }
-    let entries = known.entries + hashes.map { Entry(line: $0, time: .systemTime) }
+    let versions = areReloaded ? files.map(\.path).compactMap(known.version) : []
+    let entries = known.entries + (hashes + versions).map { Entry(line: $0, time: .systemTime) }
     try? list.write(json: Array(entries.suffix(maxEntries)))
   }
 
@@ -49,6 +52,16 @@ package struct OwnEdits: Sendable {
     return own.isSuperset(
       of: hashes(of: undo.present.utf8, in: path, isAdded: true)
         + hashes(of: undo.former.utf8, in: path, isAdded: false))
+  }
+
+  /// Whether a repair has reloaded a file, and nobody has saved that since.
+  func hasReloaded(_ path: String) -> Bool {
+    !entries.isEmpty && version(of: path).map(entries.map(\.line).contains) == true
+  }
+
+  private func version(of path: String) -> UInt64? {
+    let place = path.hasPrefix("/") ? path : "\(folder)/\(path)"
+    return (try? FileMetadata(path: place)).map { FNV.hash("\(place)\n\($0.modified)".utf8) }
   }
 
   private func hashes(of text: some Sequence<UInt8>, in path: String, isAdded: Bool) -> [UInt64] {

@@ -1,4 +1,5 @@
 import Essentials
+import Basics
 import Docker
 import Findings
 import Platform
@@ -31,16 +32,15 @@ package struct EventHistory {
     self.folder = folder
   }
 
-  /// Deletes the events of some projects, or of all; returns the files, each with whether it is gone.
-  package static func forget(projects: [String]?, _ environment: [String: String]) -> [(
-    path: String, isGone: Bool
-  )] {
-    guard let folder = StateFolder.path(environment).map({ $0 + "/events" }) else { return [] }
-    return ((try? FileSystem.names(in: folder, limit: 1 << 16)) ?? []).compactMap { name in
-      let path = "\(folder)/\(name)"
-      let project = entries(StateFile(path).bytes).first?.event.project
-      guard projects?.contains(project ?? "") ?? true else { return nil }
-      return (path, (try? FileManager.default.removeItem(atPath: path)) != nil)
+  /// The stored events of each project.
+  static func items(in folder: String) -> [StateItem] {
+    let byProject = Dictionary(grouping: StateFolder.paths(in: folder)) { path in
+      entries(StateFile(path).bytes).first?.event.project ?? ""
+    }
+    return byProject.sorted { $0.key < $1.key }.map { project, paths in
+      let title = "the earlier runs of " + paths.count.counting("container")
+      guard !project.isEmpty else { return StateItem(title, paths: paths) }
+      return StateItem("\(title) of \(project)", paths: paths, owners: [project])
     }
   }
 

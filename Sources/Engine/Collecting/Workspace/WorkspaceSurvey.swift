@@ -56,6 +56,11 @@ struct WorkspaceSurvey {
       known.files += newestFirst.prefix(Self.maxFiles)
       known.files += newestFirst.dropFirst(Self.maxFiles).filter { named.contains($0.path) }
     }
+    lazy var ownEdits = OwnEdits(in: folder.path, environment: source.environment)
+    for (index, file) in known.files.enumerated() where file.role == .mounted {
+      let isNewer = file.saved > container.state.started ?? file.saved
+      if isNewer, ownEdits.hasReloaded(file.path) { known.files[index].isReloaded = true }
+    }
     known.files.sort { $0.saved > $1.saved }
     if container.isInTrouble, service.build == nil {
       (known.imageHistory, known.namedFiles) = (imageHistory(of: container), named)

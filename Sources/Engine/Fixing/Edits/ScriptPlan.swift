@@ -75,8 +75,12 @@ package struct ScriptPlan: Equatable {
     // A script is the only way to steps that `--apply` cannot run, and to start a whole cluster.
     let isOfCluster = remedy.operations.allSatisfy { $0.service.product == "weaviate" }
     let isAgreed = !remedy.isApplicable || isOfCluster || diagnosis.permits(remedy)
-    guard !isAgreed || remedy.effect.kind == .irreversible else { return [] }
-    return diagnosis.warnings(about: remedy).map { redactor.redact($0) }
+    let needsAnswer = !isAgreed || remedy.effect.kind == .irreversible
+    let replicas = remedy.operations.filter(\.isRolling).map { operation in
+      RemedyEffect.Concern(stoppingReplicasOf: operation.service.service).text
+    }
+    let questions = (needsAnswer ? diagnosis.warnings(about: remedy) : []) + replicas
+    return questions.map { redactor.redact($0) }
   }
 
   /// The calls that save a remedy's files outside volumes, unless the script has them itself.

@@ -57,7 +57,7 @@ extension FixDiagnosis {
   /// The services that serve, and that a remedy would interrupt for a mere suspicion.
   func disturbed(by remedy: Remedy) -> [String] {
     guard !remedy.effect.isNamedByError else { return [] }
-    return remedy.operations.filter(\.endsProcess).map(\.service.service).distinct().filter(serves)
+    return remedy.ended.union(remedy.reloaded).sorted().filter(serves)
   }
 
   /// The sentences that say what consent a remedy needs.
@@ -66,7 +66,7 @@ extension FixDiagnosis {
       + (remedy.operations.contains(where: \.builds)
         ? ["A build also takes in all else that has changed since the last one."] : [])
       + disturbed(by: remedy).map {
-        "It interrupts \($0), which still serves, for a change that is only suspected."
+        "It \(remedy.ended.contains($0) ? "interrupts" : "reloads") \($0), which still serves, for a change that is only suspected."
       }
   }
 

@@ -3,7 +3,7 @@ import Findings
 
 /// The work that succeeded beside the fault, and that has to succeed after the repair too.
 struct EarlierWork {
-  /// The services that ran and are started anew.
+  /// The services that ran and are started anew or reloaded.
   private let restarted: Set<String>
   /// The services without a fault among those and their clients.
   private let services: Set<String>
@@ -12,7 +12,7 @@ struct EarlierWork {
   private var failures: [Int: (first: Timestamp, last: RecentRequest)] = [:]
 
   init(beside remedy: Remedy, before: FixDiagnosis) {
-    let restarted = before.running.intersection(remedy.started)
+    let restarted = before.running.intersection(remedy.activated)
     let clients = before.assessment.services.filter { !restarted.isDisjoint(with: $0.dependsOn) }
     self.restarted = restarted
     services = restarted.union(clients.map(\.name)).subtracting(before.troubled)

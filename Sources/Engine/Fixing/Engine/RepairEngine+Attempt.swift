@@ -15,7 +15,8 @@ extension RepairEngine {
       project: site.name, folder: site.folder, files: try files(of: remedy),
       commands: (ContainerOperation.calls(of: activation, isAbsolute: true) ?? []).map(site.line),
       title: redacted(remedy.title), session: session,
-      changesImage: remedy.changes.contains { $0.path == "image" }, isFinal: remedy.isFinal)
+      changesImage: remedy.changes.contains { $0.path == "image" }, isFinal: remedy.isFinal,
+      targets: activation.filter(\.endsProcess).map(FixJournal.Entry.Target.init))
     open.append(Attempt(remedy: remedy, record: try journal.begin(entry)))
     let again = remedy.isFinal ? diagnosis.command(applying: remedy, by: command) : nil
     var place: [String] = []
@@ -75,7 +76,10 @@ extension RepairEngine {
       if failure != nil, remedy.isFinal { _ = try journal.restore(open.suffix(1).map(\.record)) }
     case .save(let copy): failure = save(copy)
     case .containers(let operations):
-      failure = run(operations)
+      failure = run(operations.filter { !$0.isRolling })
+      for rolling in operations where rolling.isRolling && failure == nil {
+        failure = roll(rolling, reloading: remedy.operations.filter(\.reloads))
+      }
       // A proxy refuses a reload while its upstream is down, and then goes on as before.
       if operations.allSatisfy(\.reloads), !remedy.started.isEmpty, let refusal = failure.take() {
         user.show(redacted(refusal))
@@ -89,10 +93,15 @@ extension RepairEngine {
     return failure.map { .failed($0, hasAdvice: false) } ?? .done
   }
 
-  private func run(_ operations: [ContainerOperation]) -> String? {
+  /// Returns the message of the first failure.
+  func run(_ operations: [ContainerOperation]) -> String? {
     guard let calls = ContainerOperation.calls(of: operations, isAbsolute: true),
       let shown = ContainerOperation.calls(of: operations)
     else { return "A step cannot be run without a shell." }
+    return run(calls, shownAs: shown)
+  }
+
+  func run(_ calls: [[String]], shownAs shown: [[String]]) -> String? {
     for (call, words) in zip(calls, shown) {
       let line = redacted(site.line(words))
       user.show("running \(line)")
@@ -108,7 +117,7 @@ extension RepairEngine {
     guard case .keepCopy(let path, let name) = copy.action else { return nil }
     let what = redacted("\(path ?? "all files") of \(copy.service.service)")
     var reason = "no folder can be made"
-    if let folder = journal.savedFolder(of: session) {
+    if let folder = journal.savedFolder(of: session, project: site.name) {
       var copy = copy
       copy.action = .keepCopy(path: path, target: "\(folder)/\(name)")
       let call = ContainerOperation.calls(of: [copy])?.first
@@ -170,7 +179,9 @@ extension RepairEngine {
 
   /// Restores the files, and then the containers if they pass the review of any repair.
   private func rollBack(_ attempt: Attempt) throws(FixFailure) {
-    let activation = attempt.remedy.activation(without: jobs(of: attempt.remedy))
+    var activation = attempt.remedy.activation(without: jobs(of: attempt.remedy))
+    // After a broken-off recreation, compose itself spares the replicas that have the user's text.
+    if !attempt.isComplete || site.isInterrupted { activation.stopRolling() }
     // The review compares the containers with the files, so it comes before those change.
     let reviewed = attempt.hasRun ? try? site.review(activation) : nil
     for path in try journal.restore([attempt.record]) { note("restored \(path)") }
@@ -185,6 +196,10 @@ extension RepairEngine {
       !attempt.isComplete && isAsReviewed ? [.otherChanges] : [])
     if let obstacle = reviewed.obstacles.first(where: { !excused.contains($0.kind) }) {
       throw failure(obstacle.warning)
+    }
+    let agreed = attempt.remedy.effect.concerns
+    if let concern = reviewed.effect.concerns.first(where: { !agreed.contains($0) }) {
+      throw failure(concern.text)
     }
     for operation in reviewed.plan {
       guard case .failed(let reason, _) = try perform(operation, of: reviewed) else { continue }

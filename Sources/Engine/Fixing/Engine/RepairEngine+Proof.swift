@@ -30,7 +30,7 @@ extension RepairEngine {
     if outcome == .notShownYet {
       // A program may log its error once, before the command that started it has ended.
       let fails =
-        !remedy.effect.isNamedByError && remedy.started.contains(root)
+        !remedy.effect.isNamedByError && remedy.activated.contains(root)
         && fresh.status(of: root)?.state == .failing
       return (RepairResult(fails ? .notRepaired : .notShown, sentences), nil)
     }
@@ -107,7 +107,10 @@ extension RepairEngine {
           hasCrashed: now?.crashed.isDisjoint(with: remedy.started) == false,
           showsWork: gap == nil, after: seconds)
       }
-      if outcome == .repaired, let now { return (.repaired, proof.sentences(in: now)) }
+      if outcome == .repaired, let now {
+        let verdict = hasWorkedAround ? [] : ["No fault is left."]
+        return (.repaired, verdict + proof.sentences(in: now))
+      }
       if outcome != nil, let loss {
         open[open.count - 1].isHarmful = true
         return (.notRepaired, [summary, loss].distinct())

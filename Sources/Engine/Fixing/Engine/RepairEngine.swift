@@ -60,7 +60,7 @@ package final class RepairEngine {
         session = record.entry.session ?? session
       }
       end = try repairAll()
-      if [.repaired, .noRemedy(isBroken: false)].contains(end.outcome) {
+      if [.repaired, .workedAround, .noRemedy(isBroken: false)].contains(end.outcome) {
         for record in unfinished { journal.finish(record) }
       }
     } catch {
@@ -91,6 +91,9 @@ package final class RepairEngine {
       let (end, fresh) = try repair(remedy)
       if end.outcome == .repaired, let warning = overwrittenEdit {
         return RepairResult(.partlyRepaired, [warning])
+      }
+      if end.outcome == .repaired, hasWorkedAround {
+        return RepairResult(.workedAround, end.sentences)
       }
       guard end.outcome == .nextFault, let fresh, let next = nextRemedy(in: fresh) else {
         return end
@@ -128,7 +131,7 @@ package final class RepairEngine {
       if !further.isEmpty, try !user.agrees(to: trial, in: site.name) { break }
       site.holdSignals()
       if !trial.effect.isNamedByError, let restart = trial.restart(without: restarted) {
-        restarted.formUnion(restart.started)
+        restarted.formUnion(restart.activated)
         if let healed = try healing(by: restart) { return (healed, nil) }
       }
       tried.append(trial)
@@ -182,6 +185,8 @@ package final class RepairEngine {
       }
     }
   }
+
+  var hasWorkedAround: Bool { tried.contains(where: \.effect.isWorkaround) }
 
   /// The services that neither a rollback nor a mere restart may start.
   func jobs(of remedy: Remedy) -> Set<String> {

@@ -1,4 +1,4 @@
-import Diagnosis
+package import Diagnosis
 import Remedies
 import StackModel
 
@@ -23,6 +23,17 @@ extension Remedy {
 
   /// The services that run anew after it.
   var started: Set<String> { Set(operations.filter(\.starts).map(\.service.service)) }
+
+  /// The services whose programs end.
+  var ended: Set<String> { Set(operations.filter(\.endsProcess).map(\.service.service)) }
+
+  /// The services that take its edits by a reload; beside a start, a reload only renews addresses.
+  package var reloaded: Set<String> {
+    started.isEmpty ? Set(operations.filter(\.reloads).map(\.service.service)) : []
+  }
+
+  /// The services in which it takes effect.
+  var activated: Set<String> { started.union(reloaded) }
 
   /// Its operations; copies come first, so that nothing is changed if one fails.
   var plan: [RepairOperation] {
@@ -54,15 +65,16 @@ extension Remedy {
     return Remedy(cause: cause, title: title, steps: kept)
   }
 
-  /// A restart of its services without its edits; nil if no service is left.
+  /// A restart or reload of its services without its edits; nil if no service is left.
   func restart(without spared: Set<String>) -> Remedy? {
     // A plain restart may give the nodes of a cluster each other's address.
     var operations = activation(without: spared).steps.filter { $0.clusterCalls == nil }
       .flatMap(\.operations).filter(\.starts)
-    guard !operations.isEmpty else { return nil }
+    guard !operations.isEmpty || !reloaded.isSubset(of: spared) else { return nil }
     for index in operations.indices { operations[index].action = .restart }
     let task = "Restart " + operations.map(\.service.service).joined(separator: ", ")
     var restart = Remedy(cause: cause, title: task, steps: [Step(task, operations: operations)])
+    if operations.isEmpty { (restart.title, restart.steps) = ("Reload", []) }
     restart.steps += steps.filter { $0.operations.contains(where: \.reloads) }
     (restart.incident, restart.takenBack) = (incident, takenBack)
     restart.effect.isNamedByError = false

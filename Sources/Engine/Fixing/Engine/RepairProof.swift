@@ -1,3 +1,4 @@
+import Basics
 import Diagnosis
 import Docker
 import Findings
@@ -7,7 +8,7 @@ import Remedies
 struct RepairProof {
   /// The services that have to show work.
   private let services: [String]
-  /// The requests of the incident that failed; one of them has to succeed.
+  /// The requests of the incident that failed; each of them has to succeed.
   private let requests: [RecentRequest]
   /// Whether a running service failed after changes, so that a restart alone may silence it.
   private let doubtsChanges: Bool
@@ -23,8 +24,8 @@ struct RepairProof {
 
   init(of remedy: Remedy, before: FixDiagnosis) {
     // Where only their clients failed, the services that were started have to show their work.
-    let failed = remedy.started.intersection(before.troubled)
-    services = (failed.isEmpty ? remedy.started : failed).sorted()
+    let failed = remedy.activated.intersection(before.troubled)
+    services = (failed.isEmpty ? remedy.activated : failed).sorted()
     doubtsChanges = !remedy.takenBack.isEmpty && before.running.contains(remedy.incident ?? "")
     let members = before.members(ofIncident: remedy.incident ?? "").intersection(before.running)
     let own = members.flatMap(before.requests(of:))
@@ -58,9 +59,8 @@ struct RepairProof {
   /// A sentence on what a diagnosis does not show yet; nil if it shows all.
   mutating func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String?
   {
-    if let failed = requests.map(\.service).min(), success(in: now) == nil {
-      return "No request that failed at \(failed) has succeeded since."
-    }
+    let open = requests.filter { !hasSucceeded($0, in: now) }.map(\.route).distinct().sorted()
+    if !open.isEmpty { return "Not tried again since the repair: \(open.listed(max: 8))." }
     let lastLine = workers.compactMap { now.lastRecords[$0]?.seconds(since: repair) }.max() ?? 0
     // One new error is too little for a verdict, and its last line may look ordinary.
     let count = workers.map(now.errorCount).reduce(0, +)
@@ -79,16 +79,14 @@ struct RepairProof {
   }
 
   func sentences(in now: FixDiagnosis) -> [String] {
-    let served = success(in: now).map { "A request that failed at \($0.service) succeeds now." }
-    return ["No fault is left."] + ([served] + services.map(now.work)).compactMap { $0 }
+    let served = requests.map(\.route).distinct().sorted().listed(max: 8)
+    return (requests.isEmpty ? [] : ["Works again: \(served)."]) + services.compactMap(now.work)
   }
 
-  private func success(in now: FixDiagnosis) -> RecentRequest? {
-    now.requests.first { new in
-      new.status < 400
-        && requests.contains {
-          $0.service == new.service && $0.route == new.route && $0.time < new.time
-        }
+  private func hasSucceeded(_ failed: RecentRequest, in now: FixDiagnosis) -> Bool {
+    now.requests.contains { new in
+      new.status < 400 && new.service == failed.service && new.route == failed.route
+        && new.time > failed.time
     }
   }
 }

@@ -6,6 +6,8 @@ package struct RepairResult: Sendable {
     /// The repair was refused or declined.
     case notApplied
     case repaired
+    /// The work succeeds with a changed limit, check or port, and what made it fail remains.
+    case workedAround
     /// A cluster works again, but data is missing.
     case partlyRepaired
     /// The service that failed works, and the stack has another fault.

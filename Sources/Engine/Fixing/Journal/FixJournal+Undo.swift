@@ -43,13 +43,13 @@ extension FixJournal {
     }
     guard Timestamp.systemTime.seconds(since: last.time) < Self.recentSeconds || confirm(last.name)
     else { throw FixFailure(reason: "nothing was undone") }
+    // The review compares the containers with the files, so it comes before those change.
+    let commands = UndoCommands(edits, environment)
     let restored = try restore(edits)
     forget()
     let danger = edits.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
-    let commands = edits.flatMap(\.entry.commands).distinct().map { "  " + $0 }
-    let heading = "The containers still run with the edit. To roll them back too:"
     return edits.map { "undoing \($0.name)" } + restored.map { "restored \($0)" } + danger
-      + (commands.isEmpty ? [] : [heading] + commands)
+      + commands.lines
   }
 
   /// Removes the edits of records, the newest first, from all files or none; returns the paths.
@@ -77,7 +77,8 @@ extension FixJournal {
     let files = records.reversed().flatMap(\.entry.files).distinct(by: \.path)
     var lines = ""
     for (index, file) in files.enumerated() {
-      let folder = savedFolder(of: String(FNV.hash(records[0].path.utf8), radix: 16))
+      let folder = savedFolder(
+        of: String(FNV.hash(records[0].path.utf8), radix: 16), project: records[0].entry.project)
       guard let copy = folder.map({ "\($0)/\(index + 1)-\(file.path.lastPathPart ?? "")" }),
         (try? NewFile.write(file.before, to: copy, isPrivate: true)) != nil
       else {

@@ -20,6 +20,14 @@ package struct FixJournal {
       }
     }
 
+    /// A service that the commands restart or recreate, with what a review has to know of it.
+    struct Target: Codable {
+      var service: String
+      var isRecreated: Bool
+      var providers: [String]
+      var dataFolder: String?
+    }
+
     var project: String
     var folder: String
     var files: [File]
@@ -33,6 +41,7 @@ package struct FixJournal {
     var changesImage: Bool?
     /// Whether it repairs a cluster, whose nodes would split again with their old settings.
     var isFinal: Bool?
+    var targets: [Target]?
   }
 
   /// A stored entry; its name has its time, and says whether the attempt has ended.
@@ -44,15 +53,18 @@ package struct FixJournal {
   }
 
   let folder: String?
+  let environment: [String: String]
   var overwrite: (String, [UInt8]) throws -> Void = FileSystem.overwrite
 
   static let openSuffix: String = ".open.json"
+  static let ownerFile: String = ".project"
   static let imageDanger: String =
     "DANGER: The earlier image may refuse or damage data that the present one wrote. "
     + "Back up the volumes before you go back to it."
 
   package init(_ environment: [String: String]) {
     folder = StateFolder.path(environment).map { $0 + "/undo" }
+    self.environment = environment
   }
 
   /// Records and makes edits that no further step follows; it changes all files or none.
@@ -101,14 +113,16 @@ package struct FixJournal {
     try? FileManager.default.removeItem(atPath: record.path)
   }
 
-  /// The records of a folder or project, the newest first.
-  func records(of target: String, suffix: String = ".json") -> [Record] {
+  /// The records of a folder or project, or of all, the newest first.
+  func records(of target: String?, suffix: String = ".json") -> [Record] {
     guard let folder, let names = try? FileSystem.names(in: folder) else { return [] }
-    let resolved = FolderProject.resolved(target)
+    let resolved = target.map(FolderProject.resolved)
     return names.filter { $0.hasSuffix(suffix) }.sorted(by: >).compactMap { name in
       let path = "\(folder)/\(name)"
       let entry = Self.contents(path).flatMap { try? JSONDecoder().decode(Entry.self, from: $0) }
-      guard let entry, entry.folder == resolved || entry.project == target else { return nil }
+      guard let entry, target == nil || entry.folder == resolved || entry.project == target else {
+        return nil
+      }
       return Record(entry: entry, path: path)
     }
   }
@@ -129,10 +143,16 @@ package struct FixJournal {
   }
 
   /// Makes a private folder for the files that one command saves.
-  func savedFolder(of session: String) -> String? {
-    guard let path = folder.map({ "\($0)/\(session.prefix(8).lowercased())" }) else { return nil }
+  func savedFolder(of session: String, project: String) -> String? {
+    guard let path = savedPath(of: session) else { return nil }
     let made: Void? = try? FileSystem.makeFolders(path, isPrivate: true)
+    // The folder outlasts the records, so it names its project itself.
+    try? StateFile("\(path)/\(Self.ownerFile)").write(json: project)
     return made.map { path }
+  }
+
+  func savedPath(of session: String) -> String? {
+    folder.map { "\($0)/\(session.prefix(8).lowercased())" }
   }
 
   // MARK: The user's files

@@ -1,49 +1,48 @@
 import Basics
 import Collecting
 import Findings
+import Fixing
 
-/// `logtriage memory`: lists and forgets the good states.
+/// `logtriage memory`: lists and deletes what the state folder holds.
 enum MemoryCommand: Command {
   static let syntax = CommandSyntax(
     "memory", operands: .paths("PROJECT", 0...1), options: optionSyntax)
 
   private static let optionSyntax: [OptionSyntax] = [
-    OptionSyntax(name: "--forget", summary: "delete them, with the copies of their files")
+    OptionSyntax(name: "--forget", summary: "delete all but an unfinished repair and known damage")
   ]
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) -> Outcome {
-    let (store, wanted) = (MemoryStore(commandContext.environment), words.operands.first)
-    let entries = (store?.entries ?? []).filter { entry in
-      wanted == nil || entry.project?.name == wanted
-        || entry.project?.folder == wanted.map(FolderProject.resolved)
-    }
+    let (environment, wanted) = (commandContext.environment, words.operands.first)
+    let all = StateFolder.items(environment, repairs: FixJournal(environment).items)
     var lines: [String] = []
-    for entry in entries {
-      let title = entry.project.map { "\($0.name) in \($0.folder)" } ?? "\(entry.path) (unreadable)"
-      if words.has("--forget") {
-        guard store?.forget(entry) == true else { return undeletable(entry.path) }
-        lines.append("forgot " + title)
-        continue
-      }
-      lines.append(title)
-      lines += entry.services.map { name, states, seen, isProven in
-        "  \(name): \(states.counting("state")); \(isProven ? "at work" : "without a fault") at "
-          + "\(Phrase.clock(seen)) UTC"
-      }
-    }
-    if words.has("--forget") {
-      let projects = wanted.map { [$0] + entries.compactMap(\.project?.name) }
-      let files = EventHistory.forget(projects: projects, commandContext.environment)
-      if let left = files.first(where: { !$0.isGone }) { return undeletable(left.path) }
-      if !files.isEmpty {
-        lines.append("forgot the earlier runs of " + files.count.counting("container"))
+    for item in wanted.map({ items(of: $0, among: all) }) ?? all {
+      if !words.has("--forget") {
+        lines += [item.title] + item.details.map { "  " + $0 }
+      } else if case .kept(let end) = item.retention {
+        lines.append("kept \(item.title), until \(end)")
+      } else if case .onlyCopy = item.retention, commandContext.canAsk,
+        !FixSession.confirms("Delete \(item.title) (\(item.details.listed(max: 3)))?")
+      {
+        lines.append("kept " + item.title)
+      } else if let path = item.delete() {
+        return ExitStatus.incomplete.error("\(path) cannot be deleted; check its owner")
+      } else {
+        lines.append("forgot " + item.title)
       }
     }
     if lines.isEmpty { lines = ["Nothing is remembered\(wanted.map { " of " + $0 } ?? "")."] }
+    let shared = all.filter(\.owners.isEmpty)
+    if wanted != nil, !shared.isEmpty {
+      lines += ["Kept for all projects together:"] + shared.map { "  " + $0.title }
+    }
     return (SanitizedText.lines(lines.map { $0 + "\n" }.joined()), "", 0)
   }
 
-  private static func undeletable(_ path: String) -> Outcome {
-    ExitStatus.incomplete.error("\(path) cannot be deleted; check its owner")
+  /// The items of a name or folder, and those that know only the other of the two.
+  private static func items(of project: String, among all: [StateItem]) -> [StateItem] {
+    let wanted: Set<String> = [project, FolderProject.resolved(project)]
+    let owners = Set(all.map(\.owners).filter { !$0.isDisjoint(with: wanted) }.joined())
+    return all.filter { !$0.owners.isEmpty && $0.owners.isSubset(of: owners) }
   }
 }

@@ -38,9 +38,11 @@ final class FixSession: RepairUser {
       return Self.answer("Type yes to interrupt the cluster of \(project): ") == "yes"
     }
     return switch remedy.effect.kind {
-    case .corrects: Self.confirms("Apply \(remedy.cause) to \(project)?")
+    case .needsAnswer where remedy.effect.isWorkaround:
+      Self.confirms("Apply this workaround to \(project)?")
+    case .corrects, .needsAnswer, .interruptsCluster:
+      Self.confirms("Apply \(remedy.cause) to \(project)?")
     case .reverts: Self.confirms("Revert that change in \(project)?")
-    case .needsAnswer, .interruptsCluster: Self.confirms("Go on in \(project) all the same?")
     case .movesData: Self.answer("Type yes to repair the cluster of \(project): ") == "yes"
     case .irreversible: false
     }
@@ -68,6 +70,8 @@ final class FixSession: RepairUser {
     case .repaired:
       show("REPAIRED", text)
       status = result.otherFault == nil ? .nothingFound : .found
+    case .workedAround:
+      show("WORKED AROUND", "\(text)\nWhat made it fail is still there, and no longer shows.")
     case .partlyRepaired: show("PARTLY REPAIRED", text)
     case .nextFault: show("NEXT FAULT", "\(text)\nSee \(source.commandLine).")
     case .notShown:

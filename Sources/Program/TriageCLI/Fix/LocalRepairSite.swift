@@ -44,7 +44,7 @@ struct LocalRepairSite: RepairSite {
   }
 
   func review(_ remedy: Remedy) throws(FixFailure) -> Remedy {
-    let renews = remedy.operations.contains { $0.recreates || $0.action == .update }
+    let renews = remedy.operations.contains { $0.endsProcess || $0.action == .update }
     guard renews || remedy.isApplicable else { return remedy }
     let now: FixDiagnosis = try diagnose(isTrial: true)
     let present = try ProjectSite(now.containers, planned: now.planned, commandContext.environment)
@@ -57,7 +57,9 @@ struct LocalRepairSite: RepairSite {
   }
 
   func accept(editsOf remedy: Remedy) -> String? {
-    OwnEdits.record(remedy.files, in: folder, environment: commandContext.environment)
+    OwnEdits.record(
+      remedy.files, areReloaded: !remedy.reloaded.isEmpty, in: folder,
+      environment: commandContext.environment)
     return project.refusal(of: remedy.operations)
   }
 

@@ -39,7 +39,7 @@ enum ScriptGuard {
         reason: "\(text) Nothing was changed; run the script on a terminal to answer",
         kind: .notApplied)
     }
-    CommandLineProgram.writeError(SanitizedText.lines("\(text)\nGo on all the same? [y/N] "))
+    CommandLineProgram.writeError(SanitizedText.lines("\(text)\nRun the script? [y/N] "))
     var line = [UInt8](repeating: 0, count: 64)
     let count = line.withUnsafeMutableBytes { try? terminal.read(into: $0) } ?? 0
     guard ["y\n", "yes\n"].contains(String(decoding: line[..<count], as: UTF8.self).lowercased())

@@ -70,6 +70,9 @@ extension MCPTool {
       answer.notes = ["The plan was carried out. Call plan_fix for the next fault."]
     case .notApplied, .noRemedy:
       answer.notes = ["The plan no longer fits the stack, so nothing was changed. Call plan_fix."]
+    case .workedAround:
+      answer.isError = false
+      answer.notes = ["The plan was carried out. It is a workaround, so the fault remains."]
     case .notRepaired: answer.notes = ["The plan did not fix the fault; do not apply it again."]
     default: break
     }

@@ -13,28 +13,23 @@ extension TriageConclusion {
   /// Decides what repairs the causes of a diagnosis.
   func remedies(for explained: ExplainedStack, of stack: ExaminedStack) -> Advice {
     let diagnosis = explained.diagnosis
+    let known = diagnosis.entries.isEmpty ? nil : remedyEvidence(stack, explained)
     let advisor = RemedyAdvisor(
-      planner: diagnosis.entries.isEmpty ? nil : planner(stack, explained),
+      planner: known.flatMap { planner(stack, $0) }, evidence: known,
       untrusted: knowledge.untrustedCauses(among: diagnosis.causes),
       permitted: { stack.product.permitted($0, diagnosis.base) })
     var advice = advisor.advice(for: diagnosis)
-    for (index, cause) in diagnosis.causes.enumerated() {
+    for index in advice.entries.indices {
       advice.entries[index].remedy = advice.entries[index].remedy.map {
         stack.product.startingNodes(in: $0, diagnosis.base)
       }
-      advice.entries[index].remark = TakenPort.remark(on: advice.entries[index].remedy, of: cause)
     }
     return advice
   }
 
-  /// The planner of edits and diffs; nil where no settings are known.
-  private func planner(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyPlanner? {
+  private func remedyEvidence(_ stack: ExaminedStack, _ explained: ExplainedStack) -> RemedyEvidence
+  {
     let (evidence, base) = (stack.evidence, explained.diagnosis.base)
-    let hasDockerfile = !stack.model.files.standaloneBuilds.isEmpty
-    guard
-      let project = evidence.project ?? evidence.described?.project ?? evidence.writtenProject
-        ?? (hasDockerfile ? stack.model.project : nil)
-    else { return nil }
     var known = RemedyEvidence(
       stack: base.stack, findings: base.findings,
       containers: evidence.engine.inspections.values.filter { !$0.isOneOff }
@@ -52,14 +47,28 @@ extension TriageConclusion {
     known.userChanges = (evidence.workspace?.difference ?? Difference()).userChanges(
       in: stack.model)
     known.mountedFiles = (evidence.workspace?.services ?? [:]).mapValues { service in
-      service.files.filter { $0.role == .mounted }.map { ($0.path, $0.saved) }
+      service.files.filter { $0.role == .mounted && $0.isReloaded != true }.map {
+        ($0.path, $0.saved)
+      }
     }
     for line in explained.decisive { known.places[line.service] = line.places.first }
+    return known
+  }
+
+  /// The planner of edits and diffs; nil where no settings are known.
+  private func planner(_ stack: ExaminedStack, _ known: RemedyEvidence) -> RemedyPlanner? {
+    let evidence = stack.evidence
+    let hasDockerfile = !stack.model.files.standaloneBuilds.isEmpty
+    guard
+      let project = evidence.project ?? evidence.described?.project ?? evidence.writtenProject
+        ?? (hasDockerfile ? stack.model.project : nil)
+    else { return nil }
+    var known = known
     let paths = Set(evidence.paths).union((evidence.workspace?.difference?.texts ?? [:]).keys)
     var text = ProjectText(project, paths: Array(paths), readFile: evidence.editableFile)
     let named = evidence.workspace?.services.values.flatMap { $0.namedFiles ?? [] }
     known.projectFiles = Set(named ?? paths.map { String($0.trimmingPrefix(text.folder)) }).sorted()
-    for (path, name) in base.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
+    for (path, name) in known.stack.invocation?.bundleNames ?? [:] { text.movedFiles[name] = path }
     return RemedyPlanner(text, evidence: known)
   }
 }

@@ -32,11 +32,18 @@ extension EngineRecords {
     let uptime = check.uptimeSeconds ?? 0
     let open = Set((check.listeners ?? []).map(\.port))
     let exposed = Set(container.exposedPorts.compactMap(tcpPort))
-    let isPartlyOpen = !exposed.isDisjoint(with: open) && !exposed.isSubset(of: open)
+    // Publishing a port also exposes it, even one that the program will never open.
+    let published = container.publishedPorts.compactMap { tcpPort($0.containerPort) }
+    let clientPorts = toldPort(of: container).map { [$0] } ?? webPorts
+    let awaited = open.isDisjoint(with: clientPorts) ? exposed : exposed.subtracting(published)
+    let isPartlyOpen = !awaited.isDisjoint(with: open) && !awaited.isSubset(of: open)
     let awaitsOwnPort = toldPort(of: container).map { !open.contains($0) } ?? false
     let startSeconds = awaitsOwnPort ? 3600 : isPartlyOpen ? 120 : 5
     return container.state.health?.status == "starting" || uptime < startSeconds
   }
+
+  /// The ports of HTTP and HTTPS, which no server opens only for its peers or its metrics.
+  private static let webPorts = [80, 443]
 
   /// The port on which a container's command tells it to listen.
   private static func toldPort(of container: ContainerInspection) -> Int? {

@@ -10,6 +10,8 @@ package struct ServiceDirectory {
   private(set) var loggedListeners: [String: [PeerEndpoint]] = [:]
   /// The kernel's listening endpoints of each service, or else the logged ones.
   private(set) var listeners: [String: [PeerEndpoint]] = [:]
+  /// Of the logged ports, those whose lines do not speak of metrics or the like.
+  private(set) var announcedPorts: [String: Set<Int>] = [:]
   private let engine: EngineRecords
 
   init(_ project: ComposeProject, _ engine: EngineRecords, logged: [Finding]) {
@@ -28,7 +30,11 @@ package struct ServiceDirectory {
       guard let service = finding.subject?.name, let texts = finding.values["listening"] else {
         continue
       }
-      loggedListeners[service, default: []] += texts.compactMap(PeerEndpoint.init)
+      let endpoints = texts.compactMap(PeerEndpoint.init)
+      loggedListeners[service, default: []] += endpoints
+      if !finding.samples.map(\.text).contains(where: PortIntent.namesAuxiliaryPort) {
+        announcedPorts[service, default: []].formUnion(endpoints.compactMap(\.port))
+      }
     }
     let checked = engine.settledListeners.mapValues { sockets in
       sockets.map { PeerEndpoint(host: $0.isLoopback ? "127.0.0.1" : "0.0.0.0", port: $0.port) }

@@ -10,7 +10,28 @@ extension Stack {
   /// - Returns: One finding per id and service.
   package func checkFindings(for findings: [Finding]) -> [Finding] {
     let limits = engine.checked.flatMap { usedUpLimits(of: $0.service, $1, findings) }
-    return FindingSet(engine.checkFindings(for: findings) + storageFindings(findings) + limits).all
+    let ofEngine = engine.checkFindings(for: findings).map { unopenedPort(behind: $0) ?? $0 }
+    return FindingSet(ofEngine + storageFindings(findings) + limits).all
+  }
+
+  // MARK: Ports
+
+  private static let closedPortOrigins: [String: PortIntent.Origin] = [
+    "check/published-port-closed": .publishedPort, "check/healthcheck-port-closed": .healthCheck,
+  ]
+
+  /// The finding that takes the place of a wrong port, if that port is the intended one.
+  private func unopenedPort(behind finding: Finding) -> Finding? {
+    guard let origin = Self.closedPortOrigins[finding.id], let name = finding.subject?.name,
+      let port = finding.values["port"]?.first.flatMap({ Int($0) })
+    else { return nil }
+    let open = directory.observedPorts(of: name)
+    guard intent(of: origin, in: name, closed: port, open: open) == .closedPort else { return nil }
+    let others = open.sorted().map(String.init).joined(separator: ", ")
+    return engine.checkFinding(
+      "port-not-opened",
+      "Its settings agree on port \(port), but \(name) listens only on \(others)",
+      service: name, values: ["port": ["\(port)"]])
   }
 
   // MARK: Storage

@@ -57,6 +57,10 @@ import Testing
         failure.decisive = DecisiveLine(
           service: "api", evidence: Evidence(source: "api.log"), failureClass: .databaseNotPrepared)
       },
+      "adds-a-service": facts { change, failure in
+        change.undo = .init(start: 2, present: "  proxy:\n    image: nginx\n", former: "")
+        failure.newServices = ["proxy"]
+      },
       "precedes-failure": facts(),
       "has-worked": facts { change, _ in change.isProven = true },
       "other": facts { change, _ in change.shown.time = time(200) },

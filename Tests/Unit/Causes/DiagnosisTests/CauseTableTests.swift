@@ -21,6 +21,21 @@ import Testing
     CauseChoice(among: candidates).chosen.map(\.ground)
   }
 
+  @Test(arguments: [
+    (CauseGround.causeFile, true, CauseGround.causeFile), (.dependency, true, .dependency),
+    (.causeFile, false, .change), (.lastResort, true, .change),
+  ])
+  func anAdditionIsRevertedOnlyWithoutAnotherRepair(
+    ground: CauseGround, isAddition: Bool, winner: CauseGround
+  ) {
+    var reversal = Reversal(places: [], files: [:], isHidden: false, effect: RemedyEffect(.reverts))
+    reversal.removesAddition = isAddition
+    var (change, other) = (Self.candidate(.change, link: .named), Self.candidate(ground))
+    change.repair = .reversed([reversal], forward: nil)
+    other.remedy = Remedy(cause: "", title: "Install it")
+    #expect(Self.chosen(change, other) == [winner])
+  }
+
   @Test func theOrderOfTheSourcesDoesNotMatter() {
     let (edit, file) = (Self.candidate(.pendingEdit), Self.candidate(.causeFile))
     #expect(Self.chosen(edit, file) == [.pendingEdit])

@@ -24,7 +24,8 @@ import Testing
 
   @Test(
     arguments: [
-      ("80", "80"), ("5432", "127.0.0.1::5432"), ("53", "[::1]::53/udp"), ("9", nil), (nil, nil),
+      ("80", "8080:80"), ("5432", "127.0.0.1:5433:5432"), ("53", "[::1]:8053:53/udp"),
+      ("9", nil), (nil, nil),
     ] as [(String?, String?)])
   func theTakenPortKeepsItsAddressAndProtocol(taken: String?, wanted: String?) {
     var service = DeployedService("db")
@@ -33,7 +34,7 @@ import Testing
       .init(address: "127.0.0.1", published: "5432", inner: "5432", networkProtocol: "tcp"),
       .init(address: "::1", published: "53", inner: "53", networkProtocol: "udp"),
     ]
-    #expect(service.port(published: taken)?.onAnyPort == wanted)
+    #expect(service.port(published: taken)?.moved(in: Deployment()) == wanted)
   }
 
   @Test(

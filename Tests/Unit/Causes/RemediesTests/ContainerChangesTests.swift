@@ -4,7 +4,7 @@ import Testing
 @Suite struct ContainerChangesTests {
   @Test(arguments: [
     "/app/shop.db", "/tmp/topics/orders-0/00000000.log", "/etc/letsencrypt/live/key.pem",
-    "/app/cache/uploads.zip", "/work/Main.java",
+    "/app/cache/uploads.zip", "/work/Main.java", "/app/server.log", "/var/log/app/payments",
   ])
   func aFileIsDataWhereverItLies(path: String) {
     #expect(ContainerChanges("A \(path)").possibleData(beside: []) == [path])
@@ -12,7 +12,7 @@ import Testing
 
   @Test(arguments: [
     "A /app/__pycache__/a.pyc", "A /work/a.class\nA /work/a_jsp.java", "A /run/app.pid",
-    "C /etc/passwd-", "A /app/server.log",
+    "C /etc/passwd-",
     "D /app/gone", "A /conf\nA /conf/a.conf", "A /sbin\nA /sbin/docker-init",
   ])
   func whatIsWrittenAgainOrMountedIsNoData(diff: String) {

@@ -33,7 +33,7 @@ struct PlannedStack {
   mutating func answered(_ service: String, _ statuses: [String: Int]) {
     for (route, status) in statuses {
       activities[service, default: Activity()].addRequest(
-        status: status, hash: UInt64(status), segments: 1,
+        status: status, hash: UInt64(truncatingIfNeeded: route.hashValue), segments: 1,
         at: Occurrence(record: 0, line: 0, time: nil), route: { route },
         sample: { Evidence(source: "") })
     }
@@ -126,7 +126,10 @@ struct PlannedStack {
     let plan = Cause.RemedyPlan(title: "", limit: limit)
     let text = ProjectText(project, paths: Array(files.keys), readFile: read)
     let planner = RemedyPlanner(text, evidence: evidence)
-    return planner.judged(planner.completed(written, for: cause, plan: plan).remedy)
+    var remedy = planner.completed(written, for: cause, plan: plan).remedy
+    cause.service = service
+    Workaround.of(remedy, for: cause, plan: plan, evidence)?.mark(&remedy)
+    return planner.judged(remedy)
   }
 }
 

@@ -21,7 +21,9 @@ final class FakeRepairSite: RepairSite, RepairUser {
   private let root: TemporaryFolder
   let name: String = "shop"
   var folder: String { root.url.appending(path: "shop").resolvingSymlinksInPath().path() }
-  var journal: FixJournal { FixJournal(["XDG_STATE_HOME": folder]) }
+  var journal: FixJournal {
+    FixJournal(["XDG_STATE_HOME": folder, "LOGTRIAGE_DOCKER": "/no/such/docker"])
+  }
 
   var trials: [Remedy] = []
   var consent: Consent = .given([.reverts, .movesData])
@@ -41,6 +43,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
   var savesOldText: Bool = false
   var mishap: (kind: Mishap, step: Int)?
 
+  private(set) var output: String = ""
   private(set) var steps: Int = 0
   /// The texts with which `app` was started.
   private(set) var starts: [String] = []
@@ -194,7 +197,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
 
   // MARK: RepairUser
 
-  func show(_ text: String) {}
-  func show(_ label: String, _ text: String) {}
+  func show(_ text: String) { output += text }
+  func show(_ label: String, _ text: String) { output += text }
   func agrees(to remedy: Remedy, in project: String) -> Bool { !fails() }
 }

@@ -67,7 +67,7 @@ import Testing
     case .notRepaired, .interrupted, .failed:
       #expect(isAsBefore || site.trials[0].isFinal || !result.leftovers.isEmpty, step)
       if site.isInterrupted { #expect(result.leftovers.isEmpty, step) }
-    case .nextFault, .partlyRepaired, .noRemedy: Issue.record(step)
+    case .nextFault, .partlyRepaired, .workedAround, .noRemedy: Issue.record(step)
     }
   }
 
@@ -106,6 +106,27 @@ import Testing
     let site = try Site([Site.remedy("right\n")])
     site.savesOldText = isSavedAgain
     #expect(try site.repair().outcome == outcome)
+  }
+
+  @Test func aWorkaroundThatHelpsStaysAndIsNoRepair() throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.trials[0].effect.isWorkaround = true
+    #expect(try site.repair().outcome == .workedAround)
+    #expect(site.texts == ["right\n"])
+  }
+
+  @Test func aDialogueStatesItsDangerOnce() throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.trials[0].effect.add(.init("Sessions end."))
+    site.consent = .asked
+    _ = try site.repair()
+    #expect(site.output.ranges(of: "Sessions end.").count == 1)
+  }
+
+  @Test func undoWarnsIfItCannotCheckTheContainers() throws {
+    let site = try Site([Site.remedy("right\n")])
+    _ = try site.repair()
+    #expect(try site.journal.undo("shop").last == "  # restart app")
   }
 
   @Test func aFailedCorrectionDoesNotLeadIntoARevert() throws {

@@ -87,6 +87,15 @@ import Testing
     #expect(ids() == expected)
   }
 
+  @Test(arguments: [(80, ["check/published-port-closed"]), (4369, [])])
+  mutating func aWebServerIsNotAwaitedOnAPortThatIsOnlyPublished(open: Int, expected: [String]) {
+    api.exposedPorts = ["\(open)/tcp", "8080/tcp"]
+    api.publishedPorts = [PublishedPort(containerPort: "8080/tcp", hostAddress: "", hostPort: "1")]
+    check.listeners = [ListeningSocket(scope: .all, port: open)]
+    check.uptimeSeconds = 10
+    #expect(ids() == expected)
+  }
+
   @Test(arguments: [(ListeningSocket.Scope.loopback, 1), (.all, 0)])
   mutating func aPublishedAdminPortOnLoopbackIsNoFault(other: ListeningSocket.Scope, count: Int) {
     api.publishedPorts = [PublishedPort(containerPort: "2019/tcp", hostAddress: "", hostPort: "1")]

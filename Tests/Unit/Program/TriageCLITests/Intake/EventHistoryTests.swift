@@ -27,8 +27,7 @@ import Testing
     #expect(try Self.remembered(actions, forgetting: count) == actions)
   }
 
-  @Test(arguments: [(nil, 1), (["shop"], 1), (["blog"], 0)] as [([String]?, Int)])
-  func onlyTheNamedProjectIsForgotten(projects: [String]?, count: Int) throws {
+  @Test func storedEventsBelongToTheirProject() throws {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let environment = ["HOME": folder.path]
@@ -36,8 +35,7 @@ import Testing
     let start = Array("{\"Type\":\"container\",\"Action\":\"start\",\(actor),\"time\":1}\n".utf8)
     _ = EventHistory(["c1"], in: try #require(StateFolder.path(environment)) + "/events")
       .completing(start + start)
-    #expect(EventHistory.forget(projects: projects, environment).count == count)
-    #expect(EventHistory.forget(projects: nil, environment).count == 1 - count)
+    #expect(StateFolder.items(environment, repairs: []).map(\.owners) == [["shop"]])
   }
 
   @Test func anEndWithoutItsNextStartIsNotKept() throws {

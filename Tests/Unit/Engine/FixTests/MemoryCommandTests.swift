@@ -1,0 +1,50 @@
+@testable import Fixing
+import Foundation
+import TestSupport
+import Testing
+@testable import TriageCLI
+
+@Suite struct MemoryCommandTests {
+  private let folder: TemporaryFolder
+  private let journal: FixJournal
+
+  init() throws {
+    folder = try TemporaryFolder()
+    journal = FixJournal(["XDG_STATE_HOME": folder.path])
+  }
+
+  private func memory(_ words: String...) -> String {
+    let terminal = Terminal(environment: journal.environment, outputIsTerminal: false)
+    return MemoryCommand.run(arguments: words, terminal: terminal).output
+  }
+
+  private func begin(_ project: String) throws -> FixJournal.Record {
+    let file = FixJournal.Entry.File(path: "/\(project)/.env", before: [1], after: [2])
+    _ = journal.savedFolder(of: project, project: project)
+    return try journal.begin(
+      .init(project: project, folder: "/" + project, files: [file], session: project))
+  }
+
+  @Test(arguments: ["logins/a.json", "notified/a.json", "good/own-edits", "undo/1.json", "later/a"])
+  func anyFileIsListedAndForgotten(path: String) throws {
+    try folder.write("logtriage/" + path, "x")
+    #expect(memory() != "Nothing is remembered.\n")
+    _ = memory("--forget")
+    #expect(!FileManager.default.fileExists(atPath: "\(folder.path)/logtriage/\(path)"))
+  }
+
+  @Test(arguments: ["shop", "/shop"]) func onlyTheCopiesOfTheNamedProjectGo(name: String) throws {
+    for project in ["shop", "blog"] { journal.finish(try begin(project)) }
+    _ = memory("--forget", name)
+    #expect(!memory().contains("shop") && memory().contains("/blog/.env"))
+  }
+
+  @Test func anUnfinishedRepairAndKnownDamageStay() throws {
+    _ = try begin("shop")
+    try folder.write("logtriage/good/damage/1", "x")
+    let before = memory()
+    #expect(
+      memory("--forget").split(separator: "\n").map { $0.prefix(4) } == ["kept", "kept", "kept"])
+    #expect(memory() == before)
+  }
+}
