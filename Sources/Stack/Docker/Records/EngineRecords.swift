@@ -61,8 +61,10 @@ package struct EngineRecords: Sendable {
   /// The latest time in any record, including `Up 18 seconds` in a listing.
   func lastMoment(_ history: ContainerHistory) -> Timestamp? {
     var moments = [history.last, lastLogTime].compactMap { $0 }
+    // A container may start between the two readings, and `Restarting 8 seconds ago` is no uptime.
+    let running = listed.values.filter { container in container.status == "running" }
     let bySeconds = Dictionary(
-      listed.values.map { ($0.name, $0.seconds) }, uniquingKeysWith: { first, _ in first })
+      running.map { ($0.name, $0.seconds) }, uniquingKeysWith: { first, _ in first })
     for container in inspections.values {
       let state = container.state
       moments += [state.started, state.finished].compactMap { $0 }
