@@ -132,35 +132,29 @@ struct ReportPage {
 
   // MARK: The state
 
-  /// The states and incidents, with each fault beginning in the service that its headline names.
-  ///
-  /// A server that refuses its clients may have no symptom of its own.
-  private var blamed: (services: [ServiceStatus], incidents: [Incident]) {
-    var (services, incidents) = (assessment.services, assessment.incidents)
+  /// Notes on the services in which a cause lies, although the failure shows in another.
+  private var causeNotes: [String: [String]] {
+    var notes: [String: [String]] = [:]
     for cause in answer.faults.prefix(Self.maxFaults).compactMap(\.cause).distinct(by: \.incident) {
-      guard let incident = incidents.firstIndex(where: { $0.root == cause.incident }),
-        let named = services.firstIndex(where: { $0.name == cause.service }),
-        case let root = incidents[incident].root, root != cause.service
-      else { continue }
-      incidents[incident].root = services[named].name
-      incidents[incident].affected.append(root)
-      let isConfirmed = cause.confidence == .confirmed
-      if [.healthy, .recovered, .unknown].contains(services[named].state) {
-        services[named].state = isConfirmed ? .failing : .suspect
+      guard let root = cause.incident, let service = cause.service, root != service else {
+        continue
       }
-      let note = "\(isConfirmed ? "" : "probably ")the cause of the failure of \(root) is here"
-      services[named].notes.insert(note, at: 0)
+      let doubt = cause.confidence == .confirmed ? "" : "probably "
+      notes[service, default: []].append("\(doubt)the cause of the failure of \(root) is here")
     }
-    return (services, incidents)
+    return notes
   }
 
   private var services: Section {
-    let (all, incidents) = blamed
+    let all = assessment.services
+    let incidents = assessment.incidents
+    let causeNotes = causeNotes
     let roots = Set(incidents.map(\.root))
     let ordered = all.filter { roots.contains($0.name) } + all.filter { !roots.contains($0.name) }
     let rows = ServiceStatus.State.allCases.flatMap { state in
       ordered.filter { $0.state == state }.map { service -> [Inline] in
-        let why = Inline(([service.reason] + service.notes).map { Inline($0) }, separator: "; ")
+        let phrases = [service.reason] + causeNotes[service.name, default: []] + service.notes
+        let why = Inline(phrases.map { Inline($0) }, separator: "; ")
         return [Inline(service.name), Inline(state.rawValue, state.style), why]
       }
     }
