@@ -52,6 +52,13 @@ rules:
       - 'exec: {name}: not found'
       - 'Failed to spawn: `{name}`'
     fix: Install the command in the image, or correct its name or PATH. A mount over the folder of the command hides it.
+  - class: start-command-broken
+    title: The installation of the packages broke off
+    match:
+      - 'npm error Exit handler never called!'
+      - 'npm ERR! Exit handler never called!'
+      - 'npm ERR! cb() never called!'
+    fix: Run the install again and read its log; check the memory limit and the way to the registry. The commands of the packages are missing until it succeeds.
   - role: hint
     class: start-command-broken
     match:

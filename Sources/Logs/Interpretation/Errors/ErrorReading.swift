@@ -100,7 +100,8 @@ struct ErrorReading {
   private static func chain(_ lines: [Substring]) -> [Int] {
     let first = lines.prefix(48).firstIndex { parts(of: $0).type != nil }
     let causes = lines.indices.filter { index in
-      lines[index].hasPrefix("Caused by: ") || lines[index].hasPrefix(" ---> ")
+      lines[index].hasPrefix("Caused by: ")
+        || lines[index].drop(while: \.isWhitespace).hasPrefix("---> ")
         || lines[index].holds("  [cause]: ")
     }
     return (causes.suffix(maxOuter).reversed() + [first].compactMap { $0 }).distinct()
@@ -113,6 +114,10 @@ struct ErrorReading {
     var rest = text[name.endIndex...]
     // Node writes a code after the type: `Error [ERR_REQUIRE_ESM]: …`.
     if rest.hasPrefix(" ["), let end = rest.prefix(60).range(ofBytes: "]:") {
+      rest = rest[end.lowerBound...].dropFirst()
+    }
+    // .NET writes one too: `SqlException (0x80131904): …`.
+    if rest.hasPrefix(" (0x"), let end = rest.prefix(16).range(ofBytes: "):") {
       rest = rest[end.lowerBound...].dropFirst()
     }
     let type = name.split(separator: ".").last ?? ""
@@ -140,6 +145,11 @@ struct ErrorReading {
     }
     if text.holds(#""stack":"#), let fields = text.range(ofBytes: #" {""#) {
       text = text[..<fields.lowerBound]
+    }
+    // Rust's tracing writes the open spans first: `render{zoom=3}: …`.
+    let span = front.prefix { character in character.isLetter || character == "_" }
+    if !span.isEmpty, front[span.endIndex...].hasPrefix("{"), let end = text.range(ofBytes: "}: ") {
+      text = text[end.upperBound...]
     }
     // nginx ends each error with the values of its request.
     if text.holds(", server: "), let values = text.range(ofBytes: ", client: ") {

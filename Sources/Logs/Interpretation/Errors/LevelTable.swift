@@ -15,6 +15,8 @@ struct LevelTable {
   private static let rows: [@Sendable (LevelTable) -> LineLevel?] = [
     // `ERROR the drawer is jammed`.
     { LineLevel($0.event.record.level) },
+    // An indented JSON object with `"status": "ERROR"`, which states no error.
+    { $0.isObjectWithoutComplaint ? .unknown : nil },
     // `app: fatal error: no input`.
     { line in LineLevel(line.event.namedLevel).map { max($0, line.event.levelOfSignatures) } },
     // A stack trace without a header, or the line of a signature.
@@ -63,6 +65,14 @@ struct LevelTable {
   private var isKnownFailure: Bool {
     let roles = hits.filter(\.holdsForAnyProduct).map(\.rule.role)
     return roles.contains(.failure) && !roles.contains(.noise)
+  }
+
+  /// Whether it is a printed object in which no value of several words complains.
+  private var isObjectWithoutComplaint: Bool {
+    guard text.hasPrefix("{\n"), event.role == .suspicious, failures.isEmpty else { return false }
+    return text.split(separator: "\n").allSatisfy { field in
+      field.split(separator: " ").count <= 2 || Complaints.level(of: String(field)) == nil
+    }
   }
 
   /// The name of an exception begins with a capital, or with its package.

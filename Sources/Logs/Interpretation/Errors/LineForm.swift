@@ -20,8 +20,10 @@ package struct LineForm {
     endsWithColon = rest.last { !$0.isWhitespace } == ":"
     let name = rest.prefix { $0.isLetter || $0.isNumber || "._$".contains($0) }
     let next = rest[name.endIndex...].first
+    let hasCode = rest[name.endIndex...].hasPrefix(" (0x")
     isException =
-      (name.hasSuffix("Error") || name.hasSuffix("Exception")) && (next == ":" || next == "(")
+      (name.hasSuffix("Error") || name.hasSuffix("Exception"))
+      && (next == ":" || next == "(" || hasCode)
       || Self.isRubyException(rest)
     isReason =
       isException || rest.hasPrefix("--->")

@@ -20,6 +20,8 @@ struct LineClassifier {
 
   /// Classifies each line of a record.
   func lines(of candidate: CandidateLine) -> [ClassifiedLine] {
+    // The fields of a printed object that reports no error say nothing one by one.
+    if candidate.messageText.hasPrefix("{\n"), candidate.level < .warning { return [] }
     let lines = candidate.messageText.split(separator: "\n", omittingEmptySubsequences: false)
       .enumerated()
       .filter { $0.offset < 200 && $0.element.contains { !$0.isWhitespace } }
