@@ -14,6 +14,22 @@
   words:
     - [received, caught, got, handling]
     - [sigterm, sigint, sigquit, term, shutdown]
+# A development server restarts after each edit.
+- is: stopRequest
+  words:
+    - [restarting, reloading]
+    - [change, changes, changed]
+# Lines that repeat while a program does no work.
+- is: idle
+  words:
+    - [wait, waiting, awaiting, retry, retrying, retries, trying, attempt, attempting, connecting, reconnect, reconnecting, sleep,
+      sleeping, backing, not, unavailable, starting, restarting, booting, stop, stopping, stopped, shutdown, shutting, exit,
+      exiting, exited, terminating, terminated, kill, killing, killed, npm, heartbeat, healthcheck, health, healthz]
+# The other side has closed the connection.
+- is: hangUp
+  words:
+    - [reset, broken]
+    - [peer, pipe]
 # Routes whose answer waits for an event on purpose.
 - is: heldOpen
   words:

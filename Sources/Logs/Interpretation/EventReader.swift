@@ -11,6 +11,7 @@ package struct EventReader: Sendable {
   /// Whether the last record was an error or a part of one, and whether that had a trace.
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
   private var isInKey = false
+  private var jobErrors = JobErrors()
 
   /// The fields in which structured records give the reason of a failure.
   private static let reasonFields: [StaticString] = [
@@ -61,12 +62,16 @@ package struct EventReader: Sendable {
       lastError.isOpen = event.role == .error || event.continuesError
       lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil
     }
-    guard event.role.isTrouble else { return event }
-    (event.level, event.errorKey) = grouping.reading(of: event, rules: matcher.index)
+    if event.role.isTrouble { readError(of: &event, rules: matcher.index) }
+    jobErrors.apply(to: &event)
+    return event
+  }
+
+  private mutating func readError(of event: inout LogEvent, rules: RuleIndex) {
+    (event.level, event.errorKey) = grouping.reading(of: event, rules: rules)
     if event.errorKey != nil && !event.continuesError || event.role != .suspicious {
       event.role = event.level == .warning ? .warning : .error
     }
-    return event
   }
 
   /// Replaces a row of a private key, which no redaction would recognise in a sample of its own.

@@ -20,7 +20,7 @@ package struct EventSummary: Sendable {
     (role, level, self.isError) = (event.role, event.record.level, isError)
     errorKey = event.errorKey
     work = event.work?.map { $0.string(limit: 2048) }
-    if let status = work?.status, status >= 400, event.mark == .failure {
+    if let status = work?.status, work?.outcome != .done, event.mark == .failure {
       // The reason after the status, such as `Not Found`, says nothing more.
       let words = event.record.text.mainLine.string(limit: 2048).split(separator: " ")
       let front = words.prefix { $0 != "\(status)" }

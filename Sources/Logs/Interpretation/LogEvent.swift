@@ -87,6 +87,15 @@ package struct LogEvent {
     work?.status != nil && record.level ?? .info < .warning && reasons.isEmpty
   }
 
+  /// Whether the record only reports a health check or a scrape that has succeeded.
+  package var isAnsweredProbe: Bool { isAccessLine && work?.isAnsweredProbe == true }
+
+  /// Whether the record has the level `debug` or `trace`, and reports no work, fault or readiness.
+  package var isDebugLine: Bool {
+    guard record.level ?? .info < .info, case nil = work else { return false }
+    return role != .ready && level == .quiet
+  }
+
   /// The same for records that differ only in their values.
   package var kind: UInt64 { knownKind ?? LineKind.of(record.message) }
 }

@@ -1,4 +1,4 @@
-/// Every number that the health tables use, each with its reason.
+/// The thresholds of the health tables, each with its reason.
 ///
 /// Times are seconds. Where a log has no times, the counts of records decide alone.
 package enum HealthPolicy {
@@ -56,7 +56,7 @@ package enum HealthPolicy {
   ///
   /// The engine restarts a crashing container at least this often, and few backoffs are slower. A
   /// login that is refused every two minutes is no retry.
-  static let maxRetryGap = 60.0
+  package static let maxRetryGap = 60.0
   /// The number of ordinary records or successes for each error that shows a working service.
   ///
   /// A retry loop writes up to three ordinary lines for each failure.

@@ -60,20 +60,21 @@ package struct ServiceStates {
     -> ServiceFacts
   {
     let hasCrashed = activity.crashed.contains(timeline.name)
-    var all = timeline.symptoms.map {
-      SymptomFacts($0, of: timeline, in: activity, hasCrashed: hasCrashed)
+    func facts(of symptom: Symptom, besideRequests requests: Recovery? = nil) -> SymptomFacts {
+      SymptomFacts(symptom, of: timeline, in: activity, requestsBeside: requests)
     }
-    // Error lines that end with failed requests share the status of those requests.
-    for requests in all
-    where requests.symptom.kind == .failedRequests || requests.symptom.route != nil {
-      let status = SymptomTable.decision(for: requests).status
-      for index in all.indices where all[index].symptom.level > .note {
-        if all[index].symptom.last.isBeside(requests.symptom.last),
-          all[index].requestsBeside != .current
-        {
-          all[index].requestsBeside = status
-        }
+    let requests = timeline.symptoms.filter { $0.kind == .failedRequests || $0.route != nil }
+    let openRequests = requests.map { facts(of: $0) }.filter { requests in
+      SymptomTable.decision(for: requests).status.isEvidence
+    }
+    // Error lines that end with failed requests share the recovery of those requests.
+    let all = timeline.symptoms.map { symptom in
+      let beside = openRequests.filter { requests in
+        symptom.level > .note && symptom.last.isBeside(requests.symptom.last)
       }
+      let recoveries = beside.map(\.recovery)
+      return facts(
+        of: symptom, besideRequests: recoveries.contains(.failing) ? .failing : recoveries.first)
     }
     let decisions = all.map(SymptomTable.decision)
     return ServiceFacts(

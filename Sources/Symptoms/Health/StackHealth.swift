@@ -102,19 +102,12 @@ package struct StackHealth: Equatable, Sendable {
   }
 
   private mutating func add(_ fault: Incident) {
-    let (name, title, since) = (fault.root, fault.cause.text, fault.since)
+    let name = fault.root
     guard var service = services[name] else { return }
     let root = root(of: name)
-    if service.incident == nil { incidents.append(Incident(root: name, since: since)) }
+    if service.incident == nil { incidents.append(Incident(root: name, since: fault.since)) }
     service.incident = root
-    if root == name, ![.failing, .stopped].contains(service.status.state) {
-      if service.status.state != .suspect {
-        service.status.why = ServiceStatus.Reason(title, isFaultTitle: true)
-        service.status.since = since
-      }
-      service.status.state = .failing
-      service.status.rule = ServiceStatus.Basis.causeProven.rawValue
-    }
+    if root == name { service.status = service.status.proven(by: fault) }
     services[name] = service
   }
 
@@ -124,34 +117,11 @@ package struct StackHealth: Equatable, Sendable {
       if services[incident.root]?.isDown == true { incidents[index].kind = .down }
     }
     for service in search.ordered {
+      guard let own = services[service.name]?.status else { continue }
       let root = search.root(of: service.name)
+      let incident = incidents.first { incident in incident.root == root }
       services[service.name]?.incident = root
-      guard service.isOnlyOrigin, var status = services[service.name]?.status,
-        let incident = incidents.first(where: { $0.root == root }), let outage = incident.outage
-      else { continue }
-      let text =
-        root == service.name ? incident.stateOfRoot(in: outage) : outage.state(of: service.name)
-      status.state = service.severity == .recovering ? .recovering : .failing
-      (status.why, status.since) = (ServiceStatus.Reason(text), outage.first)
-      status.rule = ServiceStatus.Basis.inOutage.rawValue
-      services[service.name]?.status = status
-    }
-    for (name, link) in search.links {
-      guard var status = services[name]?.status else { continue }
-      switch link.role {
-      case .blocked where !link.isKnown:
-        (status.state, status.rule) = (.blocked, ServiceStatus.Basis.guessedLink.rawValue)
-        status.why.text += ", while \(link.target) fails"
-      case .blocked:
-        (status.state, status.rule) = (.blocked, "needs-failing-service")
-        status.why.text += ", because of \(link.target)"
-        status.dependsOn = Set(status.dependsOn + [link.target]).sorted()
-      case .witness:
-        (status.state, status.rule) = (.healthy, "turns-failing-client-away")
-        status.why = ServiceStatus.Reason("works, and logs the errors of \(link.target)")
-      case .member: break
-      }
-      services[name]?.status = status
+      services[service.name]?.status = own.asOrigin(service, of: incident).linked(by: search)
     }
   }
 }

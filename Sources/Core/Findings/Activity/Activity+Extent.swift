@@ -22,6 +22,8 @@ extension Activity {
     /// The records by the index of their level in `levelNames`.
     var levels = SIMD8<Int>()
     var records = 0
+    /// The latest time of a numbered record; nil in what earlier releases stored.
+    var lastActive: Timestamp?
     var exits: [Exit] = []
 
     var isPlausible: Bool {
@@ -33,8 +35,12 @@ extension Activity {
   private static let levelNames = ["trace", "debug", "info", "warning", "error", "fatal"]
   private static let maxExits = 32
 
-  /// The number of its last record.
+  /// The number of its last record; answered probes and debug lines have no numbers.
   package var records: Int { extent.records }
+  package var lastActive: Timestamp? { extent.lastActive }
+  /// The count of all records that were read, with or without a number.
+  package var recordsRead: Int { extent.log.records }
+  package var hasRecords: Bool { records > 0 || requests > 0 || !lines.kinds(of: [.other]).isEmpty }
 
   package var ends: [Exit] {
     get { extent.exits }
@@ -57,6 +63,7 @@ extension Activity {
     -> Occurrence
   {
     extent.records += 1
+    if let time { extent.lastActive = max(time, extent.lastActive ?? time) }
     extent.log.addRecord(source: source, time: time)
     if let level { extent.levels[level] += 1 }
     // A record waits for further lines, so the last one of a run arrives after the exit.
@@ -66,6 +73,17 @@ extension Activity {
       extent.exits[last].record = records
     }
     return Occurrence(record: extent.records, line: line, time: time)
+  }
+
+  /// Counts an answered probe or a debug line, which shares the number of the next record.
+  ///
+  /// Distances between records therefore do not depend on how many such lines a log has.
+  package mutating func addUnnumberedRecord(
+    source: String, line: Int, time: Timestamp?, level: Int?
+  ) -> Occurrence {
+    extent.log.addRecord(source: source, time: time)
+    if let level { extent.levels[level] += 1 }
+    return Occurrence(record: extent.records + 1, line: line, time: time)
   }
 
   /// Counts a record that a filter left out, so that distances between records stay right.
@@ -96,6 +114,7 @@ extension Activity {
       ends.append(exit)
     }
     extent.records += later.records
+    if let time = later.lastActive { extent.lastActive = max(time, extent.lastActive ?? time) }
     extent.levels &+= later.levels
     extent.log.append(later.log)
   }

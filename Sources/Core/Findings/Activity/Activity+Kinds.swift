@@ -8,6 +8,7 @@ extension Activity {
     /// It may say that the program is ready.
     case ready
     case ordinary
+    case debug
 
     package var isTrouble: Bool { self <= .suspicious }
     /// The sort of a line of which only the role is known.
@@ -44,7 +45,7 @@ extension Activity {
     package var isHarmless: Bool { first.isHarmless }
 
     /// Trouble and starts tell the story of an outage; ordinary lines only show that work arrived.
-    private var maxBursts: Int { role == .ordinary ? 8 : 16 }
+    private var maxBursts: Int { role >= .ordinary ? 8 : 16 }
 
     mutating func add(_ place: Occurrence) {
       addGap(until: place.time)
@@ -92,6 +93,8 @@ extension Activity {
       package var last: Timestamp?
       /// The line of the first of them.
       package var sample: Evidence
+
+      package var outcome: WorkOutcome { WorkOutcome(status: status) }
     }
 
     /// `POST /orders/*`; empty for a client that logs only the status.
@@ -101,6 +104,8 @@ extension Activity {
     /// The responses with a status below 400, and those of them that are no redirect.
     package private(set) var successes: Int = 0
     package private(set) var pages: Int = 0
+    /// Nil without a success, and in what earlier releases stored.
+    package private(set) var lastSuccess: Occurrence?
     /// The server errors, the other errors, and the redirects.
     package private(set) var failures = Bursts()
     package private(set) var refusals = Bursts()
@@ -116,16 +121,18 @@ extension Activity {
 
     init(_ text: String) { self.text = text }
 
+    package static func isRedirect(_ status: Int) -> Bool {
+      (301...303).contains(status) || status == 307 || status == 308
+    }
+
     /// The server errors and the refusals since its last success, and the redirects since its last page.
     package var openFailures: Burst? { failures.last(after: successes) }
     package var openRefusals: Burst? { refusals.last(after: successes) }
     package var openRedirects: Burst? { redirects.last(after: pages) }
 
     /// The responses to which a burst's last request belongs.
-    package func responses(ending burst: Burst, among statuses: Range<Int>) -> Responses? {
-      let candidates = responses.filter {
-        statuses.contains($0.status) && $0.last == burst.last.time
-      }
+    package func responses(ending burst: Burst, where isWanted: (Responses) -> Bool) -> Responses? {
+      let candidates = responses.filter { isWanted($0) && $0.last == burst.last.time }
       return candidates.max { $0.count < $1.count }
     }
 
@@ -136,18 +143,20 @@ extension Activity {
       }
       var place = place
       place.successes = successes
-      if status == 499 {
+      let outcome = WorkOutcome(status: status)
+      if outcome == .done { lastSuccess = place }
+      if outcome == .abandoned {
         abandoned = abandoned ?? Bursts()
         abandoned?.add(place, pause: .work, limit: Self.maxBursts)
       }
-      switch status {
-      case 500...: failures.add(place, pause: .success, limit: Self.maxBursts)
-      case 400...: refusals.add(place, pause: .success, limit: 2)
-      case 301...303, 307, 308:
+      switch outcome {
+      case .failed: failures.add(place, pause: .success, limit: Self.maxBursts)
+      case .refused, .abandoned: refusals.add(place, pause: .success, limit: 2)
+      case .done where Self.isRedirect(status):
         place.successes = pages
         redirects.add(place, pause: .pageOrSecond, limit: 2)
         successes += 1
-      default:
+      case .done:
         successes += 1
         pages += 1
       }
@@ -168,6 +177,7 @@ extension Activity {
       }
       var earlier = earlier
       earlier.successes = successes
+      lastSuccess = later.lastSuccess?.following(earlier) ?? lastSuccess
       failures.append(later.failures, after: earlier, pause: .success, limit: Self.maxBursts)
       refusals.append(later.refusals, after: earlier, pause: .success, limit: 2)
       if let more = later.abandoned {
@@ -197,6 +207,7 @@ extension Activity {
     var isPlausible: Bool {
       let counts = [successes, pages] + responses.flatMap { [$0.count, $0.sample.line ?? 0] }
       return counts.allSatisfy(\.isPlausibleCount) && timing?.isPlausible != false
+        && lastSuccess?.isPlausible != false
         && [failures, refusals, redirects, abandoned ?? Bursts()].allSatisfy(\.isPlausible)
     }
   }

@@ -8,9 +8,9 @@ extension Activity {
     package var record: Int
     package var time: Timestamp?
 
-    package var isSuccess: Bool { status < 400 }
-    /// A body that is too large is refused by a limit of the server.
-    package var isServerError: Bool { status >= 500 || status == 413 }
+    package var outcome: WorkOutcome { WorkOutcome(status: status) }
+    package var isSuccess: Bool { outcome == .done }
+    package var isServerError: Bool { outcome == .failed }
   }
 
   /// The end of the log, request by request.
@@ -20,6 +20,8 @@ extension Activity {
   package struct LastRequests: Equatable, Sendable {
     /// The requests since the last skipped line, since the successes may be among the skipped ones.
     private var window = RecentItems<Request>()
+    /// Answered probes are kept apart, so that they push no work out.
+    private var probeWindow = RecentItems<Request>()
     /// Whether lines were skipped: `--grep` does so, and earlier releases did in parts of long logs.
     package private(set) var hasGaps: Bool = false
     /// The last line with a server error, and the last with any other error.
@@ -31,6 +33,8 @@ extension Activity {
     /// Oldest first.
     package var all: [Request] { window.items }
 
+    package var probes: [Request] { probeWindow.items }
+
     /// Whether earlier requests may have been dropped.
     package var isFull: Bool { window.stored.count >= RecentItems<Request>.capacity }
 
@@ -39,6 +43,8 @@ extension Activity {
       guard !request.isSuccess else { return }
       if request.isServerError { lastFailure = line() } else { lastRefusal = line() }
     }
+
+    mutating func addProbe(_ probe: Request) { probeWindow.append(probe) }
 
     /// Notes that lines were counted and not read.
     package mutating func skipLines() {
@@ -52,6 +58,10 @@ extension Activity {
       for var request in later.all {
         request.record += earlier.record
         window.append(request)
+      }
+      for var probe in later.probes {
+        probe.record += earlier.record
+        probeWindow.append(probe)
       }
       func moved(_ line: Evidence?) -> Evidence? {
         guard var line else { return nil }
@@ -75,14 +85,14 @@ extension Activity {
 
     var isPlausible: Bool {
       let lines = [lastFailure?.line ?? 0, lastRefusal?.line ?? 0]
-      return (all.map(\.record) + lines).allSatisfy(\.isPlausibleCount)
+      return ((all + probes).map(\.record) + lines).allSatisfy(\.isPlausibleCount)
     }
   }
 }
 
 extension Activity.LastRequests: Codable {
   private enum CodingKeys: String, CodingKey {
-    case requests, hasGaps, lastFailure, lastRefusal
+    case requests, probes, hasGaps, lastFailure, lastRefusal
     /// Parts of earlier releases have the last failure and success of each kind, and a total.
     case failed, served, failures
   }
@@ -98,6 +108,7 @@ extension Activity.LastRequests: Codable {
     lastFailure = try values.decodeIfPresent(Evidence.self, forKey: .lastFailure)
     lastRefusal = try values.decodeIfPresent(Evidence.self, forKey: .lastRefusal)
     window = try values.decodeIfPresent(RecentItems.self, forKey: .requests) ?? RecentItems()
+    probeWindow = try values.decodeIfPresent(RecentItems.self, forKey: .probes) ?? RecentItems()
     guard !hasGaps, let failed = try values.decodeIfPresent([LastOfKind].self, forKey: .failed)
     else { return }
     let served = try values.decode([LastOfKind].self, forKey: .served)
@@ -115,6 +126,7 @@ extension Activity.LastRequests: Codable {
   package func encode(to encoder: any Encoder) throws {
     var values = encoder.container(keyedBy: CodingKeys.self)
     try values.encode(window, forKey: .requests)
+    if !probes.isEmpty { try values.encode(probeWindow, forKey: .probes) }
     try values.encode(hasGaps, forKey: .hasGaps)
     try values.encodeIfPresent(lastFailure, forKey: .lastFailure)
     try values.encodeIfPresent(lastRefusal, forKey: .lastRefusal)

@@ -52,11 +52,15 @@ package struct Activity: Equatable, Sendable, Codable {
   /// Adds a request; where routes are too many, those with few `segments` in their path are kept.
   package mutating func addRequest(
     status: Int, seconds: Double? = nil, hash: UInt64, segments: Int, at place: Occurrence,
-    route: () -> String,
+    isAnsweredProbe: Bool = false, route: () -> String,
     sample: () -> Evidence
   ) {
-    lastRequests.add(
-      Request(kind: hash, status: status, record: place.record, time: place.time), line: sample)
+    let request = Request(kind: hash, status: status, record: place.record, time: place.time)
+    if isAnsweredProbe {
+      lastRequests.addProbe(request)
+    } else {
+      lastRequests.add(request, line: sample)
+    }
     if case nil = gaps { gaps = WorkGaps(at: place) }
     gaps?.add(place)
     if let seconds {
@@ -65,7 +69,7 @@ package struct Activity: Equatable, Sendable, Codable {
     }
     var place = place
     place.successes = answered
-    if status >= 500 {
+    if request.outcome == .failed {
       failures.add(place, pause: .work, limit: Self.maxFailureBursts)
     } else {
       answered += 1

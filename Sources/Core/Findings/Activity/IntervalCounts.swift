@@ -71,7 +71,9 @@ package struct IntervalCounts: Equatable, Sendable {
     if trouble == .error { counts.errors = 1 } else if trouble != nil { counts.warnings = 1 }
     if let status {
       counts.requests = 1
-      if status >= 500 { counts.failed = 1 } else if status >= 400 { counts.refused = 1 }
+      let outcome = WorkOutcome(status: status)
+      if outcome == .failed { counts.failed = 1 }
+      if outcome.isClientError { counts.refused = 1 }
     }
     if let seconds { counts.spent = TimeSpent(seconds: seconds) }
     // Nearly every record falls into the last interval, and that test needs no division.

@@ -45,8 +45,9 @@ package struct WorkTable {
     fileprivate mutating func add(status: Int, seconds: Double?, at time: Timestamp?) {
       let place = Occurrence(record: count, line: 0, time: time, successes: count - failures.count)
       count += 1
-      if status >= 500 { failures.add(place, pause: .work, limit: Self.maxBursts) }
-      if (400..<500).contains(status) { refused += 1 }
+      let outcome = WorkOutcome(status: status)
+      if outcome == .failed { failures.add(place, pause: .work, limit: Self.maxBursts) }
+      if outcome.isClientError { refused += 1 }
       if let seconds { timing.add(seconds: seconds, at: place) }
       guard let time else { return }
       if first == nil { (first, gaps) = (time, WorkGaps(at: place)) }

@@ -22,7 +22,9 @@ struct Announcement {
     let isRemoval = !change.shown.lines.contains(where: \.isAdded)
     let removedPaths = isRemoval ? change.shown.lines.compactMap { Self.path(in: $0.text) } : []
     let refused = recent.filter { line in
-      guard let status = line.status, (400..<500).contains(status) else { return false }
+      guard let status = line.status, WorkOutcome(status: status).isClientError else {
+        return false
+      }
       if status == 404 { return line.path.map { removedPaths.contains($0[...]) } ?? false }
       return words.contains { word in
         word == "\(status)" || Self.keywords[status, default: []].contains { word.hasPrefix($0) }

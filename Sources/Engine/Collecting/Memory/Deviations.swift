@@ -15,6 +15,8 @@ struct Deviations {
   let now: Timestamp
 
   private static let minRepeats = 3
+  /// The seconds after which a complaint has stopped, unless it went on for longer than that.
+  private static let minSilence = 60.0
   /// A proxy answers so while its server starts; the health table judges these by their runs.
   private static let ofGateways = 502...504
   /// An edit with one of these may be meant to end the lines of regular work.
@@ -74,7 +76,10 @@ struct Deviations {
     let lines = newComplaints(since: settled).first { same in
       let last = same[same.count - 1].time
       let later = log.filter { $0.time.seconds(since: last) > UsualActivity.startSeconds }
-      return same.count >= Self.minRepeats && last.seconds(since: same[0].time) >= 5
+      let duration = last.seconds(since: same[0].time)
+      // A quiet server logs nothing in the place of a complaint that has stopped.
+      guard now.seconds(since: last) <= max(Self.minSilence, duration) else { return false }
+      return same.count >= Self.minRepeats && duration >= 5
         && last.seconds(since: settled) > UsualActivity.startSeconds
         && !good.behaviour.isShown(by: later, since: last)
     }

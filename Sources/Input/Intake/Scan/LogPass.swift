@@ -123,7 +123,7 @@ package struct LogPass {
 
   /// The activity of each service of which a line or an exit is known.
   package var activities: [String: Activity] {
-    byService.filter { _, activity in activity.records > 0 || !activity.ends.isEmpty }
+    byService.filter { _, activity in activity.hasRecords || !activity.ends.isEmpty }
   }
 
   /// The templates of the warnings and errors that no signature of their service explains.
@@ -150,7 +150,7 @@ package struct LogPass {
       + replicas.filter(\.value.endsWithCrash)
     {
       guard let name = service(container) else { continue }
-      if activity.records > 0 {
+      if activity.hasRecords {
         containers[name, default: []].append((replica ?? container, activity))
       }
       let hasOtherRequests = byService[name]?.requests ?? 0 > 0

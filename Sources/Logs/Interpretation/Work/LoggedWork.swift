@@ -1,6 +1,7 @@
 import Basics
+package import Findings
 package import LogStream
-package import Rules
+import Rules
 
 /// Work whose texts are borrowed from its record.
 package typealias Work = LoggedWork<ByteText>
@@ -42,6 +43,14 @@ extension LoggedWork: Sendable where Text: Sendable {}
 extension LoggedWork<ByteText> {
   /// The target without its query.
   package var path: ByteText? { target?.prefix(before: "?") }
+
+  /// Whether it is a health check or a scrape that has succeeded.
+  var isAnsweredProbe: Bool {
+    guard status != nil, outcome == .done, var path else { return false }
+    if path.hasSuffix("/") { path = path[0..<path.count - 1] }
+    guard let slash = path.lastIndex(of: UInt8(ascii: "/")) else { return false }
+    return WorkWords.values[path.dropping(slash + 1)] == .probe
+  }
 
   /// A hash of the method and the path, in which ids do not count; good states store it.
   package var kind: UInt64 { (method.map(LineKind.of) ?? 0) &* 31 &+ (path.map(LineKind.of) ?? 0) }

@@ -1,5 +1,6 @@
 import Basics
 import BuiltInPatterns
+import Findings
 package import LogStream
 import Rules
 import YAML

@@ -1,3 +1,4 @@
+import Findings
 import LogStream
 import Matching
 import YAML

@@ -1,16 +1,6 @@
+package import Findings
 package import LogStream
 import Matching
-
-/// How a request or a job ended.
-package enum WorkOutcome: String, CaseIterable, Sendable {
-  case done, refused, failed
-  /// The client gave up waiting.
-  case abandoned
-
-  package init(status: Int) {
-    self = status >= 500 ? .failed : status == 499 ? .abandoned : status >= 400 ? .refused : .done
-  }
-}
 
 /// Says where a program writes the parts of an event that the general reader cannot find.
 package struct LogFormat: Sendable {

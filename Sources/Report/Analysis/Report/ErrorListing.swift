@@ -25,7 +25,7 @@ struct ErrorListing {
       let logged = Self.joiningHeaders(groups, service.activity)
       list.entries += logged + failedWork(of: service, besides: Set(logged.flatMap(\.work)))
       list.omitted += service.activity.errors.omitted
-      list.records += service.log.end.record
+      list.records += service.activity.recordsRead
     }
     list.entries.sort { Self.rank($0) > Self.rank($1) }
     list.services = timelines.count
@@ -66,7 +66,7 @@ struct ErrorListing {
     }
     let status = judged?.1.status
     guard status != .ignored else { return nil }
-    let extent = Burst(first: group.first, last: group.last, count: group.count)
+    let extent = Self.extent(of: group, in: service)
     var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
     (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
     entry.isNew = Self.isAfterLastStart(group.first, of: service)
@@ -99,6 +99,19 @@ struct ErrorListing {
       entry.status = .startup
     }
     return entry
+  }
+
+  /// The logs of replicas are joined one after the other, so any of them may have the last error.
+  private static func extent(of group: ErrorGroup, in service: ServiceTimeline) -> Burst {
+    func order(_ place: Occurrence) -> (Int64, Int) { (place.time?.nanoseconds ?? 0, place.line) }
+    var extent = Burst(first: group.first, last: group.last, count: group.count)
+    for own in service.replicas.values.flatMap(\.errors.all) where own.key == group.key {
+      if order(own.first) < order(extent.first) { extent.first.time = own.first.time }
+      guard order(own.last) > order(extent.last) else { continue }
+      extent.last.time = own.last.time
+      extent.last.line = own.last.line
+    }
+    return extent
   }
 
   /// Joins an exception with the logger's line before it, where a blank line made them two records.
@@ -150,7 +163,7 @@ struct ErrorListing {
     .Entry]
   {
     service.activity.routes.filter { !explained.contains($0.text) }.flatMap { route in
-      route.responses.filter { $0.status >= 500 }.map { responses in
+      route.responses.filter { $0.outcome == .failed }.map { responses in
         let isJob = !route.text.isEmpty && !route.text.contains("/")
         let message = ErrorList.Entry.message(
           ofFailed: route.text, status: isJob ? nil : responses.status)

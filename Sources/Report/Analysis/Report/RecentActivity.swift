@@ -20,7 +20,7 @@ struct RecentActivity {
   private static let startSeconds = 15.0
 
   init(_ services: [ServiceTimeline], now: Timestamp?, health: StackHealth) {
-    self.services = services.filter { $0.log.end.record > 0 || $0.container != nil }
+    self.services = services.filter { $0.activity.hasRecords || $0.container != nil }
     outages = health.outages
     // The period begins with an interval of every log, so that its counts are exact.
     let length = services.map(\.activity.intervals.length).max() ?? 1
@@ -68,7 +68,9 @@ struct RecentActivity {
       row.isNotable = counts.failed > 0 || row.hasRemark
     } else if let (kind, burst) = repeatedLine(of: service) {
       let start = burst.first.time.map { " since \(Phrase.clock($0).dropFirst(11))" } ?? ""
-      let isAll = burst.count == service.log.end.record - burst.first.record + 1
+      let isAll =
+        service.activity.recordsRead == service.log.end.record
+        && burst.count == service.log.end.record - burst.first.record + 1
       row.summary =
         "\(Phrase.count(burst.count, "line")) like this\(isAll ? ", and no other," : "")\(start)"
       let isLast = burst.last.record == service.log.end.record
@@ -94,7 +96,7 @@ struct RecentActivity {
 
   private static func totals(of service: ServiceTimeline) -> IntervalCounts.Counts {
     var counts = IntervalCounts.Counts()
-    counts.records = service.log.end.record
+    counts.records = service.activity.recordsRead
     counts.requests = service.activity.requests
     counts.failed = service.activity.failures.count
     return counts
@@ -117,10 +119,10 @@ struct RecentActivity {
       route -> (count: Int, text: String)? in
       guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
         !isOfPastOutage(burst),
-        let last = route.responses(ending: burst, among: 400..<600),
+        let last = route.responses(ending: burst, where: { $0.outcome != .done }),
         ![401, 404].contains(last.status)
       else { return nil }
-      let isUniform = route.responses.count { $0.status >= 400 } == 1
+      let isUniform = route.responses.count { $0.outcome != .done } == 1
       let which =
         isUniform && burst.count > 1 ? "the last \(Phrase.number(burst.count))" : "the last"
       return (burst.count, "\(which) to \(route.text) got \(last.status)")

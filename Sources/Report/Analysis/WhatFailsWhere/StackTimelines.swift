@@ -85,6 +85,8 @@ final class StackTimelines {
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = stack.model.dependencies(of: name)
       if let activity = activities[name] {
+        let replicas = Dictionary(pass.containers[name] ?? []) { _, later in later }
+        if replicas.count > 1 { timeline.replicas = replicas }
         let byEngine = service(timeline)
         addLog(analyzer.analysis(of: byEngine, activity), spans[name], to: &timeline)
         // Only the log shows whether a restarted program has got further than the run that died.
@@ -92,14 +94,14 @@ final class StackTimelines {
           addLog(analyzer.analysis(of: service(timeline), activity), spans[name], to: &timeline)
         }
         timeline.activity = activity
-        let replicas = Dictionary(pass.containers[name] ?? []) { _, later in later }
-        if replicas.count > 1 { timeline.replicas = replicas }
         timeline.isProxy = logs[name]?.isProxy ?? false
         timeline.probeRoutes = Set(activity.routes.filter(\.isProbe).map(\.text))
         let banners = activity.kinds.filter { $0.role == .ready && logs[name]?.isReady($0) == true }
         timeline.readyLines = banners.flatMap(\.bursts.kept)
         // If the current run has no output, use the earlier run.
-        if let end = pass.earlierRunEnds[name], end < activity.records {
+        if let end = pass.earlierRunEnds[name],
+          end < activity.records || timeline.log.probes.last?.record ?? 0 > end
+        {
           timeline.log.earlierRunEnd = end
         }
       }
@@ -269,6 +271,7 @@ final class StackTimelines {
         .compactMap { $0 },
       isRunning: timeline.isAPIReady ? true : container.map { $0.phase == .running && !hasFailed },
       hasFailed: hasFailed)
+    service.replicas = Array(timeline.replicas.values)
     service.crash = timeline.hasCrashed(at: now) ? container?.lastCrash?.end : nil
     return service
   }
@@ -306,9 +309,9 @@ final class StackTimelines {
   /// Compose v1 writes `db_1 | …` before a line and `shop_db_1 exited with code 1` after the last.
   private static func withExits(_ activities: [String: Activity]) -> [String: Activity] {
     var result = activities
-    for (name, activity) in activities where activity.records == 0 {
+    for (name, activity) in activities where !activity.hasRecords {
       let suffixes = name.indices.filter { name[$0] == "_" }.map { String(name[$0...].dropFirst()) }
-      guard let service = suffixes.first(where: { activities[$0]?.records ?? 0 > 0 }) else {
+      guard let service = suffixes.first(where: { activities[$0]?.hasRecords == true }) else {
         continue
       }
       result[service]?.append(activity)

@@ -9,7 +9,9 @@ enum RestartLoop {
   /// The line with which each start begins; nil where the log shows no loop that still goes on.
   ///
   /// The engine knows better whether a container restarts, but not what a supervisor in it does.
-  static func line(of activity: Activity, isEngineKnown: Bool) -> CandidateLine? {
+  static func line(of activity: Activity, isEngineKnown: Bool, _ classifier: LineClassifier)
+    -> CandidateLine?
+  {
     (activity.readyLines + activity.suspects).first { line in
       if isSupervisorRestart(line), activity.records - line.last <= HealthPolicy.recordsAfterExit {
         return true
@@ -25,6 +27,27 @@ enum RestartLoop {
       // The loop goes on if the present run is not much longer than the others.
       let run = (line.last - line.first) / (line.count - 1)
       return run > 1 && activity.records - line.last <= 2 * run
+        && haveRunsEndedBadly(startingWith: line, in: activity, classifier)
+    }
+  }
+
+  /// Whether the runs crashed, as opposed to being stopped or restarted by hand.
+  private static func haveRunsEndedBadly(
+    startingWith banner: CandidateLine, in activity: Activity, _ classifier: LineClassifier
+  ) -> Bool {
+    if activity.ends.contains(where: { end in end.isCrash || end.isRestarting }) { return true }
+    let stopLines = activity.kinds.filter { kind in WorkSign.stopRequest.isIn(kind.text) }
+    let orderlyStops = stopLines.map(\.bursts.count).max() ?? 0
+    guard banner.count - orderlyStops >= HealthPolicy.minLoopStarts else { return false }
+
+    let readyRuns = classifier.lastReady(of: activity)?.count ?? 0
+    if readyRuns < banner.count - 1 { return true }
+    if let gaps = banner.gaps, Double(gaps.upperBound) / 1e9 <= HealthPolicy.maxRetryGap {
+      return true
+    }
+    // An error that recurs within one run has not ended it.
+    return activity.suspects.contains { line in
+      line.level >= .error && (banner.count - 1...banner.count).contains(line.count)
     }
   }
 

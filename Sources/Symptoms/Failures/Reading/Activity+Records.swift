@@ -7,6 +7,7 @@ import Rules
 extension Activity {
   /// Takes the next event, and the ids of the signatures that match it.
   package mutating func take(_ event: LogEvent, signatures: @autoclosure () -> [String] = []) {
+    if event.isAnsweredProbe || event.isDebugLine { return takeUnnumbered(event) }
     let place = addRecord(
       source: event.source, line: event.line, time: event.time, level: event.record.level?.rank)
     takeWork(of: event, at: place)
@@ -22,8 +23,21 @@ extension Activity {
     lines.addToTail { sample in sample.overwrite(with: event, at: place) }
   }
 
+  /// Counts a record that shows only that the program runs.
+  private mutating func takeUnnumbered(_ event: LogEvent) {
+    let place = addUnnumberedRecord(
+      source: event.source, line: event.line, time: event.time, level: event.record.level?.rank)
+    takeWork(of: event, at: place, isAnsweredProbe: !event.isDebugLine)
+    guard event.isDebugLine else { return }
+    lines.add(.other, .debug, hash: event.kind, at: place) { sample, _ in
+      sample.overwrite(with: event, at: place)
+    }
+  }
+
   /// Counts an event in its interval, and its work under its route or job.
-  private mutating func takeWork(of event: LogEvent, at place: Occurrence) {
+  private mutating func takeWork(
+    of event: LogEvent, at place: Occurrence, isAnsweredProbe: Bool = false
+  ) {
     guard !lines.isSmall, let work = event.work, let status = work.countedStatus else {
       if let time = place.time { intervals.add(at: time, trouble: event.severity) }
       return
@@ -36,7 +50,8 @@ extension Activity {
     addRequest(
       status: status, seconds: seconds, hash: work.routeKind,
       segments: work.path?.count(of: "/") ?? 0,
-      at: place, route: { work.map(\.string).name }, sample: { event.evidence })
+      at: place, isAnsweredProbe: isAnsweredProbe, route: { work.map(\.string).name },
+      sample: { event.evidence })
   }
 
   /// Counts an event under its kind.

@@ -29,7 +29,7 @@ struct FailingRoutes {
   /// The server errors of a route since its last success, or all if they alternate with successes.
   private func failure(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
     guard var burst = route.failures.kept.last, !route.isProbe,
-      let responses = route.responses(ending: burst, among: 500..<600)
+      let responses = route.responses(ending: burst, where: { $0.outcome == .failed })
     else { return nil }
     let isOfGateway = RequestSymptoms.gatewayStatuses.contains(responses.status)
     let noun = activity.unit == .job ? "run" : "request"
@@ -40,7 +40,7 @@ struct FailingRoutes {
     } else {
       let isStray =
         route.successes > burst.count * HealthPolicy.longSeries
-        || isOfGateway && activity.answered > activity.failures.kept.last?.last.successes ?? 0
+        || isOfGateway && hasServedSinceLastFailure
       guard route.openFailures != nil, burst.count >= HealthPolicy.minRepeats || !isStray
       else { return nil }
       share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
@@ -51,18 +51,22 @@ struct FailingRoutes {
     return found
   }
 
+  private var hasServedSinceLastFailure: Bool {
+    activity.lastRequests.all.last?.isServerError == false
+  }
+
   private func refusal(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
-    guard let burst = route.openRefusals, !route.isRead,
-      let responses = route.responses(ending: burst, among: 400..<500),
-      activity.routes.contains(where: { $0.path == route.path && $0.successes > 0 })
+    guard let burst = route.openRefusals,
+      let responses = route.responses(ending: burst, where: \.outcome.isClientError)
     else { return nil }
+    let isPathServed = activity.routes.contains { $0.path == route.path && $0.successes > 0 }
     let (status, count) = (responses.status, responses.count)
     let isRefused =
       switch status {
       // Smaller bodies pass a limit that refuses the others, so successes between them prove nothing.
-      case 413: count >= Self.minRefusals
+      case 413: count >= (isPathServed ? Self.minRefusals : HealthPolicy.minRepeats)
       // Where others have been let in, a 403 is more likely meant for this one client.
-      case 403:
+      case 403 where isPathServed && !route.isRead:
         min(burst.count, count)
           >= (route.successes > 0 ? HealthPolicy.longSeries : Self.minRefusals)
       default: false
@@ -79,7 +83,9 @@ struct FailingRoutes {
       let seconds = burst.seconds, seconds <= Double(burst.count) * Self.maxRedirectSeconds,
       Double(burst.last.record - burst.first.record) <= Double(burst.count)
         * Self.maxRecordsPerRedirect,
-      !route.text.contains("*"), let responses = route.responses(ending: burst, among: 300..<400)
+      !route.text.contains("*"),
+      let responses = route.responses(
+        ending: burst, where: { Activity.Route.isRedirect($0.status) })
     else { return nil }
     let what =
       "\(burst.count) responses of \(responses.status) in \(max(1, Int(seconds.rounded()))) s"

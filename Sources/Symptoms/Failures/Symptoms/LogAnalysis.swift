@@ -16,6 +16,8 @@ package struct LogAnalysis: Sendable {
     package var hasFailed: Bool
     /// When the run ended whose crash is to be explained.
     package var crash: Timestamp?
+    /// The activity of each container, if it has several.
+    package var replicas: [Activity] = []
 
     package init(
       _ name: String, images: [String] = [], isRunning: Bool? = nil, hasFailed: Bool = false
@@ -65,20 +67,27 @@ package struct LogAnalysis: Sendable {
     (log.successes, log.probes) = (requests.successes, requests.probes)
     log.lastServerError = activity.lastRequests.all.last(where: \.isServerError)?.moment
     let lines = suspects.flatMap(classifier.lines)
-    let known = Set(lines.filter { $0.quality >= .knownMessage }.map(\.last))
     // A line that each run writes once repeats too, but is no work.
     let lastExit = activity.ends.last { $0.record < activity.records }?.record ?? 0
-    log.work = OrdinaryWork.last(
-      among: suspects.filter { $0.last > lastExit && !known.contains($0.last) },
-      records: activity.records, rules: classifier.library.index)
+    if let line = WorkHistory(activity).lastTaskLine(after: lastExit),
+      activity.records - line.record < HealthPolicy.lastRecords
+    {
+      log.work = line
+    }
     let errors = lines.filter { !$0.isHarmless && ($0.statesError || $0.quality >= .knownMessage) }
     let exits = LoggedExits(activity, log, lastError: errors.map(\.last).max() ?? 0)
     let areRunsKnown = service.isRunning != nil || exits.hasRecovered
-    loop = service.hasFailed ? nil : RestartLoop.line(of: activity, isEngineKnown: areRunsKnown)
+    let containers = service.replicas.isEmpty ? [activity] : service.replicas
+    let loops = containers.compactMap { container in
+      RestartLoop.line(of: container, isEngineKnown: areRunsKnown, classifier)
+    }
+    loop = service.hasFailed ? nil : loops.max { ($0.count, $0.line) < ($1.count, $1.line) }
     (log.exitCode, log.endsWithStop) = (exits.crash?.status, exits.endsWithStop)
     log.earlierRunEnd = service.isRunning == nil ? exits.earlierRunEnd : nil
     log.loopStarts = loop?.count
-    log.lastBanner = service.isRunning == nil ? RestartLoop.lastStart(of: activity) : nil
+    log.lastBanner =
+      service.isRunning == nil && service.replicas.isEmpty
+      ? RestartLoop.lastStart(of: activity) : nil
     log.endBeforeCrashedRun =
       exits.endBeforeCrashedRun ?? loop.flatMap(RestartLoop.endBeforeLastRuns)
     log.lastLine = (suspects + activity.readyLines).first { $0.last == activity.records }
@@ -151,7 +160,7 @@ package struct LogAnalysis: Sendable {
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
     symptom.isOfRefusal = activity.lastRequests.all.contains {
-      $0.record == line.last && $0.status / 100 == 4
+      $0.record == line.last && $0.outcome.isClientError
     }
     symptom.isException = line.isException
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {

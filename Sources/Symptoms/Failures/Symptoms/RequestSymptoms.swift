@@ -17,20 +17,26 @@ struct RequestSymptoms {
 
   init(_ activity: Activity) {
     let last = activity.lastRequests
-    let all = last.all
+    // A probe shares its number with the next record, and the sort is stable.
+    let all = (last.probes + last.all).sorted { $0.record < $1.record }
     // A probe that has failed tests something, so its success counts.
     let probeKinds = Set(all.map(\.kind)).filter { kind in
       activity.routes(hash: kind).contains { $0.isProbe && $0.failures.count == 0 }
     }
-    successes = all.filter { $0.isSuccess && !probeKinds.contains($0.kind) }.map(\.moment)
+    let windowStart = last.hasGaps ? 0 : last.all.first?.record ?? 0
+    successes =
+      Self.lastSuccesses(of: activity, before: windowStart)
+      + all.filter { $0.isSuccess && !probeKinds.contains($0.kind) }.map(\.moment)
     probes = all.filter { $0.isSuccess && probeKinds.contains($0.kind) }.map(\.moment)
     var unresolved: [UInt64: [Activity.Request]] = [:]
-    for (index, request) in all.enumerated() {
+    for request in all {
       if request.isSuccess {
         unresolved[request.kind] = nil
-      } else if Self.isProtocolStep(request, before: all[(index + 1)...]) {
+      } else if Self.isProtocolStep(
+        request, before: last.all.drop(while: { $0.record <= request.record }))
+      {
         protocolSteps.insert(request.record)
-      } else {
+      } else if !Self.isSettledProbe(request, in: activity) {
         unresolved[request.kind, default: []].append(request)
       }
     }
@@ -53,7 +59,24 @@ struct RequestSymptoms {
     if route.symptom.kind == .failedRequests {
       symptoms.removeAll { $0.symptom.kind == .failedRequests }
     }
+    if route.symptom.route?.kind == .tooLarge {
+      symptoms.removeAll { $0.symptom.last == route.symptom.last }
+    }
     symptoms.append(route)
+  }
+
+  /// The last success of each route that the last requests no longer show.
+  private static func lastSuccesses(of activity: Activity, before record: Int) -> [Moment] {
+    let places = activity.routes.filter { route in !route.isProbe }.compactMap(\.lastSuccess)
+    let earlier = places.filter { place in place.record < record }
+    return earlier.map(Moment.init).sorted { left, right in left.record < right.record }
+  }
+
+  /// Whether a probe has passed since it failed, or was refused while another one passes.
+  private static func isSettledProbe(_ request: Activity.Request, in activity: Activity) -> Bool {
+    guard let route = activity.routes(hash: request.kind).first, route.isProbe else { return false }
+    if request.isServerError { return route.openFailures == nil }
+    return activity.lastRequests.probes.last?.record ?? 0 > request.record
   }
 
   /// Whether it is a 404 before an upload, or a 401 before a login.
@@ -98,8 +121,8 @@ struct RequestSymptoms {
       }
       // A route counts its server errors, its 404s and its other refusals apart.
       let seen = ofRoute.count { request in
-        (request.status >= 500, request.status == 404) == (
-          newest.status >= 500, newest.status == 404
+        (request.isServerError, request.status == 404) == (
+          newest.isServerError, newest.status == 404
         )
       }
       guard burst.count > seen else { continue }
@@ -118,7 +141,9 @@ struct RequestSymptoms {
     let open = entries.flatMap { [$0.openFailures, $0.openRefusals] }.compactMap { $0 }
     guard let burst = open.first(where: { $0.last.record == request.record }) else { return nil }
     // The 404s of a route have an entry of their own, which its successes do not interrupt.
-    let successes = entries.flatMap(\.responses).filter { $0.status < 400 && request.status == 404 }
+    let successes = entries.flatMap(\.responses).filter {
+      $0.outcome == .done && request.status == 404
+    }
     let isAfterSuccesses = successes.allSatisfy { success in
       guard let end = success.last, let start = burst.first.time else { return false }
       return end <= start

@@ -38,8 +38,16 @@ package struct ServiceFailure: Sendable {
     // A service that is known to run has written many lines that do not matter.
     let current = analysis.service.isRunning == true ? lines { $0 == .current }.first : nil
     let unresolved = lines { $0 == .current || $0 == .unconfirmed }.first
-    guard let best = current ?? all.first(where: { isWorthShowing($0.line) }) ?? unresolved else {
+    guard var best = current ?? all.first(where: { isWorthShowing($0.line) }) ?? unresolved else {
       return nil
+    }
+    // The error of the failing work goes before any line of a start that went on.
+    let endOfStart = (analysis.log.ready ?? analysis.log.successes.first)?.record ?? 0
+    if !analysis.hasEnded, best.status != .current, best.line.last < endOfStart {
+      let ofWork = all.first { line, status in
+        status == .current && line.last > endOfStart && line.candidate.level >= .error
+      }
+      best = ofWork ?? best
     }
     var line = analysis.classifier.classified(best.line)
     let ranked = all.map(\.line)

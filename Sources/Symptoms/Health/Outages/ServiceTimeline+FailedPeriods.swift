@@ -23,9 +23,11 @@ extension ServiceTimeline {
         outages.append(outage)
       }
     }
+    guard !outages.isEmpty else { return [] }
+    let history = WorkHistory(activity)
     for index in outages.indices {
       outages[index].unit = activity.unit
-      if isOver(outages[index]) { outages[index].status = .over }
+      if isOver(outages[index], history) { outages[index].status = .over }
     }
     return outages
   }
@@ -38,11 +40,12 @@ extension ServiceTimeline {
   }
 
   /// Whether the requests that failed have succeeded again, and more of them than by chance.
-  private func isOver(_ outage: Outage) -> Bool {
+  private func isOver(_ outage: Outage, _ history: WorkHistory) -> Bool {
     let burst = outage.failures
     let stillFails = activity.routes.contains { route in
-      guard let run = route.openFailures else { return false }
+      guard let run = route.failures.kept.last else { return false }
       return run.meets(burst) && run.count >= HealthPolicy.minRepeats
+        && history.recovery(of: .named(route.text)) == .failing
     }
     // A route that nobody asks for any more proves nothing, once another has come back at its end.
     let hasAnyRecovered = activity.routes.contains { route in

@@ -1,8 +1,9 @@
+import Basics
 import BuiltInPatterns
 import YAML
 
 /// What a text says about work that has not ended, by `Patterns/tables/work-signs.yaml`.
-enum WorkSign: String {
+package enum WorkSign: String {
   /// A job was sent, received or begun.
   case arrival
   /// A run was left out because of another one.
@@ -15,14 +16,24 @@ enum WorkSign: String {
   case stopRequest
   /// The route answers only when it has news, as a long poll does.
   case heldOpen
+  /// The program waits, retries, starts or ends, so the line reports no work.
+  case idle
+  /// The other side has closed the connection.
+  case hangUp
 
   private static let rows: [(sign: String?, lists: [[String]])] =
     BuiltInPatterns.table("work-signs").map { row in
       (row["is"]?.text, row["words"]?.items.map(\.texts) ?? [])
     }
 
-  func isIn(_ text: String) -> Bool {
-    let words = Set(text.prefix(240).lowercased().split { !$0.isLetter }.map(String.init))
+  /// The words at the start of a text, in lower case.
+  static func words(in text: String) -> Set<String> {
+    let words = text.utf8.prefix(240).split { byte in !byte.isLetter }
+    return Set(words.map { word in String(decoding: word, as: UTF8.self).lowercased() })
+  }
+
+  package func isIn(_ text: String) -> Bool {
+    let words = Self.words(in: text)
     return Self.rows.contains { row in
       row.sign == rawValue && !row.lists.contains(where: words.isDisjoint)
     }

@@ -13,6 +13,11 @@ struct Cadence {
   /// Whether the last one or two attempts came long after all the others.
   let isResumed: Bool
 
+  var isEven: Bool {
+    guard let meanGap, let maxGap else { return false }
+    return maxGap <= meanGap * HealthPolicy.margin
+  }
+
   /// Measures a symptom; nil if it is no series.
   init?(_ symptom: Symptom) {
     guard symptom.count >= HealthPolicy.minRepeats else { return nil }

@@ -33,8 +33,9 @@ struct StackActivity {
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
   let crashedClientStarts: [String: Timestamp]
-  /// For each server, when a job that needs it last ended with success.
-  let completionsOfClients: [String: Timestamp]
+  /// The ends of the errors with which a starting node answered a client that has worked since.
+  let passingAnswers: [Substring]
+  let histories: [String: WorkHistory]
   /// The services whose log ends with ordinary work or successful requests.
   let atWork: Set<String>
   /// The services that have lately logged a refused login or the like, as server or as client.
@@ -67,11 +68,18 @@ struct StackActivity {
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
     let nodes = timelines.filter { $0.cluster != nil }.map(\.name)
+    passingAnswers = nodes.isEmpty ? [] : Self.passingAnswers(in: working)
+    histories = timelines.reduce(into: [:]) { histories, service in
+      guard service.symptoms.contains(where: \.mayMatter) else { return }
+      histories[service.name] = WorkHistory(service.activity)
+    }
     served = working.reduce(into: [:]) { served, client in
       let lastError = client.log.lastServerError?.record ?? 0
-      let times = client.log.successes.filter { $0.record > lastError }.compactMap(\.time)
+      var times = client.log.successes.filter { $0.record > lastError }.compactMap(\.time)
+      if client.isFinishedJob, let end = client.container?.finished { times.append(end) }
       // Logs alone do not say who needs whom, but the applications beside a cluster use it.
-      for name in client.dependencies.union(client.isLogOnly ? nodes : []).union([client.name]) {
+      let usesCluster = client.isLogOnly || !client.dependencies.isDisjoint(with: nodes)
+      for name in client.dependencies.union(usesCluster ? nodes : []).union([client.name]) {
         served[name, default: []] += times
       }
     }
@@ -81,10 +89,6 @@ struct StackActivity {
     spans = timelines.map(\.log).compactMap { log in
       log.start.map { start in start...max(start, log.end.time ?? start) }
     }
-    let completions = timelines.filter(\.isFinishedJob).flatMap { job in
-      job.dependencies.compactMap { server in job.container?.finished.map { (server, $0) } }
-    }
-    completionsOfClients = Dictionary(completions, uniquingKeysWith: max)
     atWork = Set(working.filter(\.endsWithWork).map(\.name))
     loggingRefusals = Set(
       timelines.filter { $0.lastErrors.contains { $0.failureClass?.isAboutClient == true } }
@@ -108,10 +112,36 @@ struct StackActivity {
   }
 }
 
+extension StackActivity {
+  /// A client puts its own words before the message of its server.
+  private static let quotedLength = 40
+
+  fileprivate static func passingAnswers(in services: [ServiceTimeline]) -> [Substring] {
+    var ofStartingNodes: Set<Substring> = []
+    var ofWorkingClients: Set<Substring> = []
+    for service in services {
+      for symptom in service.symptoms where symptom.persistence == .stored && !symptom.isSeries {
+        let ending = symptom.text.suffix(quotedLength)
+        if service.cluster != nil {
+          let age = service.log.ready.flatMap(symptom.last.seconds(since:)) ?? .infinity
+          if abs(age) <= HealthPolicy.startPeriod { ofStartingNodes.insert(ending) }
+        } else if service.successes(after: symptom.last.record) >= HealthPolicy.longSeries {
+          ofWorkingClients.insert(ending)
+        }
+      }
+    }
+    return Array(ofStartingNodes.intersection(ofWorkingClients))
+  }
+}
+
 extension ServiceTimeline {
   fileprivate var stopRequest: Moment? {
     guard isLogOnly else { return nil }
-    let lastSign = log.signsOfLife.map(\.record).max() ?? log.end.record
+    // A probe shares its number with the next record.
+    let signs = [
+      log.ready?.record, log.successes.last?.record, log.probes.last.map { $0.record - 1 },
+    ]
+    let lastSign = signs.compactMap(\.self).max() ?? log.end.record
     let requests = activity.kinds.filter { kind in
       kind.end > max(lastSign, log.end.record - HealthPolicy.shutdownLines)
         && WorkSign.stopRequest.isIn(kind.text)

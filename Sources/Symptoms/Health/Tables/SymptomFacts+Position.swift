@@ -1,50 +1,26 @@
 import Findings
 
-/// The position of a symptom in its log and in the runs of its container.
+/// The position of a symptom in its log, and what has followed it.
 extension SymptomFacts {
-  /// The later records, without the probes.
-  var recordsSince: Int {
-    log.end.record - symptom.last.record - log.probes.count { $0.record > symptom.last.record }
-  }
+  var recordsSince: Int { log.end.record - symptom.last.record }
+  var successesSince: Int { service.successes(after: symptom.last.record) }
+  var ordinarySince: Int { service.ordinaryRecords(after: symptom.last.record) }
 
-  /// The seconds since the last occurrence: until now if it runs, else until the log ends.
+  /// The seconds since the last occurrence: until now if it runs, else until its last activity.
   var secondsSince: Double? {
-    let now = service.isRunning ? [stack.now, log.end.time].compactMap { $0 }.max() : log.end.time
-    return seconds(from: symptom.last.time, to: now)
+    guard service.isRunning else { return seconds(until: service.lastActive) }
+    return seconds(until: [stack.now, log.end.time].compactMap(\.self).max())
   }
 
-  var isInLogTail: Bool { recordsSince < HealthPolicy.lastRecords }
-
-  var isFatalAtEnd: Bool {
-    isFatal && isInLogTail && service.container?.probe != .passing
+  /// The seconds until each later success of the service or its clients.
+  var servedSince: [Double] {
+    let delays = stack.served[service.name, default: []].compactMap(seconds(until:))
+    return delays.filter { delay in delay > 0 }
   }
 
-  /// Whether the log ends with it, and it is fatal or the program never got past it.
-  var endsProgram: Bool {
-    !symptom.isRoutine && (isFatalAtEnd || isStuck && !isBeforePeerReady)
-  }
-
-  /// Whether it is an error among the last records that is more than one failed attempt.
-  ///
-  /// Any error counts at the end of an excerpt, even one that a rule calls harmless.
-  var isUnresolvedAtEnd: Bool {
-    guard isError, isInLogTail else { return false }
-    if endsLogTwice { return true }
-    return symptom.isRoutine ? !isEstablished : hasStopped || lastsForRun || isBeforePeerReady
-  }
-
-  /// Whether the log ends with an error and its retry, and nothing has succeeded since.
-  private var endsLogTwice: Bool {
-    symptom.count > 1 && recordsSince <= 1 && isEstablished && !precedesAnySuccess
-      && !isRare
-      && (symptom.isAboutPeer || !symptom.isRoutine && !symptom.isAboutClient)
-      && secondsSince ?? 0 < HealthPolicy.longTime
-  }
-
-  /// Whether the service runs, or has logged ordinary records since.
-  var hasGoneOn: Bool {
-    service.isRunning
-      || ordinarySince >= HealthPolicy.minRepeats
+  /// The request that raised an exception may itself get 200, as in JSON-RPC.
+  var precedesAnySuccess: Bool {
+    seconds(until: stack.lastSuccess) ?? 0 > (symptom.isException ? HealthPolicy.sameEvent : 0)
   }
 
   /// Whether it is in the last quarter of the log, of which at most `manyRecords` count.
@@ -56,54 +32,73 @@ extension SymptomFacts {
   /// Whether the program went on for long after the last occurrence.
   var isFarBack: Bool {
     let isFar = recordsSince >= HealthPolicy.manyRecords
-    guard let age = log.end.seconds(since: symptom.last) else { return isFar }
+    // A probe is no work, but it does show that the program had not crashed yet.
+    let end = hasCrashed ? log.end.time : service.lastActive
+    guard let age = seconds(until: end) else { return isFar }
     return age >= (isFar ? HealthPolicy.shutdownPeriod : HealthPolicy.longTime)
   }
 
-  /// Whether a ready line follows, unless the program gets ready and crashes in each run.
-  var isBeforeReady: Bool {
-    guard let ready = log.ready, ready.record > symptom.last.record else { return false }
-    let crashesEachRun =
-      isFatal && symptom.count > 1 && log.starts > symptom.count
-      && recordsSince < (symptom.last.record - symptom.first.record) / (symptom.count - 1)
-    return !crashesEachRun || service.isRunning
+  var isFatalAtEnd: Bool {
+    isFatal && recordsSince < HealthPolicy.lastRecords && service.container?.probe != .passing
   }
 
-  /// Whether all occurrences came soon after the present run began, or else the log.
-  var isOfStart: Bool {
-    guard let last = symptom.last.time else {
-      return symptom.first.record < HealthPolicy.manyRecords
-    }
-    let start = service.container?.started ?? log.start
-    guard let first = seconds(from: start, to: symptom.first.time) else { return false }
-    return first > -HealthPolicy.sameEvent
-      && seconds(from: start, to: last) ?? 0 < HealthPolicy.startPeriod
-  }
-
-  /// Whether a program that never got ready ends its log with this error.
+  /// Whether a program that never got ready ends its log with it.
   var isStuck: Bool {
-    guard isError, isInLogTail, log.signsOfLife.isEmpty,
-      service.container?.probe != .passing,
-      symptom.first.record < HealthPolicy.manyRecords, !service.isAPIReady
+    guard recordsSince < HealthPolicy.lastRecords, log.signsOfLife.isEmpty, !service.isProbed,
+      symptom.first.record < HealthPolicy.manyRecords
     else { return false }
-    return !isEstablished || recordsSince == 0 || isKnown && !symptom.isAboutPeer
-  }
-
-  /// Whether it is no error, but the likely reason why a log ends before the program has served.
-  var isLastLineOfStart: Bool {
-    symptom.mayBeReason && !symptom.isRoutine && recordsSince == 0
-      && (service.isLogOnly || symptom.isSeries && !isProbed) && log.signsOfLife.isEmpty
-      && symptom.first.record < HealthPolicy.manyRecords
-      && (symptom.isSeries || !service.symptoms.contains { $0.level >= .error })
-  }
-
-  /// Whether the peer that it names got ready afterwards.
-  var isBeforePeerReady: Bool {
-    (symptom.isAboutPeer ? symptom.peers : isKnown ? [] : symptom.mentions).contains { peer in
-      seconds(from: symptom.last.time, to: stack.readyTimes[peer]) ?? -1 >= 0
+    if isError {
+      let isOwnFault = isKnown && !symptom.isAboutPeer
+      return service.isExcerpt || recordsSince == 0 || isOwnFault
     }
+    // `'serve /data' is not a sub-command` has no level, and is all that a program says.
+    guard symptom.mayBeReason, recordsSince == 0 else { return false }
+    let hasErrors = service.symptoms.contains { other in other.level >= .error }
+    return symptom.isSeries || (service.isLogOnly && !hasErrors)
   }
 
-  /// Whether it is a peer error of a server that got ready.
-  var isToleratedByServer: Bool { log.ready != nil && symptom.isAboutPeer }
+  var endsProgram: Bool {
+    if symptom.kind == .gaveUp, !isFarBack { return true }
+    guard !symptom.isRoutine else { return false }
+    return isFatalAtEnd || (isStuck && !isBeforePeerReady)
+  }
+
+  /// Whether it is an error among the last records that is more than one failed attempt.
+  ///
+  /// Any error counts at the end of an excerpt, even one that a rule calls harmless.
+  var isUnresolvedAtEnd: Bool {
+    guard isError, recordsSince < HealthPolicy.lastRecords else { return false }
+    let isRetried = symptom.count > 1 && recordsSince <= 1 && !precedesAnySuccess
+    let isRecent = secondsSince ?? 0 < HealthPolicy.longTime
+    let isEveryday = (symptom.isRoutine || symptom.isAboutClient) && !symptom.isAboutPeer
+    if isRetried, isRecent, !isEveryday, !service.isExcerpt { return true }
+    if symptom.isRoutine { return service.isExcerpt }
+    return hasStopped || symptom.persistence == .run || isBeforePeerReady
+  }
+
+  /// Whether neither the service nor its clients show any work since.
+  var isWithoutWorkSince: Bool {
+    successesSince == 0 && ordinarySince < HealthPolicy.lastRecords
+      && servedSince.max() ?? 0 <= HealthPolicy.sameEvent
+  }
+
+  var looksLikeCrash: Bool {
+    guard isError, isWithoutWorkSince, !service.endsWithWork else { return false }
+    let goesOnLogging = service.symptoms.contains { other in
+      other.isOnlyWorded && other.count(after: symptom.last.record) >= HealthPolicy.lastRecords
+    }
+    let isFatalToProgram = isFatal && !symptom.isAboutClient
+    return !goesOnLogging && (symptom.isException || isFatalToProgram)
+  }
+
+  /// Whether the last thing that a server did ended in an error of its own.
+  var endsLastWork: Bool {
+    guard isError, !symptom.isRoutine, isWithoutWorkSince, !isBeforePeerReady else { return false }
+    if service.isLogOnly, symptom.isException { return true }
+    guard !precedesAnySuccess else { return false }
+    if service.isLogOnly { return !service.isExcerpt && !symptom.isAboutClient }
+    // A running server may log no success, so one exception of a library may be one mistyped address.
+    guard symptom.isException, symptom.count > 1 || symptom.isOfOwnCode else { return false }
+    return !isBeforeLastStart && secondsSince ?? 0 < HealthPolicy.longTime
+  }
 }

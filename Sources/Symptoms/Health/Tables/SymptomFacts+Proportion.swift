@@ -2,94 +2,103 @@ import Findings
 
 /// The frequency of a symptom relative to the service's normal activity.
 extension SymptomFacts {
-  /// The successful requests since the measured part of the series began.
-  var successes: Int { service.successes(after: (cadence?.from ?? symptom.first).record) }
-
-  /// The non-error records since the measured part of the series began.
-  var ordinaryRecords: Int {
-    service.ordinaryRecords(after: (cadence?.from ?? symptom.first).record)
-  }
-
-  var occurrences: Int { cadence?.count ?? symptom.count }
-
-  /// Whether it is infrequent while the service works; a rarer one needs less activity.
-  var isOccasional: Bool {
-    guard !isStored, !isOpenRoute, symptom.kind != .gaveUp || service.hasServed,
-      requestsBeside != .current
-    else { return false }
-    // A developer tries a broken route a few times, minutes apart.
-    let isOpen = symptom.kind == .failedRequests || symptom.isException && isWithoutWorkSince
-    guard !isOpen || symptom.count >= HealthPolicy.longSeries && isAllAlong && ordinarySince > 0
-    else { return false }
-    return isRare && isBesideSomeWork
-      || cadence?.meanGap ?? 0 > HealthPolicy.maxRetryGap && !dominates
-  }
-
-  var isBesideSomeWork: Bool {
-    ordinaryRecords >= occurrences || symptom.isAboutClient || symptom.isRoutine
-  }
-
-  /// Whether there are fewer than `workPerError` ordinary records for each occurrence.
-  var dominates: Bool { ordinaryRecords < HealthPolicy.workPerError * (occurrences - 1) }
+  /// The record with which the measured part of the series begins.
+  private var seriesStart: Int { (cadence?.from ?? symptom.first).record }
+  private var occurrences: Int { cadence?.count ?? symptom.count }
+  private var ordinaryRecords: Int { service.ordinaryRecords(after: seriesStart) }
+  /// The amount of work that outweighs the series.
+  private var outweighingWork: Int { HealthPolicy.workPerError * (occurrences - 1) }
 
   /// Whether it began with the log, within a few of its own gaps.
-  var isAllAlong: Bool {
+  private var beganWithLog: Bool {
     guard let gap = cadence?.meanGap, let delay = seconds(from: log.start, to: symptom.first.time)
     else { return false }
     return delay <= max(HealthPolicy.minQuiet, HealthPolicy.quietGaps * gap)
   }
 
-  /// Whether it is an error, or a harmless error or known warning that fills the log.
-  var isSeriousSeries: Bool {
-    isError && !symptom.isRoutine || dominates && (isError || symptom.level == .warning && isKnown)
+  /// Whether it is infrequent while the service works; a rarer one needs less activity.
+  var isOccasional: Bool {
+    guard let gap = cadence?.meanGap, gap > HealthPolicy.maxRetryGap, !isStored,
+      symptom.route == nil, requestsBeside != .failing, symptom.kind != .gaveUp || service.hasServed
+    else { return false }
+    // A developer tries a broken route a few times, minutes apart.
+    let isOpen = symptom.kind == .failedRequests || (symptom.isException && isWithoutWorkSince)
+    let isChronic = symptom.count >= HealthPolicy.longSeries && beganWithLog && ordinarySince > 0
+    guard !isOpen || isChronic else { return false }
+    guard gap > HealthPolicy.rareGap else { return ordinaryRecords >= outweighingWork }
+    return ordinaryRecords >= occurrences || symptom.isAboutClient || symptom.isRoutine
   }
 
-  /// Whether successes outweigh it, or ordinary records have done so since the start.
+  /// Whether an error goes on, or a harmless error or known warning fills the log.
+  var isSeriousSeries: Bool {
+    guard goesOn, isError || (level == .warning && isKnown) else { return false }
+    let fillsLog = ordinaryRecords < outweighingWork
+    return fillsLog || (isError && !symptom.isRoutine)
+  }
+
+  /// Whether successes outweigh a series, or ordinary records have done so since the start.
   ///
   /// A fatal or lasting error is never outweighed, and one that names a peer only by successes.
   var isOutweighed: Bool {
-    guard !isFatal, symptom.persistence == .attempt else { return false }
-    // Probes cause errors too, so they count in the proportion while real work succeeds.
-    let probes = successes < occurrences ? 0 : log.probes.count { $0.record > symptom.first.record }
-    if successes + probes >= HealthPolicy.workPerError * (occurrences - 1) { return true }
-    let errors = log.end.record - (cadence?.from ?? symptom.first).record - ordinaryRecords
-    return isAllAlong && (isEstablished || isSeenAtWork) && symptom.peers.isEmpty
-      && ordinaryRecords >= HealthPolicy.workPerError * max(errors, occurrences - 1)
+    guard !isFatal, symptom.kind == .line, symptom.persistence == .attempt else { return false }
+    // Clients and health checks hang up on a server that answers them all.
+    let isHangUp =
+      symptom.peers.isEmpty && log.lastServerError == nil && WorkSign.hangUp.isIn(symptom.text)
+    let needed = isHangUp ? occurrences : outweighingWork
+    if service.successes(after: seriesStart) >= needed { return true }
+    let isSeenAtWork = service.endsWithWork && (symptom.isRoutine || stack.atWork.count > 1)
+    guard beganWithLog, symptom.peers.isEmpty, !service.isExcerpt || isSeenAtWork else {
+      return false
+    }
+    let errors = log.end.record - seriesStart - ordinaryRecords
+    return ordinaryRecords >= max(HealthPolicy.workPerError * errors, outweighingWork)
+  }
+
+  /// Whether so much other work or time has followed that it is only listed.
+  var hasLapsed: Bool {
+    guard level > .note, symptom.persistence != .run || cadence != nil else { return false }
+    if symptom.kind == .gaveUp || isFatalAtEnd { return isFarBack && !service.isExcerpt }
+    if cadence != nil, isFarBack || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
+    guard service.isExcerpt else {
+      let isQuiet = secondsSince ?? .infinity >= HealthPolicy.minQuiet
+      let hasGoneOn = successesSince > 0 || ordinarySince >= HealthPolicy.lastRecords
+      return !symptom.isRoutine && ((isQuiet && hasGoneOn) || (isFarBack && !endsLastWork))
+    }
+    // The log of a quiet server ends early, so the other logs tell the time.
+    guard log.ready != nil, !symptom.isException, let time = symptom.last.time else { return false }
+    return stack.spans.contains { span in
+      span.contains(time) && span.upperBound.seconds(since: time) >= HealthPolicy.longTime
+    }
   }
 
   /// Whether a working server rejects a client that the stack does not need.
-  var isAboutOutsideClient: Bool { isAboutExternalClient || isRoutineRefusal }
-
-  /// Whether a ready server keeps rejecting its own health check, or the same client for hours.
-  private var isRoutineRefusal: Bool {
-    guard goesOn, isAllAlong, log.ready != nil, !isBeforeReady, !isStored, !isRequests,
-      requestsBeside != .current
-    else { return false }
-    return (symptom.isAboutClient || symptom.isRoutine && !symptom.isAboutPeer)
-      && (symptom.isPeriodic && isEstablished || hasRunForLong)
-  }
-
-  /// Whether a server rejects a client from outside the stack.
   ///
-  /// Such a client retries less than once a minute, or while the stack's requests succeed.
-  private var isAboutExternalClient: Bool {
-    guard let cadence, isAboutUnknownClient, log.ready != nil, isEstablished else { return false }
+  /// Such a client has always been rejected, retries rarely, or fails while the stack's requests succeed.
+  var isAboutOutsideClient: Bool {
+    guard let cadence, log.ready != nil, !service.isExcerpt else { return false }
+    let isRejection = symptom.isAboutClient || (symptom.isRoutine && !symptom.isAboutPeer)
+    let isChronic = goesOn && beganWithLog && (symptom.isPeriodic || service.hasRunForLong)
+    if isRejection, isChronic, work == .client || work == .task { return true }
     // A web application logs such errors as the client of its database.
-    guard log.successes.isEmpty else { return false }
-    let successes = stack.successes.count { seconds(from: cadence.from.time, to: $0) ?? 0 > 0 }
+    guard service.rejectsUnknownClient(with: symptom), log.successes.isEmpty else { return false }
+    let successes = stack.successes.count { time in
+      seconds(from: cadence.from.time, to: time) ?? 0 > 0
+    }
     return cadence.isResumed || cadence.meanGap ?? 0 > HealthPolicy.maxRetryGap
       || successes >= HealthPolicy.workPerError * occurrences
   }
 
-  /// Whether server errors form a series, or 4xx responses continue and outweigh successes.
+  /// Whether failed or refused requests matter; a busy site fails single requests all day.
   var failsEnoughRequests: Bool {
-    guard symptom.kind == .refusedRequests else { return symptom.count >= HealthPolicy.minRepeats }
-    // Only the last successes are known, so they are compared with the last refusals.
-    guard symptom.route == nil, let first = symptom.recent.first else { return false }
-    let refusals = symptom.recent.count
-    // A refusal is no failure that needs clearing, so any answer counts against it.
-    let answered = (log.successes + log.probes).count { $0.record > first.record }
-    return refusals >= HealthPolicy.minRefusals && !hasStopped
-      && refusals >= HealthPolicy.workPerError * answered
+    let isRecent = secondsSince.map { age in age < HealthPolicy.longTime } ?? !isFarBack
+    if symptom.kind == .refusedRequests {
+      guard symptom.route == nil, let first = symptom.recent.first else { return isRecent }
+      let needed = HealthPolicy.workPerError * service.successes(after: first.record)
+      return !hasStopped && symptom.recent.count >= max(HealthPolicy.minRefusals, needed)
+    }
+    guard symptom.isSeries || symptom.route != nil else { return false }
+    if symptom.isSeries, isRecent || goesOn { return true }
+    let isFresh = isRecent && !isBeforeLastStart
+    return successesSince < (isFresh ? HealthPolicy.manyRecords : HealthPolicy.longSeries)
   }
 }

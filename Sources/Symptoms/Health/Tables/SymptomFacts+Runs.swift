@@ -2,12 +2,92 @@ import Findings
 
 /// The run that a symptom belongs to.
 extension SymptomFacts {
-  /// Whether it only warns, and not of memory, in a run that was killed.
-  var isWarningBeforeKill: Bool {
-    let status =
-      service.container.map { $0.crashes.last?.exitCode ?? $0.exitCode } ?? service.log.exitCode
-    return status == 137 && symptom.level == .warning && !symptom.isSummary
-      && symptom.failureClass != .outOfMemory
+  /// Whether all occurrences came soon after the present run began, or else the log.
+  var isOfStart: Bool {
+    guard let last = symptom.last.time else {
+      return symptom.first.record < HealthPolicy.manyRecords
+    }
+    let start = service.container?.started ?? log.start
+    guard let first = seconds(from: start, to: symptom.first.time) else { return false }
+    return first > -HealthPolicy.sameEvent
+      && seconds(from: start, to: last) ?? 0 < HealthPolicy.startPeriod
+  }
+
+  /// Whether a ready line follows, unless the program gets ready and then fails in each run.
+  var isBeforeReady: Bool {
+    guard let ready = log.ready, ready.record > symptom.last.record else { return false }
+    // The logs of replicas are joined one after the other.
+    if !service.replicas.isEmpty, seconds(until: ready.time) ?? 0 < 0 { return false }
+    guard !service.isRunning, isFatal || symptom.isException, symptom.count > 1, log.starts > 2,
+      successesSince == 0
+    else { return true }
+    return recordsSince >= (symptom.last.record - symptom.first.record) / (log.starts - 2)
+  }
+
+  /// Whether any service was started or got ready afterwards.
+  var isBeforeLastStart: Bool {
+    isBeforeReady || seconds(until: stack.lastStart) ?? 0 > HealthPolicy.sameAttempt
+  }
+
+  /// Whether the peer that it names got ready afterwards.
+  var isBeforePeerReady: Bool {
+    guard symptom.isAboutPeer || !isKnown else { return false }
+    let peers = symptom.isAboutPeer ? symptom.peers : symptom.mentions
+    return peers.contains { peer in seconds(until: stack.readyTimes[peer]) ?? -1 >= 0 }
+  }
+
+  /// Whether it predates the present run, allowing for the engine's late start time.
+  var isOfEarlierRun: Bool {
+    if symptom.last.record <= log.earlierRunEnd ?? -1 { return true }
+    guard let container = service.container else {
+      return symptom.persistence == .state && log.starts > 1 && isBeforeReady && successesSince > 0
+    }
+    guard seconds(until: container.started) ?? 0 > HealthPolicy.sameAttempt else { return false }
+    // A restart by policy repairs nothing.
+    let goesOnAcrossRuns = container.restarts > 0 && goesOn
+    return service.isRunning ? !goesOnAcrossRuns : service.isFinishedJob
+  }
+
+  /// Whether the run that logged it had started well, so that another good start proves nothing.
+  var isOfStartedRun: Bool {
+    guard isError, !symptom.isAboutPeer, let firstReady = log.firstReady, let ready = log.ready,
+      firstReady.record < symptom.first.record, !isFarBack
+    else { return false }
+    if service.isLogOnly, !precedesAnySuccess,
+      log.end.record - ready.record < HealthPolicy.minRepeats
+    {
+      // gunicorn logs `Listening at` before each `Worker failed to boot`.
+      let hasGivenUp = service.symptoms.contains { other in other.kind == .gaveUp }
+      if hasGivenUp || (symptom.isAboutClient && symptom.isSeries) { return true }
+    }
+    guard taskError != nil, symptom.isOfOwnCode || symptom.isSeries else { return false }
+    // A new run writes some line before its logger reports an error.
+    let since = symptom.first.record - (symptom.hasLevel && !isFatal ? 1 : 0)
+    let answers = log.successes.map(\.record) + log.probes.map { probe in probe.record - 1 }
+    let endOfRun = isBeforeReady ? ready.record : .max
+    if answers.contains(where: { record in record >= since && record < endOfRun }) { return true }
+    // With more ready lines, the run that ended last may be a later one.
+    guard log.starts <= 2, let end = service.container?.finished else { return false }
+    return seconds(from: symptom.first.time, to: end) ?? 0 > HealthPolicy.minQuiet
+      && seconds(until: end) ?? 0 > HealthPolicy.sameEvent
+  }
+
+  /// Whether the program got ready with a fault that waiting cannot end, and has served nobody.
+  var isIncompleteStart: Bool {
+    if symptom.failureClass == .listensElsewhere { return service.isExcerpt && !isOfEarlierRun }
+    guard service.isLogOnly, isError, isBeforeReady, log.starts == 1, successesSince == 0,
+      !isFarBack
+    else { return false }
+    if symptom.failureClass == .moduleMissing {
+      let isFirstRun = log.lastBanner == nil && log.earlierRunEnd == nil
+      let hasWorked = log.work?.record ?? 0 > log.ready?.record ?? 0
+      return symptom.isSeries && isFirstRun && !precedesAnySuccess && !hasWorked
+    }
+    // A peer that is late comes up by itself, but one at the wrong address never does.
+    guard symptom.isException, symptom.failureClass == .connectionRefused else { return false }
+    return service.symptoms.contains { other in
+      (0...2).contains(symptom.last.record - other.last.record) && other.namesLoopback
+    }
   }
 
   /// Whether it came only once the service, or else the stack around it, had been told to stop.
@@ -53,12 +133,15 @@ extension SymptomFacts {
     }
   }
 
-  /// Whether a run got ready in spite of it, and the crashed run has an error of its own.
+  /// Whether the program ran in spite of it, and a kill or another error ended the crashed run.
   ///
   /// A peer that was only late then may be gone now.
-  var isAlsoOfWorkingRun: Bool {
+  var wasSurvived: Bool {
+    if runs.wasKilled, level == .warning, !symptom.isSummary, symptom.failureClass != .outOfMemory {
+      return true
+    }
     guard let ready = log.ready, symptom.first.record < ready.record,
-      ready.record < symptom.last.record || service.isLogOnly && !isStored, !symptom.isAboutPeer,
+      ready.record < symptom.last.record || (service.isLogOnly && !isStored), !symptom.isAboutPeer,
       !isFatal,
       runs.startOfCrashedRun == nil || runs.isBeforeCrashedRun(ready)
     else { return false }
@@ -69,7 +152,7 @@ extension SymptomFacts {
   }
 
   /// Whether a run died of it, and the next one fails in the same way although it started.
-  var hasComeBackAsAnother: Bool {
+  var isCrashReasonBack: Bool {
     guard isError, isKnown, !symptom.isAboutPeer, service.isRunning,
       !runs.isInPresentRun(symptom.last),
       runs.isJustBeforeCrash(symptom.last, within: HealthPolicy.sameEvent)
@@ -80,39 +163,5 @@ extension SymptomFacts {
         && seconds(from: other.last.time, to: stack.now) ?? 0 < HealthPolicy.freshTime
         && seconds(from: other.last.time, to: stack.lastSuccess) ?? 0 <= 0
     }
-  }
-
-  /// Whether a server logged it about a client before that client was started anew.
-  var isAboutEarlierRunOfClient: Bool {
-    if cadence == nil, isAboutUnknownClient, isBeforeRestartByHand { return true }
-    return symptom.isAboutClient && !goesOn
-      && seconds(from: symptom.last.time, to: stack.crashedClientStarts[service.name]) ?? 0 > 0
-  }
-
-  /// Whether it predates the current run, allowing for the engine's late start time.
-  var isOfEarlierRun: Bool {
-    if symptom.last.record <= log.earlierRunEnd ?? -1 || isStateBeforeNewStart { return true }
-    let beforeStart = seconds(from: symptom.last.time, to: service.container?.started) ?? 0
-    return beforeStart > HealthPolicy.sameAttempt
-      && (service.isRunning && !goesOnAcrossRuns || service.isFinishedJob)
-  }
-
-  /// Whether no request has been served since, and it is fresh or requests fail.
-  var isWithoutSuccessSince: Bool {
-    let isFresh = secondsSince ?? 0 < HealthPolicy.freshTime && service.container?.probe != .passing
-    return log.successes.last?.record ?? 0 < symptom.last.record
-      && (isFresh
-        || service.symptoms.contains { [.failedRequests, .refusedRequests].contains($0.kind) })
-  }
-
-  /// Whether the series continues after a restart by policy, which repairs nothing.
-  var goesOnAcrossRuns: Bool { service.container?.restarts != 0 && goesOn }
-
-  /// Whether the current run got past the point where the earlier one failed.
-  var hasWorkedInThisRun: Bool {
-    // Unless the container is known to run, any line may be its last.
-    guard service.isRunning else { return service.isFinishedJob || service.hasServed }
-    return isStuck || isBeforeReady || service.container?.probe == .passing || isFollowedByWork
-      || hasStopped && isShownOver
   }
 }

@@ -7,72 +7,88 @@ struct SymptomFacts {
   let service: ServiceTimeline
   let stack: StackActivity
   let hasCrashed: Bool
-  /// The status of the failing requests that ended at the same time as this line.
-  var requestsBeside: SymptomStatus?
+  /// The recovery of the failed requests that ended at the same time as this line.
+  let requestsBeside: Recovery?
+  /// Nil unless it is a series.
   let cadence: Cadence?
+  /// The level by which it counts.
+  let level: Symptom.Level
+  private(set) var work = Work.task
+  private(set) var recovery = Recovery.failing
 
   private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
 
-  init(_ symptom: Symptom, of service: ServiceTimeline, in stack: StackActivity, hasCrashed: Bool) {
+  init(
+    _ symptom: Symptom, of service: ServiceTimeline, in stack: StackActivity,
+    requestsBeside: Recovery?
+  ) {
     self.symptom = symptom
     self.service = service
     self.stack = stack
-    self.hasCrashed = hasCrashed
+    self.requestsBeside = requestsBeside
+    hasCrashed = stack.crashed.contains(service.name)
     cadence = Cadence(symptom)
+    level = Self.level(of: symptom, in: service)
+    work = interruptedWork()
+    recovery = recoveryOfWork()
+  }
+
+  /// A start script that cannot do without `chown` exits, and a 404 is judged as a request.
+  private static func level(of symptom: Symptom, in service: ServiceTimeline) -> Symptom.Level {
+    let isUp = service.isRunning && service.container?.probe != .failing
+    let isNonfatalScriptError = isUp && shellTools.contains(where: symptom.text.hasPrefix)
+    let isPlainRefusal = symptom.isOfRefusal && symptom.failureClass == nil
+    return isNonfatalScriptError || isPlainRefusal ? .note : symptom.level
   }
 
   var log: ServiceTimeline.Log { service.log }
   var runs: ServiceRuns { ServiceRuns(service, at: stack.now) }
 
-  var isError: Bool { symptom.level >= .error }
+  var isError: Bool { level >= .error }
   var isFatal: Bool { service.mayDie(of: symptom) }
   var isKnown: Bool { symptom.failureClass != nil }
-  var isRequests: Bool { symptom.kind == .failedRequests || symptom.kind == .refusedRequests }
+
   var isStored: Bool {
-    symptom.persistence == .stored || symptom.persistence == .state && !isOfEarlierRun
+    symptom.persistence == .state ? !isOfEarlierRun : symptom.persistence == .stored
   }
-  var lastsForRun: Bool { symptom.persistence == .run }
 
-  var isAboutListener: Bool { symptom.failureClass == .listensElsewhere }
-  var isErrorWithoutSignOfWork: Bool { isError && !isEstablished && log.ready == nil }
-  var isStoredAndSilent: Bool { isStored && !goesOn && !isFatalAtEnd }
+  /// Whether it holds although it is not logged again: damage, or a notice about the whole run.
+  var isLastingState: Bool {
+    if isStored { return !goesOn && !isFatalAtEnd }
+    guard isBeforeReady, !isOfEarlierRun, !isReplacedByNewError else { return false }
+    let isNotice = level == .warning && cadence == nil && !symptom.isAboutPeer
+    return isNotice || symptom.persistence == .run
+  }
 
-  /// Whether it shows no fault even in an excerpt: a harmless line, or an old unknown one.
+  /// Whether it holds although it is not logged again, and the service may be useless with it.
+  var isLastingFault: Bool {
+    guard isStored else { return isIncompleteStart }
+    let hasNeverStarted = isError && service.isExcerpt && log.ready == nil
+    return isLastingState && (symptom.isKnownFault || hasNeverStarted)
+  }
+
+  /// Whether it shows no fault even in an excerpt: a harmless line, a warning, or an old unknown one.
   var isWeak: Bool {
-    if symptom.isRoutine || symptom.level == .note { return true }
+    if symptom.isRoutine || level == .note { return true }
+    if level == .warning {
+      let mayPreventStart = isKnown && (symptom.hasLevel || isNearEnd)
+      return service.hasServed || !mayPreventStart
+    }
     if symptom.isOnlyWorded { return !isNearEnd || successesSince > 0 }
     return !isKnown && !isNearEnd && log.ready != nil
   }
 
-  /// Whether a tool such as `chown` wrote it; a start script that cannot go on without that exits.
-  var isOfScriptThatWentOn: Bool {
-    service.isRunning && service.container?.probe != .failing
-      && Self.shellTools.contains(where: symptom.text.hasPrefix)
-  }
-
-  /// Whether it is a warning, unless a rule knows it as a reason why a program never gets ready.
-  var isMereWarning: Bool {
-    let mayBeReason = isKnown && (symptom.hasLevel || isNearEnd)
-    return symptom.level == .warning && (service.hasServed || !mayBeReason)
-  }
-
-  /// Whether it is about a rejected client, in a service that calls no other.
-  var isAboutUnknownClient: Bool {
-    symptom.isAboutClient && service.dependencies.isEmpty && symptom.mentions.isEmpty
-  }
-
-  /// Whether it is a single warning about the whole run: `Memory overcommit must be enabled`.
-  var isNotice: Bool { symptom.level == .warning && cadence == nil && !symptom.isAboutPeer }
-
-  /// Whether the log is that of a running service, not an excerpt.
-  var isEstablished: Bool { service.isRunning || hasRunForLong }
-
-  var hasRunForLong: Bool {
-    (log.ready != nil || log.end.record >= HealthPolicy.manyRecords)
-      && seconds(from: log.start, to: log.end.time) ?? 0 >= HealthPolicy.longTime
+  /// Whether it rejects a line of the user's files, and no request has been served since.
+  var isOpenSettingError: Bool {
+    guard symptom.rejectsSetting, successesSince == 0 else { return false }
+    let isFresh = secondsSince ?? 0 < HealthPolicy.freshTime && service.container?.probe != .passing
+    return isFresh || service.symptoms.contains(where: \.isRequests)
   }
 
   func seconds(from start: Timestamp?, to end: Timestamp?) -> Double? {
-    start.flatMap { end?.seconds(since: $0) }
+    start.flatMap { start in end?.seconds(since: start) }
   }
+
+  /// The seconds from the last occurrence to a time; nil if either is unknown.
+  func seconds(until time: Timestamp?) -> Double? { seconds(from: symptom.last.time, to: time) }
 }

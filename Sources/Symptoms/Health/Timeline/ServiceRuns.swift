@@ -54,7 +54,13 @@ package struct ServiceRuns: Sendable {
       || age >= HealthPolicy.startPeriod && !owesReadyLine && !hasErrorComeBack(after: nil)
   }
 
-  private var isProbed: Bool { service.isAPIReady || service.container?.probe == .passing }
+  private var isProbed: Bool { service.isProbed }
+
+  /// Whether SIGKILL ended the last crashed run.
+  var wasKilled: Bool {
+    let container = service.container
+    return (container?.crashes.last?.exitCode ?? container?.exitCode ?? log.exitCode) == 137
+  }
 
   /// The last ready line or successful request, if it is of the present run.
   private var signOfWork: Moment? {

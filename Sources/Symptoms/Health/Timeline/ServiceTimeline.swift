@@ -100,8 +100,31 @@ package struct ServiceTimeline: Equatable, Sendable {
   /// Whether the engine or its API shows that the program runs.
   var isRunning: Bool { isAPIReady || container?.phase == .running }
 
+  /// Whether its API or the engine's health check finds it ready.
+  var isProbed: Bool { isAPIReady || container?.probe == .passing }
+
+  /// Whether a symptom is about a rejected client, and the service calls no other.
+  func rejectsUnknownClient(with symptom: Symptom) -> Bool {
+    symptom.isAboutClient && dependencies.isEmpty && symptom.mentions.isEmpty
+  }
+
   /// Whether nothing but its log is known, so that the order of the lines stands in for its state.
   var isLogOnly: Bool { container == nil && !isAPIReady }
+
+  /// Whether somebody may have chosen its lines, so that single errors count.
+  var isExcerpt: Bool { !isRunning && !hasRunForLong }
+
+  var hasRunForLong: Bool {
+    guard let start = log.start, let lastActive else { return false }
+    let hasStarted = log.ready != nil || log.end.record >= HealthPolicy.manyRecords
+    return hasStarted && lastActive.seconds(since: start) >= HealthPolicy.longTime
+  }
+
+  /// The time of its last record that is no answered probe and no debug line.
+  var lastActive: Timestamp? {
+    let times = [activity.lastActive ?? log.end.time, log.successes.last?.time]
+    return times.compactMap(\.self).max()
+  }
 
   /// Whether its log ends with ordinary work or successful requests.
   var endsWithWork: Bool {
@@ -133,10 +156,10 @@ package struct ServiceTimeline: Equatable, Sendable {
       || log.earlierRunEnd.map { log.work?.record ?? 0 > $0 } == true
   }
 
-  /// The number of records after a record that are neither errors nor probes.
+  /// The number of records after a record that are no errors; probes and debug lines have no numbers.
   func ordinaryRecords(after record: Int) -> Int {
     let errors = symptoms.filter { $0.level >= .error && !$0.isSummary }
-    let others = log.end.record - record - log.probes.count { $0.record > record }
+    let others = log.end.record - record
     return max(0, errors.reduce(others) { $0 - $1.count(after: record) })
   }
 

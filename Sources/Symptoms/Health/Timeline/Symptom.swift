@@ -120,6 +120,8 @@ package struct Symptom: Equatable, Sendable {
   }
 
   package var mayMatter: Bool { level > .note || mayBeReason }
+  var isRequests: Bool { kind == .failedRequests || kind == .refusedRequests }
+  var isOfOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
   var isSeries: Bool { count >= HealthPolicy.minRepeats }
 
   /// Whether only its words make it an error, which they also do in `parity error corrected`.

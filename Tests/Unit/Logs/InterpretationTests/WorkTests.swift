@@ -1,3 +1,4 @@
+import Findings
 import Interpretation
 import LogStream
 import Rules

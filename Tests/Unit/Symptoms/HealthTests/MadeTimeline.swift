@@ -77,16 +77,18 @@ struct MadeTimeline: Sendable {
 
   var made: ServiceTimeline {
     var result = timeline
-    for (index, (second, entry)) in entries.sorted(by: { $0.second < $1.second }).enumerated() {
-      let moment = Moment(record: index + 1, time: hasTimes ? Self.time(second) : nil)
+    for (second, entry) in entries.sorted(by: { $0.second < $1.second }) {
+      let moment = Moment(
+        record: result.log.end.record + 1, time: hasTimes ? Self.time(second) : nil)
       result.log.start = result.log.start ?? moment.time
-      result.log.end = moment
+      if case .probe = entry { result.log.end.time = moment.time } else { result.log.end = moment }
       switch entry {
-      case .work: break
-      case .stopRequest:
+      case .work, .stopRequest:
+        let text = if case .work = entry { "sold a ticket" } else { "received SIGTERM" }
         let place = Occurrence(record: moment.record, line: moment.record, time: moment.time)
-        result.activity.lines.add(.other, .ordinary, hash: 1, at: place) { sample, _ in
-          Array("received SIGTERM".utf8).withUnsafeBytes {
+        result.activity.lines.add(.other, .ordinary, hash: UInt64(text.count), at: place) {
+          sample, _ in
+          Array(text.utf8).withUnsafeBytes {
             sample.excerpt.overwrite(line: $0, message: $0)
           }
         }

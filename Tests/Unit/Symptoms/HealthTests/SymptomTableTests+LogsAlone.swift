@@ -21,14 +21,14 @@ extension SymptomTableTests {
   private static let database = MadeTimeline.logAlone("db").logs(.ready, at: [0])
 
   static let order: [Case] = [
-    Case("a known error, then work", thenWork(.refused()), at: 50, .past, "then-work"),
-    Case("an unknown one", thenWork(.error), at: 50, .background, "once-then-work"),
+    Case("a known error, then work", thenWork(.refused()), at: 50, .past, "work-succeeds-again"),
+    Case("an unknown one", thenWork(.error), at: 50, .background, "work-succeeds-again"),
     Case(
       "a full disk stays", thenWork(.bad("full", .error, .diskFull)), at: 50, .unconfirmed,
       "in-excerpt"),
     Case(
       "refusals until a client's restart", refusing, web(readyAt: 131), at: 331, .past,
-      "then-stack-works"),
+      "work-succeeds-again"),
     Case("a client that served all along", refusing, web(readyAt: 0), at: 200, .current, "repeats"),
     Case("a clock in another zone", refusing, web(readyAt: 3600), at: 3800, .current, "repeats"),
     Case(
@@ -36,7 +36,7 @@ extension SymptomTableTests {
       at: 331, .current, "repeats"),
     Case(
       "failures without times, and a replaced server", curl, database, web(readyAt: 60), at: 260,
-      .past, "servers-succeed"),
+      .past, "work-succeeds-again"),
     Case(
       "a server that never failed is not theirs", curl, database, web(readyAt: 0), at: 200,
       .current, "requests-fail"),
@@ -72,29 +72,30 @@ extension SymptomTableTests {
       "some each day, from the start on",
       busy.logs(.requests(.failedRequests), every: 3000, 9...99_500), at: 100_000, .background,
       "rare"),
-    Case("an exception, then work", thenWork(exception), at: 50, .background, "once-then-work"),
+    Case(
+      "an exception, then work", thenWork(exception), at: 50, .background, "work-succeeds-again"),
     Case(
       "a banner that the failed boot had too",
       piped.logs(failedBoot, at: [1]).logs(.ready, at: [5]), at: 5, .awaitingRetry,
-      "only-banner-since"),
+      "not-retried"),
     Case(
       "a banner that it never got to", .logAlone().logs(failedBoot, at: [1]).logs(.ready, at: [5]),
-      at: 5, .startup, "before-ready"),
+      at: 5, .startup, "work-succeeds-again"),
     Case(
       "a peer on loopback", startedAfterRefusal(onLoopback: true), at: 2, .unconfirmed,
-      "started-without-peer"),
+      "stored-fault"),
     Case(
       "a peer that may be late", startedAfterRefusal(onLoopback: false), at: 2, .startup,
-      "before-ready"),
+      "work-succeeds-again"),
     Case(
       "the same time each day", busy.logs(.error, at: [100, 86_500]), at: 100_000, .current,
       "fails-each-day"),
     Case(
       "any time of two days", busy.logs(.error, at: [100, 80_000]), at: 100_000, .background,
-      "followed-by-work"),
+      "outweighed-by-work"),
     Case(
       "a node's start, then served clients", node, web(readyAt: 0), at: 200, .startup,
-      "start-then-served"),
+      "work-succeeds-again"),
     Case("a node's start without clients", node, at: 200, .current, "ends-excerpt"),
   ]
 
@@ -115,27 +116,28 @@ extension SymptomTableTests {
     Case(
       "a bug, a restart of its container, and probes",
       restarted.logs(bug, at: [30]).logs(.probe, every: 5, 62...90), at: 90, .awaitingRetry,
-      "only-banner-since"),
+      "not-retried"),
     Case(
       "a bug outside requests, a restart, and requests",
       restarted.logs(bug, at: [30]).logs(.success, every: 5, 62...90), at: 90, .awaitingRetry,
-      "restart-then-other-work"),
+      "not-retried"),
     Case(
       "a bug that came each second until a restart", restarted.logs(bug, every: 1, 20...57), at: 90,
-      .past, "earlier-run"),
+      .past, "work-succeeds-again"),
     Case(
-      "an exception of the shutdown", restarted.logs(bug, at: [59.5]), at: 90, .past, "earlier-run"),
+      "an exception of the shutdown", restarted.logs(bug, at: [59.5]), at: 90, .past,
+      "work-succeeds-again"),
     Case(
       "a bug in a running container, then only requests",
       server.logs(bug, at: [30]).logs(.success, every: 5, 35...90), at: 90, .unconfirmed,
       "only-other-work"),
     Case(
       "a hint that ends a start", .logAlone().logs(hint, at: [1]), at: 1, .current,
-      "last-line-of-start"),
+      "cannot-go-on"),
     Case(
       "a 404 at the level of an error",
       server.logs(.bad("404") { $0.isOfRefusal = true }, every: 1, 30...40), at: 40, .minor,
-      "refused-request"),
+      "single"),
     Case(
       "a known error with a 401",
       server.logs(
@@ -144,7 +146,7 @@ extension SymptomTableTests {
     Case("a hint of a ready server", piped.logs(hint, at: [30]), at: 30, .minor, "single"),
     Case(
       "a tool's error in a running container", .running().logs(toolError, at: [1]), at: 9, .minor,
-      "script-went-on"),
+      "single"),
     Case(
       "a tool's error before a crash", crashed.logs(toolError, at: [1]), at: 9, .current,
       "before-crash"),
@@ -153,14 +155,14 @@ extension SymptomTableTests {
       "only-other-work"),
     Case(
       "the same, lost in much work", thenWork(bug).logs(.success, every: 1, 51...150), at: 150,
-      .background, "once-then-work"),
+      .background, "work-succeeds-again"),
     Case(
       "a bug of a serving run, then a restart",
       piped.logs(bug, at: [30]).logs(.success, at: [31]).logs(.ready, at: [50]), at: 50,
-      .awaitingRetry, "only-banner-since"),
+      .awaitingRetry, "not-retried"),
     Case(
       "a bug that kept it from starting, then a start",
-      piped.logs(bug, at: [30]).logs(.ready, at: [50]), at: 50, .past, "before-ready"),
+      piped.logs(bug, at: [30]).logs(.ready, at: [50]), at: 50, .past, "work-succeeds-again"),
   ]
 
   private static let stoppedClient = piped.logs(.refused(), every: 1, 100...104).logs(

@@ -29,7 +29,7 @@ extension SymptomTableTests {
     Case(
       "a warning does not explain a kill",
       MadeTimeline.container("api", .exited) { $0.exitCode = 137 }.logs(warning, at: [9]), at: 10,
-      .background, "warning-before-kill"),
+      .background, "also-in-working-run"),
     Case(
       "but may explain an exit", crashed.logs(warning, at: [9]), at: 10, .current, "before-crash"),
     Case(
@@ -43,19 +43,21 @@ extension SymptomTableTests {
     Case(
       "the reason of a crash shows again", secondRun.logs(noTable, at: [30]), at: 31, .current,
       "before-crash"),
-    Case("another error does not", secondRun.logs(.error, at: [30]), at: 31, .past, "earlier-run"),
+    Case(
+      "another error does not", secondRun.logs(.error, at: [30]), at: 31, .past,
+      "work-succeeds-again"),
     Case(
       "a login of a client that was replaced", server.logs(login, at: [100]), restarted, at: 300,
-      .past, "earlier-run"),
+      .past, "work-succeeds-again"),
     Case(
       "two logins just before the client's restart", server.logs(login, at: [99, 100]),
-      client(endedAt: 100.1), at: 300, .past, "earlier-run"),
+      client(endedAt: 100.1), at: 300, .past, "work-succeeds-again"),
     Case(
       "a login of the restarted client", server.logs(login, at: [100]), client(endedAt: 99.9),
       at: 300, .minor, "single"),
     Case(
       "an error beside failing requests", requests500.logs(.error, at: [99.9, 102]), at: 103,
-      .current, "with-failing-requests"),
+      .current, "requests-fail"),
     Case(
       "and a restart since", requests500.logs(.error, at: [99.9, 102]), restarted, at: 300,
       .awaitingRetry, "not-retried"),
@@ -64,7 +66,7 @@ extension SymptomTableTests {
       .awaitingRetry, "not-retried"),
     Case(
       "a supervisor gives up", server.logs(.bad("gave up") { $0.kind = .gaveUp }, at: [9]), at: 10,
-      .current, "gave-up"),
+      .current, "cannot-go-on"),
     Case(
       "an error and its retry", server.logs(.error, at: [99, 100]), at: 100, .unconfirmed,
       "error-at-end"),
@@ -73,7 +75,7 @@ extension SymptomTableTests {
       .unconfirmed, "error-at-end"),
     Case(
       "a refusal before the peer was ready", server.logs(.refused(by: "db"), at: [30]),
-      MadeTimeline.running("db").logs(.ready, at: [31]), at: 100, .startup, "before-peer-ready"),
+      MadeTimeline.running("db").logs(.ready, at: [31]), at: 100, .startup, "work-succeeds-again"),
   ]
 
   private static let excerpt = MadeTimeline.logAlone()
@@ -90,29 +92,29 @@ extension SymptomTableTests {
       "many server errors until a restart",
       server.logs(.requests(.failedRequests), every: 1, 180...199), restarted, at: 300,
       .awaitingRetry,
-      "requests-not-retried"),
+      "not-retried"),
     Case(
       "a gateway's errors only at the start",
       server.logs(.badGateway, every: 1, 1...4).logs(.success, every: 1, 5...30),
-      at: 30, .startup, "requests-stopped"),
+      at: 30, .startup, "work-succeeds-again"),
     Case(
       "many of them until a restart",
       server.logs(.badGateway, every: 1, 180...199), restarted, at: 300, .past,
-      "requests-stopped"),
+      "work-succeeds-again"),
     Case(
       "damage that was logged until a restart", server.logs(damage, every: 1, 100...199), restarted,
-      at: 300, .past, "stored-and-repaired"),
+      at: 300, .past, "work-succeeds-again"),
     Case(
       "damage in a program that never got ready", excerpt.logs(damage, at: [9]), at: 9,
       .unconfirmed, "stored-fault"),
     Case(
       "a listener on loopback",
       excerpt.logs(.bad("on loopback", .note, .listensElsewhere), at: [1]),
-      at: 1, .unconfirmed, "listens-on-loopback"),
+      at: 1, .unconfirmed, "stored-fault"),
     Case(
       "a warning before the ready line",
       .running().logs(.bad("no overcommit", .warning), at: [1]).logs(.ready, at: [2]), at: 99,
-      .minor, "holds-for-this-run"),
+      .minor, "stored-state"),
     Case(
       "an error near the end of an excerpt",
       excerpt.logs(.error, at: [0]).logs(.work, every: 1, 1...7), at: 7, .current, "ends-excerpt"),
@@ -123,23 +125,23 @@ extension SymptomTableTests {
     Case(
       "a new warning, after which it serves",
       server.logs(newWarning, at: [50]).logs(.success, at: [51]), at: 99, .background,
-      "served-despite-change"),
+      "work-succeeds-again"),
     Case(
       "one after which it does not", server.logs(newWarning, at: [50]), at: 99, .current,
       "unlike-good-state"),
     Case("a rejected line of its files", rejecting, at: 20, .current, "rejects-setting"),
     Case(
       "a rejected line, then served requests", rejecting.logs(.success, at: [10]), at: 20, .startup,
-      "before-ready"),
+      "work-succeeds-again"),
     Case(
       "refusals at the start, then work",
       .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.work, every: 2, 4...60), at: 60,
       .startup,
-      "start-then-work"),
+      "work-succeeds-again"),
     Case(
       "refusals before an error that goes on",
       .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.error, every: 2, 4...30), at: 30,
       .past,
-      "outlasted"),
+      "work-succeeds-again"),
   ]
 }

@@ -65,7 +65,7 @@ import Testing
     Case(
       "a complaint of the start, after which its proxy is served", denied,
       proxy.logs(.success, every: 1, 10...40),
-      at: 50, .startup, "start-then-served"),
+      at: 50, .startup, "work-succeeds-again"),
     Case(
       "the same complaint, while nobody has been served", denied, proxy, at: 50, .unconfirmed,
       "error-at-end"),
@@ -81,22 +81,23 @@ import Testing
       proxy.fails(100...130, .over), at: 900, .past, "work-succeeds-again"),
     Case(
       "a route that is always refused", server.logs(refusedForm, at: [100, 110]),
-      at: 120, .current, "route-refused"),
+      at: 120, .current, "requests-fail"),
     Case(
       "it is refused after a restart too, and then nobody tries",
       server.logs(refusedForm, at: [100, 101, 210, 212, 214]).logs(.success, every: 1, 215...260),
-      .running("db", since: 205), at: 260, .current, "route-refused"),
+      .running("db", since: 205), at: 260, .current, "requests-fail"),
     Case(
       "nobody has tried it since a restart", server.logs(refusedForm, at: [100, 110]),
-      .running("db", since: 205), at: 260, .awaitingRetry, "route-not-retried"),
-    Case("a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "earlier-run"),
+      .running("db", since: 205), at: 260, .awaitingRetry, "not-retried"),
+    Case(
+      "a job succeeds at its second try", job(startedAt: 16), at: 20, .past, "work-succeeds-again"),
     Case("a job ends after its error", job(startedAt: 0), at: 20, .current, "cannot-go-on"),
     Case(
       "successes after the peer's restart", slow.logs(.success, every: 1, 411...413),
-      .running("db", since: 410), at: 413, .past, "served-since-restart"),
+      .running("db", since: 410), at: 413, .past, "work-succeeds-again"),
     Case(
       "ordinary work after its server got ready", slow.needs("db").logs(.work, every: 4, 412...420),
-      readyServer, at: 420, .past, "served-since-restart"),
+      readyServer, at: 420, .past, "work-succeeds-again"),
     Case(
       "no more lines than between its errors",
       slow.needs("db").logs(.work, every: 4, 101...425), readyServer, at: 425, .current, "repeats"),
@@ -106,7 +107,7 @@ import Testing
     Case(
       "errors, and then a job that uses it ends with success",
       server.logs(.error, every: 1, 100...105), importer(exitCode: 0), at: 200, .past,
-      "job-completed-since"),
+      "work-succeeds-again"),
     Case(
       "the same errors, and the job fails", server.logs(.error, every: 1, 100...105),
       importer(exitCode: 1), at: 200, .unconfirmed, "error-at-end"),
@@ -116,21 +117,22 @@ import Testing
       .minor, "stored-state"),
     Case(
       "until the next run", .running(since: 50).logs(down, at: [9]).logs(.ready, at: [51]), at: 99,
-      .past, "earlier-run"),
+      .past, "work-succeeds-again"),
     Case("a series that goes on", failing, at: 131, .current, "repeats"),
     Case(
       "one that stopped, with work since", failing.logs(.work, every: 1, 131...140), at: 140, .past,
-      "stopped"),
+      "work-succeeds-again"),
     Case(
       "two seconds are too few", failing.logs(.work, every: 0.2, 131...132), at: 132, .current,
       "repeats"),
     Case(
       "a ready line ends it at once", failing.logs(.ready, at: [131]), at: 131, .past,
-      "before-ready"
+      "work-succeeds-again"
     ),
     Case("silence alone does not", failing, at: 200, .unconfirmed, "error-at-end"),
     Case(
-      "silence after a restart does", failing, .running("db", since: 130), at: 200, .past, "stopped"
+      "silence after a restart does", failing, .running("db", since: 130), at: 200, .past,
+      "work-succeeds-again"
     ),
     Case(
       "not where nothing shows that time passed", .logAlone().logs(.error, every: 1, 0...30),
@@ -141,11 +143,11 @@ import Testing
     Case(
       "retries before the ready line",
       .running().logs(.error, every: 1, 0...4).logs(.ready, at: [5]), at: 5, .startup,
-      "before-ready"),
+      "work-succeeds-again"),
     Case(
       "one old error does not slow a new series",
       server.logs(.error, at: [50]).logs(.error, every: 1, 500...504).logs(
-        .work, every: 1, 505...515), at: 515, .past, "stopped"),
+        .work, every: 1, 505...515), at: 515, .past, "work-succeeds-again"),
     Case(
       "a rule ends it", server.logs(ended, every: 1, 100...104), at: 104, .past, "ended-by-rule"),
     Case(
@@ -154,7 +156,7 @@ import Testing
     Case(
       "an error of the run before",
       .running(since: 50).logs(.error, at: [20]).logs(.ready, at: [51]), at: 60, .past,
-      "earlier-run"),
+      "work-succeeds-again"),
     Case(
       "with no sign of work since",
       .running(since: 50).logs(.ready, at: [1]).logs(.error, at: [20]), at: 60,
@@ -165,7 +167,7 @@ import Testing
     ),
     Case(
       "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
-      at: day, .background, "followed-by-work"),
+      at: day, .background, "outweighed-by-work"),
     Case(
       "what precedes a crash", crashed.logs(.error, at: [9]).logs(.work, every: 1, 10...20),
       at: day, .current, "before-crash"),
@@ -240,7 +242,7 @@ import Testing
       "few-requests"),
     Case(
       "not tried since a restart", server.logs(.requests(.failedRequests), every: 1, 100...102),
-      .running("db", since: 200), at: 900, .awaitingRetry, "requests-not-retried"),
+      .running("db", since: 200), at: 900, .awaitingRetry, "not-retried"),
     Case(
       "all requests refused", server.logs(.requests(.refusedRequests), every: 1, 100...130),
       at: 130, .current, "requests-fail"),
@@ -257,7 +259,7 @@ import Testing
     Case(
       "errors, then work",
       .logAlone().withoutTimes.logs(.error, every: 1, 0...5).logs(.work, every: 1, 6...30), at: 0,
-      .startup, "stopped"),
+      .startup, "work-succeeds-again"),
     Case(
       "one error in an excerpt",
       .logAlone().withoutTimes.logs(.error, at: [0]).logs(.work, every: 1, 6...30), at: 0,

@@ -1,0 +1,23 @@
+import Findings
+import Health
+import Testing
+
+@Suite struct WorkHistoryTests {
+  @Test(arguments: [
+    (["GET /a 500", "GET /b 200"], Recovery.failing), (["GET /a 500", "GET /a 200"], .recovered),
+    (["GET /a 403"], .failing), (["GET /b 200"], .untried),
+  ])
+  func aRouteIsJudgedByItsLastAttempt(lines: [String], expected: Recovery) {
+    #expect(WorkHistory(SampleLog.activity(lines)).recovery(of: .named("GET /a")) == expected)
+  }
+
+  @Test(arguments: [
+    (["INFO the drawer opens"], Recovery.recovered), (["INFO sold 1", "INFO sold 2"], .recovered),
+    (["INFO goodbye"], .failing), (["INFO waiting 1", "INFO waiting 2"], .failing),
+  ])
+  func aTaskRecoversWhenItsLinesReplaceTheError(later: [String], expected: Recovery) throws {
+    let activity = SampleLog.activity(["ERROR the drawer is jammed"] + later)
+    let error = try #require(activity.errors.all.first)
+    #expect(WorkHistory(activity).recovery(of: .task(error)) == expected)
+  }
+}
