@@ -18,6 +18,7 @@
     - '^environment variable "{}" required by {} is not set'
     - '^external volume "{} not found$'
     - '^failed to resolve reference "'
+    - '^container {name:host} is unhealthy$'
 - id: started
   match:
     - 'Container {name:host} {}Started'
@@ -47,5 +48,6 @@
     - 'ERROR: for {name:host}'
     - 'on endpoint {name:host}'
     - 'failed to start: container {name:host}'
+    - '^container {name:host} is unhealthy'
     - 'service "{name:host}'
     - 'Container {name:host}'

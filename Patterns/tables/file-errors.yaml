@@ -26,6 +26,8 @@
     - 'go-yaml load error {}L{line:int}'
     - '^yaml: while {}line {line:int}'
     - '^validating {name:path}: '
+    - '^services.{name}.{} must be '
+    - '^services.{name}.{}: unexpected type'
     - '^invalid interpolation format for services.{name:host}'
 - {kind: mount-target, match: ["invalid mount path: '{name}' mount path must be absolute"]}
 - {kind: group, match: ['nable to find group {name:host}']}
@@ -175,6 +177,10 @@
 - {kind: setting, match: ['The option "--no-dev" does not exist'], wrong: --no-dev, right: --only main}
 - match: ['ERESOLVE unable to resolve', 'ERESOLVE could not resolve']
   advice: Choose versions in package.json whose peer dependencies agree; npm lists the conflict below that line
+- match: ['JavaScript heap out of memory']
+  advice: Give Node a larger heap for this step, with NODE_OPTIONS=--max-old-space-size=4096, if the machine has that memory
+- match: ['Error relocating {}: symbol not found']
+  advice: 'Take a base image of Debian, such as the slim variant: this binary needs glibc, which Alpine lacks'
 - match: ['missing go.sum entry', 'updates to go.mod needed']
   advice: Run go mod tidy in the project, and copy go.sum together with go.mod
 - {kind: path, name: go.mod, match: ['go.mod file not found', 'go: no modules specified']}
@@ -245,4 +251,4 @@
 # Errors that only make a headline
 - match: [':{:int}: error: ', ': error TS{:int}', ' error CS{:int}', '^error[E{:int}]', '.go:{:int}:{:int}: ', '^[ERROR] {}.java:[', '^Type error: ', 'Module not found: ']
 - match: ['^fatal: ', '^configure: error: ', '^CMake Error', '^[ERROR] Failed to execute goal', ' : Depends: ', 'Missing script: ', 'No matching version found', '404 Not Found - GET', 'Temporary failure ', 'Could not resolve ', 'not in gzip format']
-- match: ['^{:host}Error: ', '^{:host}Exception: ', '^E: {:word} ', '^gpg: {}failed']
+- match: ['^{:host}Error: ', '^Error: ', '^Error [', '^{:host}Exception: ', '^E: {:word} ', '^gpg: {}failed']

@@ -7,7 +7,9 @@ import Findings
 enum UnpassedVariableEditor: Editor {
   static func proposal(for fault: RepairCase) -> Proposal? {
     guard fault.isOf(.settingMissing), let service = fault.services.first,
-      let name = fault.values("variable").first(where: { name in service[environment: name] == nil }
+      let name = (fault.values("variable") + fault.cause.objects).first(where: { name in
+        service[environment: name] == nil
+      }
       ),
       name.allSatisfy({ character in character.isAlphanumeric(or: "_") }),
       let definition = fault.project.environmentFiles.flatMap(fault.text.lines).last(where: {

@@ -16,6 +16,7 @@ struct CommandMismatches {
     guard [.program, .path, .module, .argument].contains(error.kind) else { return nil }
     let name = error.name
     let ofSyntax = process.commands.firstResult { command -> FileMismatch? in
+      if name.hasPrefix("-") { return Self.brokenLine(in: command) }
       if name.hasPrefix("[") { return Self.invalidList(command) }
       if let joined = command.words.first(where: { word in
         word.contains(" ") && name.hasSuffix(word)
@@ -62,6 +63,28 @@ struct CommandMismatches {
     .corrected(
       "Write the list with double quotes and commas, and nothing after it",
       by: command.rewritten(as: words))
+  }
+
+  /// YAML keeps the line break before a further indented line, where the shell then ends the command.
+  private static func brokenLine(in command: WrittenCommand) -> FileMismatch? {
+    let text = command.text
+    guard command.isOfCompose, command.usesShell, let script = command.line else { return nil }
+    let starts = script.split(separator: "\n").dropFirst().map(\.trimmingBlanks).filter { line in
+      line.hasPrefix("-")
+    }
+    let broken = command.lines.dropFirst().filter { number in
+      starts.contains(text[number].trimmingBlanks) && !text[number - 1].hasSuffix("\\")
+    }
+    guard let first = broken.first else { return nil }
+    let edited = broken.reversed().reduce(text) { edited, number in
+      edited.replacing(
+        (number - 1)...number, with: [edited[number - 1] + " " + edited[number].trimmingBlanks])
+    }
+    return FileMismatch(
+      .command, "the shell ends the command at the line break before these options",
+      at: text.place(first...first)
+    )
+    .corrected("Write the options in one line with their program", by: edited)
   }
 
   private func unavailable(_ name: String, in command: WrittenCommand) -> FileMismatch? {
@@ -171,6 +194,7 @@ struct CommandMismatches {
 
   var loopbackListener: FileMismatch? {
     guard let command = process.commands.last else { return nil }
+    if command.tokens.joined().contains("0.0.0.0") { return Self.brokenLine(in: command) }
     let caution = "Other containers, and everybody who reaches a published port, can then connect."
     let action = "Make the server listen on 0.0.0.0"
     for host in ["127.0.0.1", "localhost"]

@@ -32,11 +32,8 @@ struct ProgramMismatches {
     guard name.first != "/",
       let dependency = process.dependency(named: parts.joined(separator: "/"))
     else { return nil }
-    // `MissingDependencies` has the development packages that a running program imports.
-    let mismatch =
-      process.step != nil || isClass
-      ? DevelopmentPackages(process: process, image: image).omission(of: dependency) : nil
-    return mismatch ?? leftInOtherStage(dependency)
+    return DevelopmentPackages(process: process, image: image).omission(of: dependency)
+      ?? leftInOtherStage(dependency)
   }
 
   func missingSystemPackage(_ name: String) -> FileMismatch? {
@@ -180,13 +177,14 @@ struct ProgramMismatches {
     let hasLibraries = destinations.contains { path in path.isWithin("/usr/local/lib") }
     let folder = hasLibraries ? "/usr/local/bin" : "/usr/local"
     let isInPlace =
-      Self.installation(among: stage.steps)?.runs(anyOf: [
+      hasLibraries
+      || Self.installation(among: stage.steps)?.runs(anyOf: [
         "--user", "--prefix", "--target", "poetry", "uv", "pipenv",
       ]) == false
     let fits =
       isInPlace && stage.base.runtimeVersion == state.base.runtimeVersion
       && stage.base.packageManager == state.base.packageManager
-      && stage.process.environment["PATH"] == nil
+      && (hasLibraries || stage.process.environment["PATH"] == nil)
     return mismatch.corrected(
       "Copy what that stage installs",
       by: fits

@@ -53,6 +53,15 @@ package struct RefusalEdits {
             line...line, with: [text[line].replacing(key, with: wanted, maxReplacements: 1)])
         )
       ]
+    } else if warning.kind == .wrongType, text[line].trimmingBlanks.hasPrefix("- \(key): "),
+      key == key.uppercased()
+    {
+      let value = text[line].trimmingBlanks.dropFirst("- \(key): ".count).trimmingBlanks
+        .trimmingQuotes
+      let item =
+        value.contains("#")
+        ? nil : text.replacing(line...line, with: ["\(text.indent(of: line))- \(key)=\(value)"])
+      edits = [("Write an item of the list as NAME=value", item)]
     } else if warning.kind == .unreadable {
       // The parser notices a missing colon or quote only in the next line.
       edits =

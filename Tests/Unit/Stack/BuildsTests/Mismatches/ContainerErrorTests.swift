@@ -75,6 +75,13 @@ import Testing
     #expect(WrittenProject(Self.python + command).edit(afterError: error) == edit)
   }
 
+  @Test(arguments: [("  ", #"sh -c "serve --port 80""#), ("", nil)])
+  func aFurtherIndentedOptionIsJoinedToItsProgram(indent: String, edit: String?) {
+    let project = WrittenProject(
+      Self.python, settings: "command: >\n      sh -c \"serve\n      \(indent)--port 80\"")
+    #expect(project.edit(afterError: "sh: 2: --port: not found") == edit)
+  }
+
   @Test func aRewrittenCommandKeepsItsVariables() {
     let project = WrittenProject(
       Self.python, settings: "command: login ${TOKEN} && serve", files: [".env": "TOKEN=abc"])

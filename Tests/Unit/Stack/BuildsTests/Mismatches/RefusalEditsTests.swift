@@ -12,7 +12,8 @@ import Testing
   @Test(arguments: [
     ("user: a\n    user: a", ""), ("user: a\n    user: b", nil),
     ("restrat: always", "restart: always"),
-    (" user: a", "user: a"), ("user:a\n    init: true", "user: a"),
+    (" user: a", "user: a"), ("environment:\n    - MODE: 'a'", "- MODE=a"),
+    ("environment:\n    - MODE: 'a #b'", nil), ("user:a\n    init: true", "user: a"),
   ])
   func aMistakeOfTheTextIsCorrected(settings: String, edit: String?) throws {
     let project = WrittenProject("FROM a", settings: settings)
