@@ -132,8 +132,8 @@ extension SymptomFacts {
       return precedesAnySuccess && (cadence == nil || (hasStopped && endsAtRestart))
     }
     if service.isRunning {
-      let isServed = precedesAnySuccess || servedSince.max() ?? 0 > HealthPolicy.minQuiet
-      return isServed && (hasStopped || isOfEarlierRun)
+      if hasStopped, precedesAnySuccess { return true }
+      return (hasStopped || isOfEarlierRun) && servedSince.max() ?? 0 > HealthPolicy.minQuiet
     }
     let hasLoggedSinceStart =
       service.ordinaryRecords(after: log.end.record - 1) > 0
@@ -160,8 +160,10 @@ extension SymptomFacts {
     if isBeforeReady { return !isLastingState && !isIncompleteStart }
     // Unless the container is known to run, any line may be its last.
     guard service.isRunning else { return service.isFinishedJob || service.hasServed }
+    // A few lines may be only the banner of the new run.
+    let needed = symptom.isSeries ? HealthPolicy.minRepeats : HealthPolicy.lastRecords
     return isStuck || service.isProbed || successesSince > 0
-      || ordinarySince >= HealthPolicy.minRepeats || hasOwnWorkSince || hasClientWorkSince
+      || ordinarySince >= needed || hasOwnWorkSince || hasClientWorkSince
   }
 
   /// Silence alone ends no damage: it takes a restart by hand, or work in the place of a long series.

@@ -10,6 +10,11 @@ extension SymptomTableTests {
   private static let noTable = MadeTimeline.Entry.bad("no table", .error, .databaseNotPrepared)
   private static let badScript = MadeTimeline.Entry.bad("bad SQL", .error, .databaseNotPrepared)
 
+  private static let exceptionWithGroup = MadeTimeline.Entry.bad("TypeError") { symptom in
+    symptom.group = ErrorGroup(
+      .init(hash: 1, isWarning: false), LoggedError(message: ""), sample: Evidence(source: ""))
+  }
+
   /// Its second run began at second 50 and crashed.
   private static let crashedLater = crashed.with { $0.container?.started = MadeTimeline.time(50) }
   /// Its first run crashed at second 5, and its second began at once.
@@ -18,6 +23,10 @@ extension SymptomTableTests {
   }.logs(badScript, at: [4.9]).logs(.ready, at: [7])
 
   static let runs: [Case] = [
+    Case(
+      "the banner of a new run is no progress",
+      .running(since: 50).logs(.ready, at: [1]).logs(exceptionWithGroup, at: [20])
+        .logs(.work, every: 0.1, 50.1...50.4), at: 53, .awaitingRetry, "not-retried"),
     Case(
       "an error of the run before the crashed one",
       crashedLater.logs(.error, at: [40]).logs(.fatal, at: [51]), at: 60, .past,
