@@ -15,7 +15,8 @@ import Testing
 
   private func memory(_ words: String...) -> String {
     let terminal = Terminal(environment: journal.environment, outputIsTerminal: false)
-    return MemoryCommand.run(arguments: words, terminal: terminal).output
+    let context = CommandContext(terminal: terminal, readFile: CommandLineProgram.readFile)
+    return MemoryCommand.run(arguments: words, context).output
   }
 
   private func begin(_ project: String) throws -> FixJournal.Record {
