@@ -246,8 +246,8 @@ let package = Package(
       "Engine/Fixing",
       [
         "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Essentials",
-        "Findings", "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies", "ReportModel",
-        "StackModel",
+        "Findings", "Health", "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies",
+        "ReportModel", "StackModel",
       ]),
 
     module(

@@ -51,13 +51,6 @@ extension FixDiagnosis {
       && troubled.isDisjoint(with: judged)
   }
 
-  /// A number that grows with each error of a service, whether a level or a rule marks it.
-  func errorCount(of service: String) -> Int {
-    let levels = logs.first { $0.service == service }?.levels ?? [:]
-    let known = errors.filter { $0.subject?.name == service }.map(\.count)
-    return known.reduce(levels["error", default: 0] + levels["fatal", default: 0], +)
-  }
-
   /// The last answers of a service since its incident began.
   func requests(of service: String) -> [RecentRequest] {
     let incident = assessment.incidents.first { members(ofIncident: $0.root).contains(service) }
@@ -70,6 +63,6 @@ extension FixDiagnosis {
   func serves(_ service: String) -> Bool {
     let answers = requests(of: service)
     return running.intersection(troubled).contains(service)
-      && answers.count { $0.status < 400 } * 2 > answers.count
+      && answers.count { $0.outcome == .done } * 2 > answers.count
   }
 }

@@ -27,9 +27,7 @@ package struct FixDiagnosis {
   /// When each service last wrote to its log, unless that line reports trouble.
   var lastRecords: [String: Timestamp] = [:]
   var requests: [RecentRequest] = []
-  /// The findings of the logs that are errors.
-  var errors: [Finding] = []
-  var logs: [ServiceLog] = []
+  var activities: [String: Activity] = [:]
   /// The options of `fix` that a script repeats for its own check.
   package var options: [String] = []
   /// A note on an earlier repair that has not ended.
@@ -146,11 +144,10 @@ extension FixDiagnosis {
     containers = isRunning ? reading.outcome.containers : []
     planned = isRunning ? reading.outcome.planned : nil
     hasLocalFiles = reading.outcome.hasLocalFiles
-    logs = reading.outcome.logs
     checks = reading.outcome.checks
-    errors = report.findings.filter { $0.kind == .log && $0.severity >= .error }
+    activities = isRunning ? reading.outcome.activities : [:]
     for log in reading.outcome.logs { lastRecords[log.service] = log.last }
-    for (service, activity) in reading.outcome.activities where isRunning {
+    for (service, activity) in activities {
       requests += RecentRequest.all(of: service, in: activity)
       if activity.errors.all.contains(where: { $0.last.record == activity.records }) {
         lastRecords[service] = nil

@@ -74,7 +74,7 @@ struct SettingHistory {
       // The successes are the faster part of all its requests.
       work.usualSeconds = durations.percentile(max(1, 50 * route.successes / durations.count))
     }
-    let lastSuccess = route.responses.filter { $0.status < 400 }.compactMap(\.last).max()
+    let lastSuccess = route.responses.filter { $0.outcome == .done }.compactMap(\.last).max()
     work.newerFile = editedFiles.first { $0.saved > lastSuccess ?? $0.saved }?.path
     return work
   }
@@ -95,12 +95,12 @@ struct SettingHistory {
     let status = responses.status
     let lead = responses.last.flatMap { onset?.seconds(since: $0) } ?? 0
     return lead < Self.eventSeconds
-      && (status >= 500 || Self.limitStatuses.contains(status)
+      && (responses.outcome == .failed || Self.limitStatuses.contains(status)
         || Self.timeoutStatuses.contains(status))
   }
 
   private func hasSucceeded(_ route: Activity.Route) -> Bool {
-    route.responses.contains { $0.status < 400 && isUnderSettings($0.last) }
+    route.responses.contains { $0.outcome == .done && isUnderSettings($0.last) }
   }
 
   private func isUnderSettings(_ time: Timestamp?) -> Bool {

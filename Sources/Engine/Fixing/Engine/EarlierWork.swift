@@ -17,7 +17,7 @@ struct EarlierWork {
     self.restarted = restarted
     services = restarted.union(clients.map(\.name)).subtracting(before.troubled)
     let onset = before.assessment.incidents.first { $0.root == remedy.incident }?.since
-    requests = before.requests.filter { $0.status < 400 && $0.time >= onset ?? $0.time }
+    requests = before.requests.filter { $0.outcome == .done && $0.time >= onset ?? $0.time }
   }
 
   /// Takes the answers of an analysis; those up to `settled` may stem from the restart itself.
@@ -27,7 +27,7 @@ struct EarlierWork {
         $0.service == earlier.service && $0.route == earlier.route
       }
       guard let last = answers.max(by: { $0.time < $1.time }) else { continue }
-      let hasFailed = last.status >= 400 && last.time > settled
+      let hasFailed = last.outcome != .done && last.time > settled
       failures[index] = hasFailed ? (failures[index]?.first ?? last.time, last) : nil
     }
   }
@@ -40,7 +40,7 @@ struct EarlierWork {
     let failing = services.filter { [.failing, .blocked].contains(now.status(of: $0)?.state) }
     if let name = failing.min() { return "\(name) worked before the repair, and fails after it." }
     // One refusal is an ordinary answer.
-    let lost = failures.values.filter { $0.last.status >= 500 || $0.last.time > $0.first }
+    let lost = failures.values.filter { $0.last.outcome == .failed || $0.last.time > $0.first }
     return lost.map(\.last.service).min().map {
       "A request that succeeded at \($0) before the repair fails after it."
     }

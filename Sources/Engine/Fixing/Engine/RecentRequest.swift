@@ -1,18 +1,19 @@
 import Findings
 
-/// The last result of one route or job, by which a repair sees whether the failed work succeeds.
+/// The last result of one route or job.
 struct RecentRequest: Sendable {
   let service: String
   let route: String
-  let status: Int
+  let outcome: WorkOutcome
   let time: Timestamp
 
   static func all(of service: String, in activity: Activity) -> [RecentRequest] {
     Dictionary(grouping: activity.routes, by: \.text).compactMap { route, entries in
       let answers = entries.flatMap(\.responses).compactMap { answer in
-        answer.last.map { Self(service: service, route: route, status: answer.status, time: $0) }
+        answer.last.map { Self(service: service, route: route, outcome: answer.outcome, time: $0) }
       }
-      return answers.max { ($0.time, $0.status) < ($1.time, $1.status) }
+      // The responses are sorted by status, and of two at one time the worse counts.
+      return answers.reversed().max { $0.time < $1.time }
     }
   }
 }

@@ -71,7 +71,7 @@ extension RepairEngine {
     let (start, since) = (site.seconds, site.engineTime)
     var progress = RepairProgress(
       of: remedy.repairedCause, since: since, timeout: timeout ?? 60, startTimeout: timeout ?? 300)
-    var proof = RepairProof(of: remedy, before: diagnosis)
+    let proof = RepairProof(of: remedy, before: diagnosis)
     var earlier = EarlierWork(beside: remedy, before: diagnosis)
     var settled: Timestamp?
     var loss: String?
@@ -100,7 +100,7 @@ extension RepairEngine {
           loss = starting == nil ? earlier.loss(in: now) : nil
         }
         let gap = loss ?? now.flatMap { proof.gap(in: $0, since: since, after: seconds) }
-        if let gap, now?.isBroken == false { summary = gap }
+        if let gap, now?.isBroken == false { summary = redacted(gap) }
         if let starting { summary = "\(starting) is still starting." }
         outcome = progress.observe(
           now?.assessment, isStarting: starting != nil,
@@ -109,7 +109,7 @@ extension RepairEngine {
       }
       if outcome == .repaired, let now {
         let verdict = hasWorkedAround ? [] : ["No fault is left."]
-        return (.repaired, verdict + proof.sentences(in: now))
+        return (.repaired, verdict + proof.sentences(in: now, since: since))
       }
       if outcome != nil, let loss {
         open[open.count - 1].isHarmful = true

@@ -2,91 +2,139 @@ import Basics
 import Diagnosis
 import Docker
 import Findings
+import Health
 import Remedies
 
-/// The work that failed before a repair, and that has to succeed after it.
+/// All the work that failed before a repair, and that has to recover after it.
 struct RepairProof {
-  /// The services that have to show work.
-  private let services: [String]
-  /// The requests of the incident that failed; each of them has to succeed.
-  private let requests: [RecentRequest]
-  /// Whether a running service failed after changes, so that a restart alone may silence it.
-  private let doubtsChanges: Bool
-  /// The services that failed at work which is no request; what they log at a start proves nothing.
-  private var workers: Set<String> = []
-  /// The seconds that the fault took to show, or to show again.
-  private var period: Double = 0
-  /// The errors of the workers, and the seconds after the repair at which the newest was seen.
-  private var workErrors: (count: Int, seen: Double) = (0, 0)
+  private struct FailedWork {
+    let service: String
+    let work: InterruptedWork
 
-  /// For so long after its start, a program logs its banner and its settings.
-  private static let startSeconds = 5.0
-
-  init(of remedy: Remedy, before: FixDiagnosis) {
-    // Where only their clients failed, the services that were started have to show their work.
-    let failed = remedy.activated.intersection(before.troubled)
-    services = (failed.isEmpty ? remedy.activated : failed).sorted()
-    doubtsChanges = !remedy.takenBack.isEmpty && before.running.contains(remedy.incident ?? "")
-    let members = before.members(ofIncident: remedy.incident ?? "").intersection(before.running)
-    let own = members.flatMap(before.requests(of:))
-    let errors = own.filter { $0.status >= 500 }
-    let cause = before.assessment.causes.first(where: remedy.repairedCause.matches)
-    let restsOnRefusals = cause?.supporting.contains("http/requests-refused") == true
-    // A refusal is an ordinary answer, unless it is what shows the fault, or a change to be wrong.
-    let countsRefusals = restsOnRefusals || errors.isEmpty && doubtsChanges
-    requests = countsRefusals ? own.filter { $0.status >= 400 } : errors
-    guard requests.isEmpty else { return }
-    for container in before.containers where failed.union(members).contains(container.service) {
-      let state = container.state
-      // A health check that failed is itself the work to wait for.
-      guard let start = state.started, state.health?.status != "unhealthy",
-        before.troubled.contains(container.service)
-      else { continue }
-      if !container.hasProcess, !remedy.files.isEmpty {
-        period = max(period, state.finished?.seconds(since: start) ?? 0)
-      }
-      let error = before.errors.filter { $0.subject?.name == container.service }
-        .max { $0.last ?? start < $1.last ?? start }
-      guard before.running.contains(container.service), let last = error?.last ?? cause?.last,
-        last.seconds(since: start) > Self.startSeconds
-      else { continue }
-      workers.insert(container.service)
-      guard let error, let first = error.first, error.count > 1 else { continue }
-      period = max(period, last.seconds(since: first) / Double(error.count - 1))
+    var name: String {
+      if case .named(let route) = work, !route.isEmpty { route } else { "the work of \(service)" }
     }
   }
 
-  /// A sentence on what a diagnosis does not show yet; nil if it shows all.
-  mutating func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String?
-  {
-    let open = requests.filter { !hasSucceeded($0, in: now) }.map(\.route).distinct().sorted()
-    if !open.isEmpty { return "Not tried again since the repair: \(open.listed(max: 8))." }
-    let lastLine = workers.compactMap { now.lastRecords[$0]?.seconds(since: repair) }.max() ?? 0
-    // One new error is too little for a verdict, and its last line may look ordinary.
-    let count = workers.map(now.errorCount).reduce(0, +)
-    workErrors = (count, count > workErrors.count ? max(seconds, lastLine) : workErrors.seen)
-    if let worker = workers.subtracting(now.jobs).min(),
-      lastLine <= max(Self.startSeconds, workErrors.seen)
-    {
-      return "\(worker) has logged no work since its start or its last error."
+  /// The services that have to show that they run.
+  private let services: [String]
+  /// The routes, jobs and tasks that failed; each of them has to recover.
+  private var failed: [FailedWork] = []
+  /// The refused routes, where only they show the fault. Some refusals are right, so one suffices.
+  private var refused: [FailedWork] = []
+  /// Whether a running service failed after changes, so that a restart alone may silence it.
+  private let doubtsChanges: Bool
+  /// The seconds that the fault took to show, or to show again.
+  private var period: Double = 0
+
+  /// An error within so many seconds belongs to the start, which the state of a service proves.
+  private static let startSeconds = 5.0
+  private static let maxNames = 8
+
+  init(of remedy: Remedy, before: FixDiagnosis) {
+    // Where only their clients failed, the services that were changed have to show their work.
+    let troubled = remedy.activated.intersection(before.troubled)
+    services = (troubled.isEmpty ? remedy.activated : troubled).sorted()
+    let members = before.members(ofIncident: remedy.incident ?? "").union(troubled)
+    let running = members.intersection(before.running)
+    let requests = running.sorted().flatMap(before.requests(of:))
+    let cause = before.assessment.causes.first(where: remedy.repairedCause.matches)
+    let followsChanges = !remedy.takenBack.isEmpty && running.contains(remedy.incident ?? "")
+    func routes(_ outcome: WorkOutcome) -> [FailedWork] {
+      requests.filter { $0.outcome == outcome }.map {
+        FailedWork(service: $0.service, work: .named($0.route))
+      }
     }
-    if seconds - workErrors.seen < period, !now.jobs.isSuperset(of: services) {
+    failed = routes(.failed)
+    let mayRefuse = followsChanges || cause?.failureClass == .limitReached
+    if cause?.supporting.contains("http/requests-refused") == true || failed.isEmpty && mayRefuse {
+      refused = routes(.refused) + routes(.abandoned)
+    }
+    let withRoutes = (failed + refused).map(\.service)
+    doubtsChanges = followsChanges && withRoutes.isEmpty
+    // A server's errors end when its clients succeed.
+    let servers = members.flatMap { before.status(of: $0)?.dependsOn ?? [] }
+    let workers = running.intersection(before.troubled).subtracting(withRoutes + servers)
+    for container in before.containers where members.contains(container.service) {
+      // A health check that failed is itself the work to wait for.
+      guard let start = container.state.started, container.state.health?.status != "unhealthy"
+      else { continue }
+      if workers.contains(container.service) {
+        addTasks(of: container.service, startedAt: start, before)
+      } else if !container.hasProcess, !remedy.files.isEmpty, withRoutes.isEmpty {
+        period = max(period, container.state.finished?.seconds(since: start) ?? 0)
+      }
+    }
+  }
+
+  private mutating func addTasks(
+    of service: String, startedAt start: Timestamp, _ before: FixDiagnosis
+  ) {
+    guard let activity = before.activities[service] else { return }
+    let history = WorkHistory(activity)
+    let onset = before.status(of: service)?.since ?? start
+    let errors = activity.errors.all.filter { error in
+      guard !error.key.isWarning, !error.isHarmless, let last = error.last.time else {
+        return false
+      }
+      return last >= onset && last.seconds(since: start) > Self.startSeconds
+    }
+    failed += errors.flatMap(history.work).map { FailedWork(service: service, work: $0) }
+    guard let newest = errors.max(by: { $0.last.record < $1.last.record }), newest.count > 1,
+      let seconds = newest.last.seconds(since: newest.first)
+    else { return }
+    period = max(period, seconds / Double(newest.count - 1))
+  }
+
+  /// A sentence on what a diagnosis does not show yet; nil if it shows all.
+  func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String? {
+    var open = recoveries(of: failed, in: now, since: repair)
+    if open[.recovered] != nil {
+      // During an outage even a path that does not exist fails; now it has its ordinary answer.
+      open[.failing]?.removeAll { isRefused($0, in: now) }
+    }
+    let ofRefused = recoveries(of: refused, in: now, since: repair)
+    if ofRefused[.recovered] == nil { open.merge(ofRefused, uniquingKeysWith: +) }
+    let sentences =
+      Self.sentence("Still failing", open[.failing])
+      + Self.sentence("Not tried again", open[.untried])
+    guard sentences.isEmpty else { return sentences.joined(separator: " ") }
+    if seconds < period, !now.jobs.isSuperset(of: services) {
       return "The fault took \(Int(period)) s to show, and that time has not passed yet."
     }
-    let unproven = now.changes.first { doubtsChanges && requests.isEmpty && !$0.hasWorkedSince }
+    let unproven = now.changes.first { doubtsChanges && !$0.hasWorkedSince }
     let silent = services.first { now.work(of: $0) == nil } ?? unproven?.service
     return silent.map { "\($0) logs no error, but nothing shows yet that it works." }
   }
 
-  func sentences(in now: FixDiagnosis) -> [String] {
-    let served = requests.map(\.route).distinct().sorted().listed(max: 8)
-    return (requests.isEmpty ? [] : ["Works again: \(served)."]) + services.compactMap(now.work)
+  func sentences(in now: FixDiagnosis, since repair: Timestamp) -> [String] {
+    let all = recoveries(of: failed + refused, in: now, since: repair)
+    return Self.sentence("Succeeds again", all[.recovered])
+      + Self.sentence("Refused", all[.failing])
+      + Self.sentence("Refused before, and not tried again", all[.untried])
+      + services.compactMap(now.work)
   }
 
-  private func hasSucceeded(_ failed: RecentRequest, in now: FixDiagnosis) -> Bool {
-    now.requests.contains { new in
-      new.status < 400 && new.service == failed.service && new.route == failed.route
-        && new.time > failed.time
+  private func recoveries(of work: [FailedWork], in now: FixDiagnosis, since repair: Timestamp)
+    -> [Recovery: [FailedWork]]
+  {
+    let names = Set(work.map(\.service))
+    let histories = now.activities.filter { names.contains($0.key) }.mapValues(WorkHistory.init)
+    return Dictionary(grouping: work) { one in
+      if now.status(of: one.service)?.state == .completed { return .recovered }
+      return histories[one.service]?.recovery(of: one.work, since: repair) ?? .untried
     }
+  }
+
+  private func isRefused(_ one: FailedWork, in now: FixDiagnosis) -> Bool {
+    now.requests.contains { request in
+      request.service == one.service && .named(request.route) == one.work
+        && request.outcome == .refused
+    }
+  }
+
+  private static func sentence(_ label: String, _ work: [FailedWork]?) -> [String] {
+    let names = Set((work ?? []).map(\.name)).sorted()
+    return names.isEmpty ? [] : ["\(label): \(names.listed(max: maxNames))."]
   }
 }

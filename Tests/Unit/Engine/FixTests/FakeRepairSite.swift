@@ -1,7 +1,7 @@
 @testable import Collecting
 @testable import Diagnosis
 import Docker
-import Findings
+@testable import Findings
 @testable import Fixing
 import Foundation
 import Redaction
@@ -138,19 +138,36 @@ final class FakeRepairSite: RepairSite, RepairUser {
     var diagnosis = FixDiagnosis(assessment: assessment, shown: assessment, redactor: Redactor())
     diagnosis.containers = (try? ContainerInspection.list(json: Array(Self.inspect.utf8))) ?? []
     diagnosis.consent = consent
-    if let (period, lastLine) = log, let start = diagnosis.containers[0].state.started {
-      var error = Finding(
-        id: "app/error", kind: .log, severity: .error, title: "", subject: .service("app"), count: 2
-      )
-      error.first = start
-      error.last = Timestamp(nanoseconds: start.nanoseconds + period * 1_000_000_000)
-      diagnosis.errors = works && !failsOnceMore ? [] : [error]
-      diagnosis.lastRecords["app"] = Timestamp(nanoseconds: lastLine * 1_000_000_000)
-    }
-    diagnosis.requests = (works ? answers.after : answers.before).map {
-      RecentRequest(service: "app", route: "GET /\($0.key)", status: $0.value, time: engineTime)
-    }
+    let activity = activity(startedAt: diagnosis.containers[0].state.started ?? engineTime)
+    diagnosis.activities = ["app": activity]
+    diagnosis.requests = RecentRequest.all(of: "app", in: activity)
     return diagnosis
+  }
+
+  private func activity(startedAt start: Timestamp) -> Activity {
+    var activity = Activity()
+    for (route, status) in works ? answers.after : answers.before {
+      activity.addRequest(
+        status: status, hash: route, segments: 1,
+        at: Occurrence(record: 1, line: 1, time: engineTime),
+        route: { "GET /\(route)" }, sample: { Evidence(source: "") })
+    }
+    guard let (period, lastLine) = log else { return activity }
+    for record in 1...2 where works {
+      let place = Occurrence(
+        record: record, line: record, time: Timestamp(nanoseconds: lastLine * 1_000_000_000))
+      activity.lines.add(.other, .ordinary, hash: 1, at: place) { sample, _ in
+        sample.excerpt = Excerpt(written: "sent mail", message: "sent mail")
+      }
+    }
+    let key = ErrorGroup.Key(hash: 1, isWarning: false)
+    for (record, time) in [(3, start), (4, start.adding(seconds: period))]
+    where !works || failsOnceMore {
+      activity.addError(key, at: Occurrence(record: record, line: record, time: time)) {
+        ErrorGroup(key, LoggedError(message: "no relay"), sample: Evidence(source: ""))
+      }
+    }
+    return activity
   }
 
   // MARK: RepairSite

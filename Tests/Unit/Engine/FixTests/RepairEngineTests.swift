@@ -129,6 +129,18 @@ import Testing
     #expect(try site.journal.undo("shop").last == "  # restart app")
   }
 
+  @Test(
+    arguments: [
+      ([1: 200, 2: 200], "No fault is left."), ([1: 200, 2: 404], "No fault is left."),
+      ([1: 200], "Not tried again: GET /2."), ([1: 200, 2: 500], "Still failing: GET /2."),
+      ([1: 404, 2: 404], "Still failing: GET /1, GET /2."),
+    ] as [([UInt64: Int], String)])
+  func aRepairNeedsEachRouteThatFailed(answers: [UInt64: Int], sentence: String) throws {
+    let site = try Site([Site.remedy("right\n")])
+    site.answers = ([1: 500, 2: 500], answers)
+    #expect(try site.repair().sentences.first == sentence)
+  }
+
   @Test func aFailedCorrectionDoesNotLeadIntoARevert() throws {
     let site = try Site([Site.remedy("wrong\n"), Site.remedy("right\n", .reverts)])
     site.consent = .given([])
