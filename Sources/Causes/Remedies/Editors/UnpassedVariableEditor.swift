@@ -1,3 +1,4 @@
+import Diagnosis
 import Basics
 import ComposeFile
 import ComposePatch
