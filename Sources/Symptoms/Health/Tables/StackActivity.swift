@@ -120,7 +120,7 @@ extension StackActivity {
     var ofStartingNodes: Set<Substring> = []
     var ofWorkingClients: Set<Substring> = []
     for service in services {
-      for symptom in service.symptoms where symptom.persistence == .stored && !symptom.isSeries {
+      for symptom in service.symptoms where symptom.persistence == .state && !symptom.isSeries {
         let ending = symptom.text.suffix(quotedLength)
         if service.cluster != nil {
           let age = service.log.ready.flatMap(symptom.last.seconds(since:)) ?? .infinity

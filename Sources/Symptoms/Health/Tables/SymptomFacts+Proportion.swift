@@ -42,8 +42,11 @@ extension SymptomFacts {
   var isOutweighed: Bool {
     guard !isFatal, symptom.kind == .line, symptom.persistence == .attempt else { return false }
     // Clients and health checks hang up on a server that answers them all.
-    let isHangUp =
-      symptom.peers.isEmpty && log.lastServerError == nil && WorkSign.hangUp.isIn(symptom.text)
+    let endsWithHangUp = service.symptoms.contains { other in
+      (0...1).contains(other.last.record - symptom.last.record) && other.count == symptom.count
+        && other.peers.isEmpty && WorkSign.hangUp.isIn(other.text)
+    }
+    let isHangUp = endsWithHangUp && log.lastServerError == nil
     let needed = isHangUp ? occurrences : outweighingWork
     if service.successes(after: seriesStart) >= needed { return true }
     let isSeenAtWork = service.endsWithWork && (symptom.isRoutine || stack.atWork.count > 1)
