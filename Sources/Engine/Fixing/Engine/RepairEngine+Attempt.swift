@@ -181,7 +181,9 @@ extension RepairEngine {
   private func rollBack(_ attempt: Attempt) throws(FixFailure) {
     var activation = attempt.remedy.activation(without: jobs(of: attempt.remedy))
     // After a broken-off recreation, compose itself spares the replicas that have the user's text.
-    if !attempt.isComplete || site.isInterrupted { activation.stopRolling() }
+    let isPartlyRecreated =
+      !attempt.isComplete && activation.operations.contains(where: \.recreates)
+    if isPartlyRecreated || site.isInterrupted { activation.stopRolling() }
     // The review compares the containers with the files, so it comes before those change.
     let reviewed = attempt.hasRun ? try? site.review(activation) : nil
     for path in try journal.restore([attempt.record]) { note("restored \(path)") }

@@ -20,8 +20,10 @@ struct RepairProof {
   private let services: [String]
   /// The routes, jobs and tasks that failed; each of them has to recover.
   private var failed: [FailedWork] = []
-  /// The refused routes, where only they show the fault. Some refusals are right, so one suffices.
+  /// The refused routes, where only they show the fault; some refusals are right, so one suffices.
   private var refused: [FailedWork] = []
+  /// The services that failed after their start, and whose logs have no error to name the work.
+  private var silentWorkers: Set<String> = []
   /// Whether a running service failed after changes, so that a restart alone may silence it.
   private let doubtsChanges: Bool
   /// The seconds that the fault took to show, or to show again.
@@ -61,6 +63,8 @@ struct RepairProof {
       else { continue }
       if workers.contains(container.service) {
         addTasks(of: container.service, startedAt: start, before)
+        let isAfterStart = cause?.last?.seconds(since: start) ?? 0 > Self.startSeconds
+        if isAfterStart, failed.isEmpty, refused.isEmpty { silentWorkers.insert(container.service) }
       } else if !container.hasProcess, !remedy.files.isEmpty, withRoutes.isEmpty {
         period = max(period, container.state.finished?.seconds(since: start) ?? 0)
       }
@@ -99,6 +103,10 @@ struct RepairProof {
       Self.sentence("Still failing", open[.failing])
       + Self.sentence("Not tried again", open[.untried])
     guard sentences.isEmpty else { return sentences.joined(separator: " ") }
+    let lastLine = silentWorkers.compactMap { now.lastRecords[$0]?.seconds(since: repair) }.max()
+    if let worker = silentWorkers.subtracting(now.jobs).min(), lastLine ?? 0 <= Self.startSeconds {
+      return "\(worker) has logged no work since its start."
+    }
     if seconds < period, !now.jobs.isSuperset(of: services) {
       return "The fault took \(Int(period)) s to show, and that time has not passed yet."
     }

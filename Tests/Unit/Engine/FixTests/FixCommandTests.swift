@@ -19,10 +19,10 @@ import Testing
     Repository.root.appending(path: "samples/\(name)").path()
   }
 
-  @Test func theScriptOfASampleEditsItsFileAndRestartsOneService() {
+  @Test func theScriptOfASampleEditsItsFileInPlaceForAReload() {
     let outcome = Self.fix([Self.sample("nginx-upstream-timeout")])
     #expect(outcome.status == 0)
-    #expect(outcome.output.contains("patch -p1") && outcome.output.contains("timeout 600s;"))
+    #expect(outcome.output.contains("edit <<'EDIT'") && outcome.output.contains("timeout 600s;"))
   }
 
   @Test func aPasswordIsCopiedWithoutBeingShown() {
