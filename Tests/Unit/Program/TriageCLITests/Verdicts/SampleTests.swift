@@ -65,7 +65,9 @@ import Testing
     let lines = Self.text(name).split(separator: "\n", omittingEmptySubsequences: false).dropLast()
     // A healthy stack has a row for each service, and a past its outages above those rows.
     let limits: [Substring: Int] = ["HEALTHY": 8, "FAULTY": 26, "RECOVERED": 36]
-    #expect(lines.count <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
+    // A risk takes two lines, beside its command.
+    let riskLines = 2 * lines.count { $0.hasPrefix("risk: ") }
+    #expect(lines.count - riskLines <= limits[lines.first?.prefix { $0 != " " } ?? ""] ?? 0)
     let prose = lines.filter { line in
       !line.hasPrefix("       ") && !line.contains("logtriage fix") && !line.hasPrefix("see: ")
     }
