@@ -132,11 +132,13 @@ struct RecentActivity {
 
   /// The kind of line that has filled most of the end of a log.
   private func repeatedLine(of service: ServiceTimeline) -> (Activity.Kind, Burst)? {
+    // Probes and debug lines have no record numbers, and any of them may lie within a burst.
+    let unnumbered = max(0, service.activity.recordsRead - service.log.end.record)
     let repeated = service.activity.kinds.compactMap { kind -> (Activity.Kind, Burst)? in
       guard let burst = kind.bursts.kept.last, burst.count >= Self.minRepeats, goesOn(burst),
         kind.text.contains(where: \.isLetter),
         burst.seconds ?? .infinity >= Double(Self.minRepeats),
-        2 * burst.count > service.log.end.record - burst.first.record
+        2 * burst.count > service.log.end.record - burst.first.record + unnumbered
       else { return nil }
       return (kind, burst)
     }

@@ -42,7 +42,10 @@ enum RestartLoop {
 
     let readyRuns = classifier.lastReady(of: activity)?.count ?? 0
     if readyRuns < banner.count - 1 { return true }
-    if let gaps = banner.gaps, Double(gaps.upperBound) / 1e9 <= HealthPolicy.maxRetryGap {
+    // A kill leaves no line, but nobody restarts a server by hand every minute.
+    if let first = banner.firstTime ?? banner.time, let last = banner.lastTime,
+      last.seconds(since: first) <= HealthPolicy.maxRetryGap * Double(banner.count - 1)
+    {
       return true
     }
     // An error that recurs within one run has not ended it.

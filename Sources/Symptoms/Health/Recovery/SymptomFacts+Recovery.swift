@@ -26,7 +26,8 @@ extension SymptomFacts {
       let isOfPeer = symptom.isOfGateway || (log.signsOfLife.isEmpty && symptom.route == nil)
       return symptom.kind == .failedRequests && isOfPeer ? .peer : .requests
     }
-    if isStored { return .storage }
+    // Damage of which a run died has been repaired if the next run gets ready.
+    if isStored, isLastingState || !(isBeforeReady || isOfEarlierRun) { return .storage }
     if isBeforeReady || isOfEarlierRun || isReplacedByNewError, !isOfStartedRun { return .start }
     if requestsBeside != nil { return .requests }
     if symptom.isAboutPeer || isBeforePeerReady { return .peer }
@@ -47,6 +48,10 @@ extension SymptomFacts {
       || hasEndedWithStart || isClientReplaced
     let isKnownInExcerpt = isKnown && service.isExcerpt
     guard symptom.isSeries || isExplained || isKnownInExcerpt else { return .background }
+    let isOfUntimedClient = symptom.isRequests && log.end.time == nil && !service.hasServed
+    if isOfEarlierRun || isReplacedByNewError || isClientReplaced || isOfUntimedClient {
+      return .past
+    }
     return isOfStart || (isBeforePeerReady && work == .peer && !symptom.isSeries) ? .startup : .past
   }
 
@@ -180,6 +185,13 @@ extension SymptomFacts {
     guard !isFatal else { return false }
     if isBeforeLastStart, successesSince >= HealthPolicy.minRepeats { return true }
     guard !symptom.isRequests else { return false }
+    // A program that now fails for another reason has got past its peer.
+    let isOutlasted = service.symptoms.contains { other in
+      other.level >= .error && !other.isRoutine
+        && other.count(after: symptom.last.record) >= HealthPolicy.minRepeats
+        && other.last.seconds(since: symptom.last) ?? 0 >= HealthPolicy.minQuiet
+    }
+    if isOutlasted, service.isExcerpt, !goesOn { return true }
     let hasGoneOn = ordinarySince >= HealthPolicy.minRepeats
     guard let cadence else { return isBeforePeerReady && (service.isRunning || hasGoneOn) }
     let isServerReady = service.dependencies.contains { server in

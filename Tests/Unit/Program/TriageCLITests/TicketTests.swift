@@ -55,12 +55,12 @@ import Testing
     try expectOrder(["danger:", "Do not edit yet", "RAFT_JOIN: node1,node2,node3"], in: text)
   }
 
-  @Test(arguments: ["api", "db"]) func thePictureNamesTheServiceOfTheHeadline(name: String) throws {
+  @Test(arguments: ["api", "db"]) func aCauseElsewhereLeavesTheRootAsItIs(name: String) throws {
     var report = try report("postgres-wrong-password")
     report.assessment.causes[0].service = name
     let html = HTMLRenderer().render(report)
-    #expect(html.contains("<h1>\(name)") && html.contains("The fault begins at \(name)."))
-    #expect(html.contains("<tbody>\n<tr><td>\(name)</td>"))
+    #expect(html.contains("<h1>\(name)") && html.contains("The fault begins at api."))
+    #expect(html.contains("the cause of the failure of api is here") == (name == "db"))
   }
 
   @Test func aMountedFileThatWasReadIsUsed() throws {

@@ -150,7 +150,7 @@ extension SymptomTableTests {
     Case(
       "refusals before an error that goes on",
       .logAlone().logs(.refused(by: "db"), at: [0, 2]).logs(.error, every: 2, 4...30), at: 30,
-      .past,
+      .startup,
       "work-succeeds-again"),
   ]
 }
