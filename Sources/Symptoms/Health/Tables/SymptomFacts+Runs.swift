@@ -31,9 +31,11 @@ extension SymptomFacts {
 
   /// Whether the peer that it names got ready afterwards.
   var isBeforePeerReady: Bool {
-    guard symptom.isAboutPeer || !isKnown else { return false }
+    guard symptom.kind != .gaveUp, symptom.isAboutPeer || !isKnown else { return false }
     let peers = symptom.isAboutPeer ? symptom.peers : symptom.mentions
-    return peers.contains { peer in seconds(until: stack.readyTimes[peer]) ?? -1 >= 0 }
+    return peers.contains { peer in
+      peer != service.name && seconds(until: stack.readyTimes[peer]) ?? -1 >= 0
+    }
   }
 
   /// Whether it predates the present run, allowing for the engine's late start time.
