@@ -115,7 +115,7 @@ import Testing
     result.add(
       Self.list(bob + #","roles":[\#(Self.role("r", "delete_data"))]"#), of: "b",
       mayBeMerged: isMerged)
-    #expect(result.requests.isEmpty == isMerged && result.phrases.count == 1)
+    #expect(result.requests.isEmpty == isMerged && result.withheld.isEmpty != isMerged)
   }
 
   @Test(arguments: [true, false]) func aListThatIsUnknownIsSaidToBe(isListed: Bool) {
