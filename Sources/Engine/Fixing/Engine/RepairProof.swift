@@ -78,7 +78,7 @@ struct RepairProof {
     let history = WorkHistory(activity)
     let onset = before.status(of: service)?.since ?? start
     let errors = activity.errors.all.filter { error in
-      guard !error.key.isWarning, !error.isHarmless, let last = error.last.time else {
+      guard !error.key.isWarning, let last = error.last.time else {
         return false
       }
       return last >= onset && last.seconds(since: start) > Self.startSeconds
@@ -92,7 +92,7 @@ struct RepairProof {
 
   /// A sentence on what a diagnosis does not show yet; nil if it shows all.
   func gap(in now: FixDiagnosis, since repair: Timestamp, after seconds: Double) -> String? {
-    var open = recoveries(of: failed, in: now, since: repair)
+    var open = recoveries(of: failed + newErrors(in: now, since: repair), in: now, since: repair)
     if open[.recovered] != nil {
       // During an outage even a path that does not exist fails; now it has its ordinary answer.
       open[.failing]?.removeAll { isRefused($0, in: now) }
@@ -131,6 +131,21 @@ struct RepairProof {
     return Dictionary(grouping: work) { one in
       if now.status(of: one.service)?.state == .completed { return .recovered }
       return histories[one.service]?.recovery(of: one.work, since: repair) ?? .untried
+    }
+  }
+
+  /// The errors that a worker logs in place of the repaired one, whose further lines are no work.
+  private func newErrors(in now: FixDiagnosis, since repair: Timestamp) -> [FailedWork] {
+    var workers = silentWorkers
+    for one in failed {
+      if case .task = one.work { workers.insert(one.service) }
+    }
+    return workers.flatMap { service -> [FailedWork] in
+      let errors = (now.activities[service]?.errors.all ?? []).filter { error in
+        let seconds: Double = error.last.time?.seconds(since: repair) ?? 0
+        return !error.key.isWarning && seconds > Self.startSeconds
+      }
+      return errors.map { FailedWork(service: service, work: .task($0)) }
     }
   }
 

@@ -164,7 +164,8 @@ final class FakeRepairSite: RepairSite, RepairUser {
     for (record, time) in [(3, start), (4, start.adding(seconds: period))]
     where !works || failsOnceMore {
       activity.addError(key, at: Occurrence(record: record, line: record, time: time)) {
-        ErrorGroup(key, LoggedError(message: "no relay"), sample: Evidence(source: ""))
+        ErrorGroup(
+          key, LoggedError(message: "no relay"), sample: Evidence(source: ""), isHarmless: true)
       }
     }
     return activity
