@@ -39,7 +39,7 @@ import Testing
 
   @Test(arguments: [true, false]) func onlyAVerboseTicketIsLong(isVerbose: Bool) throws {
     let text = MarkdownRenderer(isVerbose: isVerbose).render(try report())
-    #expect((text.count { $0 == "\n" } > 170) == isVerbose)
+    #expect((text.count { $0 == "\n" } > 177) == isVerbose)
     #expect(text.contains("meta.json") == isVerbose)
   }
 
