@@ -119,14 +119,14 @@ def check_other_readers() -> None:
         terminal.expect(r"FAULTY[^\x1b]*refused")
         terminal.interrupt(status=1)
         assert "compose.yaml:" not in terminal.text, terminal.text
-    # The same names and words at other times are those of another stack.
+    # The same names and words at other times fit the files, but are not those of these containers.
     for edit, is_own in ("", True), ("s/:[0-9][0-9]:/:61:/", False):
         result = shell(f'docker compose logs | sed "{edit}" | "$LOGTRIAGE"')
-        assert ("compose.yaml:" in result.stdout) == is_own, result
+        assert "compose.yaml:" in result.stdout and ("files and state" in result.stdout) == is_own, result
     shell("docker compose logs > saved")
     result = shell('(cat saved; sleep 11) | timeout 10 "$LOGTRIAGE" --json --no-project')
     assert json.loads(result.stdout)["verdict"] == "faulty", result
-    print("ok      a stranger's log stays alone, and a program gets one report at SIGTERM")
+    print("ok      another run's log gets no containers, and a program gets one report at SIGTERM")
 
 
 def check_view() -> None:
