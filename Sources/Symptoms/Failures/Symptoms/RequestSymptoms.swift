@@ -49,7 +49,10 @@ struct RequestSymptoms {
     // A scanner requests each path once.
     let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
-    add(.refusedRequests, refused, last.lastRefusal, in: activity)
+    let wanted = refused.filter { requests in
+      successes.isEmpty || !Self.isUnsolicited(requests[0], in: activity)
+    }
+    add(.refusedRequests, wanted, last.lastRefusal, in: activity)
     // The successes may be among the lines that a filter has skipped.
     guard !last.hasGaps else { return }
     let isFailing = symptoms.contains {
@@ -70,6 +73,14 @@ struct RequestSymptoms {
     let places = activity.routes.filter { route in !route.isProbe }.compactMap(\.lastSuccess)
     let earlier = places.filter { place in place.record < record }
     return earlier.map(Moment.init).sorted { left, right in left.record < right.record }
+  }
+
+  /// Whether it asks for a file that browsers, crawlers and scanners try on every site.
+  private static func isUnsolicited(_ request: Activity.Request, in activity: Activity) -> Bool {
+    guard let route = activity.routes(hash: request.kind).first?.text else { return false }
+    return ["GET /favicon.", "GET /robots.txt", "GET /."].contains { start in
+      route.hasPrefix(start)
+    }
   }
 
   /// Whether a probe has passed since it failed, or was refused while another one passes.

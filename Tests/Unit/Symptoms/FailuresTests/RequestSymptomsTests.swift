@@ -22,6 +22,12 @@ import Testing
     #expect(Self.kinds(lines) == (isScanner ? [] : [.refusedRequests]))
   }
 
+  @Test(arguments: [("/favicon.ico", false), ("/app.js", true)])
+  func aWorkingSiteNeedsNoIcon(path: String, isSymptom: Bool) {
+    let lines = ["GET /a 200"] + Array(repeating: "GET \(path) 404", count: 3)
+    #expect(Self.kinds(lines).isEmpty != isSymptom)
+  }
+
   private static func symptom(_ runs: (line: String, count: Int)...) -> Symptom? {
     let lines = runs.flatMap { Array(repeating: $0.line, count: $0.count) }
     return RequestSymptoms(SampleLog.activity(lines)).symptoms.first?.symptom
