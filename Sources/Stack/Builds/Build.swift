@@ -1,6 +1,8 @@
 import Basics
 
-/// A Dockerfile with its context, ignore file, arguments and target. Nothing of it is run.
+/// A Dockerfile with its context, ignore file, arguments and target.
+///
+/// Nothing of it is run.
 package final class Build {
   /// What `docker build` is told; paths are from the project's folder.
   package struct Options: Codable, Hashable, Sendable {

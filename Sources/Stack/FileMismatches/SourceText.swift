@@ -3,7 +3,9 @@ import ComposeFile
 import Findings
 import StackModel
 
-/// The lines of a project file. An edit keeps its line ends, and the bytes of all other lines.
+/// The lines of a project file.
+///
+/// An edit keeps its line ends, and the bytes of all other lines.
 struct SourceText {
   let path: String
   let bytes: [UInt8]
@@ -62,7 +64,9 @@ struct SourceText {
 
   // MARK: Edits
 
-  /// Replaces each occurrence of a word; nil if there is none. A removed word takes a blank along.
+  /// Replaces each occurrence of a word; nil if there is none.
+  ///
+  /// A removed word takes a blank along.
   func replacing(_ word: String, with new: String, in lines: ClosedRange<Int>) -> SourceText? {
     let found = Dictionary(grouping: occurrences(of: word, in: lines).prefix(32), by: \.line)
     guard !found.isEmpty else { return nil }

@@ -53,7 +53,9 @@ struct LogFit {
   private static let maxServices = 64
   private static let maxErrorLines = 40
 
-  /// Nil unless each input fits. The service of a lone Dockerfile has no name that could be trusted.
+  /// Nil unless each input fits.
+  ///
+  /// The service of a lone Dockerfile has no name that could be trusted.
   init?(_ inputs: [Input], _ project: ComposeProject, _ folder: ProjectFolder, trustsNames: Bool) {
     var files = InputFiles(isComplete: true) { path in folder.bytes(of: path, limit: 256 << 10) }
     if project.services.contains(where: { service in service.build != nil }) {

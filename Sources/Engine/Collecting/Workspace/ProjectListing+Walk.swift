@@ -12,7 +12,9 @@ extension ProjectListing {
     "data", "uploads", "media", "storage", "backup", "backups", "volumes", "secrets",
   ]
 
-  /// Lists a folder from its top down. It follows no link, and enters no hidden or generated folder.
+  /// Lists a folder from its top down.
+  ///
+  /// It follows no link, and enters no hidden or generated folder.
   init(walking root: String) {
     self.init()
     var waiting = unvisited[...]

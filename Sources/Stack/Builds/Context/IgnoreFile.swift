@@ -1,6 +1,8 @@
 import Basics
 
-/// The rules of a `.dockerignore`. Unlike git's, each begins at the top of the context.
+/// The rules of a `.dockerignore`.
+///
+/// Unlike git's, each begins at the top of the context.
 package struct IgnoreFile: Sendable {
   package struct Rule: Sendable {
     /// The pattern as a clean relative path.

@@ -1,6 +1,8 @@
 import Basics
 
-/// The instructions of a Dockerfile. Reading never fails; an unknown keyword is kept as it is.
+/// The instructions of a Dockerfile.
+///
+/// Reading never fails; an unknown keyword is kept as it is.
 package struct Dockerfile: Sendable {
   package private(set) var instructions: [Instruction] = []
   /// False if a `# syntax=` directive names another frontend than Docker's, or the file is too long.

@@ -29,7 +29,9 @@ struct CopyMismatches {
     return missing(source)
   }
 
-  /// The mismatch that the files prove without a log. A wildcard may match nothing.
+  /// The mismatch that the files prove without a log.
+  ///
+  /// A wildcard may match nothing.
   var proven: FileMismatch? {
     guard let copy = step.copy, copy.from == nil else { return nil }
     return comment

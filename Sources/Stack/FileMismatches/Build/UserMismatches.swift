@@ -3,7 +3,9 @@ import Builds
 import ComposeFile
 import Findings
 
-/// Compares what `USER` may do with what the process tries. No correction leaves it running as root.
+/// Compares what `USER` may do with what the process tries.
+///
+/// No correction leaves it running as root.
 struct UserMismatches {
   let process: FailingProcess
   let image: BuiltImage

@@ -3,7 +3,9 @@ package import ComposeFile
 import Findings
 package import StackModel
 
-/// The edits for a file that Compose refuses. Each is read again, and stands only if it ends a mistake.
+/// The edits for a file that Compose refuses.
+///
+/// Each is read again, and stands only if it ends a mistake.
 package struct RefusalEdits {
   private let project: ComposeProject
   private let readFile: ComposeProject.FileReader

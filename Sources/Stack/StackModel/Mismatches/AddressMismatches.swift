@@ -167,7 +167,9 @@ struct AddressMismatches {
     if stack.observation(of: server.name).listeners != nil {
       return stack.observation(of: client.name).isSettled ? .proven : .likely
     }
-    guard let known = stack.listeningPorts(of: server), !known.ports.contains(port) else { return .doubtful }
+    guard let known = stack.listeningPorts(of: server), !known.ports.contains(port) else {
+      return .doubtful
+    }
     if known.isComplete && known.isSure { return .likely }
     // A known server takes another port only from a setting that names it.
     let isAllRead = !server.mountsConfiguration || !stack.mountedFiles(of: server).isEmpty
