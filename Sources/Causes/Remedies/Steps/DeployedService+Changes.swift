@@ -44,13 +44,8 @@ extension DeployedService.Port {
     guard let taken = UInt16(published).map(Int.init), (1...256).contains(replicas) else {
       return nil
     }
-    let ranges = stack.services.flatMap { $0.written?.ports ?? [] }.compactMap(\.published)
-    // By custom, 80 becomes 8080 and 443 becomes 8443.
-    let start = taken < 1024 ? taken + 8000 : taken + 1
-    let first = stride(from: start, through: 65536 - replicas, by: 1).first { port in
-      !ranges.contains { $0.overlaps(port..<port + replicas) }
-    }
-    guard let first else { return nil }
+    let mappings = stack.services.flatMap { service in service.written?.ports ?? [] }
+    guard let first = mappings.freeHostPort(after: taken, count: replicas) else { return nil }
     let host = address.map { $0.contains(":") && !$0.hasPrefix("[") ? "[\($0)]:" : "\($0):" }
     let ports = replicas == 1 ? "\(first)" : "\(first)-\(first + replicas - 1)"
     return "\(host ?? "")\(ports):\(inner)"

@@ -84,13 +84,8 @@ package struct EngineRefusal {
       "the host port \(port) is taken" + (rival.map { rival in ", which " + rival } ?? ""),
       at: text.place(
         text.lines(of: mapping.origin), marking: "\(port):\(mapping.target.lowerBound)"))
-    let published = stack.services.flatMap(\.ports).compactMap(\.published)
-    let start = port < 1024 ? port + 8000 : port + 1
-    guard
-      let free = (start..<65536).first(where: { other in
-        !published.contains { range in range.contains(other) }
-      })
-    else { return mismatch }
+    let mappings = stack.services.flatMap(\.ports)
+    guard let free = mappings.freeHostPort(after: port) else { return mismatch }
     let inner = mapping.target.lowerBound
     let edited = text.replacing(
       "\(port):\(inner)", with: "\(free):\(inner)", in: text.lines(of: mapping.origin))
