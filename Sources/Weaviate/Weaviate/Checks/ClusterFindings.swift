@@ -58,10 +58,11 @@ extension Finding {
   private static let rows: [String?: [YAMLNode]] = Dictionary(
     grouping: BuiltInPatterns.table("weaviate-findings"), by: \.["id"]?.text)
 
-  /// The severity and the texts of an id in `weaviate-findings.yaml`.
+  /// The severity and the texts of an id in `weaviate-findings.yaml`; without a row, the id is the title.
   static func row(_ id: String) -> (severity: Severity, title: String, proves: String) {
     func text(_ key: String) -> String { rows[id]?.first?[key]?.text ?? "" }
-    return (Severity(rawValue: text("severity")) ?? .error, text("title"), text("proves"))
+    let title = rows[id]?.first?["title"]?.text ?? id
+    return (Severity(rawValue: text("severity")) ?? .error, title, text("proves"))
   }
 
   /// A finding of kind `log` that sums up those of several lines; its row has what is not given.
