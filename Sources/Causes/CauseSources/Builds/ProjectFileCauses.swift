@@ -14,11 +14,18 @@ struct ProjectFileCauses: CauseSource {
     incidents.filter { incident in !stack.clusterNodes.contains(incident.root) }.compactMap {
       incident in
       var candidate =
-        ofError(of: incident.root) ?? incident.services.sorted().firstResult(ofEarlyExit)
+        ofError(of: incident.root) ?? servicesAndStoppedPeers(of: incident).firstResult(ofEarlyExit)
         ?? ofListener(in: incident)
       candidate?.cause.incident = incident.root
       return candidate
     }
+  }
+
+  /// A server that has ended with status 0 counts as a finished job, and so belongs to no incident.
+  private func servicesAndStoppedPeers(of incident: IncidentSymptoms) -> [String] {
+    let refusal = stack.findings.finding(
+      "container/peer-not-running", about: .service(incident.root))
+    return incident.services.union(refusal?.values["service"] ?? []).sorted()
   }
 
   private func process(of service: String) -> FailingProcess {

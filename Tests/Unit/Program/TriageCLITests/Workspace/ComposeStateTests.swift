@@ -5,6 +5,22 @@ import Testing
 
 /// The states between a project's files and its containers are causes or risks.
 @Suite struct ComposeStateTests {
+  @Test(arguments: [("migrate && serve", true), ("sh -c 'migrate && serve'", false)])
+  func aServerThatEndsAfterItsFirstCommandLacksAShell(command: String, lacksShell: Bool) throws {
+    let project = try MadeProject(
+      "services:\n  api:\n    image: shop:1\n    command: \(command)\n  proxy:\n    image: nginx:1\n    depends_on: [api]"
+    )
+    let refusal =
+      #"[error] 8#8: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 172.20.0.1, server: , request: "GET / HTTP/1.1", upstream: "http://172.20.0.4:8000/""#
+    let request = #"172.20.0.1 - - "GET / HTTP/1.1" 502 15"#
+    try project.add("api", exit: 0, log: "migrations done")
+    try project.add(
+      "proxy", image: "nginx:1",
+      log: Array(repeating: refusal + "\n" + request, count: 4).joined(separator: "\n"))
+    let report = project.report()
+    #expect(report.contains("needs a shell") == lacksShell, "\(report)")
+  }
+
   private static func project(_ settings: String = "", more: String = "") throws -> MadeProject {
     try MadeProject("services:\n  api:\n    image: shop:1\n    \(settings)\n\(more)")
   }
