@@ -22,6 +22,8 @@ struct IncidentTracker {
     var ended: [String]
     /// How long it lasted; nil if its beginning is not known.
     var seconds: Double?
+    /// The work that its outages affected, as the report counts it.
+    var sizes: [String] = []
   }
 
   /// What is remembered of a service that has been in trouble.
@@ -94,7 +96,7 @@ struct IncidentTracker {
     let projects = Dictionary(grouping: open) { condition.services[$0]?.project ?? "" }
     for (project, names) in projects.sorted(by: { $0.key < $1.key }) {
       let ended = recovered(among: names, now)
-      if !ended.isEmpty { events.append(.recovery(close(ended, in: project))) }
+      if !ended.isEmpty { events.append(.recovery(close(ended, in: project, condition))) }
     }
     openings = openings.filter { announced[$0.key] != nil }
     return events
@@ -122,7 +124,15 @@ struct IncidentTracker {
     return ended == mending || ended.contains { hasRecovered($0, now - patience) } ? ended : []
   }
 
-  private mutating func close(_ names: [String], in project: String) -> Recovery {
+  private mutating func close(_ names: [String], in project: String, _ condition: StackCondition)
+    -> Recovery
+  {
+    let outages = names.compactMap { name -> StackCondition.PastOutage? in
+      guard let outage = condition.services[name]?.pastOutage, let since = openings[name]?.since
+      else { return nil }
+      // An outage that ended long before this trouble was noticed is another one.
+      return outage.end >= since - settleTime ? outage : nil
+    }
     let known = names.compactMap { openings[$0] }
     let end = names.compactMap { histories[$0]?.lastFailure ?? histories[$0]?.wellSince }.max()
     for name in names {
@@ -132,7 +142,8 @@ struct IncidentTracker {
     }
     return Recovery(
       project: project, services: names, ended: known.map(\.summary),
-      seconds: known.map(\.since).min().map { (end ?? $0) - $0 })
+      seconds: outages.map(\.seconds).max() ?? known.map(\.since).min().map { (end ?? $0) - $0 },
+      sizes: outages.map(\.summary))
   }
 
   private func update(_ history: inout History, _ service: StackCondition.Service, _ now: Double) {
@@ -172,7 +183,9 @@ struct IncidentTracker {
     guard let (trouble, since) = history.latest else { return nil }
     let failing = now - (history.failingSince ?? now)
     let isCalm = !trouble.isStop && now - history.lastChange >= settleTime
-    let hasSettled = failing >= (isCalm ? settleTime : patience)
+    // A fault is noticed some time after it began.
+    let lasted = history.failingSince == nil ? 0 : max(failing, trouble.loggedSeconds)
+    let hasSettled = isCalm ? lasted >= settleTime : failing >= patience
     guard let causes else {
       let isRecurring = !trouble.isStop && history.outbreaks.count >= Self.maxOutbreaks
       let isSteady = now - since >= steadyTime || failing >= 2 * settleTime

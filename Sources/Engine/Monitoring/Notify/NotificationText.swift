@@ -33,6 +33,7 @@ struct NotificationText {
     let word = status.state == .suspect && cause == nil ? "UNKNOWN" : "FAULTY"
     let reason = status.faultTitle.map { ": " + $0 } ?? " " + status.reason
     var lines = [headline(word, project, (incident?.replica ?? status.name) + reason)]
+    if incident?.outage != nil { lines += incident?.extent.prefix(1).map { "so far: \($0)" } ?? [] }
     if !affected.isEmpty { lines.append("also fails: \(affected.listed(max: 5))") }
     let decisive = report.decisive.first { $0.service == status.name }?.evidence
     lines += explanation(cause, line: decisive, places: report.placeLines(of: status.name), report)
@@ -40,7 +41,22 @@ struct NotificationText {
     lines.append("report: logtriage \(name ?? "")")
     return StackCondition.Trouble(
       cause: cause?.id ?? "", message: message(lines),
-      summary: summary(cause, or: status.name + reason))
+      summary: summary(
+        cause, or: incident?.outage == nil ? status.name + reason : "the outage of \(status.name)"),
+      loggedSeconds: incident?.outage?.failures.seconds ?? 0)
+  }
+
+  /// The latest outage of a service that is over.
+  func pastOutage(of name: String, _ report: TriageReport) -> StackCondition.PastOutage? {
+    guard
+      let incident = report.assessment.recovered.first(where: {
+        $0.root == name && $0.outage != nil
+      }),
+      let first = incident.since, let last = incident.until
+    else { return nil }
+    return StackCondition.PastOutage(
+      summary: message(Array(incident.extent.prefix(1))), seconds: last.seconds(since: first),
+      end: Double(last.nanoseconds) / 1e9)
   }
 
   /// A fault that no single service has.
@@ -76,6 +92,7 @@ struct NotificationText {
     let text = "\(Phrase.list(recovery.services, max: 5)) \(verb) well again\(rest)"
     var lines = [headline("RECOVERED", recovery.project, text)]
     lines += recovery.ended.distinct().prefix(5).map { "ended: \($0)" }
+    lines += recovery.sizes.prefix(5).map { "in all: \($0)" }
     if let seconds = recovery.seconds.flatMap({ Int(exactly: $0.rounded()) }), seconds >= 0 {
       let (size, unit) = seconds < 120 ? (1, "s") : seconds < 3 * 3600 ? (60, "min") : (3600, "h")
       lines.append("lasted: about \(seconds / size) \(unit)")

@@ -16,6 +16,16 @@ struct StackCondition {
     var summary = ""
     /// Whether the service was only stopped, which is a part of every deployment.
     var isStop = false
+    /// For how many seconds the logs show it, which may be longer than the watch has known it.
+    var loggedSeconds: Double = 0
+  }
+
+  /// An outage that is over, as the report tells it.
+  struct PastOutage {
+    var summary: String
+    var seconds: Double
+    /// Its end, in seconds since 1970.
+    var end: Double
   }
 
   struct Service {
@@ -30,6 +40,8 @@ struct StackCondition {
     var isChanging = false
     /// The incident that begins in this service.
     var trouble: Trouble?
+    /// The latest outage that began in it.
+    var pastOutage: PastOutage?
   }
 
   var services: [String: Service] = [:]
@@ -72,6 +84,7 @@ extension StackCondition {
       {
         service.trouble = text.trouble(of: status, in: service.project, report)
       }
+      service.pastOutage = text.pastOutage(of: status.name, report)
       services[status.name] = service
     }
     var stack = Service(isWell: !assessment.isBroken, isChanging: !changing.isEmpty)

@@ -50,6 +50,33 @@ import Testing
     #expect(messages([(3600, .fails("a")), (3600, .well)]) == ["a", "recovered"])
   }
 
+  /// The events of a fault that the watch sees for ten seconds, and of its end.
+  private func events(logged: Double, past: StackCondition.PastOutage? = nil) -> [IncidentTracker
+    .Event]
+  {
+    var tracker = IncidentTracker(settleTime: 30)
+    let failing = StackCondition.Service(trouble: .init(message: "down", loggedSeconds: logged))
+    let well = StackCondition.Service(isWell: true, pastOutage: past)
+    return (1000..<1100).flatMap { second in
+      tracker.take(
+        StackCondition(services: ["api": second < 1010 ? failing : well]), at: Double(second))
+    }
+  }
+
+  @Test(arguments: [(35.0, 2), (20.0, 0)])
+  func theSettleTimeCountsFromTheFirstFailureInTheLog(logged: Double, count: Int) {
+    #expect(events(logged: logged).count == count)
+  }
+
+  @Test(arguments: [(1008.0, true), (500.0, false)])
+  func theEndHasTheNumbersOfItsOwnOutageOnly(end: Double, isOwn: Bool) {
+    let past = StackCondition.PastOutage(summary: "39 failed", seconds: 68, end: end)
+    let expected = IncidentTracker.Recovery(
+      project: "", services: ["api"], ended: [""], seconds: isOwn ? 68 : 9,
+      sizes: isOwn ? ["39 failed"] : [])
+    #expect(events(logged: 35, past: past).last == .recovery(expected))
+  }
+
   @Test func aShortFaultIsNoMessage() {
     #expect(messages([(20, .fails("a")), (3600, .well)]).isEmpty)
   }
