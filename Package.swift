@@ -231,8 +231,8 @@ let package = Package(
         "Analysis", "Basics", "Builds", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
         "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Intake",
         "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
-        "ReportModel",
-        "Rules", "StackModel", "Weaviate", "WeaviateAdmin", "WeaviateTriage",
+        "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
+        "WeaviateTriage",
       ]),
     module(
       "Engine/Monitoring",

@@ -1,5 +1,5 @@
+package import Findings
 import Basics
-import Findings
 
 /// Folds the states of the services and the causes into the verdict of the stack.
 struct VerdictTable {
@@ -40,9 +40,7 @@ struct VerdictTable {
       return (.unknown, sentences.joined(separator: " "), isFaultSeen: false)
     }
     if !diagnosis.recovered.isEmpty {
-      return (
-        .recovered, "Nothing is broken now. \(diagnosis.recovered.summary)", isFaultSeen: false
-      )
+      return (.recovered, diagnosis.recovered.recoverySummary, isFaultSeen: false)
     }
     if has(.healthy, .completed) { return (.healthy, healthySummary, isFaultSeen: false) }
     return (.unknown, noEvidenceSummary, isFaultSeen: false)
@@ -143,6 +141,14 @@ extension Assessment {
     case chosenLines
   }
 
+  /// Replaces the incidents that are over; they never make a verdict good or bad.
+  package mutating func replaceRecovered(with incidents: [Incident]) {
+    recovered = incidents
+    guard [.healthy, .recovered].contains(verdict), !incidents.isEmpty else { return }
+    verdict = .recovered
+    summary = ([incidents.recoverySummary] + caveats).joined(separator: " ")
+  }
+
   /// Withdraws a good verdict, which a part of the evidence cannot earn.
   package mutating func limitVerdict(to basis: Basis) {
     switch (basis, verdict) {
@@ -163,6 +169,8 @@ extension Assessment {
 }
 
 extension [Incident] {
+  fileprivate var recoverySummary: String { "Nothing is broken now. " + summary }
+
   /// One sentence: the number of outages with their days, or else the latest faults.
   fileprivate var summary: String {
     let outages = compactMap(\.outage).filter(\.countsRequests)

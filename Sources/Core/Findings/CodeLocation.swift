@@ -1,5 +1,5 @@
 /// The place in a program's own code where the error of a service was raised.
-package struct CodeLocation: Equatable, Sendable {
+package struct CodeLocation: Equatable, Sendable, Codable {
   package var service: String
   /// The type and message of the error: `SyntaxError: expected ':'`.
   package var error: String

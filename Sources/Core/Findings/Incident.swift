@@ -1,7 +1,9 @@
+package import Basics
+
 /// One fault of a stack, present or past: its period, its root, and the services that follow.
 package struct Incident: Equatable, Sendable {
   /// What happens to the work; the raw values appear in the JSON report.
-  package enum Kind: String, Sendable {
+  package enum Kind: String, Sendable, Codable {
     /// Work fails, or clients give up waiting.
     case failed
     /// Work takes many times its usual duration.
@@ -62,6 +64,13 @@ package struct Incident: Equatable, Sendable {
   /// Its period and its size, where the work or a series of errors shows them.
   package var outage: Outage?
   package var cause: Cause = Cause("", "")
+  /// A sentence on the repair, change or restart with which it ended; nil if none is known.
+  package var ending: String?
+  /// What an earlier report saw of it, where that is more than the logs still show.
+  @Indirect package var record: IncidentRecord?
+
+  /// The root, the services that follow it, and those whose work shows the incident.
+  package var services: Set<String> { Set([root] + affected).union(outage?.services ?? []) }
 
   package init(
     root: String, affected: [String] = [], since: Timestamp? = nil, until: Timestamp? = nil

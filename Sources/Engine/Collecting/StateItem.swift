@@ -42,7 +42,8 @@ extension StateFolder {
   package static func items(_ environment: [String: String], repairs: [StateItem]) -> [StateItem] {
     guard let root = path(environment) else { return [] }
     let known =
-      (MemoryStore(environment)?.items ?? []) + EventHistory.items(in: root + "/events") + repairs
+      (MemoryStore(environment)?.items ?? []) + HistoryStore.items(in: root + "/history")
+      + EventHistory.formerItems(in: root + "/events") + repairs
       + damage(in: root + "/good/damage")
     let listed = Set(known.flatMap(\.paths))
     let rest = paths(in: root).flatMap { isFolder($0) ? paths(in: $0) : [$0] }

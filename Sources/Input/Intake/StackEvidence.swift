@@ -19,6 +19,10 @@ package struct StackEvidence {
   @Indirect package var writtenProject: ComposeProject?
   @Indirect package var workspace: Workspace?
   package var site: Site = Site()
+  /// The incidents that earlier reports have seen, the oldest first.
+  package var history: [IncidentRecord] = []
+  /// Whether the user has chosen those by their time, so that old ones are told in full too.
+  package var isHistorySelected: Bool = false
   /// What stands in for the project at a site without files.
   @Indirect package var described: DescribedProject?
   /// The build with whose failure an output ends.

@@ -144,6 +144,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var portHolders: [String: Holder] = [:]
   package var nameHolders: [String: Holder] = [:]
   package var difference: Difference?
+  /// The incidents that earlier reports on the running stack have seen.
+  package var history: [IncidentRecord]?
   /// Nil in a bundle of an earlier version.
   package var site: Site?
   /// For a project with builds: the names of its files, and those that are collected for the builds.

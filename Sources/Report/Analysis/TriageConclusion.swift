@@ -55,6 +55,7 @@ package struct TriageConclusion {
       OperatingCauses(stack: observed).openQuestion(in: causes.diagnosis) ?? advice.nextCheck
 
     var report = report(of: stack, assessed, causes, advice, observed)
+    PastIncidents(stack).complete(&report)
     report.novelty = novelty?.summary
     if let selection = evidence.selection { report.restrict(to: selection) }
     return outcome(report, of: stack, assessed, causes.diagnosis, advice)

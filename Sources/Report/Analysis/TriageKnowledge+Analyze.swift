@@ -1,3 +1,4 @@
+import Basics
 import Findings
 package import Intake
 import ReportModel
@@ -46,6 +47,13 @@ extension TriageKnowledge {
     }
     var outcome = TriageRun(intake, self, options, product: product).run(parts)
     outcome.noteInterruption(at: options.input.pace)
+    let logs = intake.files.filter { file in file.kind.isLog }
+    if logs.count == 1, logs[0].kind == .log, logs[0].container == nil,
+      outcome.composeSettings == nil, outcome.containers.isEmpty,
+      let name = logs[0].path.lastPathPart, name != "-", paths.map(\.lastPathPart).contains(name)
+    {
+      outcome.report.singleLogFile = name
+    }
     if options.isCancelled() { throw .cancelled }
     if let error = outcome.error { throw error }
     var reading = BundleReading(intake: intake, outcome: outcome)

@@ -19,6 +19,8 @@ package struct TriageRun {
   private let product: any ProductAnalyzer
   /// What was lost before this run, such as a part that cannot be read; one message each.
   package var earlierProblems: [String] = []
+  /// Whether all remembered incidents are told, for a caller that applies a period afterwards.
+  package var recallsOldIncidents: Bool = false
 
   package init(
     _ intake: EvidenceIntake, _ knowledge: TriageKnowledge,
@@ -83,6 +85,8 @@ package struct TriageRun {
     missing.markCutLogs(in: &pass, of: inspections)
     let novelty = options.baseline.map { LogNovelty(pass, against: $0) }
     evidence.selection = chosen?.selection(in: pass)
+    evidence.isHistorySelected = recallsOldIncidents
+    if let chosen { evidence.selectHistory(by: chosen) }
     if let until = evidence.selection?.until { evidence.dropWhatFollows(until) }
     evidence.notices += chosen?.notices ?? []
     var outcome = TriageConclusion(knowledge, explained: options.explained)
@@ -90,7 +94,9 @@ package struct TriageRun {
     (outcome.containers, outcome.checks) = (inspections, evidence.engine.checks.values)
     outcome.planned = evidence.workspace?.planned
     outcome.hasLocalFiles = evidence.workspace?.isOfSavedLog == true
-    outcome.error = chosen?.error(pass)
+    // A period without lines is no mistake if an incident is remembered from it.
+    outcome.error =
+      evidence.history.isEmpty ? chosen?.error(pass) : chosen?.missingService(among: pass.services)
     outcome.problems += earlierProblems
     outcome.report.notes += missing.notes.prefix(4)
     // A fault that was found keeps its exit status.

@@ -9,8 +9,9 @@ package struct ActivityTable: Equatable, Sendable {
     package var starts: [Timestamp] = []
     /// `150 requests, none failed`.
     package var summary: String = "no lines"
-    /// The same of its whole log, which is the period of a chart.
-    package var total: String = "no lines"
+    package var unit: WorkUnit = .request
+    /// Whether its first intervals are those of a container that is gone.
+    package var isPartlyRemembered: Bool = false
     /// Of all its work.
     package var durations: Durations = Durations()
     /// The line that it keeps repeating, or else the last one of a program that is not ready.

@@ -21,6 +21,11 @@ package struct ErrorList: Equatable, Sendable {
     package var sample: Evidence
     /// Its count, and its first and last record.
     package var extent: Burst
+    /// Its largest series in the present logs, and the parts of its count from logs that are gone.
+    package var bursts: [Burst] = []
+    package var remembered: [Burst] = []
+    /// The HTTP status of failed requests.
+    package var responseStatus: Int?
     /// Whether older lines of the log are lost, so that there may have been more.
     package var isPartial: Bool = false
     /// Whether compose or a build wrote it, whose lines `view` names and rates otherwise.

@@ -55,11 +55,10 @@ private final class ReportRedaction {
       update(&line.also, hide)
     }
     update(&report.code, redact)
-    update(&report.changes) { change in
-      hide(&change.name)
-      update(&change.lines) { hide(&$0.text) }
-    }
+    update(&report.changes, redact)
+    update(&report.olderIncidents, redact)
     hide(&report.folder)
+    hide(&report.singleLogFile)
     hide(&report.identity.host)
     for service in report.identity.images.keys.sorted() { hide(&report.identity.images[service]) }
     update(&report.unexplained) { line in
@@ -69,7 +68,6 @@ private final class ReportRedaction {
     update(&report.selection) { hide(&$0.words) }
     update(&report.activity.rows) { row in
       hide(&row.summary)
-      hide(&row.total)
       hide(&row.line)
     }
     update(&report.errors.entries, redact)
@@ -102,12 +100,38 @@ private final class ReportRedaction {
 
   private func redact(_ entry: inout ErrorList.Entry) {
     hide(&entry.sample)
-    hide(&entry.error.type)
-    hide(&entry.error.message)
-    hide(&entry.error.outer)
+    redact(&entry.error)
     hide(&entry.work)
-    entry.error.frame = nil
     update(&entry.code, redact)
+  }
+
+  private func redact(_ error: inout LoggedError) {
+    hide(&error.type)
+    hide(&error.message)
+    hide(&error.outer)
+    error.frame = nil
+  }
+
+  private func redact(_ change: inout RecentChange) {
+    hide(&change.name)
+    update(&change.lines) { hide(&$0.text) }
+  }
+
+  private func redact(_ record: inout IncidentRecord) {
+    hide(&record.explanation.headline)
+    update(&record.explanation.line, hide)
+    hide(&record.explanation.place)
+    update(&record.explanation.change, redact)
+    hide(&record.size)
+    hide(&record.route)
+    hide(&record.repair)
+    hide(&record.ending)
+    update(&record.errors) { group in
+      hide(&group.sample)
+      redact(&group.error)
+      hide(&group.work)
+      update(&group.code, redact)
+    }
   }
 
   private func redact(_ place: inout Place) {
@@ -228,6 +252,8 @@ private final class ReportRedaction {
   private func redact(_ incident: inout Incident) {
     hide(&incident.cause.text)
     hide(&incident.collections)
+    hide(&incident.ending)
+    update(&incident.record, redact)
     update(&incident.outage) { outage in
       hide(&outage.route)
       update(&outage.slowWork) { hide(&$0.route) }

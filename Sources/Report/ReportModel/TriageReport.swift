@@ -77,6 +77,8 @@ package struct TriageReport: Sendable {
   private let digest: @Sendable () -> String
   package var assessment: Assessment
   package var findings: [Finding]
+  /// The remembered incidents that are too old to be told in full, the oldest first.
+  package var olderIncidents: [Incident] = []
   /// The decisive log line of each broken service, the most important first.
   package var decisive: [DecisiveLine] = []
   /// Where the errors of those lines were raised, at most one for each service.
@@ -85,6 +87,8 @@ package struct TriageReport: Sendable {
   package var changes: [RecentChange] = []
   /// Whether the input was a running stack, so that no file has the quoted lines.
   package var isLive = false
+  /// The name of the file, if the user named one log whose lines name no service.
+  package var singleLogFile: String?
   /// The project folder, to which paths and commands are relative; nil if it is not known.
   package var folder: String?
   package var unexplained: [Unexplained]

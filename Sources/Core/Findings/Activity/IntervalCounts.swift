@@ -94,6 +94,17 @@ package struct IntervalCounts: Equatable, Sendable {
     bound()
   }
 
+  /// Adds the intervals of another count of the same service that precede all of these.
+  ///
+  /// - Returns: The sum of what was added.
+  package mutating func prepend(_ other: IntervalCounts) -> Counts {
+    var earlier = other.widened(to: length)
+    let firstIndex = widened(to: earlier.length).all.first?.index ?? .max
+    earlier.all.removeAll { interval in interval.index >= firstIndex }
+    if !earlier.all.isEmpty { merge(earlier) }
+    return earlier.sum()
+  }
+
   /// The counts in intervals of at least this length.
   package func widened(to seconds: Int64) -> IntervalCounts {
     var result = self

@@ -1,3 +1,4 @@
+import Findings
 import Analysis
 import ComposeFile
 import Docker
@@ -57,8 +58,18 @@ extension SupportBundle {
       memory = StackMemory(survey, workspace, rules: knowledge?.value.index)
       workspace.difference = memory?.difference
     }
-    return buildFiles + [
-      Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
-    ]
+    return buildFiles + [Self.member(workspace)]
+  }
+
+  static func member(_ workspace: Workspace) -> Member {
+    Member(name: Workspace.name, bytes: workspace.json, content: .kind(.workspace))
+  }
+
+  /// The remembered incidents of the collected services and period; nil without any.
+  var history: [IncidentRecord]? {
+    let start = since.flatMap(TimeBound.init)?.time(end: .systemTime)
+    let all = IncidentHistory(of: inspections, source.environment)?.records ?? []
+    let chosen = all.filter { record in record.overlaps(start, nil) }
+    return chosen.isEmpty ? nil : chosen
   }
 }

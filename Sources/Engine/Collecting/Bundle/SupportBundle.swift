@@ -127,7 +127,9 @@ package struct SupportBundle {
       parts.insert(Member(name: "ps.jsonl", bytes: list, content: .kind(.containerList)), at: 0)
     }
     workspace.site = evidence.site
+    workspace.history = history
     if isForViewing {
+      if workspace.history != nil { parts.append(Self.member(workspace)) }
       viewed = ViewedStack(
         chosen, inspections, evidence, engine, source, folder: folder(at: evidence.site))
     }

@@ -107,8 +107,10 @@ extension LiveEvidence {
   package func analysis(ofProject name: String, _ knowledge: TriageKnowledge) -> BundleReading? {
     guard var stack = try? RunningStack(named: [name], environment) else { return nil }
     stack.logLimit = 1 << 20
-    return try? knowledge.analyze(
+    var reading = try? knowledge.analyze(
       [.collected(stack.using(key: bearer, usesContainerKeys: usesContainerKeys).collect())],
       AnalysisOptions(), product: WeaviateAnalyzer())
+    reading?.keepIncidents(environment)
+    return reading
   }
 }

@@ -80,6 +80,7 @@ package final class RepairEngine {
       journal.records(of: site.folder).first { $0.entry.session == session && $0.canUndo }?
       .undoCommand
     if result.undoCommand != nil { result.isRolledBack = false }
+    if result.isRolledBack, end.outcome != .repaired { result.repairs = [] }
     return result
   }
 
@@ -88,7 +89,16 @@ package final class RepairEngine {
     while true {
       user.show(FixScript(diagnosis).plan(ofRemedy: index))
       let remedy = diagnosis.assessment.remedies[index]
+      let earlierAttempts = tried.count
       let (end, fresh) = try repair(remedy)
+      if [.repaired, .notShown, .nextFault, .partlyRepaired].contains(end.outcome),
+        tried.count > earlierAttempts, let attempt = tried.last, let root = remedy.incident
+      {
+        // The numbers of pseudonyms hold for one report only.
+        let title = Placeholder.masking(redacted(attempt.title)).text
+        result.repairs.append(
+          (root, title + (attempt.effect.isWorkaround ? " (a workaround)" : "")))
+      }
       if end.outcome == .repaired, let warning = overwrittenEdit {
         return RepairResult(.partlyRepaired, [warning])
       }

@@ -28,6 +28,8 @@ package struct RepairResult: Sendable {
   package var continuation: String?
   /// What was done to files and containers, each as a phrase.
   package var done: [String] = []
+  /// The attempts that were kept and after which their fault was gone, with the root of each.
+  package var repairs: [(root: String, title: String)] = []
   /// Whether edits were made, and files and containers no longer have any of them.
   package var isRolledBack: Bool = false
   /// Whether an attempt has ended a fault before the outcome came about.

@@ -22,6 +22,7 @@ package final class PipeWatch: Sendable {
   private let show: @Sendable (BundleReading) -> Void
   private let announce: @Sendable (String) -> Void
   private let shown = Mutex(ShownFaults())
+  private let headline = Mutex(HeadlineHold())
   /// Compose prints short logs first, so the start of a long input is kept too.
   private let unread = Mutex(LineWindow(kept: (first: 512 << 10, newest: 1 << 20)))
   private let thread = Mutex<Background<Void>?>(nil)
@@ -119,6 +120,9 @@ package final class PipeWatch: Sendable {
   ) {
     let assessment = reading.outcome.report.assessment
     let verdict = assessment.verdict.rawValue
+    let answer = HeadlineHold.Answer(assessment, hasProject: !reading.outcome.containers.isEmpty)
+    if isRestarting || !assessment.isBroken { headline.withLock { $0.show(nil) } }
+    guard headline.withLock({ $0.admits(answer, at: .now) }) else { return }
     if assessment.isBroken, isRestarting {
       guard gate.admits([verdict], at: .now) else { return }
       announce(
@@ -132,6 +136,7 @@ package final class PipeWatch: Sendable {
     } else if gate.admits(reading.outcome.gist + assessment.remedies.compactMap(\.danger), at: .now)
     {
       shown.withLock { $0.take(reading, at: .systemTime) }
+      headline.withLock { $0.show(answer) }
       show(reading)
     }
   }

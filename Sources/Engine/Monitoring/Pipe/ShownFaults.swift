@@ -66,6 +66,12 @@ struct ShownFaults {
   }
 
   private func note(on entry: Entry, beside assessment: Assessment) -> String? {
+    let recalled = assessment.recovered.compactMap(\.record).filter { record in
+      record.overlaps(entry.time, entry.time)
+    }
+    guard !recalled.contains(where: { record in entry.roots.contains(record.root) }) else {
+      return nil
+    }
     let told = assessment.recovered.filter {
       $0.outage?.overlaps(entry.time, nil, within: Self.maxDelay) == true
     }

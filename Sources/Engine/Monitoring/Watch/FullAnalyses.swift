@@ -25,6 +25,7 @@ struct FullAnalyses {
   private var due = ContinuousClock.now + Self.minPause
   private var pause = Self.minPause
   private var shown: Set<String> = []
+  private var lastRequest: ContinuousClock.Instant?
 
   private static let minPause = Duration.seconds(20)
   private static let maxPause = Duration.seconds(300)
@@ -36,6 +37,14 @@ struct FullAnalyses {
 
   /// Brings the next analyses forward, since their results may have changed.
   mutating func repeatSoon() { (due, pause) = (min(due, .now + Self.minPause), Self.minPause) }
+
+  /// Makes the next analyses due at once, but not twice within the shortest pause.
+  mutating func repeatNow() {
+    let earliest = lastRequest.map { $0 + Self.minPause } ?? .now
+    lastRequest = .now
+    due = min(due, earliest)
+    pause = Self.minPause
+  }
 
   /// Starts the analyses that are due; when they have ended, returns the notes not shown yet.
   mutating func poll(projects: @autoclosure () -> [String]) -> [String]? {

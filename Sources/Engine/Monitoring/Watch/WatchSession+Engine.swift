@@ -176,6 +176,7 @@ extension WatchSession {
       || before?.isStopRequested == true
     {
       notifier?.noteDeployment(in: event.project)
+      headline.show(nil)
       fullAnalyses?.repeatSoon()
     }
     let running = stack.inspections.filter { $0.service == event.service && $0.state.isUp }.map(

@@ -79,11 +79,19 @@ extension WatchSession {
 
   /// Reports a diagnosis if it differs from the last one, or has a new line to explain it.
   func notify(_ diagnosis: PresentDiagnosis) {
+    let answer = HeadlineHold.Answer(diagnosis.assessment)
+    guard options.showsObjects || headline.admits(answer, at: .now) else { return }
+    headline.show(answer)
     let isNew = diagnosis.fingerprint != shownFingerprint
     var next = WatchDiagnosis(
       diagnosis.assessment, failureSummaries: diagnosis.failureSummaries,
       isTakenDown: diagnosis.isTakenDown,
       time: now, since: shown?.since, &redactor)
+    // The error itself says more than the name of its class.
+    if diagnosis.assessment.causes.first?.isLastResort == true, var active = redactor {
+      next.summary = diagnosis.outcome.report.redacted(by: &active).headline
+      redactor = active
+    }
     if isNew { next.since = beginning(of: next, diagnosis) }
     let before = shown
     shown = next
@@ -109,7 +117,8 @@ extension WatchSession {
   private func beginning(of next: WatchDiagnosis, _ diagnosis: PresentDiagnosis) -> Timestamp {
     if let recovery = diagnosis.healthySince {
       // A later crash is no part of the episode that ended then.
-      return shown?.isFault == true && recovery < shown?.since ?? recovery ? now : recovery
+      let isEpisode = shown?.isFault == true || shown?.isTakenDown == true
+      return isEpisode && recovery < shown?.since ?? recovery ? now : recovery
     }
     // A refined diagnosis of the same fault keeps its start time.
     if let shown, let since = shown.since, shown.isFault, next.isFault {
@@ -175,9 +184,8 @@ extension WatchSession {
 
   /// The report of the last diagnosis, redacted.
   package var report: TriageReport? {
-    guard let report = present?.outcome.report, var active = redactor else {
-      return present?.outcome.report
-    }
+    guard let report = reportWithHistory else { return nil }
+    guard var active = redactor else { return report }
     defer { redactor = active }
     active.keep(report.meaningfulNames)
     return report.redacted(by: &active)

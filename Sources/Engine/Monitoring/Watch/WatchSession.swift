@@ -55,6 +55,9 @@ package final class WatchSession {
   package var present: PresentDiagnosis?
   var shown: WatchDiagnosis?
   var shownFingerprint = ""
+  var headline = HeadlineHold()
+  /// The roots of the last diagnosis that went into the history, and its time.
+  var kept: (roots: [String], at: ContinuousClock.Instant) = ([], .now)
   var shownTroubles: Set<String> = []
   var quotedLines = QuotedLines()
   /// The last diagnosis in which a service was failing, not only recovering.
@@ -207,14 +210,29 @@ package final class WatchSession {
     let diagnosis = PresentDiagnosis(outcome: outcome)
     reportRecoveries(diagnosis)
     present = diagnosis
+    keepIncidentsIfDue()
     notify(diagnosis.outcome.report.findings)
     notifier?.take(diagnosis.outcome.report, containers: stack.inspections, redactor)
     if stack.isBetweenRuns(at: now) { markStale() } else { notify(diagnosis) }
   }
 
+  /// The present diagnosis with the incidents of the history, which only reports tell.
+  var reportWithHistory: TriageReport? {
+    guard let present else { return nil }
+    var evidence = evidence
+    evidence.history = incidentHistory?.records ?? []
+    guard !evidence.history.isEmpty else { return present.outcome.report }
+    var pass = logs.pass
+    let cuts = markCutLogs(in: &pass)
+    var report = conclusion.outcome(of: evidence, pass, product: product).report
+    report.notes += cuts
+    return report
+  }
+
   private func finish() {
     if let inspection = inspecting.take() { take(inspection) }
     conclude()
+    keepIncidents()
     display.close()
     notifications?.finish()
     notifier?.finish()

@@ -52,6 +52,8 @@ package struct EvidenceReader {
       }
     }
     evidence.workspace = workspace
+    evidence.history = (evidence.workspace?.history ?? []).suffix(IncidentRecord.maxCount).filter(
+      \.isPlausible)
     evidence.inputs += intake.files(.workspace).map { used($0, $0.entry.size) }
     let labels = ProjectLabels(engine.inspections.values, planned: evidence.workspace?.planned)
     evidence.writtenProject = writtenProject(labels, &evidence.inputs, &evidence.notices)

@@ -5,6 +5,16 @@ extension StackEvidence {
   /// The seconds by which the end of a period may precede the present, and still mean the present.
   private static let slack = 5.0
 
+  /// Drops the remembered incidents that a filter leaves out; `--grep` asks about lines alone.
+  package mutating func selectHistory(by chosen: ChosenLogs) {
+    isHistorySelected = chosen.selection.hasTimes
+    history = history.filter { record in
+      chosen.selection.words.isEmpty && chosen.isWanted(record.root)
+        && chosen.since ?? record.last <= record.last
+        && record.first <= chosen.until ?? record.first
+    }
+  }
+
   /// Drops what describes the stack after a time, so that a report on a period has nothing from later.
   ///
   /// Checks and the state of the containers are of the present. They stay, with the files, only if

@@ -29,7 +29,7 @@ extension OptionSyntax {
     summary: "accept a known finding or cause, in all services or in one", isRepeatable: true)
 
   static let noRemember: OptionSyntax = OptionSyntax(
-    name: "--no-remember", summary: "neither keep nor use the last good state")
+    name: "--no-remember", summary: "neither keep nor use good states and earlier incidents")
 
   static let confirmation: OptionSyntax = OptionSyntax(
     name: "--yes", summary: "do it (default: only say what would be done)")

@@ -171,6 +171,8 @@ struct AnalyzeCommand: Command {
     analysis.selection?.now = Timestamp(rfc3339: Clock.now(terminal.environment))
     var reading = try knowledge.analyze([.collected(collected)], analysis, terminal: terminal)
     reading.learnOtherSecrets = { history?.learn(into: &$0) }
+    // A part of the logs may hide the end of a fault.
+    if analysis.selection == nil { reading.keepIncidents(terminal.environment) }
     // A request that a node left unanswered is evidence, which the report states itself.
     reading.outcome.notices += collected.problems.filter {
       !$0.hasPrefix("api/") || $0.contains("/not-asked")

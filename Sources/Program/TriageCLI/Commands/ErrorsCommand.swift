@@ -32,6 +32,7 @@ enum ErrorsCommand: Command {
       }
       var counts = ChosenErrors(list.entries)
       let chosen = try source.read(intake) { counts.add($0) }
+      if !words.has("--where"), !words.has("--grep") { counts.addRemembered(within: chosen) }
       list.entries = counts.entries(newSince: chosen.since)
     }
     if words["--format"] == "json" { return source.outcome(JSONRenderer().render(list)) }
@@ -68,6 +69,19 @@ private struct ChosenErrors {
     for key in names.map({ Key(service: record.service, name: $0) }) where known.contains(key) {
       extents[key, default: Burst(first: place, last: place, count: 0)].count += 1
       extents[key]?.last = place
+    }
+  }
+
+  /// Adds the errors of deleted logs, which can only be chosen by service and time.
+  mutating func addRemembered(within chosen: ChosenLogs) {
+    for (key, entry) in all where chosen.isWanted(entry.service) {
+      for var burst in entry.remembered {
+        guard let first = burst.first.time, let last = burst.last.time,
+          chosen.since ?? first <= first, last <= chosen.until ?? last
+        else { continue }
+        if let later = extents[key] { burst.add(later) }
+        extents[key] = burst
+      }
     }
   }
 

@@ -113,7 +113,9 @@ struct RecordSource {
 
   /// The errors that a report on the whole input lists, redacted.
   mutating func errors(in intake: EvidenceIntake) throws -> ErrorList {
-    let outcome = TriageRun(intake, knowledge.value, product: WeaviateAnalyzer()).run()
+    var run = TriageRun(intake, knowledge.value, product: WeaviateAnalyzer())
+    run.recallsOldIncidents = selection.hasTimes
+    let outcome = run.run()
     problems += outcome.problems
     guard !outcome.logs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)

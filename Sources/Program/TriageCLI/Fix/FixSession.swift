@@ -1,3 +1,4 @@
+import Collecting
 import Diagnosis
 import Findings
 import Fixing
@@ -19,10 +20,15 @@ final class FixSession: RepairUser {
 
   func apply(_ diagnosis: FixDiagnosis, timeout: Double?) throws(FixFailure) -> RepairResult {
     let site = try LocalRepairSite(diagnosis, source, commandContext, user: self, timeout: timeout)
-    return RepairEngine(
+    let history = IncidentHistory(of: diagnosis.containers, commandContext.environment)
+    let openRoots = history?.records.filter { record in record.ending == nil }.map(\.root) ?? []
+    let result = RepairEngine(
       diagnosis, site: site, user: self, journal: FixJournal(commandContext.environment),
       timeout: timeout, command: source.commandLine
     ).run()
+    // A repair does not depend on its entry in the history.
+    _ = history?.note(repairs: result.repairs.filter { repair in openRoots.contains(repair.root) })
+    return result
   }
 
   func agrees(to remedy: Remedy, in project: String) throws(FixFailure) -> Bool {

@@ -86,6 +86,7 @@ struct ToolTarget {
         live.map { [EvidenceSource.collected($0)] }
         ?? SavedLogProject.sources([operand], terminal.environment, in: operand.folderPrefix)
       var bundle = try knowledge.analyze(sources, terminal: terminal)
+      if live != nil { bundle.keepIncidents(terminal.environment) }
       if live != nil, isInsideFolders {
         bundle.reviewRemedies(terminal.environment, isStrict: false)
       }

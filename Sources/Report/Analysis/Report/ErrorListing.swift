@@ -23,7 +23,7 @@ struct ErrorListing {
     for service in timelines {
       let groups = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
       let logged = Self.joiningHeaders(groups, service.activity)
-      list.entries += logged + failedWork(of: service, besides: Set(logged.flatMap(\.work)))
+      list.entries += logged + failedWork(of: service, besides: logged)
       list.omitted += service.activity.errors.omitted
       list.records += service.activity.recordsRead
     }
@@ -70,6 +70,8 @@ struct ErrorListing {
     var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
     (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
     entry.isNew = Self.isAfterLastStart(group.first, of: service)
+    let ofReplicas = service.replicas.values.flatMap(\.errors.all).filter { $0.key == group.key }
+    entry.bursts = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.bursts.kept)
     entry.isPartial = service.activity.lines.isCut
     entry.isOfCompose = service.name == ServiceTimeline.composeName
     entry.code = code.location(of: group.error, in: service.name)
@@ -159,10 +161,16 @@ struct ErrorListing {
     return first.record > starts.compactMap { $0 }.max() ?? .max
   }
 
-  private func failedWork(of service: ServiceTimeline, besides explained: Set<String>) -> [ErrorList
-    .Entry]
+  /// The failures of each route, unless logged errors account for most of them.
+  private func failedWork(of service: ServiceTimeline, besides logged: [ErrorList.Entry])
+    -> [ErrorList.Entry]
   {
-    service.activity.routes.filter { !explained.contains($0.text) }.flatMap { route in
+    let pairs = logged.flatMap { entry in entry.work.map { route in (route, entry.extent.count) } }
+    let errors = Dictionary(pairs, uniquingKeysWith: +)
+    let unexplained = service.activity.routes.filter { route in
+      2 * errors[route.text, default: 0] <= route.failures.count
+    }
+    return unexplained.flatMap { route in
       route.responses.filter { $0.outcome == .failed }.map { responses in
         let isJob = !route.text.isEmpty && !route.text.contains("/")
         let message = ErrorList.Entry.message(
@@ -176,6 +184,8 @@ struct ErrorListing {
         var entry = ErrorList.Entry(
           service.name, LoggedError(message: message), sample: responses.sample, extent: extent)
         entry.work = [route.text]
+        entry.responseStatus = isJob ? nil : responses.status
+        entry.bursts = [extent]
         entry.isPartial = service.activity.lines.isCut
         entry.isNew = Self.isAfterLastStart(
           route.failures.kept.first?.first ?? extent.first, of: service)

@@ -37,7 +37,7 @@ struct RecentActivity {
     let begin = services.compactMap(\.log.start).min()
     let rows = services.map { service in
       var row = row(of: service, since: since)
-      row.total = self.row(of: service, since: nil).summary
+      row.unit = service.activity.unit
       for timing in service.activity.routes.compactMap(\.timing) {
         row.durations.merge(timing.durations)
       }

@@ -1,6 +1,6 @@
+package import Intake
+package import Findings
 import Basics
-import Findings
-import Intake
 import LogStream
 import Redaction
 import ReportModel
@@ -33,6 +33,16 @@ package struct SurroundingLines {
       }
     }
     report.changeQuotes { quote in quote.around = Self.location(of: quote).flatMap { found[$0] } }
+  }
+
+  /// The lines around one quote; nil if its log cannot be read again.
+  package static func around(_ quote: Evidence, in intake: EvidenceIntake, count: Int)
+    -> LinesAround?
+  {
+    guard let line = quote.line,
+      let file = intake.files.first(where: { $0.path == quote.source && $0.kind.isLog })
+    else { return nil }
+    return SurroundingLines(files: [file], count: count).lines(of: file, around: [line])[line]
   }
 
   private struct Location: Hashable {

@@ -65,6 +65,19 @@ struct Fault {
   var check: NextCheck?
   var remedy: Remedy?
 
+  /// The root of its incident.
+  var root: String? { cause?.incident ?? services.first }
+
+  /// The change that a ticket shows before the fix; it folds the others.
+  var blamedChanges: [RecentChange] { changes.prefix(1).filter { $0.isCleared != true } }
+
+  /// The first line of a file that it shows, behind its location.
+  var placeLine: String? {
+    guard let excerpt = excerpts.first else { return nil }
+    let line = excerpt.lines.first { $0.marked != nil } ?? excerpt.lines.first
+    return "\(excerpt.location): \(line?.text.drop { $0 == " " } ?? "")"
+  }
+
   /// One sentence on the coincidences; nil without any.
   var coincidenceNote: String? {
     guard let first = coincidences.first else { return nil }

@@ -1,3 +1,4 @@
+import ReportModel
 import Diagnosis
 import Findings
 
@@ -15,14 +16,25 @@ struct Story {
     var headline: String
     /// The services whose logs begin after it and might explain it; a story names each once.
     var missingLogs: [String] = []
+    /// The block of the answer that tells a present incident.
+    var fault: Fault?
+    /// The error group of its line.
+    var group: ErrorList.Entry?
 
     var first: Timestamp? { incident.since }
     var last: Timestamp? { incident.until }
     var outage: Outage? { incident.outage }
     var id: String? { kind == .past ? incident.cause.id : nil }
 
-    /// Its size, and what limits the knowledge of its cause.
-    var facts: [String] {
+    /// How much work it affected.
+    var size: [String] {
+      guard outage == nil, let record = incident.record else { return incident.extent }
+      guard !record.isEndKnown, let count = record.size.first else { return record.size }
+      return [count + ", until it was last seen"] + record.size.dropFirst()
+    }
+
+    /// The slow routes, and what limits the knowledge of its cause.
+    var details: [String] {
       guard let outage else { return [] }
       let names = Phrase.list(missingLogs, max: 3)
       let gap =
@@ -33,19 +45,57 @@ struct Story {
       let routes = outage.slowWork.prefix(Story.maxRoutes).map { work in
         (work.service == outage.front ? "" : work.service + ": ") + work.comparison("took")
       }
-      return incident.extent + routes + cut + untried
+      return routes + cut + untried
         + (missingLogs.isEmpty ? [] : [gap + " only after this outage"])
     }
 
     /// The line that shows the cause; an interruption has none.
-    var line: DecisiveLine? { kind == .interruption ? nil : outage?.line }
+    var line: DecisiveLine? {
+      guard kind != .interruption else { return nil }
+      let quoted = fault?.quotes.first?.evidence ?? incident.record?.explanation.line
+      return quoted.map { DecisiveLine(service: group?.service ?? incident.root, evidence: $0) }
+        ?? outage?.line
+    }
+
+    /// The deciding words of its line; of a long line, only the exception.
+    func lineText(width: Int) -> String? {
+      guard let text = line?.evidence.text else { return nil }
+      if let error = group?.error, error.type != nil, text.count > width {
+        return DecidingWords.of(error, width: width)
+      }
+      return DecidingWords.of(text, keywords: [], width: width)
+    }
+
+    /// Failed work is graver than work that waits; then the size decides.
+    var gravity: (rank: Int, size: Int) {
+      let size = outage?.failures.count ?? incident.record?.failures ?? 0
+      guard kind != .interruption else { return (-1, size) }
+      guard kind == .present || outage?.countsRequests == true || incident.record != nil else {
+        return (0, size)
+      }
+      return switch incident.kind {
+      case .slow: (1, size)
+      case .stalled: (2, size)
+      case .failed, .down: (3, size)
+      }
+    }
   }
 
   let events: [Event]
+  /// The events without the interruptions; links and anchors have their positions.
+  let incidents: [Event]
+
+  /// The events that a chart shades.
+  var periods: [Event] { events.filter { $0.kind != .present || $0.outage != nil } }
+
+  /// A bundle may have thousands of failing services.
+  private static let maxPresent = 12
 
   private static let maxRoutes = 3
 
-  init(_ assessment: Assessment) {
+  init(_ report: TriageReport, faults: [Fault]? = nil) {
+    let assessment = report.assessment
+    let faults = faults ?? Answer(report).faults
     let past = assessment.recovered.map { incident in
       let (root, cause) = (incident.root, incident.cause)
       let isRootKnown = incident.outage == nil ? !root.isEmpty : incident.basis != .unknown
@@ -59,11 +109,17 @@ struct Story {
         kind: .interruption, incident: incident,
         headline: "An interruption while \(started) started")
     }
-    let present = assessment.incidents.filter { $0.outage != nil }.map { incident in
-      Event(kind: .present, incident: incident, headline: "\(incident.root): the present fault")
+    let present = assessment.incidents.prefix(Self.maxPresent).compactMap { incident -> Event? in
+      let fault = faults.first { fault in fault.root == incident.root }
+      guard fault != nil || incident.outage != nil else { return nil }
+      let headline = fault?.headline ?? "\(incident.root): the present fault"
+      return Event(
+        kind: .present, incident: incident, headline: headline, fault: fault,
+        group: fault?.quotes.first?.group)
     }
-    var events = (past.reversed() + interruptions + present)
-      .sorted { $0.first?.nanoseconds ?? .min < $1.first?.nanoseconds ?? .min }
+    var events = (past.reversed() + interruptions + present).sorted {
+      Self.order(of: $0) < Self.order(of: $1)
+    }
     let days = Set((events.compactMap(\.first) + events.compactMap(\.last)).map(Phrase.day))
     // The summary of a recovered stack has the day of its outages.
     let showsDays =
@@ -71,7 +127,11 @@ struct Story {
       || assessment.verdict == .recovered && !past.contains { $0.outage?.countsRequests == true }
     for index in events.indices {
       events[index].period = Self.period(of: events[index], showsDays: showsDays)
-      guard events[index].kind == .past, let outage = events[index].outage else { continue }
+      guard events[index].kind == .past else { continue }
+      events[index].group = (events[index].line?.evidence).flatMap(report.errors.entries.stating)
+      guard let outage = events[index].outage, events[index].incident.record == nil else {
+        continue
+      }
       let hasOwnLine =
         outage.line?.service == events[index].incident.root
         && outage.line?.failureClass?.isAboutPeer != true
@@ -79,12 +139,21 @@ struct Story {
       events[index].missingLogs = hasOwnLine ? [] : outage.unlogged.filter { !named.contains($0) }
     }
     self.events = events
+    incidents = events.filter { event in event.kind != .interruption }
+  }
+
+  /// A present fault without a period comes last.
+  private static func order(of event: Event) -> Int64 {
+    event.kind == .present && event.outage == nil ? .max : event.first?.nanoseconds ?? .min
   }
 
   private static func period(of event: Event, showsDays: Bool) -> String {
     guard let period = Phrase.period(event.first, event.last, showsDay: showsDays) else {
       guard let failures = event.outage?.failures else { return "" }
       return "lines \(failures.first.line) to \(failures.last.line)"
+    }
+    if let record = event.incident.record, !(record.isStartKnown && record.isEndKnown) {
+      return "seen " + period
     }
     return event.kind == .present ? "since " + period : period
   }

@@ -9,21 +9,13 @@ struct UnnamedLog {
   /// Nil if all services have real names.
   private let name: String?
 
-  /// The words by which people name a file after what it is, and not after its service.
-  private static let wordsOfFiles: Set<Substring> = [
-    "docker", "container", "log", "logs", "out", "output", "saved", "error", "errors", "debug",
-    "crash", "full",
-    "latest", "tmp", "temp", "dump",
-  ]
+  private let subject: String
 
   init(in report: TriageReport) {
     let services = report.assessment.services.map(\.name)
-    let files = report.inputs.filter(\.used).map(\.path)
-    name = services.first { service in
-      let words = service.lowercased().split { character in !character.isLetter }
-      let isNamedAfterFile = services.count == 1 && files.count == 1 && files[0].contains(service)
-      return service == "stdin" || (isNamedAfterFile && !Self.wordsOfFiles.isDisjoint(with: words))
-    }
+    let file = services.count == 1 ? report.singleLogFile : nil
+    name = services.first { service in service == "stdin" || file?.contains(service) == true }
+    subject = "the container" + (file.map { " of " + $0 } ?? "")
   }
 
   /// Replaces only the first such word, since a quoted line may follow it.
@@ -32,7 +24,7 @@ struct UnnamedLog {
     guard let name else { return sentence }
     let forms = ["", ":", "."].map { mark in name + mark }
     guard let index = words.firstIndex(where: forms.contains) else { return sentence }
-    words[index] = "the container" + String(words[index].dropFirst(name.count))
+    words[index] = subject + String(words[index].dropFirst(name.count))
     return words.joined(separator: " ")
   }
 

@@ -11,7 +11,9 @@ enum ViewOptions {
   /// The options for the present fault, the largest past one, or the errors; nil without any.
   static func of(_ report: TriageReport, quoting quote: Fault.Quote?) -> [String]? {
     let assessment = report.assessment
-    let largest = assessment.recovered.max {
+    // The lines of an incident that only the history shows are gone.
+    let logged = assessment.recovered.filter { $0.record == nil || $0.outage != nil }
+    let largest = logged.max {
       $0.outage?.failures.count ?? 0 < $1.outage?.failures.count ?? 0
     }
     let (incident, past) = (assessment.incidents.first, assessment.isBroken ? nil : largest)
@@ -34,7 +36,9 @@ enum ViewOptions {
     if !hasOutage, let line, line.line != nil, let words = plainWords(of: line.text) {
       return ["--grep", words, "--context", "5"]
     }
-    let hasErrors = report.errors.entries.contains { !$0.isWarning && $0.status != .startup }
+    let hasErrors = report.errors.entries.contains {
+      !$0.isWarning && $0.status != .startup && $0.remembered.isEmpty
+    }
     return assessment.isBroken || past != nil || hasErrors ? ["--errors"] : nil
   }
 

@@ -19,9 +19,8 @@ struct HTMLActivity {
       return "<i>\(chart.label(time))</i>"
     }
     let legend =
-      "Grey bars are requests and jobs, or else lines; red ones are failures. Below them is the mean "
-      + "duration, and when each slow route was slow. Each row has its own scale. Outages are shaded, and a dashed line is a start. "
-      + "Times are in UTC, and the numbers cover the whole chart."
+      "Grey: work, or else lines. Red: failures. Brown: other errors, and durations. Shaded: an incident. "
+      + "Dashed: a start. Times are in UTC, and each row has its own scale."
       + (folded.map { " Not shown: \($0)." } ?? "")
     return chart.lanes.map { traffic(of: $0) + durations(of: $0) + slowRoutes(of: $0) }.joined()
       + "<div class=\"lane\"><div>\(ticks.joined())</div></div>\n"
@@ -29,19 +28,20 @@ struct HTMLActivity {
   }
 
   private func traffic(of lane: ActivityChart.Lane) -> String {
-    let (all, failures) = (lane.traffic.map(Double.init), lane.columns.map { Double($0.failures) })
-    let highest = (all + failures).max() ?? 0
+    let (all, failures) = (lane.traffic.map(Double.init), lane.failures.map(Double.init))
+    let errors = lane.otherErrors.map(Double.init)
+    let highest = (all + failures + errors).max() ?? 0
     var shapes =
       Self.bars(all, upTo: highest, "traffic") + Self.bars(failures, upTo: highest, "error")
+      + Self.bars(errors, upTo: highest, "warning")
     for x in lane.starts.sorted().map({ $0 * 10 + 5 }) {
       shapes += "<line class=\"start\" x1=\"\(x)\" x2=\"\(x)\" y1=\"0\" y2=\"\(Self.height)\"/>"
     }
     let (row, total) = (lane.row, lane.row.intervals.sum())
     let label =
       "\(row.service): \(Phrase.count(total.failed, "failed request")) and \(Phrase.count(total.errors, "error")) in all"
-    let line = row.line.map { ": " + Wrapping.cut($0, width: 120) } ?? ""
     return strip(
-      "lane", Wrapping.cut(row.service, width: 60), shapes, label, beside: row.total + line)
+      "lane", Wrapping.cut(row.service, width: 60), shapes, label, beside: lane.caption)
   }
 
   private func durations(of lane: ActivityChart.Lane) -> String {

@@ -11,18 +11,11 @@ package struct HTMLRenderer: Sendable {
 
   /// The periods whose lines the page shows, in the order of the chart's links; they have no lines yet.
   package static func outages(of report: TriageReport) -> [OutageLines] {
-    let events = Story(report.assessment).events.filter { $0.kind != .interruption }
-    let told = events.map {
+    Story(report).incidents.map {
       OutageLines(
         title: "\($0.period)  \($0.headline)", first: $0.first,
         last: $0.kind == .past ? $0.last ?? $0.first : nil)
     }
-    // A crash or a split cluster need not fail any request.
-    let incidents = report.assessment.incidents
-    guard !incidents.isEmpty, !events.contains(where: { $0.kind == .present }) else { return told }
-    let since = incidents.compactMap(\.since).min()
-    let title = "The present fault" + (since.map { ", since \(Phrase.clock($0)) UTC" } ?? "")
-    return told + [OutageLines(title: title, first: since, last: nil)]
   }
 
   /// Returns the whole page; without `lines`, each outage only says where its lines are.

@@ -21,7 +21,19 @@ enum JSONOutages {
       "explanation": .string(past.cause.text), "evidence": .strings(past.cause.evidence),
       "kind": .string(past.kind.rawValue), "root": past.root.isEmpty ? .null : .string(past.root),
       "failedRequests": .optional(integer: past.outage?.failedRequests),
-      "outage": details(of: past),
+      "outage": details(of: past), "ending": .optional(past.ending),
+      "remembered": past.record.map(remembered) ?? .null,
+    ])
+  }
+
+  private static func remembered(_ record: IncidentRecord) -> JSONOutput {
+    let explanation = record.explanation
+    return .members([
+      "line": .optional(explanation.line?.text), "place": .optional(explanation.place),
+      "change": .optional(explanation.change?.place),
+      "changedLines": .strings(explanation.change?.rows.map(\.text) ?? []),
+      "failures": .integer(record.failures),
+      "isPeriodExact": .bool(record.isStartKnown && record.isEndKnown),
     ])
   }
 

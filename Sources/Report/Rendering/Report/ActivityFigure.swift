@@ -38,8 +38,18 @@ struct ActivityFigure: Figure {
     guard let chart = ActivityChart(rows, width: width), isWhole || !events.isEmpty else {
       return nil
     }
-    let isUneven = chart.highest > 0 || chart.lanes.contains { !$0.slowColumns.isEmpty }
+    let isUneven =
+      chart.highest > 0
+      || chart.lanes.contains { !$0.slowColumns.isEmpty || $0.otherErrors.max() != 0 }
     return isUneven || events.contains { $0.outage != nil } ? chart : nil
+  }
+
+  /// What does not fit beside a chart; beside an incident, a repeated line would only distract.
+  private var remarks: [String] {
+    rows.filter { row in row.hasRemark && (row.line == nil || events.isEmpty) }.map { row in
+      let line = row.line.map { ": " + Wrapping.cut($0, width: 120) } ?? ""
+      return "\(row.service) lately: \(row.summary)\(line)"
+    }
   }
 
   // MARK: Text
@@ -63,12 +73,15 @@ struct ActivityFigure: Figure {
       let name = String(
         Wrapping.cut(String(SanitizedText.line(row.service).reversed()), width: names).reversed())
       let cells = chart.map { Self.cells(of: $0.lanes[index], highest: $0.highest) } ?? []
-      let summary = Wrapping.lines(chart == nil ? row.summary : row.total, width: width - indent)
+      let summary =
+        chart.map { [Wrapping.cut($0.lanes[index].caption, width: width - indent)] }
+        ?? Wrapping.lines(row.summary, width: width - indent)
       let start = name + blanks(names + 2 - DisplayWidth.of(name))
       lines.append(
         "\(start)\(Inline(cells, separator: ""))\(blanks(chartWidth - cells.count))\(summary.first ?? "")"
       )
       lines += summary.dropFirst().map { Inline(blanks(indent) + $0) }
+      guard chart == nil else { continue }
       let quoted = row.line.map {
         Wrapping.lines(
           DecidingWords.of($0, keywords: [], width: 2 * (width - names - 10)),
@@ -82,23 +95,26 @@ struct ActivityFigure: Figure {
     if let chart {
       let marks = [
         chart.highest > 0 ? "bars: failures" : nil,
+        chart.lanes.contains { $0.otherErrors.max() != 0 } ? "! errors" : nil,
         chart.lanes.contains { !$0.slowColumns.isEmpty } ? "~ slow" : nil,
         chart.lanes.contains { !$0.starts.isEmpty } ? "^ start" : nil, "· work or lines",
       ]
       let legend = blanks(names + 2) + marks.compactMap { $0 }.joined(separator: "   ")
       lines.append(Inline(Wrapping.cut(legend, width: width), .faint))
+      lines += remarks.flatMap { Wrapping.lines($0, width: width) }.map { Inline($0) }
     }
     return lines
   }
 
   private static func cells(of lane: ActivityChart.Lane, highest: Int) -> [Inline] {
     let (slow, traffic) = (lane.slowColumns, lane.traffic)
-    return lane.columns.enumerated().map { index, counts in
-      if counts.failures > 0 {
-        return Inline(String(WatchTable.bar(counts.failures, of: highest)), .bad)
+    return lane.failures.enumerated().map { index, failures in
+      if failures > 0 {
+        return Inline(String(WatchTable.bar(failures, of: highest)), .bad)
       }
       if lane.starts.contains(index) { return Inline("^", .note) }
       if slow.contains(index) { return Inline("~", .caution) }
+      if lane.columns[index].errors > 0 { return Inline("!", .caution) }
       return traffic[index] > 0 ? Inline("·", .faint) : Inline(" ")
     }
   }
@@ -106,6 +122,7 @@ struct ActivityFigure: Figure {
   var drawing: String? {
     ActivityChart(rows, width: Self.drawnColumns).map { chart in
       HTMLActivity(chart: chart, events: events, folded: folded).html
+        + HTMLWriter.html([.bullets(remarks)])
     }
   }
 }

@@ -47,12 +47,28 @@ package struct ErrorTable {
     return true
   }
 
-  func section(isWhole: Bool, isBroken: Bool) -> Section {
-    let all = isWhole ? list.entries : Self.folded(list.entries)
-    // Beside a fault, warnings are only counted.
-    let rows = all.filter { isWhole || !isBroken || !$0.isWarning }.prefix(
-      isWhole ? .max : Self.maxRows.ticket
-    ).map { entry -> [Inline] in
+  /// The work, and the errors of no incident; beside those of an incident they are folded.
+  func section(of errors: IncidentErrors, isWhole: Bool, isBroken: Bool) -> Section {
+    let scope = list.entries.allSatisfy(\.remembered.isEmpty) ? "" : "In the logs that are left: "
+    let facts = [work.map { scope + $0 + "." } ?? "", omission].filter { !$0.isEmpty }
+    let isBackground =
+      !errors.byIncident.allSatisfy(\.isEmpty)
+      && errors.background.allSatisfy { entry in entry.status != .current }
+    // Beside a fault, warnings that are not folded are only counted.
+    var table = blocks(
+      of: errors.background, isWhole: isWhole, listsWarnings: isBackground || !isBroken)
+    if isBackground, !errors.background.isEmpty {
+      table = [.details(summary: "Errors and warnings of no incident", table)]
+    }
+    return Section(
+      "Work and errors", anchor: "errors", Block.paragraphs(facts.joined(separator: " ")) + table)
+  }
+
+  /// The table of some errors, and the number of those that it leaves out.
+  func blocks(of entries: [ErrorList.Entry], isWhole: Bool, listsWarnings: Bool = true) -> [Block] {
+    let all = isWhole ? Self.joiningRoutes(entries) : Self.folded(entries)
+    let listed = all.filter { entry in isWhole || listsWarnings || !entry.isWarning }
+    let rows = listed.prefix(isWhole ? .max : Self.maxRows.ticket).map { entry -> [Inline] in
       let error = [
         Inline(Self.label(of: entry)), Inline(code: entry.error.text),
         Inline(code: entry.code?.location ?? ""),
@@ -65,11 +81,8 @@ package struct ErrorTable {
     let more =
       all.count > rows.count
       ? "--verbose lists \(all.count - rows.count) more errors or warnings." : ""
-    let facts = [work.map { $0 + "." } ?? "", more, omission].filter { !$0.isEmpty }
     let table = Block.table(columns: ["service", "count", "last", "error"], rows: rows)
-    return Section(
-      "Work and errors", anchor: "errors",
-      Block.paragraphs(facts.joined(separator: " ")) + (rows.isEmpty ? [] : [table]))
+    return (rows.isEmpty ? [] : [table]) + Block.paragraphs(more)
   }
 
   /// One sentence on the requests and jobs of the whole logs; nil without a container's log.
@@ -96,6 +109,26 @@ package struct ErrorTable {
       ? "" : "\(Phrase.count(list.omitted, "older record")) of rare kinds are in no count."
   }
 
+  /// One row for the same response of a service on several routes.
+  private static func joiningRoutes(_ entries: [ErrorList.Entry]) -> [ErrorList.Entry] {
+    var responses = Dictionary(grouping: entries) { entry in
+      "\(entry.responseStatus ?? 0) \(entry.service)"
+    }
+    return entries.compactMap { entry in
+      guard let status = entry.responseStatus else { return entry }
+      guard let routes = responses.removeValue(forKey: "\(status) \(entry.service)") else {
+        return nil
+      }
+      guard routes.count > 1 else { return entry }
+      var row = entry
+      for other in routes.dropFirst() { row.extent.add(other.extent) }
+      let busiest = routes.max { $0.extent.count < $1.extent.count }?.work.first ?? ""
+      row.error.message = ErrorList.Entry.message(
+        ofFailed: "\(busiest) and \(Phrase.count(routes.count - 1, "other route"))", status: status)
+      return row
+    }
+  }
+
   /// One row for all errors of starts, for those of one type and place, and for those that services share.
   private static func folded(_ entries: [ErrorList.Entry]) -> [ErrorList.Entry] {
     func key(_ entry: ErrorList.Entry) -> [String?] {
@@ -105,6 +138,7 @@ package struct ErrorTable {
       return entry.code.map { [entry.error.type, $0.location, entry.isWarning ? entry.id : nil] }
         ?? [entry.id]
     }
+    let entries = joiningRoutes(entries)
     let rows = Dictionary(grouping: entries, by: key)
     return entries.distinct(by: key).map { first in
       var row = first

@@ -57,27 +57,6 @@ extension ReportPage {
     return Section("Ruled out", rank: .folded, anchor: "ruled-out", [.list(.bullets, items)])
   }
 
-  /// The outages in the order of time, above the chart of all services.
-  var story: Section {
-    var quoted = quotedLocations
-    let events = Story(assessment).events
-    let items = events.enumerated().map { index, event in
-      let line = event.kind == .present ? nil : event.line?.evidence
-      let quote = line.map { [Block.quote($0.text, of: $0)] } ?? []
-      let cited = line == nil || isWhole ? findings.groups(event.incident.cause.evidence) : []
-      let number = events[...index].count { $0.kind != .interruption }
-      let link = event.kind == .interruption ? nil : "lines-\(number)"
-      return Item(
-        Inline(
-          [Inline(event.period, .strong, link: link), Inline(event.headline)], separator: "  "),
-        at: event.id.map { [Inline(id: $0)] } ?? [],
-        [.paragraph(Inline(event.facts.joined(separator: ". ")))] + quote
-          + [.list(.bullets, cited.map { findings.citation($0, quoted: &quoted) })])
-    }
-    let figure = ActivityFigure(table: report.activity, events: events, isWhole: true)
-    return Section("What happened", anchor: "story", [.list(.bullets, items), .figure(figure)])
-  }
-
   var findingList: Section {
     let listed = findings.all.filter {
       listsAllFindings || !findings.cited.contains($0.id) && $0.severity >= .warning

@@ -12,6 +12,7 @@ struct ReportPage {
   var listsAllFindings = true
   let findings: FindingIndex
   let answer: Answer
+  let story: Story
 
   var assessment: Assessment { report.assessment }
 
@@ -20,16 +21,19 @@ struct ReportPage {
 
   init(_ report: TriageReport, isWhole: Bool = true) {
     answer = Answer(report)
+    story = Story(report, faults: answer.faults)
     self.report = report.withLiveSources
     self.isWhole = isWhole
     findings = FindingIndex(self.report)
   }
 
   var document: Document {
+    let errors = IncidentErrors(report.errors, story.incidents)
     var sections =
       fixes + [
-        nextCheck, story,
-        ErrorTable(report.errors).section(isWhole: isWhole, isBroken: assessment.isBroken),
+        nextCheck, incidentSection(errors),
+        ErrorTable(report.errors).section(
+          of: errors, isWhole: isWhole, isBroken: assessment.isBroken),
         services, readings,
         cluster, effects, risks, causes, ruledOut,
       ]
@@ -62,13 +66,16 @@ struct ReportPage {
       Block.notice(label: "Note", .caution, $0)
     }
     return faults.enumerated().map { index, fault in
+      let text = self.headline(of: fault)
       let headline = Inline(
-        [Inline(self.headline(of: fault)), Inline(id: fault.cause?.id ?? "")], separator: " ")
+        [Inline(index == 0 ? title(for: text) : text), Inline(id: fault.cause?.id ?? "")],
+        separator: " ")
       var blocks = index < Self.maxFaults ? evidence(of: fault) : []
       if index == 0 {
         blocks.insert(contentsOf: clusterBlocks(of: fault), at: 1)
         // The dangers of all fixes follow the first lines, so that they are on the first screen.
         blocks.insert(contentsOf: dangers + notes, at: 1)
+        blocks.insert(contentsOf: overview, at: answer.faults.isEmpty ? 0 : blocks.count)
         blocks.insert(report.identity.block, at: 0)
       }
       return Section(answer.verdictWord, subject: headline, style: answer.verdict.style, blocks)
@@ -302,15 +309,8 @@ private struct ChangedLines: Figure {
   }
 }
 
-extension Fault {
-  /// The change that a ticket shows before the fix; it folds the others.
-  fileprivate var blamedChanges: [RecentChange] {
-    changes.prefix(1).filter { $0.isCleared != true }
-  }
-}
-
 extension RecentChange {
-  fileprivate var blocks: [Block] {
+  var blocks: [Block] {
     [.paragraph("Changed: \(sentence)"), .figure(ChangedLines(change: self))]
   }
 }

@@ -47,7 +47,7 @@ package struct TerminalRenderer: Sendable {
     case .brief:
       TerminalBrief(answer: Answer(report)).write(on: &page)
     case .normal:
-      let story = TerminalStory(report: report, answer: Answer(report))
+      let story = TerminalStory(report)
       let answer = TerminalAnswer(
         answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links
       )
@@ -55,7 +55,7 @@ package struct TerminalRenderer: Sendable {
       story.writeOutages(on: &page)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))
-      let past = faults.isEmpty ? Story(report.assessment).events.compactMap(\.line?.evidence) : []
+      let past = faults.isEmpty ? story.story.periods.compactMap(\.line?.evidence) : []
       let hasErrors = errors.write(
         besides: faults, past: past,
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)

@@ -6,20 +6,30 @@ import ReportModel
 struct TerminalStory {
   let report: TriageReport
   let answer: Answer
+  let story: Story
+
+  init(_ report: TriageReport) {
+    self.report = report
+    answer = Answer(report)
+    story = Story(report, faults: answer.faults)
+  }
 
   /// A screen has room for so many outages; beside a present fault, fewer matter.
   private static let maxEvents = (recovered: 6, besideFault: 3)
 
   func writeOutages(on page: inout TerminalPage) {
     let isBesideFault = !answer.faults.isEmpty
-    let events = Story(report.assessment).events.filter { event in
+    let events = story.events.filter { event in
       event.kind != .present
-        && (!isBesideFault || event.kind == .past && event.outage?.countsRequests == true)
+        && (!isBesideFault || event.gravity.rank > 0)
     }
     let limit = isBesideFault ? Self.maxEvents.besideFault : Self.maxEvents.recovered
     let byWeight = events.indices.sorted {
-      (Self.weight(events[$0]), $0) > (Self.weight(events[$1]), $1)
+      (events[$0].gravity.rank, events[$0].gravity.size, $0) > (
+        events[$1].gravity.rank, events[$1].gravity.size, $1
+      )
     }
+    if let note = report.olderIncidentsNote { page.remark("earlier", .faint, note) }
     guard !events.isEmpty else { return }
     page.blank()
     if isBesideFault { page.line("Earlier, and over:", .strong) }
@@ -30,11 +40,18 @@ struct TerminalStory {
         page.labelled(event.period, event.kind == .past ? .caution : .faint, event.headline)
       }
       if let id = event.id { page.tag("[\(id)]") }
-      for fact in event.facts { page.prose(fact) }
-      guard let line = event.line else { continue }
-      let text = DecidingWords.of(line.evidence.text, keywords: [], width: 3 * (page.columns - 12))
-      page.quote(
-        line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
+      for fact in event.size + event.details { page.prose(fact) }
+      if let line = event.line, let text = event.lineText(width: 3 * (page.columns - 12)),
+        !event.headline.contains(text)
+      {
+        page.quote(
+          line.service == event.incident.root ? text : "\(line.service): \(text)", around: nil)
+      }
+      // Beside a present fault, an old change would be taken for its cause.
+      if !isBesideFault, let explanation = event.incident.record?.explanation {
+        write(explanation, on: &page)
+      }
+      if let ending = event.incident.ending { page.prose("End: " + ending) }
     }
     if events.count > limit {
       page.remark("note", .note, "--verbose has \(events.count - limit) smaller ones")
@@ -42,8 +59,13 @@ struct TerminalStory {
     page.blank()
   }
 
-  private static func weight(_ event: Story.Event) -> Int {
-    event.kind == .interruption ? -1 : event.outage?.failures.count ?? 0
+  private func write(_ explanation: IncidentRecord.Explanation, on page: inout TerminalPage) {
+    if let place = explanation.place { page.prose(place) }
+    guard let change = explanation.change else { return }
+    page.prose("Changed before: " + change.sentence)
+    for row in change.rows {
+      page.line(row.text, row.isAdded.map { $0 ? .added : .removed } ?? .faint, indent: 4)
+    }
   }
 
   /// Beside a cause or an error the rows would only distract; of one plain log they would say nothing.
@@ -52,7 +74,7 @@ struct TerminalStory {
   func writeActivity(belowErrors: Bool, on page: inout TerminalPage) -> Bool {
     let rows = report.activity.rows
     let isOpen = answer.faults.allSatisfy { $0.cause == nil && $0.errors.isEmpty }
-    let events = Story(report.assessment).events
+    let events = story.periods
     guard isOpen,
       rows.count > 1 && !belowErrors
         || rows.contains(where: \.hasRemark) && (rows.count > 1 || answer.faults.isEmpty)

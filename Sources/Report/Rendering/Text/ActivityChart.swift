@@ -14,6 +14,32 @@ struct ActivityChart {
     var traffic: [Int] { columns.map(hasWork ? \.requests : \.records) }
     var hasWork: Bool { columns.contains { $0.requests > 0 } }
 
+    /// Its failed work in each column, or else its errors.
+    var failures: [Int] { columns.map(hasWork ? \.failed : \.errors) }
+
+    /// Its errors in the columns in which no work failed.
+    var otherErrors: [Int] {
+      zip(columns, failures).map { counts, failed in failed > 0 ? 0 : counts.errors }
+    }
+
+    /// The sums of what it draws: `150 requests, none failed`.
+    var caption: String {
+      let total = row.intervals.sum()
+      guard total.records > 0 else { return row.summary }
+      func number(_ count: Int) -> String {
+        Phrase.number(count) + (row.isPartlyRemembered ? "+" : "")
+      }
+      func count(_ count: Int, _ noun: String) -> String {
+        "\(number(count)) \(count == 1 ? noun : noun + "s")"
+      }
+      guard hasWork else {
+        return
+          "\(count(total.records, "line")), \(total.errors > 0 ? count(total.errors, "error") : "no errors")"
+      }
+      return
+        "\(count(total.requests, row.unit.rawValue)), \(total.failed > 0 ? number(total.failed) : "none") failed"
+    }
+
     /// The columns whose mean duration is noticeable, and five times that of its faster columns.
     var slowColumns: Set<Int> {
       let means = columns.compactMap(\.spent.mean).sorted()
@@ -57,7 +83,7 @@ struct ActivityChart {
   var last: Timestamp { first.adding(seconds: seconds * Int64(count)) }
 
   /// The most failures in any column.
-  var highest: Int { lanes.flatMap(\.columns).map(\.failures).max() ?? 0 }
+  var highest: Int { lanes.flatMap(\.failures).max() ?? 0 }
 
   func column(of time: Timestamp) -> Int {
     min(count - 1, max(0, Int(time.seconds(since: first) / Double(seconds))))
@@ -71,9 +97,4 @@ struct ActivityChart {
     if length >= 86_400 { return String(clock.dropFirst(5).prefix(11)) }
     return String(clock.dropFirst(11).prefix(seconds < 15 ? 8 : 5))
   }
-}
-
-extension IntervalCounts.Counts {
-  /// A failed request mostly comes with an error line, so the two are not added.
-  var failures: Int { failed > 0 ? failed : errors }
 }

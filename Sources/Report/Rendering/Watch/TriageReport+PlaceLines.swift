@@ -15,16 +15,15 @@ extension TriageReport {
     return (texts.isEmpty ? assessment.sentence : texts.joined(separator: ". "), change)
   }
 
+  /// The sentence after the verdict.
+  package var headline: String { Answer(self).headline }
+
   /// For a notification: the line of a file and the change that the report shows for an incident.
   package func placeLines(of root: String) -> [String] {
     let faults = FaultSelection(self).faults
-    guard let fault = faults.first(where: { ($0.cause?.incident ?? $0.services.first) == root })
+    guard let fault = faults.first(where: { $0.root == root })
     else { return [] }
-    let places = fault.excerpts.prefix(1).map { excerpt in
-      let line = excerpt.lines.first { $0.marked != nil } ?? excerpt.lines.first
-      return "place: \(excerpt.location): \(line?.text.drop { $0 == " " } ?? "")"
-    }
-    return places
+    return (fault.placeLine.map { ["place: " + $0] } ?? [])
       + fault.changes.prefix(1).flatMap {
         ["changed: \($0.sentence)"] + $0.rows.prefix(2).map { "  " + $0.text }
       }

@@ -77,12 +77,22 @@ import Testing
     #expect(MarkdownRenderer().render(report).contains("·~~") == isMarked)
   }
 
-  @Test(arguments: [(true, "all of it"), (false, "lately")])
+  @Test(arguments: [(true, "240 requests, 9 failed"), (false, "lately")])
   func theNumbersBesideAChartCoverItsPeriod(hasChart: Bool, shown: String) {
     var row = Self.row("web", failing: 0..<9)
-    (row.summary, row.total) = ("lately", "all of it")
+    row.summary = "lately"
     let figure = ActivityFigure(table: ActivityTable(rows: [row]), events: [], isWhole: hasChart)
     #expect(figure.lines(width: 80)[1].plain.hasSuffix(shown))
+  }
+
+  @Test(arguments: [200, nil]) func anErrorIsARedBarOnlyInALogWithoutWork(status: Int?) throws {
+    var intervals = IntervalCounts()
+    for second in 0..<Int64(60) {
+      intervals.add(at: Self.time(second), status: status, trouble: .error)
+    }
+    let chart = try #require(
+      ActivityChart([ActivityTable.Row("web", intervals: intervals)], width: 60))
+    #expect((chart.highest > 0) == (status == nil))
   }
 
   @Test func aPageDescribesWhatItDraws() {

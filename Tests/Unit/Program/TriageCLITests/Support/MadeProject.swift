@@ -7,7 +7,7 @@ import TestSupport
 /// Times are seconds after an hour ago; the image was built at 100 and containers created at 200.
 final class MadeProject {
   private let root: TemporaryFolder
-  private let start = Date(timeIntervalSince1970: (Date().timeIntervalSince1970 - 3600).rounded())
+  private var start = Date(timeIntervalSince1970: (Date().timeIntervalSince1970 - 3600).rounded())
   private var (listed, inspected): ([String], [String]) = ([], [])
 
   /// The project folder, whose name is the project's.
@@ -48,6 +48,9 @@ final class MadeProject {
     try answer("image", "sha256:aa \"\(time(100))\" {}\n")
     try save("compose.yaml", compose + "\n")
   }
+
+  /// Moves the times of the next files and containers.
+  func advance(by seconds: Double) { start += seconds }
 
   func time(_ second: Int) -> String { (start + Double(second)).formatted(.iso8601) }
 

@@ -13,7 +13,7 @@ import Testing
     let folder = try TemporaryFolder()
     try folder.write("app.log", lines.joined(separator: "\n") + "\n")
     return withExtendedLifetime(folder) {
-      AnalyzeCommand.run(arguments: [folder.path + "/app.log", "--format", format]).output
+      AnalyzeCommand.run(arguments: [folder.path, "--format", format]).output
     }
   }
 

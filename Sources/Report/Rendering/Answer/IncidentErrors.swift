@@ -1,0 +1,99 @@
+import Findings
+import ReportModel
+
+/// Divides the errors of a report among its incidents; each occurrence is counted in one place.
+struct IncidentErrors {
+  /// The errors of each incident with their counts in its period, the decisive one first.
+  private(set) var byIncident: [[ErrorList.Entry]]
+  /// The errors of no incident, and what is left of the others.
+  private(set) var background: [ErrorList.Entry] = []
+
+  init(_ list: ErrorList, _ incidents: [Story.Event]) {
+    byIncident = incidents.map { _ in [] }
+    for entry in list.entries {
+      let shares = Self.shares(of: entry, in: incidents)
+      let count = shares.values.map(\.count).reduce(0, +)
+      let isDecisive = shares.keys.contains { index in incidents[index].group == entry }
+      // An error that mostly comes at other times only coincides with an incident.
+      guard 2 * count > entry.extent.count || isDecisive else {
+        background.append(entry)
+        continue
+      }
+      for (index, extent) in shares {
+        var share = entry
+        share.extent = extent
+        if share.status == .startup { share.status = .other }
+        byIncident[index].append(share)
+      }
+      guard count < entry.extent.count else { continue }
+      var rest = entry
+      rest.extent.count -= count
+      let outside = entry.bursts.filter { burst in
+        Self.incident(of: burst, of: entry, in: incidents) == nil
+      }
+      rest.extent.last = outside.last?.last ?? rest.extent.last
+      background.append(rest)
+    }
+    for (index, event) in incidents.enumerated() {
+      byIncident[index].sort { Self.rank(of: $0, in: event) > Self.rank(of: $1, in: event) }
+    }
+  }
+
+  /// The decisive error, the root's other errors, and then the most frequent ones.
+  private static func rank(of entry: ErrorList.Entry, in event: Story.Event) -> (Int, Int) {
+    let isDecisive =
+      entry.id != nil && entry.id == event.group?.id && entry.service == event.group?.service
+    let isOfRoot = entry.id != nil && entry.service == event.incident.root
+    let merit = [isDecisive, !entry.isWarning, isOfRoot].reduce(0) { sum, holds in
+      2 * sum + (holds ? 1 : 0)
+    }
+    return (merit, entry.extent.count)
+  }
+
+  /// The occurrences of an error, by the position of their incident.
+  private static func shares(of entry: ErrorList.Entry, in incidents: [Story.Event]) -> [Int: Burst]
+  {
+    if entry.status == .current,
+      let index = incidents.firstIndex(where: { event in
+        event.kind == .present && event.outage?.first == nil
+          && event.incident.services.contains(entry.service)
+      })
+    {
+      return [index: entry.extent]
+    }
+    var shares: [Int: Burst] = [:]
+    let bursts = (entry.remembered + entry.bursts).sorted {
+      $1.first.seconds(since: $0.first) ?? 0 > 0
+    }
+    for burst in bursts {
+      guard let index = incident(of: burst, of: entry, in: incidents) else { continue }
+      shares[index, default: Burst(first: burst.first, last: burst.last, count: 0)].add(burst)
+    }
+    return shares
+  }
+
+  /// Of the incidents that hold a whole series, the one whose period is most like that of the series.
+  private static func incident(
+    of burst: Burst, of entry: ErrorList.Entry, in incidents: [Story.Event]
+  ) -> Int? {
+    guard let start = burst.first.time, let end = burst.last.time else { return nil }
+    let candidates = incidents.enumerated().compactMap {
+      index, event -> (index: Int, distance: Double)? in
+      guard let first = event.first else { return nil }
+      // A fault without a period may be as old as the log, with all its everyday warnings.
+      if entry.isWarning, event.outage == nil, event.group != entry { return nil }
+      let last = event.kind == .present ? end : event.last ?? first
+      let margins = [start.seconds(since: first), last.seconds(since: end)]
+      guard margins.allSatisfy({ margin in margin >= -IncidentRecord.tolerance }),
+        event.group == entry || event.incident.services.contains(entry.service)
+      else { return nil }
+      if let route = event.outage?.route, entry.id == nil, entry.service == event.outage?.front,
+        entry.work != [route]
+      {
+        return nil
+      }
+      return (index, margins.map(abs).reduce(0, +))
+    }
+    return candidates.min { $0.distance < $1.distance }?.index
+  }
+}

@@ -1,0 +1,62 @@
+@testable import TriageCLI
+import Foundation
+import TestSupport
+import Testing
+
+/// The ticket of an outage that is over, in a log that also has an everyday error.
+@Suite struct TicketIncidentTests {
+  private static func ticket(outage: Range<Int>) throws -> String {
+    var log = ""
+    for second in 0..<600 {
+      let time = String(format: "2026-03-01T10:%02d:%02d.000000000Z", second / 60, second % 60)
+      let fails = outage.contains(second)
+      let route = ["/cart", "/items", "/search"][second % 3]
+      if fails { log += "db-1  | \(time) ERROR could not write: No space left on device\n" }
+      if second % 70 == 7 { log += "web-1  | \(time) ERROR card declined\n" }
+      log += "web-1  | \(time) 10.0.0.1 - - \"GET \(route) HTTP/1.1\" \(fails ? 502 : 200) 15\n"
+    }
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try folder.write("compose.log", log)
+    let terminal = Terminal(environment: [:], outputIsTerminal: false)
+    return AnalyzeCommand.run(arguments: [folder.path, "--format", "markdown"], terminal: terminal)
+      .output
+  }
+
+  private static let afterOutage = Result { try ticket(outage: 200..<260) }
+
+  @Test func theTitleNamesTheIncident() throws {
+    #expect(try Self.afterOutage.get().hasPrefix("## RECOVERED: db"))
+  }
+
+  @Test func theFirstScreenHasItsPeriodSizeAndLine() throws {
+    let screen = try Self.afterOutage.get().components(separatedBy: "###")[0]
+    for words in ["10:03:20 to 10:04:19", "60 of 60 requests", "No space left on device"] {
+      #expect(screen.contains(words))
+    }
+  }
+
+  @Test func oneResponseOnManyRoutesIsOneRow() throws {
+    let rows = try Self.afterOutage.get().split(separator: "\n").filter { $0.contains("502 for") }
+    #expect(rows.map { $0.hasPrefix("  | web | 60 |") } == [true], "\(rows)")
+  }
+
+  @Test func anEverydayErrorIsFoldedThoughItAlsoCameDuringTheOutage() throws {
+    let parts = try Self.afterOutage.get().components(separatedBy: "of no incident</summary>")
+    #expect(parts.map { $0.contains("card declined") } == [false, true])
+  }
+
+  @Test(arguments: [("/that.log", "the container of that.log"), ("", "that")])
+  func aFileNamesAServiceOnlyInAFolderOfLogs(operand: String, subject: String) throws {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try folder.write("that.log", "FATAL the drawer is jammed\n")
+    let report = AnalyzeCommand.run(arguments: [folder.path + operand]).output
+    #expect(report.drop { $0 != " " }.hasPrefix("  " + subject), "\(report)")
+  }
+
+  @Test func withoutAnIncidentNoErrorIsFolded() throws {
+    let ticket = try Self.ticket(outage: 0..<0)
+    #expect(ticket.contains("card declined") && !ticket.contains("of no incident"))
+  }
+}

@@ -1,0 +1,101 @@
+@testable import TriageCLI
+import Foundation
+import Testing
+
+/// A fault that a report has seen is still told after its container is gone.
+@Suite struct IncidentHistoryTests {
+  private static let compose =
+    "services:\n  api:\n    image: shop:1\n    volumes: ['./shop.conf:/etc/shop.conf:ro']"
+  private static let error = "unknown colour 'blue'"
+  private static let password = "Kx93hiddenPw"
+
+  private let project: MadeProject
+
+  init() throws {
+    project = try MadeProject(Self.compose)
+    project.remembers = true
+  }
+
+  private func deploy(_ colour: String, after seconds: Double = 300) throws {
+    let isBad = colour == "blue"
+    project.advance(by: seconds)
+    project.removeContainers()
+    try project.save("shop.conf", "workers = 2\ncolour = \(colour)\n", at: 197)
+    try project.add(
+      "api", exit: isBad ? 1 : nil, variables: isBad ? ["DB_PASSWORD=" + Self.password] : [],
+      log: isBad
+        ? "opening the pool as \(Self.password)\nFATAL: " + Self.error
+        : #"10.0.0.1 - - "GET /items HTTP/1.1" 200 15"#)
+  }
+
+  /// A good deployment, and a bad one that reports see.
+  private func seeFault(times: Int = 1, options: [String] = []) throws {
+    try deploy("red")
+    _ = project.report()
+    try deploy("blue")
+    for _ in 0..<times { #expect(project.run(options).status == 1) }
+  }
+
+  @Test(arguments: ["terminal", "markdown", "html", "json"])
+  func everyFormTellsTheCauseAfterARollback(format: String) throws {
+    try seeFault()
+    try deploy("red")
+    let outcome = project.run(["--format", format])
+    #expect(outcome.status == 0)
+    for words in ["unknown colour", "colour = blue", "shop.conf:2 was rolled back"] {
+      #expect(outcome.output.contains(words), "\(words) in \(outcome.output.prefix(3000))")
+    }
+  }
+
+  @Test func anotherValueIsNoRollback() throws {
+    try seeFault()
+    try deploy("green")
+    let report = project.report()
+    #expect(report.contains("End: shop.conf:2 was changed, and api was recreated"), "\(report)")
+  }
+
+  @Test func anIncidentAndItsErrorsCountOnceHoweverOftenTheyAreSeen() throws {
+    try seeFault(times: 2)
+    try deploy("red")
+    _ = project.report()
+    #expect(try project.json("recovered").count == 1)
+    #expect(try project.json("errors").map { $0["count"] as? Int } == [1])
+  }
+
+  @Test func aFaultThatGoesOnIsNotToldAsOver() throws {
+    try seeFault()
+    try deploy("blue")
+    #expect(try project.json("recovered").isEmpty)
+  }
+
+  @Test func theKeptLinesHaveNoSecret() throws {
+    try seeFault()
+    let folder = "../state/logtriage/history"
+    #expect(
+      try project.shell(
+        "grep -rq 'opening the pool' \(folder) && ! grep -rq \(Self.password) \(folder)") == 0)
+  }
+
+  @Test(arguments: [true, false]) func noRememberNeitherKeepsNorTells(isGivenFirst: Bool) throws {
+    try seeFault(options: isGivenFirst ? ["--no-remember"] : [])
+    try deploy("red")
+    #expect(project.run(isGivenFirst ? [] : ["--no-remember"]).output.hasPrefix("HEALTHY"))
+  }
+
+  @Test func aStopByHandIsNoIncident() throws {
+    try project.add("api", exit: 143)
+    _ = project.report()
+    try deploy("red")
+    #expect(try project.json("recovered").isEmpty)
+  }
+
+  @Test func anOlderIncidentGetsOneLineUntilSinceReachesIt() throws {
+    project.advance(by: -3 * 86_400)
+    try seeFault()
+    try deploy("red", after: 3 * 86_400)
+    let plain = project.report()
+    #expect(plain.hasPrefix("HEALTHY") && plain.contains("1 older incident of api"), "\(plain)")
+    #expect(project.report("--since", "4d").contains(Self.error))
+    #expect(!project.report("--since", "2d").contains(Self.error))
+  }
+}
