@@ -3,15 +3,15 @@ formats:
   # Celery, RQ and Active Job
   - match:
       - 'Task {job:host}[{id}] succeeded in {duration:duration}'
-      - 'Successfully completed {job:host}({} job in 0:00:{duration:duration} on worker'
+      - 'Successfully completed {job:host}({} job in {duration:word}s on worker'
       - 'Successfully completed {job:host}({} job in {} on worker'
       - 'Performed {job:word} (Job ID: {id}) from {} in {duration:duration}'
     outcome: done
     examples:
       - line: '[2026-01-01 10:00:00,000: INFO/ForkPoolWorker-1] Task mail.send[7f] succeeded in 0.5s: None'
         gives: {job: mail.send, outcome: done, duration: 0.5}
-      - line: '10:00:00 Successfully completed mail.send(7) job in 0:00:01.500000s on worker 7f'
-        gives: {job: mail.send, duration: 1.5}
+      - line: '10:00:00 Successfully completed mail.send(7) job in 0:01:01.500000s on worker 7f'
+        gives: {job: mail.send, duration: 61.5}
       - line: '[ActiveJob] Performed MailJob (Job ID: 7f) from Async(default) in 20.0ms'
         gives: {job: MailJob, duration: 0.02}
   - match:
@@ -53,5 +53,16 @@ formats:
     examples:
       - line: '  2026-01-01 10:00:00 App\Jobs\Mail ............ 12ms FAIL'
         gives: {job: App\Jobs\Mail, outcome: failed, duration: 0.012}
+      - line: '  2026-01-01 10:00:00 App\Jobs\Mail ............ 2m 5s DONE'
+        gives: {duration: 125}
       - line: '  2026_01_01_create_carts ............ 12ms DONE'
+        gives: {outcome: none}
+
+  # gRPC gives this code to any plain error of a handler. Elsewhere the word is no outcome.
+  - match: ['grpc.code=Unknown', '"grpc.code":"Unknown"', '"grpc.code": "Unknown"']
+    outcome: failed
+    examples:
+      - line: 'level=ERROR msg="finished call" grpc.method=Get grpc.code=Unknown'
+        gives: {job: Get, outcome: failed}
+      - line: 'job=mail status=unknown'
         gives: {outcome: none}

@@ -9,7 +9,9 @@ rules:
       - 'Database page corruption on disk or a failed file read'
       - 'Table ''{name}'' is marked as crashed and should be repaired'
       - 'Corruption: {cause}'
-      - 'Input/output error'
+      # Without a file, this error also comes from a terminal that was closed.
+      - 'Input/output error: ''{path}'''
+      - ': Input/output error'
       - 'unexpected end of file'
       - 'badmatch,eof'
       - 'short read'

@@ -271,6 +271,7 @@ rules:
         class: cluster-membership
         any-program: true
       - 'NotYetInitialized'
+    unless: '"s":"D{:int}"'
     in: text
     source: 'mongodb/mongo src/mongo'
     examples:

@@ -87,7 +87,7 @@ rules:
     class: refused-by-policy
     object: pg_hba.conf
     meaning: No access rule covers this client address, user and database, or the rules only allow TLS.
-    fix: 'If {host} is a client of yours, add a host line for it to pg_hba.conf that asks for a password; or turn on TLS in the client when the text ends in: no encryption.'
+    fix: 'If {host} is a client of yours, add a host line for it to pg_hba.conf that asks for a password; or turn on TLS in the client if every such line ends in: no encryption.'
     source: orioledb/postgres src/backend/libpq/auth.c @6aeb4e48
   - match: 'could not access file "{library}": No such file or directory'
     class: module-missing
@@ -505,7 +505,7 @@ rules:
     match:
       - 'no pg_hba.conf entry for host "{from:word}", user "{user}", database "{database}"'
       - 'pg_hba.conf rejects connection for host "{from:word}", user "{user}"'
-    also: [postgres/tls-demanded]
+    also: [postgres/tls-demanded, postgres/hba-rejected-with-tls]
     source: 'postgres/postgres src/backend, and recordings of 14 to 16'
     examples:
       match:
@@ -795,6 +795,21 @@ rules:
         - '2026-01-05 10:00:00.000 UTC [52] FATAL:  the database system is not yet accepting connections'
       no-match:
         - '2026-01-05 10:00:00.000 UTC [1] LOG:  checkpoint starting: time'
+
+  - id: postgres/hba-rejected-with-tls
+    title: 'pg_hba.conf does not allow a client that uses TLS'
+    severity: error
+    match:
+      - 'database "{database}", SSL encryption'
+      - 'database "{database}", SSL on'
+    also: [postgres/hba-rejected]
+    source: 'postgres/postgres src/backend/libpq/auth.c'
+    examples:
+      match:
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", SSL encryption'
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", SSL on'
+      no-match:
+        - '2026-01-05 10:00:00.000 UTC [52] FATAL:  no pg_hba.conf entry for host "172.18.0.4", user "shop", database "shop", no encryption'
 
   - id: postgres/tls-demanded
     title: 'PostgreSQL refuses a client without TLS or a certificate'

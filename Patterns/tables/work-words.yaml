@@ -44,9 +44,11 @@
 - is: done
   values: [ok, done, success, successful, succeeded, complete, completed, finished]
 - is: failed
-  values: [fail, failed, failure, error, errored, timeout, unavailable, internal, data_loss, deadline_exceeded]
+  values: [fail, failed, failure, error, errored, timeout, unavailable, internal, data_loss, deadline_exceeded, unimplemented,
+    resource_exhausted]
 - is: refused
-  values: [rejected, invalid_argument, not_found, already_exists, permission_denied, unauthenticated, failed_precondition]
+  values: [rejected, invalid_argument, not_found, already_exists, permission_denied, unauthenticated, failed_precondition,
+    out_of_range, aborted]
 - is: abandoned
   values: [canceled, cancelled]
 # The last part of the path of a health check or a scrape.

@@ -12,6 +12,9 @@ evidence:
 requires:
   - postgres/tls-not-offered
   - postgres/tls-demanded
+refuted-by:
+  - finding: postgres/hba-rejected-with-tls
+    because: 'pg_hba.conf refuses the client with TLS too'
 leads-to:
   - docker/dependency-down
   - app/unhandled-error

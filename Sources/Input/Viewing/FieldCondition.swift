@@ -1,4 +1,6 @@
 import Basics
+import Findings
+import Intake
 import Interpretation
 import LogStream
 
@@ -33,6 +35,36 @@ package struct FieldCondition: Sendable {
     guard !name.isEmpty, !needsOrder || number(wanted) != nil else { return nil }
   }
 
+  /// What to type instead, if the value has a syntax that is not understood.
+  package var syntaxHint: String? {
+    if name == "level", comparison == .equals, number(wanted) == nil {
+      return
+        "--where: the levels are \(Level.allCases.map(\.rawValue).joined(separator: ", ")); 'level>=warning' chooses several"
+    }
+    return LineSelection.looksLikePattern(wanted) ? plainTextHint : nil
+  }
+
+  /// The same for a value that may be meant as it is, and so is doubted only if no line has it.
+  var hintWithoutMatch: String? {
+    let isDoubtful =
+      wanted.contains { "*%,=~<>'\"".contains($0) } || name == "status" && wanted.contains("-")
+    return isDoubtful && syntaxHint == nil ? plainTextHint : nil
+  }
+
+  private var plainTextHint: String {
+    "--where compares \(name) with one plain value; write '\(name)~PART' for a part of it, "
+      + "status=5xx or 'status>=500' for a range, and one --where for each condition"
+  }
+
+  /// The first digits of a number such as `5xx`.
+  private var wantedDigits: Substring? {
+    let digits = wanted.prefix(while: \.isNumber)
+    let isClass =
+      wanted.utf8.count == 3 && !digits.isEmpty
+      && wanted.dropFirst(digits.count).allSatisfy { $0 == "x" }
+    return isClass ? digits : nil
+  }
+
   var isAboutError: Bool { ["errorType", "errorMessage", "errorPlace"].contains(name) }
 
   /// The value of a field in an event, or else in the line; nil if neither has one.
@@ -44,6 +76,8 @@ package struct FieldCondition: Sendable {
 
   /// The value of its field; a line's bare number has no unit, and cannot be compared with a time.
   func value(in event: EventSummary, _ record: Record) -> String? {
+    // A report gives the id of a family to the group that it has folded.
+    if name == "errorGroup", event.errorKey?.folded?.id == wanted { return wanted }
     let value = Self.value(of: name, in: event, record)
     let lacksUnit = Double(value ?? "") != nil && wanted.withByteText { $0.duration() != nil }
     return lacksUnit && !event.fields.contains { $0.name == name } ? nil : value
@@ -52,8 +86,11 @@ package struct FieldCondition: Sendable {
   func holds(for value: String) -> Bool {
     let value = value.lowercased()
     let (left, right) = (number(value) ?? .nan, number(wanted) ?? .nan)
+    let isInClass =
+      wanted.utf8.last == UInt8(ascii: "x") && (100..<1000).contains(left)
+      && wantedDigits.map { value.hasPrefix($0) } == true
     // A Double does not have all digits of a long id.
-    let isEqual = value == wanted || left == right && abs(left) < 1e15
+    let isEqual = value == wanted || isInClass || left == right && abs(left) < 1e15
     return switch comparison {
     case .atLeast: left >= right
     case .atMost: left <= right

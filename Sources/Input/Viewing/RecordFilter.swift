@@ -8,6 +8,8 @@ package struct RecordFilter {
   package var wantsErrorsOnly: Bool = false
   package var conditions: [FieldCondition] = []
   private var seenFields: Set<String> = []
+  /// The fields whose condition some record has met.
+  private var matchedFields: Set<String> = []
   private let period: ClosedRange<Int64>?
   private let words: [[UInt8]]
   private var window: ContextWindow<ViewedRecord>
@@ -32,6 +34,11 @@ package struct RecordFilter {
     }
   }
 
+  /// What to type instead of each condition that may have matched nothing because of its syntax.
+  package var hints: [String] {
+    conditions.filter { !matchedFields.contains($0.name) }.compactMap(\.hintWithoutMatch)
+  }
+
   /// Passes on the records that are due with this one; nil stands for neighbours that are left out.
   mutating func take(
     _ record: ViewedRecord, _ interpreter: TextInterpreter,
@@ -49,7 +56,11 @@ package struct RecordFilter {
         for condition in conditions {
           let value = condition.value(in: event, parsed) ?? names[condition.name] ?? nil
           if value != nil { seenFields.insert(condition.name) }
-          if value.map(condition.holds) != true { isMatch = false }
+          if value.map(condition.holds) == true {
+            matchedFields.insert(condition.name)
+          } else {
+            isMatch = false
+          }
         }
       }
     }

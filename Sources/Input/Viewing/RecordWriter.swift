@@ -179,7 +179,10 @@ package final class RecordWriter {
         if parts == nil || parts?.message?.isEmpty == false { body.append(literal: "  ") }
       }
       guard let (message, fields) = parts else {
-        return body.append(printable: withoutHeader(text, of: record))
+        let message = withoutHeader(text, of: record)
+        body.append(printable: message.firstLine)
+        body.append(printable: Self.jobPairs(inHeader: text[0..<(text.count - message.count)]))
+        return body.append(printable: message.dropping(message.firstLine.count))
       }
       if let message { body.append(printable: message) }
       for field in fields {
@@ -198,6 +201,14 @@ package final class RecordWriter {
     }
   }
 
+  /// Sidekiq has a job's name, id and duration before the level.
+  private static func jobPairs(inHeader header: ByteText) -> ByteText {
+    guard let start = header.firstIndex(of: " class="),
+      let last = header.lastIndex(of: UInt8(ascii: "="))
+    else { return header[0..<0] }
+    return header[start..<header.end(from: last) { $0 != 0x20 }]
+  }
+
   /// A line of syslog keeps its host and program, and its date too where no column shows the time.
   private func withoutHeader(_ text: ByteText, of record: ViewedRecord) -> ByteText {
     let message = parser.message(of: text)
@@ -210,7 +221,8 @@ package final class RecordWriter {
   package static func row(of request: LoggedWork<String>) -> String {
     let duration = request.seconds.map(Phrase.elapsed)
     let words = [
-      request.method, request.target, request.status.map(String.init), duration, request.client,
+      request.method, request.target, request.shownStatus.map(String.init), duration,
+      request.client,
       request.id.map { "id=\($0)" },
     ]
     return words.compactMap { $0 }.joined(separator: " ")

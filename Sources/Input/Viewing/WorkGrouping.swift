@@ -5,6 +5,7 @@ import LogStream
 /// Fills the table of work from interpreted records, by the value of one field.
 package struct WorkGrouping {
   package private(set) var table: WorkTable = WorkTable()
+  private var folding = RouteFolding()
   private let field: String
   private let parser = RecordParser()
 
@@ -15,6 +16,7 @@ package struct WorkGrouping {
   package mutating func take(_ record: ViewedRecord) {
     let time = record.time.map(Timestamp.init(nanoseconds:))
     if let time { table.addRecord(at: time) }
+    if record.event?.isUnreadRequest == true { table.unread += 1 }
     guard let event = record.event, let work = event.work, let status = work.countedStatus else {
       return
     }
@@ -25,8 +27,16 @@ package struct WorkGrouping {
       case "replica": record.replica ?? record.service
       default: record.withText { FieldCondition.value(of: field, in: event, parser.record(of: $0)) }
       }
-    table.addWork(
-      String(name?.prefix(Self.maxNameLength) ?? ""), of: record.service, status: status,
-      seconds: work.countedSeconds, at: time)
+    let route = RouteFolding.Route(
+      service: record.service, name: String(name?.prefix(Self.maxNameLength) ?? ""),
+      category: work.category)
+    let request = RouteFolding.Request(status: status, seconds: work.countedSeconds, time: time)
+    guard field == "route", work.status != nil else { return table.add(request, to: route) }
+    folding.add(request, to: route, in: &table)
+  }
+
+  /// Completes the table after the last record.
+  package mutating func finish() {
+    folding.flush(into: &table)
   }
 }

@@ -6,11 +6,13 @@ package import Rules
 /// Interprets the records of one container, in their order.
 package struct EventReader: Sendable {
   private var links = WorkLinks()
+  private var columns = StatusColumns()
   private var kinds = KindCache()
   private var grouping = ErrorGrouping()
   /// Whether the last record was an error or a part of one, and whether that had a trace.
   private var lastError: (isOpen: Bool, hasTrace: Bool) = (false, false)
   private var isInKey = false
+  private var followsNote = false
   private var jobErrors = JobErrors()
 
   /// The fields in which structured records give the reason of a failure.
@@ -32,11 +34,16 @@ package struct EventReader: Sendable {
     let explanation = matcher.match(record, source: source, service: container)
     var event = LogEvent(
       record: record, source: source, explanation: explanation, isHarmless: matcher.isKnownHarmless)
-    let parts = WorkParts(record, matcher)
+    let parts = WorkParts(record, matcher, &columns)
     if let parts {
       event.record.level = parts.level ?? record.level
       event.work = links.work(of: parts, in: record)
     }
+    // The details of PostgreSQL's `LOG:` are notes too, whatever they quote.
+    if followsNote, record.level == nil, !lastError.isOpen, Self.isDetail(record.message) {
+      event.record.level = .info
+    }
+    followsNote = event.record.level == .info
     event.reasons = Self.reasons(of: event.record)
     // In a note, the names of fields and loggers hold words like `error` too.
     event.mark =
@@ -51,6 +58,7 @@ package struct EventReader: Sendable {
     if let severity = matcher.severity, severity >= .warning, !event.continuesError {
       event.levelOfSignatures = severity == .warning ? .warning : .error
     }
+    Self.rateOtherWork(&event)
     (event.role, event.level) = (Self.statedRole(of: event, hasTrace: hasTrace), event.recordLevel)
     if event.hasFailureMark {
       event.knownKind = LineKind.ofFailure(
@@ -63,8 +71,25 @@ package struct EventReader: Sendable {
       lastError.hasTrace = lastError.isOpen && record.text.firstIndex(of: 0x0A) != nil
     }
     if event.role.isTrouble { readError(of: &event, rules: matcher.index) }
+    if parts?.lacksStatus == true, case nil = event.work {
+      event.isUnreadRequest = event.errorKey == nil && !event.isDebugLine
+    }
     jobErrors.apply(to: &event)
     return event
+  }
+
+  /// A failed call is an error, since no count of requests has it; the words of a query or a URL are none.
+  private static func rateOtherWork(_ event: inout LogEvent) {
+    switch event.work?.category {
+    case nil, .served: return
+    case .outgoing where event.work?.outcome == .failed:
+      (event.mark, event.levelOfSignatures) = (.failure, .error)
+    case .outgoing, .query:
+      guard event.work?.outcome == .done, event.record.level ?? .info < .warning,
+        event.levelOfSignatures < .warning
+      else { return }
+      (event.mark, event.reasons, event.isFailureInMessage) = (nil, [], false)
+    }
   }
 
   private mutating func readError(of event: inout LogEvent, rules: RuleIndex) {
@@ -109,7 +134,8 @@ package struct EventReader: Sendable {
     return reasonFields.compactMap { field in
       // Records of a low level have many attributes that are no reasons.
       guard let value = record.fields[field], value.count > 2, !value.equals("null"),
-        isError || !value.hasPrefix("{") || value.contains("\"error\"")
+        isError || !value.hasPrefix("{")
+          || record.level ?? .info == .info && value.contains("\"error\"")
       else { return nil }
       return value.string(limit: 600)
     }

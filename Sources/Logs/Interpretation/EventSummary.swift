@@ -12,6 +12,7 @@ package struct EventSummary: Sendable {
   /// The kind of the line, or of the request with its status.
   package let kind: UInt64
   package var work: LoggedWork<String>?
+  package let isUnreadRequest: Bool
   package let errorKey: ErrorGroup.Key?
   /// Nil unless the interpreter reads errors.
   package var error: LoggedError?
@@ -19,6 +20,7 @@ package struct EventSummary: Sendable {
   init(_ event: LogEvent, isError: Bool) {
     (role, level, self.isError) = (event.role, event.record.level, isError)
     errorKey = event.errorKey
+    isUnreadRequest = event.isUnreadRequest
     work = event.work?.map { $0.string(limit: 2048) }
     if let status = work?.status, work?.outcome != .done, event.mark == .failure {
       // The reason after the status, such as `Not Found`, says nothing more.
@@ -46,14 +48,21 @@ package struct EventSummary: Sendable {
     add("level", level?.rawValue)
     add("isError", isError)
     add("errorGroup", errorKey?.id)
+    add("errorFamily", errorKey?.folded?.id)
     add("errorType", error?.type)
     add("errorMessage", error?.message)
     add("errorPlace", error?.frame?.place)
+    if isUnreadRequest { add("isUnread", true) }
     guard let work else { return all }
     add("method", work.method)
-    add(work.status == nil ? "job" : "path", work.target)
+    if work.category != .served { add("category", work.category.rawValue) }
+    if work.category == .query {
+      add("statement", work.name)
+    } else {
+      add(work.status == nil ? "job" : "path", work.target)
+    }
     add("route", work.status == nil || work.target == nil ? nil : work.name)
-    add("status", work.status)
+    add("status", work.shownStatus)
     add("outcome", work.outcome.rawValue)
     add("duration", work.seconds.map { ($0 * 1e9).rounded() / 1e9 })
     add("id", work.id)

@@ -35,6 +35,8 @@ package struct LogEvent {
   var levelOfSignatures: LineLevel = .unknown
   /// The request or job whose end the record reports.
   package var work: Work?
+  /// Whether the record looks like the end of a request, but has no status that can be read.
+  package var isUnreadRequest: Bool = false
   /// Whether the record belongs to the error before it, as PostgreSQL's `STATEMENT:` does.
   package var continuesError: Bool = false
   /// The group of the error or warning that the record reports.
@@ -84,7 +86,9 @@ package struct LogEvent {
 
   /// Whether the record only reports a request, whatever words its path has.
   package var isAccessLine: Bool {
-    work?.status != nil && record.level ?? .info < .warning && reasons.isEmpty
+    // Calls to other servers fail and recover like any task, by their lines.
+    if case .outgoing = work?.category, work?.outcome != .refused { return false }
+    return work?.status != nil && record.level ?? .info < .warning && reasons.isEmpty
   }
 
   /// Whether the record only reports a health check or a scrape that has succeeded.

@@ -72,6 +72,8 @@ package struct ErrorList: Equatable, Sendable {
   package var omitted: Int = 0
   /// The services that show work, the busiest first.
   package var work: [Work] = []
+  /// Queries, outgoing calls and unread requests, of all services together.
+  package var otherWork: OtherWork = OtherWork()
   package var services: Int = 0
   /// The records of all logs, and the times of the first and the last.
   package var records: Int = 0

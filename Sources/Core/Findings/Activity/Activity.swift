@@ -16,13 +16,15 @@ package struct Activity: Equatable, Sendable, Codable {
   package private(set) var gaps: WorkGaps?
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
-  /// How many of the requests are jobs, which count with the status 200 or 500; nil for none.
+  /// How many of the requests are jobs, which count with the status 200, 400 or 500; nil for none.
   package var jobs: Int?
   package var lines: LineKinds = LineKinds()
   var extent = Extent()
   private var routeTable = KindTable<Route>()
   /// Nil without errors, and in what earlier releases stored.
   private var errorGroups: ErrorGroups?
+  /// Nil without any, and in what earlier releases stored.
+  private var other: OtherWork?
 
   /// The largest outages of a service that a report can tell.
   private static let maxFailureBursts = 64
@@ -38,6 +40,11 @@ package struct Activity: Equatable, Sendable, Codable {
   package var requests: Int { answered + failures.count }
   /// The word for its work.
   package var unit: WorkUnit { jobs == nil ? .request : jobs == requests ? .job : .operation }
+
+  package var otherWork: OtherWork {
+    get { other ?? OtherWork() }
+    set { other = newValue }
+  }
 
   /// The entries of one route, which has a second one for its responses of 404.
   package func routes(hash: UInt64) -> [Route] { routeTable.values(hash: hash) }
@@ -100,6 +107,7 @@ package struct Activity: Equatable, Sendable, Codable {
       errorGroups = errors
       errorGroups?.append(more, after: start)
     }
+    if let more = later.other { otherWork.add(more) }
     self.lines.append(later.lines, after: start)
     append(later.extent, lines: lines)
     for (key, route) in zip(later.routeTable.keys, later.routeTable.values) {
@@ -111,7 +119,7 @@ package struct Activity: Equatable, Sendable, Codable {
   package var isPlausible: Bool {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
       && gaps?.isPlausible != false && timing?.isPlausible != false && lastRequests.isPlausible
-      && errors.isPlausible
+      && errors.isPlausible && otherWork.isPlausible
       && lines.isPlausible && extent.isPlausible && routeTable.isPlausible
       && routes.allSatisfy(\.isPlausible)
   }

@@ -126,6 +126,19 @@ package struct Bursts: Equatable, Sendable, Codable {
 
   init(_ only: Burst) { (kept, count) = ([only], only.count) }
 
+  /// Joins several series of lines of one log.
+  init(interleaving series: [Bursts], limit: Int) {
+    count = series.map(\.count).reduce(0, +)
+    for burst in series.flatMap(\.kept).sorted(by: { $0.first.record < $1.first.record }) {
+      guard let end = kept.last?.last, burst.first.record < end.record else {
+        keep(burst, pause: .silence, limit: limit)
+        continue
+      }
+      kept[kept.count - 1].count += burst.count
+      if burst.last.record > end.record { kept[kept.count - 1].last = burst.last }
+    }
+  }
+
   /// The last burst, if it came after all of so many successes.
   func last(after successes: Int) -> Burst? {
     kept.last.flatMap { $0.last.successes == successes ? $0 : nil }

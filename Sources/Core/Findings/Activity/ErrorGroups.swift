@@ -4,8 +4,12 @@ package struct ErrorGroup: Equatable, Sendable, Codable {
   package struct Key: Hashable, Sendable, Codable {
     package var hash: UInt64
     package var isWarning: Bool
+    /// The same for errors that differ only in paths and quoted names; nil for one without those.
+    var family: UInt64?
 
-    package init(hash: UInt64, isWarning: Bool) { (self.hash, self.isWarning) = (hash, isWarning) }
+    package init(hash: UInt64, isWarning: Bool, family: UInt64? = nil) {
+      (self.hash, self.isWarning, self.family) = (hash, isWarning, family)
+    }
 
     /// The name by which `view --where errorGroup=ID` finds the records.
     package var id: String {
@@ -44,6 +48,8 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
 
   private static let capacity = 256
   private static let maxBursts = 16
+  /// So many groups of one family become one; fewer missing files are each worth their name.
+  private static let manyMembers = 16
 
   package init() {}
 
@@ -56,6 +62,12 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
   /// Appends the groups of a later part of the log, which begins after `start`.
   mutating func append(_ later: ErrorGroups, after start: Occurrence) {
     omitted += later.omitted
+    // Folding first keeps the bursts of each group in the order of the log.
+    var later = later
+    for family in Self.crowdedFamilies(among: (all + later.all).map(\.key)) {
+      fold(family)
+      later.fold(family)
+    }
     for group in later.all {
       var empty = group
       empty.bursts = Bursts()
@@ -66,16 +78,56 @@ package struct ErrorGroups: Equatable, Sendable, Codable {
   }
 
   private mutating func index(of key: ErrorGroup.Key, new: () -> ErrorGroup) -> Int {
-    if let known = all.indices.last(where: { all[$0].key == key }) { return known }
+    if let known = all.indices.last(where: { all[$0].key.matches(key) }) { return known }
+    if let family = key.folded,
+      all.count(where: { $0.key.matches(family) }) + 1 >= Self.manyMembers,
+      let index = fold(family)
+    {
+      return index
+    }
     if all.count >= Self.capacity { makeRoom() }
     all.append(new())
     return all.count - 1
   }
 
-  /// Drops a quarter of the groups: none of the newest, warnings before errors, rare ones first.
+  private static func crowdedFamilies(among keys: [ErrorGroup.Key]) -> [ErrorGroup.Key] {
+    Dictionary(grouping: Set(keys), by: \.folded).compactMap { family, members in
+      members.count >= manyMembers || members.contains { $0 == family } ? family : nil
+    }
+  }
+
+  /// Replaces the groups of a family by one, and returns its index.
+  @discardableResult
+  private mutating func fold(_ family: ErrorGroup.Key) -> Int? {
+    guard let index = all.firstIndex(where: { $0.key.matches(family) }) else { return nil }
+    let members = all.filter { $0.key.matches(family) }
+    var error = all[index].error
+    error.message = error.pattern ?? error.message
+    var group = ErrorGroup(
+      family, error, sample: all[index].sample, isHarmless: all[index].isHarmless)
+    group.bursts = Bursts(interleaving: members.map(\.bursts), limit: Self.maxBursts)
+    all.removeAll { $0.key.matches(family) }
+    all.insert(group, at: index)
+    return index
+  }
+
+  /// Drops a quarter of the groups, and none of the newest.
+  ///
+  /// Warnings go before errors, those that resemble many others before the rest, and rare ones first.
   private mutating func makeRoom() {
     let quarter = Self.capacity / 4
-    let ranks = all.map { (level: $0.key.isWarning ? 0 : 1, count: $0.count, last: $0.last.record) }
+    let outlines = all.map { group in
+      let words = group.error.text.utf8.split(separator: 0x20)
+      return [UInt8(clamping: words.count)] + (words.first.map(Array.init) ?? [])
+    }
+    let crowds = Dictionary(outlines.map { ($0, 1) }, uniquingKeysWith: +)
+    let ranks = zip(all, outlines).map { group, outline in
+      let rarity = crowds[outline, default: 0] < Self.manyMembers ? 1 : 0
+      return (
+        level: group.key.isWarning ? 0 : 1, rarity: rarity, count: group.count,
+        last: group.last.record
+      )
+    }
     let older = ranks.indices.sorted { ranks[$0].last < ranks[$1].last }.dropLast(quarter)
     let dropped = Set(older.sorted { ranks[$0] < ranks[$1] }.prefix(quarter))
     for index in dropped { omitted += ranks[index].count }

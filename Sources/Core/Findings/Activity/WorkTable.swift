@@ -4,6 +4,7 @@ package struct WorkTable {
     package let service: String
     /// Nil for the work that found no room for a row of its own.
     package let name: String?
+    package let category: WorkCategory
     package private(set) var count: Int = 0
     package private(set) var refused: Int = 0
     package private(set) var failures = Bursts()
@@ -16,7 +17,9 @@ package struct WorkTable {
     /// Work that comes at random leaves no gap of so many times its mean distance.
     private static let gapFactor = 15.0
 
-    fileprivate init(service: String, name: String?) { (self.service, self.name) = (service, name) }
+    fileprivate init(_ key: Key) {
+      (service, name, category) = (key.service, key.name, key.category)
+    }
 
     package var last: Timestamp? { gaps?.last.time }
 
@@ -33,7 +36,9 @@ package struct WorkTable {
 
     /// The times without work that its pace does not explain; one that lasts to `end` is open.
     package func pauses(until end: Timestamp?) -> [(first: Timestamp, last: Timestamp?)] {
-      guard let first, let last, let gaps, Double(count) >= Self.gapFactor else { return [] }
+      // A time without slow queries is no pause.
+      guard category != .query, let first, let last, let gaps, Double(count) >= Self.gapFactor
+      else { return [] }
       let longest = gaps.kept.map(\.seconds).max() ?? 0
       let pace = max(1, (last.seconds(since: first) - longest) / Double(count))
       let closed = gaps.kept.filter { $0.seconds >= Self.gapFactor * pace }
@@ -56,14 +61,17 @@ package struct WorkTable {
     }
   }
 
-  private struct Key: Hashable {
+  fileprivate struct Key: Hashable {
     var service: String
     var name: String?
+    var category: WorkCategory
   }
 
   /// All records over time, with work or without; the charts have this axis.
   package private(set) var records: IntervalCounts = IntervalCounts()
   package private(set) var period: ClosedRange<Timestamp>?
+  /// The lines that look like requests and are in no row, since their status cannot be read.
+  package var unread: Int = 0
   private var table: [Key: Row] = [:]
 
   package static let maxRows: Int = 10_000
@@ -75,8 +83,10 @@ package struct WorkTable {
   /// By service; in each, those with the most failures and then the largest come first.
   package var rows: [Row] {
     table.values.sorted { left, right in
-      (left.service, right.failures.count, right.count, left.name ?? "")
-        < (right.service, left.failures.count, left.count, right.name ?? "")
+      (left.service, right.failures.count, right.count, left.name ?? "", left.category.rawValue)
+        < (
+          right.service, left.failures.count, left.count, right.name ?? "", right.category.rawValue
+        )
     }
   }
 
@@ -86,11 +96,12 @@ package struct WorkTable {
   }
 
   package mutating func addWork(
-    _ name: String, of service: String, status: Int, seconds: Double?, at time: Timestamp?
+    _ name: String, of service: String, category: WorkCategory = .served, status: Int,
+    seconds: Double?, at time: Timestamp?
   ) {
-    var key = Key(service: service, name: name)
+    var key = Key(service: service, name: name, category: category)
     if table.count >= Self.maxRows, table[key] == nil { key.name = nil }
-    var row = table.removeValue(forKey: key) ?? Row(service: service, name: key.name)
+    var row = table.removeValue(forKey: key) ?? Row(key)
     row.add(status: status, seconds: seconds, at: time)
     if row.intervals.all.count > Self.maxIntervals {
       row.intervals = row.intervals.widened(to: row.intervals.length + 1)

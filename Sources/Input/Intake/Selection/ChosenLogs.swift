@@ -88,6 +88,7 @@ package struct ChosenLogs {
     }
     return .noEvidence([
       "no log line \(summary(of: pass).condition); \(pass.leftOut) lines were filtered out\(extent)"
+        + (selection.syntaxHint.map { "; " + $0 } ?? "")
     ])
   }
 

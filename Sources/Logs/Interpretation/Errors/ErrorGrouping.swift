@@ -42,11 +42,18 @@ struct ErrorGrouping: Sendable {
       let place = FNV.hash((found.error.frame?.place ?? "").utf8)
       reading.key = ErrorGroup.Key(
         hash: FNV.combine(LineKind.of(found.error.text), place),
-        isWarning: reading.level == .warning)
+        isWarning: reading.level == .warning,
+        family: Self.family(of: found.error, place: place, isHarmless: event.isHarmless))
     }
     if let kind, found?.error.frame == nil { words = kind }
     known[words] = reading
     return reading
+  }
+
+  private static func family(of error: LoggedError, place: UInt64, isHarmless: Bool) -> UInt64? {
+    guard let pattern = error.pattern else { return nil }
+    let kind = FNV.combine(LineKind.of(pattern), FNV.hash((error.type ?? "").utf8))
+    return FNV.combine(FNV.combine(kind, place), isHarmless ? 1 : 2)
   }
 
   /// Hashes what a reading depends on beside the words.

@@ -29,8 +29,9 @@ struct ErrorReading {
     let message = (hasMessage ? record.message : record.fields["event"] ?? record.text)
       .string(limit: Self.maxBytes)
     let fields =
-      record.fields.isEmpty ? [] : Self.traceFields.compactMap(record.fields.value(atPath:))
-    let field = fields.first { $0.count > 4 && !$0.hasPrefix("{") }?.string(limit: Self.maxBytes)
+      record.fields.isEmpty
+      ? [] : Self.traceFields.compactMap { record.fields.string(atPath: $0, limit: Self.maxBytes) }
+    let field = fields.first { $0.utf8.count > 4 && !$0.hasPrefix("{") }
     let reason = (field ?? event.reasons.first).flatMap { message.contains($0) ? nil : $0 }
     var text = message
     if let reason {

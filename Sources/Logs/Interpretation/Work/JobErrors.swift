@@ -22,6 +22,7 @@ struct JobErrors: Sendable {
   /// Takes the next event, and marks its job as failed if that has logged an error.
   mutating func apply(to event: inout LogEvent) {
     if let work = event.work {
+      guard case .served = work.category else { return }
       if work.status == nil, work.outcome == .done, let open {
         guard open.worker == Self.worker(of: event.record) else { return }
         if Self.isDuringJob(open, endingWith: event) { event.work?.outcome = .failed }

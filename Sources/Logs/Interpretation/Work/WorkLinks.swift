@@ -30,7 +30,12 @@ struct WorkLinks: @unchecked Sendable {
       guard let time, let other = later.time else {
         return isNext || !isCounted || time == later.time
       }
-      return (other &- time).magnitude < 100_000_000
+      let distance = Double((other &- time).magnitude) / 1e9
+      // A time in whole seconds is cut, and may be that of the request's start.
+      guard time % 1_000_000_000 == 0 || other % 1_000_000_000 == 0, isNext || !isCounted else {
+        return distance < 0.1
+      }
+      return path == nil || distance < 1 + (seconds ?? later.seconds ?? 0)
     }
   }
 
@@ -50,6 +55,8 @@ struct WorkLinks: @unchecked Sendable {
     var work = Work(
       method: parts.method, target: parts.path, status: parts.status, outcome: .done,
       seconds: parts.seconds, id: parts.id, client: parts.client, hasRemark: parts.hasSentence)
+    (work.category, work.isUnanswered) = (parts.category, parts.isUnanswered)
+    if case .query = parts.category { return Self.query(of: parts) }
     let id = parts.id.map(Self.hash)
     guard let status = parts.status else {
       if id != nil || parts.isDeclared { noteStart(parts, id: id) }
@@ -67,10 +74,12 @@ struct WorkLinks: @unchecked Sendable {
       (work.method, work.target) = (method, lent.text.dropping(method.count + 1))
     }
     let isRequest =
-      parts.isDeclared || work.method != nil && (work.target != nil || !record.fields.isEmpty)
+      parts.isDeclared || parts.isCommonLog
+      || work.method != nil && (work.target != nil || !record.fields.isEmpty)
       || work.target?.hasPrefix("/") == true
       || id != nil && work.seconds != nil
     guard isRequest else { return nil }
+    if case .outgoing = work.category { return work }
     let path = work.path
     let isOfScript = !parts.hasProtocol && path?.hasSuffix(".php") == true
     work.isRepeat = isRepeat(
@@ -79,6 +88,12 @@ struct WorkLinks: @unchecked Sendable {
         forms: .init(repeating: Self.form(of: record, parts)), id: id, seconds: work.seconds,
         time: record.time))
     return work
+  }
+
+  private static func query(of parts: WorkParts) -> Work {
+    Work(
+      target: parts.job, outcome: parts.outcome ?? .done, seconds: parts.seconds,
+      isRepeat: parts.isStep, hasRemark: false, category: .query, statement: parts.statement)
   }
 
   private mutating func noteStart(_ parts: WorkParts, id: UInt64?) {

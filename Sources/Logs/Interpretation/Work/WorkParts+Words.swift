@@ -5,7 +5,7 @@ import Rules
 /// The general reader of plain lines: a method, a path, a status and a duration, in any order.
 extension WorkParts {
   /// What stands before a word, which decides whether a number is a status.
-  private enum Previous {
+  private enum Previous: UInt64 {
     case path, status, value
     /// A word that announces a status, such as `responded`, or HAProxy's timers.
     case announcement
@@ -17,30 +17,31 @@ extension WorkParts {
     byte <= 0x20 || "\"',;|=()[]{}<>\\".utf8.contains(byte)
   }
 
-  /// Reads a line; `method` is the offset of its method, if that is known.
-  mutating func read(words whole: ByteText, method methodStart: Int?) {
-    let line = whole[0..<4096]
+  /// Reads a line of the common log format, in which no other number can be the status.
+  mutating func read(_ common: CommonLogLine, of line: ByteText, _ columns: inout StatusColumns) {
+    (method, path, status) = (common.method, common.path, common.status)
+    (hasProtocol, isCommonLog) = (common.hasProtocol, true)
+    // Some servers answer garbage with 501 or 505, which is no failure of theirs.
+    if status ?? 0 >= 500, method?.isMethod != true { status = nil }
+    read(words: common.rest, &columns)
+    (method, path, possibleStatus) = (common.method, common.path, nil)
     let address = line.prefix(before: " ")
-    // In the common log format, only the client stands before the request.
-    if let methodStart, line.hasPrefix("] \"", at: methodStart - 3) {
-      readWords(of: line.dropping(methodStart))
-      if Self.isAddress(address) { client = address }
-      if status != nil { return }
-    }
-    readWords(of: line)
+    if Self.isAddress(address) { client = address }
   }
 
-  private mutating func readWords(of line: ByteText) {
-    var (previous, end, wordsInRow) = (Previous.value, 0, 0)
+  mutating func read(words whole: ByteText, _ columns: inout StatusColumns) {
+    let line = whole[0..<4096]
+    var (previous, end, wordsInRow, column) = (Previous.value, 0, 0, FNV.offsetBasis)
     var key: (name: ByteText, isAssigned: Bool)?
     // A number that only its position makes a status.
     var unnamed: (status: Int, isNextToMethod: Bool)?
-    while let range = Self.word(in: line, from: end, skipsQuotes: hasProtocol && status != nil) {
+    while let range = Self.word(in: line, from: end, skipsQuotes: isPastStatus) {
       let duration = line.byte(range.lowerBound).isDigit ? line.duration(at: range.lowerBound) : nil
       let isAfterBlank = range.lowerBound == end + 1 && line.byte(end) == 0x20
       end = max(range.upperBound, duration?.end ?? 0)
       let word = line[range.lowerBound..<end]
       let before = exchange(&previous, with: .value)
+      column = FNV.combine(column, before.rawValue * 2 + (method == nil ? 0 : 1))
       let name = key.take()
       let mark = line.byte(line.end(from: end) { $0 == 0x22 || $0 == 0x27 })
       if method == nil, word.byte(word.count - 1).isUpper, word.isMethod {
@@ -58,8 +59,18 @@ extension WorkParts {
         continue
       } else if let duration {
         seconds = seconds ?? duration.seconds
-      } else if let number = word.status, status == nil {
+      } else if status == nil, !isCommonLog, word.end(from: 0, while: \.isDigit) == word.count {
         guard !Self.isAmount(endingAt: end, in: line) || before == .path else { continue }
+        if hasProtocol, path != nil { hasPlaceForStatus = true }
+        // Only a bare number speaks against its column: not `12 items`, or 0 for no response.
+        let isLabelled = before == .noun || line.byte(end) == 0x20 && line.byte(end + 1).isLower
+        guard word.status != nil || !isLabelled && !word.hasPrefix("0") else { continue }
+        let isAdmitted = before == .announcement || columns.admits(word.status, in: column)
+        guard let number = word.status else { continue }
+        guard isAdmitted else {
+          hasPlaceForStatus = true
+          continue
+        }
         let isOfNoun = before == .noun && (isAfterBlank || name != nil && method != nil)
         if before == .path {
           (status, previous) = (number, .status)
@@ -77,13 +88,17 @@ extension WorkParts {
         previous = Self.role(ofWord: word)
         wordsInRow = before == .noun && isAfterBlank && word.byte(0).isLower ? wordsInRow + 1 : 1
         if wordsInRow > 3 { hasSentence = true }
-        // Only pairs and a reason such as `Not Found` may stand between a status and its method.
+        // Only pairs, a host and a reason such as `Not Found` may stand between a status and its method.
         let isReason = word.equals("OK") || word.byte(0).isUpper && word.byte(1).isLower
-        if method == nil, key?.isAssigned != true, !isReason { unnamed = nil }
+        if method == nil, key?.isAssigned != true, !isReason {
+          let isHost =
+            unnamed != nil && (client != nil || word.contains(".")) && line.contains(" HTTP/")
+          if !isHost { unnamed = nil }
+        }
       } else if word.byte(0).isDigit {
         previous = readNumbers(word, after: before)
-      } else if before != .noun, word.count <= 3 {
-        // An arrow or a dash separates nothing.
+      } else if before != .noun, word.count <= 3, line.byte(end) != 0x22 {
+        // An arrow or a dash separates nothing, but `"-"` is an empty value.
         previous = before
       }
     }
@@ -92,18 +107,24 @@ extension WorkParts {
     }
   }
 
+  /// Whether the rest of the line is the size, the user agent and the like.
+  private var isPastStatus: Bool { isCommonLog || hasProtocol && status != nil }
+
   /// Reads a client's address, HAProxy's timers, or the seconds that access logs have after the size.
   private mutating func readNumbers(_ word: ByteText, after previous: Previous) -> Previous {
     if word.count(of: "/") == 4, status == nil, let last = word.lastIndex(of: UInt8(ascii: "/")) {
-      seconds = seconds ?? word.number(at: last + 1).map { $0.value / 1000 }
+      // With `option logasap`, the total has a plus sign.
+      let total = word.hasPrefix("+", at: last + 1) ? last + 2 : last + 1
+      seconds = seconds ?? word.number(at: total).map { $0.value / 1000 }
       return .announcement
     }
     if Self.isAddress(word) {
-      if !hasProtocol || status == nil { client = client ?? word }
-    } else if hasProtocol, status != nil, previous == .value, let number = word.number(at: 0),
+      if !isPastStatus { client = client ?? word }
+    } else if isPastStatus, previous == .value, let number = word.number(at: 0),
       number.end == word.count, word.count - word.prefix(before: ".").count > 3
     {
-      seconds = seconds ?? number.value
+      // nginx's `$msec` is a time since 1970.
+      if number.value < 1e8 { seconds = seconds ?? number.value }
     }
     return .value
   }

@@ -9,6 +9,11 @@ struct WorkParts {
   var path: ByteText?
   var status: Int?
   var job: ByteText?
+  var statement: ByteText?
+  private(set) var category = WorkCategory.served
+  private(set) var isStep = false
+  /// Whether a format says that a request without a status got no response.
+  private(set) var isUnanswered = false
   var outcome: WorkOutcome?
   var seconds: Double?
   var id: ByteText?
@@ -22,6 +27,10 @@ struct WorkParts {
   /// Whether a format has named a part, so that the record is about work however little it has.
   private(set) var isDeclared = false
   var hasProtocol = false
+  /// Whether it has the common log format, and so is a request even without a path.
+  var isCommonLog = false
+  /// Whether it has a field or a column where a status would stand.
+  var hasPlaceForStatus = false
   /// Whether a plain line has several words in a row that are no part of the work.
   var hasSentence = false
 
@@ -29,18 +38,32 @@ struct WorkParts {
 
   var namesWork: Bool { job != nil || method != nil && path != nil }
 
-  /// Nil for a record without a method that no format may match, as most records are.
-  init?(_ record: Record, _ matcher: borrowing SignatureMatcher) {
+  /// Whether it looks like the end of a request, but has no status.
+  var lacksStatus: Bool {
+    status == nil
+      && (isCommonLog || hasPlaceForStatus && method != nil && path != nil && !hasSentence)
+  }
+
+  /// Nil for a record without a request that no format may match, as most records are.
+  init?(_ record: Record, _ matcher: borrowing SignatureMatcher, _ columns: inout StatusColumns) {
+    if record.text.hasPrefix("#"), let entry = SlowLogEntry(record.text) {
+      (category, statement) = (.query, entry.statements)
+      set(.duration, to: entry.queryTime, unit: 1)
+      return
+    }
     let formats = matcher.formats(for: record)
     let line = record.text.mainLine
-    let methodStart = line[0..<16_384].startOfMethod
-    guard methodStart != nil || !formats.isEmpty else { return nil }
-    record.fields.forEachRaw { name, value in read(name, value, depth: 0) }
-    let isJSON = !record.fields.isEmpty && line.hasPrefix("{")
-    let hasMessage = record.message.count < record.text.count || !isJSON
-    if record.fields.isEmpty || methodStart != nil && (method == nil || status == nil && hasMessage)
-    {
-      read(words: isJSON ? record.message.firstLine : line, method: isJSON ? nil : methodStart)
+    if record.fields.isEmpty, let common = CommonLogLine(line) {
+      read(common, of: line, &columns)
+    } else {
+      let hasMethod = line[0..<16_384].startOfMethod != nil
+      guard hasMethod || !formats.isEmpty else { return nil }
+      record.fields.forEachRaw { name, value in read(name, value, depth: 0, &columns) }
+      let isJSON = !record.fields.isEmpty && line.hasPrefix("{")
+      let hasMessage = record.message.count < record.text.count || !isJSON
+      if record.fields.isEmpty || hasMethod && (method == nil || status == nil && hasMessage) {
+        read(words: isJSON ? record.message.firstLine : line, &columns)
+      }
     }
     if method != nil { path = path ?? possiblePath }
     if method != nil, path != nil, Self.isUsual(possibleStatus ?? 0) {
@@ -49,14 +72,18 @@ struct WorkParts {
     for index in formats { apply(matcher.index.formats[index], to: record) }
   }
 
-  private mutating func read(_ name: ByteText, _ value: ByteText, depth: Int) {
+  private mutating func read(
+    _ name: ByteText, _ value: ByteText, depth: Int, _ columns: inout StatusColumns
+  ) {
     if value.hasPrefix("{") {
       guard depth < Self.maxDepth, !name.hasSuffix("eaders") else { return }
-      RecordFields.forEachRaw(in: value) { name, value in read(name, value, depth: depth + 1) }
+      RecordFields.forEachRaw(in: value) { name, value in
+        read(name, value, depth: depth + 1, &columns)
+      }
     } else if !take(value, under: name), method == nil, value.byte(1).isUpper,
       value.prefix(before: " ").isMethod
     {
-      read(words: value, method: nil)
+      read(words: value, &columns)
     }
   }
 
@@ -73,6 +100,7 @@ struct WorkParts {
     case .key(.status, _) where value.status != nil: status = status ?? value.status
     case .code where value.status != nil, .key(.outcome, _) where value.status != nil:
       possibleStatus = possibleStatus ?? value.status
+    case .key(.status, _) where value.byte(value.count - 1).isDigit: hasPlaceForStatus = true
     case .key(.status, _), .key(.outcome, _): set(.outcome, to: value)
     case .key(.duration, let unit) where seconds == nil: set(.duration, to: value, unit: unit)
     case .key(.job, _): job = job ?? value
@@ -92,6 +120,7 @@ struct WorkParts {
     case .path: path = value
     case .status: status = value.status
     case .job: job = value
+    case .statement: statement = value
     case .id: id = value
     case .client: client = value
     case .level: level = LevelWord.level(ofField: value)
@@ -108,12 +137,31 @@ struct WorkParts {
 
   private mutating func apply(_ format: LogFormat, to record: Record) {
     guard let values = format.values(in: record) else { return }
+    // The general reader may have taken values of the statement for a job or its outcome.
+    if category != .query, format.category == .query { (job, outcome) = (nil, nil) }
     for (part, value) in values {
-      set(part, to: value)
+      set(part, to: part == .statement ? Self.wholeStatement(value, in: record) : value)
+      if part == .duration { seconds = seconds ?? value.clockDuration }
       if part == .status || part == .path { isDeclared = true }
     }
     if let unit = format.unit, let bareDuration { seconds = bareDuration * unit }
     outcome = format.outcome ?? outcome
     level = format.level ?? level
+    category = format.category ?? category
+    isStep = isStep || format.isStep
+    if format.outcome == .abandoned, status == nil, method != nil, path != nil {
+      (status, isUnanswered) = (499, true)
+    }
+  }
+
+  /// A template stops at the end of a line; a statement ends with its message, or its string of JSON.
+  private static func wholeStatement(_ start: ByteText, in record: Record) -> ByteText {
+    if record.text.hasPrefix("{"), record.text.range(of: start)?.upperBound == record.text.count {
+      var isEscaped = false
+      return start[0..<(JSONObjectScanner.stringEnd(start, 0, &isEscaped) ?? start.count)]
+    }
+    guard let range = record.message.range(of: start), record.message.byte(range.upperBound) == 0x0A
+    else { return start }
+    return record.message.dropping(range.lowerBound)
   }
 }

@@ -101,8 +101,24 @@ extension ByteText {
         case .unit(let unit) = WorkWords.values[self[unitStart..<index]]
       else { return nil }
       seconds += number.value * unit
+      // `1m 5s`.
+      if unit >= 60, byte(index) == 0x20, let next = self.number(at: index + 1),
+        case .unit(..<unit)? = WorkWords.values[
+          self[next.end..<end(from: next.end, while: \.isLower)]]
+      {
+        index += 1
+      }
     } while byte(index).isDigit
     return (seconds, index)
+  }
+
+  /// The seconds of a whole text such as `0:01:05.5`, as Python prints a duration.
+  var clockDuration: Double? {
+    guard let hours = number(at: 0), hasPrefix(":", at: hours.end),
+      let minutes = number(at: hours.end + 1), hasPrefix(":", at: minutes.end),
+      let seconds = number(at: minutes.end + 1), seconds.end == count
+    else { return nil }
+    return hours.value * 3600 + minutes.value * 60 + seconds.value
   }
 
   /// The HTTP status that the text is, or begins with before a blank.

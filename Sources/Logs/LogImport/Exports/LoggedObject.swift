@@ -31,12 +31,12 @@ struct LoggedObject {
     var (hasLevel, hasMessage, isMarked, isPlain) = (false, false, false, true)
     for field in fields {
       let name = field.name(in: object)
+      isMarked = isMarked || Self.marks.contains(name.string)
       switch FieldRole(name) {
       case .level: hasLevel = true
       case .message: hasMessage = true
       case .time: time = time ?? FieldRole.instant(field.value(in: object))
       case nil:
-        isMarked = isMarked || Self.marks.contains(name.string)
         isPlain = isPlain && Self.plain.contains(name.string)
       }
     }

@@ -29,6 +29,8 @@ package struct ComposePrefix {
     let end = at
     while line.byte(at) == UInt8(ascii: " ") { at += 1 }
     guard at - end >= blanks, line.byte(at) == UInt8(ascii: "|") else { return nil }
+    // `INFO   | text` has a padded level.
+    if line.byte(end - 1).isUpper, LevelWord.isCommon(line[start..<end]) { return nil }
     at += 1
     // v1 resets the colour before the blank, v2 after it.
     at = skipEscapes(line, from: at)

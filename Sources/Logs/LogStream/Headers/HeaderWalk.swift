@@ -32,7 +32,20 @@ struct HeaderWalk {
       }
       guard skipToken() else { break }
     }
-    return nil
+    return levelAfterAccount()
+  }
+
+  /// PostgreSQL's `LOG:  `, after a `log_line_prefix` of any layout that names the user.
+  private mutating func levelAfterAccount() -> Level? {
+    let front = line.dropping(messageStart)[0..<200]
+    guard let colon = front.firstIndex(of: ":  ") else { return nil }
+    var start = colon
+    while front.byte(start - 1).isUpper { start -= 1 }
+    guard front[0..<start].contains("@") || front[0..<start].contains("user="),
+      let level = LevelWord.level(front[start..<colon])
+    else { return nil }
+    messageStart += colon + 3
+    return level
   }
 
   /// Skips blanks and punctuation between the parts of a header.
@@ -55,7 +68,9 @@ struct HeaderWalk {
   private mutating func skipZone() {
     var end = at
     while line.byte(end).isUpper { end += 1 }
-    guard (3...5).contains(end - at), line.hasPrefix(" [", at: end) else { return }
+    let followsOffset = line.hasPrefix(" -", at: at - 5) || line.hasPrefix(" +", at: at - 5)
+    if followsOffset { end = at - 1 }
+    guard followsOffset || (3...5).contains(end - at), line.hasPrefix(" [", at: end) else { return }
     end += 2
     let process = end
     while line.byte(end).isDigit { end += 1 }
@@ -64,7 +79,7 @@ struct HeaderWalk {
     messageStart = at
   }
 
-  /// Consumes a level at the current position: `[error]`, `INFO`, or capnslog's `W | `.
+  /// Consumes a level at the current position: `[error]`, `INFO`, capnslog's `W | `, Telegraf's `E!`.
   private mutating func levelHere() -> Level? {
     let before = line.byte(at - 1)
     let open = line.byte(at)
@@ -76,10 +91,10 @@ struct HeaderWalk {
     if end > start, line.byte(end).isDigit, line.hasPrefix("DEBUG", at: start) { end += 1 }
     let next = line.byte(end)
     if end == start + 1, !bracketed,
-      line.hasPrefix(" | ", at: end) || isComponent(at: end + 1),
+      line.hasPrefix(" | ", at: end) || line.hasPrefix("! ", at: end) || isComponent(at: end + 1),
       let level = LevelWord.level(letter: line.byte(start))
     {
-      at = end
+      at = next == UInt8(ascii: "!") ? end + 1 : end
       return level
     }
     guard let level = LevelWord.level(line[start..<end]) else {
@@ -96,7 +111,11 @@ struct HeaderWalk {
     let isMarked =
       next == UInt8(ascii: ":") || next == UInt8(ascii: "\t") || next == UInt8(ascii: "|")
       || before == UInt8(ascii: "\t") || line.hasPrefix("  ", at: end)
-    guard isUpper || isMarked, !next.isAlphanumeric, next != UInt8(ascii: "_") else { return nil }
+    // In log4j's `%5p%6r[%t]`, a long uptime touches the level.
+    let hasUptime = next.isDigit && line.hasPrefix("[", at: line.end(from: end) { $0.isDigit })
+    guard isUpper || isMarked, !next.isAlphanumeric || hasUptime, next != UInt8(ascii: "_") else {
+      return nil
+    }
     at = end
     // Celery writes `INFO/MainProcess]`.
     if next == UInt8(ascii: "/") {

@@ -28,6 +28,8 @@ package enum InstantParser {
     }
     at += 1
     if text.byte(at) == UInt8(ascii: " ") { at += 1 }
+    // Gin has a dash between the date and the time.
+    if text.hasPrefix("- ", at: at) { at += 2 }
     guard let clock = clock(text, at: at) else { return nil }
     return makeInstant(text, (year, month, day), clock)
   }
@@ -55,6 +57,23 @@ package enum InstantParser {
       (clock.fraction, clock.end) = fraction(text, at: clock.end + 1)
     }
     return clock
+  }
+
+  /// `261123  9:46:45` (MariaDB, and MySQL before 5.7).
+  static func compactDate(_ text: ByteText, at start: Int) -> ParsedInstant? {
+    guard text.hasPrefix(" ", at: start + 6), let date = number(text, start, 6),
+      let clock = clock(text, at: text.skippingBlanks(from: start + 6))
+    else { return nil }
+    return makeInstant(text, (2000 + date / 10_000, date / 100 % 100, date % 100), clock)
+  }
+
+  /// `11/23/2026, 9:46:45 PM`; without `AM` or `PM`, the day may be first.
+  static func americanDate(_ text: ByteText, at start: Int) -> ParsedInstant? {
+    guard let month = number(text, start, 2), let day = number(text, start + 3, 2),
+      let year = number(text, start + 6, 4), let clock = clock(text, at: start + 12),
+      twelveHourClock(text, clock) != nil
+    else { return nil }
+    return makeInstant(text, (year, month, day), clock)
   }
 
   /// `23 Nov 2026 01:54:37.502` (Redis).
@@ -227,20 +246,38 @@ package enum InstantParser {
     return (sign == UInt8(ascii: "-") ? -seconds : seconds, end)
   }
 
+  /// The time of day that a following `AM` or `PM` makes of a clock.
+  @inline(__always)
+  private static func twelveHourClock(_ text: ByteText, _ clock: Clock) -> Clock? {
+    guard text.byte(clock.end + 2) == UInt8(ascii: "M"), (3600..<13 * 3600).contains(clock.seconds),
+      !text.byte(clock.end + 3).isAlphanumeric
+    else { return nil }
+    let isAfternoon = text.hasPrefix(" P", at: clock.end)
+    guard isAfternoon || text.hasPrefix(" A", at: clock.end) else { return nil }
+    let seconds = clock.seconds % 43_200 + (isAfternoon ? 43_200 : 0)
+    return Clock(seconds: seconds, fraction: clock.fraction, end: clock.end + 3)
+  }
+
+  /// An offset after a blank: `+0530`, `+05:30`, or PostgreSQL's `-03` before its process id.
+  private static func detachedZone(_ text: ByteText, at blank: Int) -> (seconds: Int64, end: Int)? {
+    guard text.byte(blank) == 0x20, text.byte(blank + 2).isDigit,
+      let zone = zone(text, at: blank + 1),
+      !text.byte(zone.end).isDigit
+    else { return nil }
+    let hasMinutes = zone.end - blank >= 6
+    return hasMinutes || zone.end == text.count || text.hasPrefix(" [", at: zone.end) ? zone : nil
+  }
+
   private static func makeInstant(
     _ text: ByteText, _ date: (year: Int, month: Int, day: Int), _ clock: Clock
   ) -> ParsedInstant? {
     guard (1...12).contains(date.month), date.day >= 1,
       date.day <= daysInMonth(date.year, date.month)
     else { return nil }
+    let clock = twelveHourClock(text, clock) ?? clock
     var end = clock.end
     var offset: Int64 = 0
-    if let zone = zone(text, at: end) {
-      offset = zone.seconds
-      end = zone.end
-    } else if text.byte(end) == UInt8(ascii: " "), number(text, end + 2, 4) != nil,
-      !text.byte(end + 6).isDigit, let zone = zone(text, at: end + 1)
-    {
+    if let zone = zone(text, at: end) ?? detachedZone(text, at: end) {
       offset = zone.seconds
       end = zone.end
     } else if let named = ZoneName.offset(text, at: end) {

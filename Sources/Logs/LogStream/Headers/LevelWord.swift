@@ -1,3 +1,5 @@
+import Basics
+
 /// The words and numbers that programs use for levels.
 package enum LevelWord {
   /// The level of a word in any case; nil when it is none.
@@ -12,8 +14,10 @@ package enum LevelWord {
     if value.count <= 3, let number = InstantParser.number(value, 0, value.count) {
       return level(number: number)
     }
-    // MongoDB writes one letter.
-    return value.count == 1 ? level(letter: value.byte(0)) : level(value)
+    // MongoDB writes one letter, and `D1` to `D5`.
+    let isLetter =
+      value.count == 1 || value.count == 2 && value.hasPrefix("D") && value.byte(1).isDigit
+    return isLetter ? level(letter: value.byte(0)) : level(value)
   }
 
   /// The level of a number as pino and bunyan write it: `"level":50` is an error.

@@ -30,10 +30,12 @@ package struct TextHeader {
       found = afterDots(line)
     } else if first == UInt8(ascii: ":") {
       found = accessLogOfHost(line)
+    } else if first == UInt8(ascii: "#") {
+      found = SlowLogEntry.header(line)
     } else {
       found = nil
     }
-    return found ?? TextHeader()
+    return found ?? TextHeader(time: InnerTime.of(line))
   }
 
   /// Parses the header after a syslog header, once, which bounds nesting.
@@ -51,7 +53,7 @@ package struct TextHeader {
 
   /// Parses a header that starts with a digit: `2026/11/23 00:28:56 [error]`, `172.18.0.1 - - […]`.
   private static func digits(_ line: ByteText) -> TextHeader? {
-    if let instant = InstantParser.dateTime(line, at: 0) {
+    if let instant = InstantParser.dateTime(line, at: 0) ?? InstantParser.compactDate(line, at: 0) {
       return afterTime(line, instant)
     }
     if let clock = InstantParser.clock(line, at: 0), clock.end >= 8, line.byte(clock.end) == 0x20 {
@@ -128,6 +130,7 @@ package struct TextHeader {
       let header = afterTime(line, ParsedInstant(nanoseconds: nil, end: clock.end))
       return header.level == nil ? nil : header
     }
+    if let header = couchbase(line) { return header }
     guard let close = line.firstIndex(of: UInt8(ascii: "]")), close < 24 else { return nil }
     var end = 1
     while line.byte(end).isLetter { end += 1 }
@@ -139,6 +142,18 @@ package struct TextHeader {
       return header
     }
     return TextHeader(level: level, message: message, isPresent: true)
+  }
+
+  /// `[ns_server:warn,2026-11-23T00:00:00.123Z,node:module]text`.
+  static func couchbase(_ line: ByteText) -> TextHeader? {
+    let colon = line.end(from: 1) { $0.isLower || $0 == UInt8(ascii: "_") }
+    guard line.hasPrefix("["), line.hasPrefix(":", at: colon) else { return nil }
+    let comma = line.end(from: colon + 1) { $0.isLower }
+    guard line.hasPrefix(",", at: comma), let level = LevelWord.level(line[(colon + 1)..<comma]),
+      let instant = InstantParser.dateTime(line, at: comma + 1),
+      let close = line.firstIndex(of: UInt8(ascii: "]"), from: instant.end)
+    else { return nil }
+    return TextHeader(time: instant.nanoseconds, level: level, message: close + 1, isPresent: true)
   }
 
   /// Parses a header that starts with a letter: `time=…`, `WARN[0012] …`, `Mon Nov 23 …`, a host
@@ -233,7 +248,11 @@ package struct TextHeader {
       header.level = header.level ?? level
       return header
     }
-    return TextHeader(level: level, message: start, isPresent: true)
+    // The Java Service Wrapper: `INFO   | jvm 1    | 2026/11/23 00:00:00 | text`.
+    let bar =
+      line.hasPrefix("| ", at: start) ? line[0..<40].firstIndex(of: " | ", from: start) : nil
+    let time = bar.flatMap { InstantParser.dateTime(line, at: $0 + 3)?.nanoseconds }
+    return TextHeader(time: time, level: level, message: start, isPresent: true)
   }
 
   /// Cassandra's `ERROR [main] 2026-11-23 00:00:00,123 text`.

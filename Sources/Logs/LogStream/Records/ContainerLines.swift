@@ -135,6 +135,13 @@ final class ContainerLines {
   /// Adds the held lines and `text` to the record; returns the bytes that were dropped for them.
   func extend(_ text: ByteText, _ origin: LineOrigin, _ state: TraceState) -> Int {
     if lineOffsets.isEmpty { lineOffsets.append(0) }
+    if SlowLogEntry.begins(bytes.text) {
+      // An entry is cited by the first line that every entry has.
+      if SlowLogEntry.isAccount(text), origin.file == self.origin?.file {
+        self.origin?.line = origin.line
+      }
+      header.time = SlowLogEntry.timestamp(text) ?? header.time
+    }
     trace = state
     lineCount += held.count + 1
     defer { held.removeAll(keepingCapacity: true) }

@@ -248,6 +248,10 @@ final class RecordAssembler {
       default: break
       }
     }
+    // Envoy has only this time; elsewhere the name may mean any start.
+    if time == nil, let start = fields["start_time"], fields["response_code"] != nil {
+      time = FieldRole.instant(start)
+    }
     var record = Record(
       line: origin.line, offset: origin.offset, text: text,
       message: message.map { fields.value(at: $0) } ?? text, fields: fields,

@@ -65,6 +65,15 @@ package struct RecordFields {
     return found
   }
 
+  /// A copy of at most `limit` bytes of that value, in which the escapes of a nested one are decoded too.
+  package func string(atPath path: String, limit: Int) -> String? {
+    guard let found = value(atPath: path) else { return nil }
+    guard value(path) == nil else { return found.string(limit: limit) }
+    let decoded = ByteStore()
+    Unescaping.append(found[0..<limit], to: decoded)
+    return withExtendedLifetime(decoded) { decoded.text.string }
+  }
+
   /// Passes the name and the value of each field, with their escapes.
   package func forEachRaw(_ body: (ByteText, ByteText) -> Void) {
     for index in 0..<count { body(name(at: index), ranges[index].value(in: text)) }

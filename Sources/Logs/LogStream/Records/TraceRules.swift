@@ -7,6 +7,8 @@ package enum TraceState: CaseIterable {
   case python, pythonEnd, pythonJoined
   /// An exception's own line without frames yet, and within its frames (Java, Node, .NET).
   case exception, frames
+  /// After `nested exception is:`, which has that exception on the next line.
+  case nested
   case go
   /// V8's source excerpt before an error, and the lines after it.
   case node
@@ -43,6 +45,9 @@ package enum TraceRules {
 
   /// Decides whether a line continues a record; the line is not blank and has no header.
   static func classify(_ line: ByteText, after record: TraceContext) -> Decision {
+    if SlowLogEntry.begins(record.firstLine) {
+      return SlowLogEntry.continues(line, after: record) ? .continues(.none) : .starts
+    }
     let indent = line.skippingBlanks(from: 0)
     if indent > record.indent { return classifyIndented(line, indent, after: record) }
     if isGroupBar(line, indent), record.state == .python { return .continues(.python) }
@@ -72,6 +77,7 @@ package enum TraceRules {
       if opening(line) != .none { return .starts }
       if line.hasPrefix("Node.js v") { return .continues(.node) }
       return record.heldLines < maxHeldLines ? .held(.exception) : .starts
+    case .nested: return isExceptionOpening(line) ? .continues(.exception) : .starts
     case .frames:
       if isCause(line) { return .continues(.exception) }
       if isClosing(line) || line.hasPrefix("Node.js v") { return .continues(.frames) }
@@ -123,7 +129,7 @@ package enum TraceRules {
         || indent > 0 && (line.hasPrefix("at ", at: indent) || line.hasPrefix("... ", at: indent))
     case .go: return isGoFrame(line) || line.hasPrefix("\t/") || line.hasPrefix("created by ")
     case .php: return line.hasPrefix("#") && isPHP(line)
-    case .none, .rust: return false
+    case .none, .nested, .rust: return false
     }
   }
 
@@ -147,7 +153,8 @@ package enum TraceRules {
       return isGroup && !isError(record) ? .starts : .continues(.python)
     }
     switch record.state {
-    case .exception: return .continues(isFrame ? .frames : .exception)
+    case .exception where rest.hasSuffix("nested exception is:"): return .continues(.nested)
+    case .exception, .nested: return .continues(isFrame ? .frames : .exception)
     case .pythonJoined: return .starts
     default: return .continues(record.state)
     }
@@ -161,7 +168,17 @@ package enum TraceRules {
     if isPHP(line), record.lineCount > 1 || record.firstLine.contains("PHP ") {
       return .continues(.php)
     }
+    // nginx copies all messages of a script into one entry, and Couchbase prints whole terms.
+    if line.hasPrefix("PHP message: ") && record.firstLine.contains("FastCGI sent in stderr")
+      || TextHeader.couchbase(record.firstLine) != nil
+    {
+      return .continues(.none)
+    }
     guard record.hasHeader, record.lineCount == 1 else { return .starts }
+    // MySQL and MariaDB break their ready message in two.
+    if line.hasPrefix("Version: '"), record.firstLine.hasSuffix("ready for connections.") {
+      return .continues(.none)
+    }
     if line.hasPrefix("goroutine "), record.firstLine.contains("panic") { return .continues(.go) }
     // A logger prints an exception below its error line; after an info line it is a separate crash.
     guard isError(record) else { return .starts }
@@ -188,6 +205,7 @@ package enum TraceRules {
       return .go
     }
     if line.hasPrefix("PHP Fatal error") || line.hasPrefix("Fatal error: Uncaught") { return .php }
+    if line.hasPrefix("exception '"), line.contains("' with message '") { return .php }
     if line.hasPrefix("thread '"), line.contains("panicked at") { return .rust }
     if isNodeSource(line) { return .node }
     return isExceptionOpening(line) ? .exception : .none
@@ -355,6 +373,9 @@ package enum TraceRules {
     var at = line.hasPrefix("Uncaught ") ? 9 : 0
     let start = at
     while isNameByte(line.byte(at)) || line.byte(at) == UInt8(ascii: "$") { at += 1 }
+    while line.hasPrefix("::", at: at), line.hasSuffix("):") {
+      at = line.end(from: at + 2, while: isNameByte)
+    }
     guard at > start, line.byte(start).isLetter else { return false }
     let name = line[start..<at]
     // Node writes `Error [CODE]: text`, and Rails `KeyError (text):`.

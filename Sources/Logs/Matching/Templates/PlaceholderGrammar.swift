@@ -85,6 +85,8 @@ enum PlaceholderGrammar {
       let unit = rest.prefix { ByteSet.letters.contains($0) || $0 >= 0x80 }
       guard units.contains(String(decoding: unit, as: UTF8.self).lowercased()) else { return false }
       rest = rest.dropFirst(unit.count)
+      // `1m 5s`.
+      if rest.count > 1, rest.first == UInt8(ascii: " ") { rest = rest.dropFirst() }
     } while !rest.isEmpty
     return true
   }

@@ -9,7 +9,9 @@ extension RuleReader {
   /// Reads one item of `formats`; nil if it has a problem.
   mutating func format(_ node: YAMLNode) -> LogFormat? {
     let earlierProblems = problems.count
-    checkKeys(node, ["match", "fields", "unit", "outcome", "level", "examples"], of: "a format")
+    checkKeys(
+      node, ["match", "fields", "unit", "outcome", "level", "category", "step", "examples"],
+      of: "a format")
     var format = LogFormat(file: file)
     for template in node["match"].map({ templates($0, "match", minLiteral: 4) }) ?? [] {
       let parts = template.placeholders.map { $0.name.isEmpty ? nil : part($0.name, at: node.line) }
@@ -26,6 +28,11 @@ extension RuleReader {
     }
     format.outcome = node["outcome"].flatMap { choice($0, "outcome", of: WorkOutcome.allCases) }
     format.level = node["level"].flatMap { choice($0, "level", of: Level.allCases) }
+    format.category = node["category"].flatMap { choice($0, "category", of: WorkCategory.allCases) }
+    if let step = node["step"] {
+      format.isStep = step.text == "true"
+      if !format.isStep, step.text != "false" { report(step.line, "step: true or false") }
+    }
     for example in node["examples"]?.items ?? [] {
       let lines = example["line"]?.texts ?? []
       let values = example["gives"]?.entries.map { ($0.key.text ?? "", $0.value.text ?? "") } ?? []

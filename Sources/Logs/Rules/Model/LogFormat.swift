@@ -5,7 +5,7 @@ import Matching
 /// Says where a program writes the parts of an event that the general reader cannot find.
 package struct LogFormat: Sendable {
   package enum Part: String, CaseIterable, Sendable {
-    case method, path, status, job, outcome, duration, id, client, level
+    case method, path, status, job, statement, outcome, duration, id, client, level
   }
 
   package let file: PatternFile
@@ -16,6 +16,9 @@ package struct LogFormat: Sendable {
   package var unit: Double?
   package var outcome: WorkOutcome?
   package var level: Level?
+  package var category: WorkCategory?
+  /// Whether the line tells of a step of work that another line ends.
+  package var isStep: Bool = false
   /// Lines in a row, and values that the event of the last one must have.
   package var examples: [(lines: [String], values: [(String, String)], line: Int)] = []
 

@@ -25,6 +25,12 @@ package struct CommandWords: Sendable {
   /// The names of the format for people; every command accepts each of them.
   private static let plainFormats = ["terminal", "text", "table"]
 
+  /// Filters that other viewers have as options, and that are conditions here.
+  private static let conditions: [String: String] = [
+    "--level": "level>=warning", "--severity": "level>=warning", "--status": "status=5xx",
+    "--exclude": "message!~TEXT", "--slow": "duration>1s",
+  ]
+
   /// Parses the arguments after the command's name.
   ///
   /// `--name VALUE`, `--name=VALUE`, `-n VALUE`; what follows `--` is no option, nor is a single
@@ -67,6 +73,12 @@ package struct CommandWords: Sendable {
     }
     guard let option = known else {
       if let reason = syntax.refused[name] { throw UsageError("\(name): \(reason)") }
+      if let condition = Self.conditions[name],
+        syntax.allOptions.contains(where: { $0.name == "--grep" })
+      {
+        let command = syntax.allOptions.contains { $0.name == "--where" } ? "" : "logtriage view "
+        throw UsageError("unknown option `\(name)`; write \(command)--where '\(condition)'")
+      }
       let hint = Spelling.hint(name, among: syntax.allOptions.map(\.name))
       throw UsageError("unknown option `\(name)`\(hint)")
     }

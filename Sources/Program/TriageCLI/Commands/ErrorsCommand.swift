@@ -51,22 +51,29 @@ private struct ChosenErrors {
   }
 
   private let all: [(key: Key, entry: ErrorList.Entry)]
-  private let known: Set<Key>
+  /// The key of the entry that counts each group or route; one entry may have several routes.
+  private var owners: [Key: Key] = [:]
   private var extents: [Key: Burst] = [:]
 
   init(_ entries: [ErrorList.Entry]) {
     all = entries.map { (Key(service: $0.service, name: $0.id ?? $0.error.message), $0) }
-    known = Set(all.map(\.key))
+    for (key, entry) in all {
+      owners[key] = key
+      for route in entry.work where entry.id == nil {
+        let message = ErrorList.Entry.message(ofFailed: route, status: entry.responseStatus)
+        owners[Key(service: entry.service, name: message)] = key
+      }
+    }
   }
 
   mutating func add(_ record: ViewedRecord) {
-    var names = [record.event?.errorKey?.id].compactMap { $0 }
+    var names = [record.event?.errorKey?.id, record.event?.errorKey?.folded?.id].compactMap { $0 }
     if let work = record.event?.work, work.outcome == .failed, !work.isRepeat {
       names.append(ErrorList.Entry.message(ofFailed: work.name, status: work.status))
     }
     let place = Occurrence(
       record: 0, line: record.line, time: record.time.map(Timestamp.init(nanoseconds:)))
-    for key in names.map({ Key(service: record.service, name: $0) }) where known.contains(key) {
+    for key in names.compactMap({ owners[Key(service: record.service, name: $0)] }) {
       extents[key, default: Burst(first: place, last: place, count: 0)].count += 1
       extents[key]?.last = place
     }

@@ -41,6 +41,7 @@ struct RecordSource {
       context.environment, adding: words.all("--patterns"),
       inputs: input.ruleLocations(operands: words.operands))
     knowledge = Background { TriageKnowledge(sources) }
+    notes = ([selection.syntaxHint] + conditions.map(\.syntaxHint)).compactMap { $0 }
     redactor.hidesUsers = !context.terminal.outputIsTerminal || words["--output"] ?? "-" != "-"
     if isPiped {
       ProjectChoice(from: ".", context.environment)?.learn(into: &redactor, context.environment)
@@ -63,7 +64,7 @@ struct RecordSource {
       stack.isForViewing = true
       let collected = try stack.collect(progress: context.terminal.showProgress)
       context.terminal.showProgress("")
-      (notes, mountedLogs) = (collected.gaps, collected.mountedLogs)
+      (notes, mountedLogs) = (notes + collected.gaps, collected.mountedLogs)
       selection.now = Timestamp(rfc3339: Clock.now(context.environment))
       for text in collected.formerTexts { redactor.learn(text) }
       intake = EvidenceIntake([.collected(collected)])
@@ -133,7 +134,7 @@ struct RecordSource {
     let (records, chosen) = try records(of: intake, withEvents: false)
     var printer = printer(RecordWriter(.columns), chosen)
     for record in records { printer.pass(record, to: body) }
-    notes += records.notes
+    notes += records.notes + printer.filter.hints
     problems += records.problems + printer.filter.problems
     return chosen
   }

@@ -30,6 +30,12 @@ struct StatsCommand: Command {
     var source = try RecordSource(words, commandContext)
     var grouping = WorkGrouping(by: field)
     _ = try source.read(source.openToEnd()) { record in grouping.take(record) }
+    grouping.finish()
+    if grouping.table.unread > 0 {
+      source.notes.append(
+        "\(Phrase.count(grouping.table.unread, "request line")) without a readable status "
+          + "not counted; see view --where isUnread=true")
+    }
     let names = Set(grouping.table.rows.map(\.name))
     if names == [""], field != "route" {
       source.problems.append(

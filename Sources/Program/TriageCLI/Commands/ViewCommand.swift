@@ -89,14 +89,14 @@ struct ViewCommand: Command {
       while !printer.isFull, let chosen = tail?.popFirst() { printer.show(chosen) }
       return printer.takeBytes(isPause: !printer.isFull)
     }
-    source.notes += records.notes
+    source.notes += records.notes + printer.filter.hints
     source.problems += records.problems + printer.filter.problems
     guard printer.count == 0, words["--tail"] != "0", source.problems.isEmpty,
       source.selection.hasTimes
     else {
       return
     }
-    throw AnalysisError.noEvidence(["no log line was chosen\(chosen.extent)"])
+    throw AnalysisError.noEvidence(["no log line was chosen\(chosen.extent)"] + source.notes)
   }
 
   /// A printer with the options of the command line.

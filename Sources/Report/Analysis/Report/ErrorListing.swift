@@ -23,8 +23,10 @@ struct ErrorListing {
     for service in timelines {
       let groups = service.activity.errors.all.compactMap { entry(of: $0, in: service, starts) }
       let logged = Self.joiningHeaders(groups, service.activity)
-      list.entries += logged + failedWork(of: service, besides: logged)
+      list.entries +=
+        logged + failedWork(of: service, besides: logged).foldingRoutes(of: service.activity)
       list.omitted += service.activity.errors.omitted
+      list.otherWork.add(service.activity.otherWork)
       list.records += service.activity.recordsRead
     }
     list.entries.sort { Self.rank($0) > Self.rank($1) }
@@ -70,7 +72,9 @@ struct ErrorListing {
     var entry = ErrorList.Entry(service.name, group.error, sample: group.sample, extent: extent)
     (entry.id, entry.isWarning) = (group.key.id, group.key.isWarning)
     entry.isNew = Self.isAfterLastStart(group.first, of: service)
-    let ofReplicas = service.replicas.values.flatMap(\.errors.all).filter { $0.key == group.key }
+    let ofReplicas = service.replicas.values.flatMap(\.errors.all).filter {
+      $0.key.matches(group.key)
+    }
     entry.bursts = (ofReplicas.isEmpty ? [group] : ofReplicas).flatMap(\.bursts.kept)
     entry.isPartial = service.activity.lines.isCut
     entry.isOfCompose = service.name == ServiceTimeline.composeName
@@ -107,7 +111,7 @@ struct ErrorListing {
   private static func extent(of group: ErrorGroup, in service: ServiceTimeline) -> Burst {
     func order(_ place: Occurrence) -> (Int64, Int) { (place.time?.nanoseconds ?? 0, place.line) }
     var extent = Burst(first: group.first, last: group.last, count: group.count)
-    for own in service.replicas.values.flatMap(\.errors.all) where own.key == group.key {
+    for own in service.replicas.values.flatMap(\.errors.all) where own.key.matches(group.key) {
       if order(own.first) < order(extent.first) { extent.first.time = own.first.time }
       guard order(own.last) > order(extent.last) else { continue }
       extent.last.time = own.last.time

@@ -44,4 +44,11 @@ extension JSONRenderer {
       "countedIn": .optional(work.countedIn),
     ])
   }
+
+  func otherWork(_ work: OtherWork) -> JSONOutput {
+    .members([
+      "queries": .integer(work.queries), "outgoing": .integer(work.outgoing),
+      "failedOutgoing": .integer(work.failedOutgoing), "unread": .integer(work.unread),
+    ])
+  }
 }

@@ -32,6 +32,7 @@ package struct JSONRenderer: Sendable {
       "decisive": .array(report.decisive.map(decisive)),
       "code": .array(report.code.map(JSONWorkspace.code)),
       "work": .array(report.errors.work.map(work)),
+      "otherWork": otherWork(report.errors.otherWork),
       "errors": .array(report.errors.entries.map(error)),
       "errorsOmitted": .integer(report.errors.omitted),
       "changes": .array(report.changes.map(JSONWorkspace.change)),

@@ -100,6 +100,7 @@ package struct ErrorTable {
     if fronts.count > parts.count {
       parts.append("\(fronts.count - parts.count) more")
     }
+    parts += list.otherWork.phrases
     let idle = "\(Phrase.count(list.records, "record")), no requests or jobs"
     return parts.count > 1 ? parts.joined(separator: "; ") : (parts.first ?? idle) + period
   }

@@ -58,12 +58,18 @@ package struct WorkPage {
     page.blank()
     let legend = chart == nil ? "" : "Bars are the count over time; x marks failures, ~ slow work. "
     let rest = omitted > 0 ? "--top shows the other \(Phrase.count(omitted, "row"))." : ""
+    if rows.contains(where: { $0.category == .query }) {
+      page.prose(
+        "A database may log only slow queries, so their median need not be the usual duration.",
+        indent: 0, style: .faint)
+    }
     page.prose(legend + rest, indent: 0, style: .faint)
     return page.text
   }
 
   private static func name(of row: WorkTable.Row) -> String {
     SanitizedText.line(row.name.map { $0.isEmpty ? "(none)" : $0 } ?? "(all others)")
+      + (row.category == .outgoing ? " (outgoing)" : "")
   }
 
   private static func aligned(_ cells: [String]) -> String {
@@ -124,7 +130,7 @@ package struct WorkPage {
     JSONOutput.members([
       "by": .string(field), "first": .time(table.period?.lowerBound),
       "last": .time(table.period?.upperBound), "rows": .array(rows.map(object)),
-      "omitted": .integer(omitted),
+      "omitted": .integer(omitted), "unread": .integer(table.unread),
     ]).indented
   }
 
@@ -147,6 +153,7 @@ package struct WorkPage {
     }
     return .members([
       "service": .string(row.service), "name": .optional(row.name), "count": .integer(row.count),
+      "category": .string(row.category.rawValue),
       "failed": .integer(row.failures.count), "refused": .integer(row.refused),
       "median": seconds(row.timing.durations.median),
       "p95": seconds(row.timing.durations.percentile(95)),

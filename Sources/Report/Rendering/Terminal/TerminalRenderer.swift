@@ -61,7 +61,9 @@ package struct TerminalRenderer: Sendable {
         command: command("errors", report.selection.map(ViewOptions.of) ?? []), on: &page)
       let hasRows = story.writeActivity(belowErrors: hasErrors, on: &page)
       answer.writeRemarks(on: &page)
-      if !hasRows, let work = errors.work { page.remark("read", .faint, work) }
+      if !hasRows || report.errors.otherWork.unread > 0, let work = errors.work {
+        page.remark("read", .faint, work)
+      }
       if let novelty = report.novelty {
         page.write(NoveltyText(novelty).section(shortFor: page.columns))
       }

@@ -38,7 +38,10 @@ extension Activity {
   private mutating func takeWork(
     of event: LogEvent, at place: Occurrence, isAnsweredProbe: Bool = false
   ) {
-    guard !lines.isSmall, let work = event.work, let status = work.countedStatus else {
+    takeOtherWork(of: event)
+    guard !lines.isSmall, let work = event.work, case .served = work.category,
+      let status = work.countedStatus
+    else {
       if let time = place.time { intervals.add(at: time, trouble: event.severity) }
       return
     }
@@ -52,6 +55,21 @@ extension Activity {
       segments: work.path?.count(of: "/") ?? 0,
       at: place, isAnsweredProbe: isAnsweredProbe, route: { work.map(\.string).name },
       sample: { event.evidence })
+  }
+
+  private mutating func takeOtherWork(of event: LogEvent) {
+    if event.isUnreadRequest { otherWork.unread += 1 }
+    guard let work = event.work, !work.isRepeat else { return }
+    switch work.category {
+    case .served: break
+    case .query:
+      otherWork.queries += 1
+      otherWork.longestQuery = max(
+        otherWork.longestQuery, min(work.seconds ?? 0, OtherWork.maxSeconds))
+    case .outgoing:
+      otherWork.outgoing += 1
+      if work.outcome == .failed { otherWork.failedOutgoing += 1 }
+    }
   }
 
   /// Counts an event under its kind.
@@ -74,7 +92,7 @@ extension Activity {
       case .ordinary: .ordinary
       }
     let isCut = event.message.count > Excerpt.maxMessageLength
-    let frame = isCut ? errors.all.last { $0.key == event.errorKey }?.error.frame : nil
+    let frame = isCut ? errors.all.last { $0.key.matches(event.errorKey) }?.error.frame : nil
     lines.add(sort, role, hash: event.kind, at: place) { sample, isFirst in
       guard sort.isFailure || role.isTrouble else {
         return sample.overwrite(with: event, at: place)

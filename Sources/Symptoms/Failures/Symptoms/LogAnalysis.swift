@@ -154,7 +154,7 @@ package struct LogAnalysis: Sendable {
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
       last: Moment(record: line.last, time: line.lastTime), recent: line.candidate.recent)
     if line.isGivenUp { symptom.kind = .gaveUp }
-    symptom.group = activity.errors.all.first { $0.key == line.candidate.errorKey }
+    symptom.group = activity.errors.all.first { $0.key.matches(line.candidate.errorKey) }
     symptom.failureClass = line.knownClass
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason

@@ -76,7 +76,8 @@ package struct WorkHistory: Sendable {
   }
 
   private func lastAttempt(ofTaskWith error: ErrorGroup, since restart: Timestamp?) -> Attempt? {
-    let logged = activity.errors.all.first { group in group.key == error.key }
+    let logged = activity.errors.all.filter { group in group.key.matches(error.key) }
+      .max { left, right in left.last.record < right.last.record }
     let failure = logged?.last
     // A bug in the program's own code stays until a restart, however well its other tasks run.
     let needsOwnLines = error.error.frame != nil && restart == nil

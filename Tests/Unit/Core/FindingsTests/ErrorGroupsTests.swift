@@ -3,10 +3,10 @@ import Foundation
 import Testing
 
 @Suite struct ErrorGroupsTests {
-  private func activity(_ hashes: some Sequence<UInt64>) -> Activity {
+  private func activity(_ hashes: some Sequence<UInt64>, family: UInt64? = nil) -> Activity {
     var activity = Activity()
     for (line, hash) in zip(1..., hashes) {
-      let key = ErrorGroup.Key(hash: hash, isWarning: false)
+      let key = ErrorGroup.Key(hash: hash, isWarning: false, family: family)
       activity.addError(key, at: Occurrence(record: line, line: line, time: nil)) {
         ErrorGroup(key, LoggedError(message: "\(hash)"), sample: Evidence(source: "a", line: line))
       }
@@ -27,6 +27,15 @@ import Testing
     joined.append(
       activity(hashes[cut...]).errors, after: Occurrence(record: cut, line: cut, time: nil))
     #expect(joined == activity(hashes).errors)
+  }
+
+  @Test(arguments: [0, 3, 12, 20]) func aFamilyFoldsWhereverTheLogIsCut(cut: Int) {
+    let hashes: [UInt64] = [1, 2] + Array(1...22)
+    var joined = activity(hashes[..<cut], family: 99).errors
+    joined.append(
+      activity(hashes[cut...], family: 99).errors,
+      after: Occurrence(record: cut, line: cut, time: nil))
+    #expect(joined == activity(hashes, family: 99).errors && joined.all.map(\.count) == [24])
   }
 
   @Test(arguments: [[], [1, 2, 1]] as [[UInt64]]) func aStoredActivityOpens(hashes: [UInt64]) throws

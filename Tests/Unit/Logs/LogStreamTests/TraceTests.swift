@@ -10,6 +10,17 @@ struct TraceCase: Sendable, CustomTestStringConvertible {
 
   static let all: [TraceCase] = [
     TraceCase(
+      name: "Java, nested",
+      trace:
+        "shop.MailException: not sent;\n  nested exception is:\nshop.AddressException: no host\n\n\tat shop.Mail.send(Mail.java:7)"
+    ),
+    TraceCase(
+      name: "PHP 5",
+      trace: "exception 'TillException' with message 'closed' in /a.php:5\nStack trace:\n#0 {main}"),
+    TraceCase(
+      name: "Rails, with a blank line",
+      trace: "Shop::TillError (closed):\n\napp/till.rb:7:in `open'"),
+    TraceCase(
       name: "Python 3.11 with carets",
       trace: """
         Traceback (most recent call last):
