@@ -9,8 +9,10 @@ extension IncidentRecord {
     let isSameContainer = containerCreated == stored.containerCreated
     guard isStartKnown || ending != nil else { return isSameError && stored.ending == nil }
     // A mounted file can be spoiled twice in one container.
-    let isOtherChange =
-      Set([explanation.change?.time, stored.explanation.change?.time].compactMap { $0 }).count > 1
+    let edits = [explanation.change, stored.explanation.change].compactMap { change in
+      change?.kind == .file ? change?.time : nil
+    }
+    let isOtherChange = Set(edits).count > 1
     let beginsAfterEnd = stored.ending != nil && first > stored.last
     return overlaps(stored.first, stored.last) && !beginsAfterEnd
       && (isSameError || isSameContainer && !isOtherChange)
@@ -28,7 +30,7 @@ extension IncidentRecord {
     if later.errorCount >= errorCount { errors = later.errors }
     var counts = later.activity
     _ = counts.prepend(activity)
-    activity = counts
+    if counts.sum().records >= activity.sum().records { activity = counts }
     affected = Set(affected + later.affected).sorted()
     first = min(first, later.first)
     last = later.isEndKnown ? later.last : max(last, later.last)

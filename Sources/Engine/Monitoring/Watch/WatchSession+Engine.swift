@@ -177,6 +177,8 @@ extension WatchSession {
     {
       notifier?.noteDeployment(in: event.project)
       headline.show(nil)
+      // The log may be about to go.
+      if event.action == "kill" { keepIncidents() }
       fullAnalyses?.repeatSoon()
     }
     let running = stack.inspections.filter { $0.service == event.service && $0.state.isUp }.map(

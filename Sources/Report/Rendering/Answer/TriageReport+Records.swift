@@ -71,7 +71,8 @@ extension TriageReport {
     explanation.line?.text = event.lineText(width: Self.recordedLineWidth) ?? ""
     explanation.hasCause = event.fault?.cause?.isLastResort == false
     explanation.place = event.fault?.placeLine
-    explanation.change = event.fault?.blamedChanges.first
+    // That a container is new says nothing about what has changed in it.
+    explanation.change = event.fault?.blamedChanges.first { change in change.kind != .container }
     return explanation
   }
 }

@@ -76,6 +76,17 @@ import Testing
     #expect(keep([Self.record(at: 100)]) == isReplaced)
   }
 
+  @Test(arguments: [(RecentChange.Kind.file, 2), (.image, 1)])
+  func onlyAnotherEditMakesAnotherIncidentInOneContainer(kind: RecentChange.Kind, count: Int) {
+    var (first, second) = (Self.record(at: 0), Self.record(at: 5, "api fails otherwise"))
+    first.explanation.change = RecentChange(
+      service: "api", kind: .file, name: "a", time: Self.time(0))
+    second.explanation.change = RecentChange(
+      service: "api", kind: kind, name: "a", time: Self.time(4))
+    keep([first, second])
+    #expect(stored.count == count)
+  }
+
   @Test func theDraftOfAKilledWriterIsRemoved() throws {
     keep([Self.record(at: 0)])
     try folder.write("logtriage/history/.a.json.7-0.new", "{")
