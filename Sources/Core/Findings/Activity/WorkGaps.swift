@@ -46,11 +46,17 @@ package struct WorkGaps: Equatable, Sendable, Codable {
 
   private mutating func keep(_ gap: Gap) {
     guard gap.seconds >= Self.minSeconds else { return }
+    if kept.count >= Self.maxGaps {
+      var lightest = (index: 0, weight: kept[0].weight)
+      for index in kept.indices {
+        if case let weight = kept[index].weight, weight < lightest.weight {
+          lightest = (index, weight)
+        }
+      }
+      guard gap.weight >= lightest.weight else { return }
+      kept.remove(at: lightest.index)
+    }
     kept.append(gap)
-    guard kept.count > Self.maxGaps,
-      let lightest = kept.indices.min(by: { kept[$0].weight < kept[$1].weight })
-    else { return }
-    kept.remove(at: lightest)
   }
 
   var isPlausible: Bool {

@@ -12,7 +12,7 @@ struct ErrorGrouping: Sendable {
 
   private var known: [UInt64: Reading] = [:]
 
-  private static let maxKnown = 1024
+  private static let maxKnown = 8192
   /// How the names of the fields with a reason or a trace begin.
   private static let errorFields: [StaticString] = [
     "err", "exc", "Exc", "stack", "traceback", "@x", "reason", "cause", "attr", "details",

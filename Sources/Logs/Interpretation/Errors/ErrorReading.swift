@@ -43,6 +43,10 @@ struct ErrorReading {
       text = text.replacing(#"\n"#, with: "\n").replacing(#"\t"#, with: "\t").replacing(
         #"\""#, with: "\"")
     }
+    guard text.holds("\n") else {
+      self.init(lines: [text[...]])
+      return
+    }
     self.init(
       lines: text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init))
   }
@@ -111,7 +115,7 @@ struct ErrorReading {
   /// Splits `KeyError: 'x'`; a line that does not begin with the name of an exception has no type.
   private static func parts(of line: Substring) -> (type: String?, message: String) {
     let text = StackTrace.bare(withoutHeader(line))
-    let name = text.bounded(to: 120).prefix { $0.isLetter || $0.isNumber || "._$\\".contains($0) }
+    let name = text.firstWord(with: "._$\\").bounded(to: 120)
     var rest = text[name.endIndex...]
     // Node writes a code after the type: `Error [ERR_REQUIRE_ESM]: …`.
     if rest.hasPrefix(" ["), let end = rest.prefix(60).range(ofBytes: "]:") {
@@ -121,13 +125,14 @@ struct ErrorReading {
     if rest.hasPrefix(" (0x"), let end = rest.prefix(16).range(ofBytes: "):") {
       rest = rest[end.lowerBound...].dropFirst()
     }
+    guard rest.isEmpty || rest.first == ":" else { return (nil, text) }
     let type = name.split(separator: ".").last ?? ""
     let isQualified =
       name.first?.isLowercase == true && type.first?.isUppercase == true
       && type.last?.isLowercase == true
     let isType =
       type.hasSuffix("Error") || type.hasSuffix("Exception") || type == "panic" || isQualified
-    guard isType, rest.isEmpty || rest.first == ":" else { return (nil, text) }
+    guard isType else { return (nil, text) }
     let message = rest.dropFirst().trimmingBlanks
     return (String(type), message == "null" ? "" : message)
   }
@@ -135,7 +140,8 @@ struct ErrorReading {
   /// Drops what a logger wrote around a message, where the record's reader has left it.
   private static func withoutHeader(_ line: Substring) -> Substring {
     var text = line.bounded(to: 4000)
-    let front = text.bounded(to: 200)
+    // Each of these headers has a bracket, and counting characters is slow.
+    let front = text.holds(" [") || text.holds("{") ? text.bounded(to: 200) : ""
     if front.holds(" --- ["), let end = front.range(ofBytes: " : ") {
       // Spring names the process, the thread and the logger.
       text = text[end.upperBound...]

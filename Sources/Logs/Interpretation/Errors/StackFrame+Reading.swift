@@ -1,5 +1,6 @@
 import Basics
 package import Findings
+import LogStream
 
 /// Reads the frames of the common runtimes and compilers.
 extension StackFrame {
@@ -36,8 +37,8 @@ extension StackFrame {
 
   /// Reads the frame that a line of a log consists of or ends with; nil for any other line.
   package init?(_ logged: Substring) {
-    guard logged.utf8.contains(where: \.isDigit) else { return nil }
-    let text = logged.bounded(to: Self.maxLineLength).trimming(while: \.isWhitespace)
+    guard logged.withBytes(Self.mayNamePlace) else { return nil }
+    let text = logged.bounded(to: Self.maxLineLength).trimmed
     let readers = [
       Self.python, Self.afterAt, Self.php, Self.rust, Self.compiler, Self.requiredRuby,
       Self.atStart,
@@ -49,6 +50,19 @@ extension StackFrame {
       !path.holds(":"), !path.holds("<"), !path.holds(">")
     else { return nil }
     self.init(path: String(path), line: number)
+  }
+
+  /// Whether a file's ending stands before what leads to a line number; most lines have none.
+  private static func mayNamePlace(_ line: ByteText) -> Bool {
+    var end = 0
+    while let dot = line.firstIndex(of: UInt8(ascii: "."), from: end) {
+      end = line.end(from: dot + 1) { $0.isLower }
+      let leadsToNumber =
+        line.hasPrefix(":", at: end) || line.hasPrefix("(", at: end)
+        || line.hasPrefix("\", line ", at: end) || line.hasPrefix(" on line ", at: end)
+      if leadsToNumber, fileEndings.contains(line[(dot + 1)..<end].string) { return true }
+    }
+    return false
   }
 
   /// A path, and the text that begins with its line number.
@@ -70,10 +84,10 @@ extension StackFrame {
     if let (_, place) = split(text, at: ") in ") { return split(place, at: ":line ") }
     guard let open = text.lastIndex(of: "(") else {
       return text.split(separator: " ").last.flatMap {
-        split($0.trimmingPrefix("file://"), at: ":")
+        split($0.dropping("file://"), at: ":")
       }
     }
-    guard let (path, rest) = split(text[open...].dropFirst().trimmingPrefix("file://"), at: ":")
+    guard let (path, rest) = split(text[open...].dropFirst().dropping("file://"), at: ":")
     else { return nil }
     guard text[..<open].last != " ", !path.holds("/") else { return (path, rest) }
     // A class loader or a module may stand before the package: `java.base/java.util.List.of`.
@@ -110,9 +124,9 @@ extension StackFrame {
 
   /// Reads `/a.go:8 +0x1d`, `from a.rb:3:in 'f'`, `psql:/a.sql:1: ERROR` and `/a.sh: line 4: …`.
   private static func atStart(_ text: Substring) -> Place? {
-    let place = text.trimmingPrefix("from ").trimmingPrefix("psql:").trimmingPrefix("file://")
+    let place = text.dropping("from ").dropping("psql:").dropping("file://")
     guard let (path, rest) = split(place, at: ":"), !path.holds(" ") else { return nil }
-    if path.hasSuffix(".sh") { return (path, rest.trimmingPrefix(" line").trimmingPrefix(" ")) }
+    if path.hasSuffix(".sh") { return (path, rest.dropping(" line").dropping(" ")) }
     let more = rest.drop(while: \.isNumber)
     // Many loggers begin each line with its place, so what follows the number decides.
     let isFrame =

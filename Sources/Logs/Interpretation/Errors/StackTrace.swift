@@ -104,7 +104,7 @@ extension StackTrace {
 
   /// Whether a line has the form of the last line of a Python traceback: `shop.NoTill: closed`.
   static func endsTraceback(_ message: Substring) -> Bool {
-    let name = message.prefix { $0.isLetter || $0.isNumber || "._".contains($0) }
+    let name = message.firstWord(with: "._")
     return (name.split(separator: ".").last?.first?.isUppercase == true || name.holds("."))
       && name.contains(where: \.isLowercase) && message[name.endIndex...].first ?? ":" == ":"
   }
@@ -117,18 +117,17 @@ extension StackTrace {
 
   /// The error without the runtime's introduction, its place, and the package of its type.
   static func bare(_ message: Substring) -> String {
-    var text = message.trimming(while: \.isWhitespace)
+    var text = message.trimmed
     for lead: StaticString in [
       "Uncaught ", "Unhandled exception. ", "Caused by: ", "---> ", "[cause]: ", "PHP ",
     ] {
-      text =
-        text.bounded(to: 100).range(ofBytes: lead).map { text[$0.upperBound...] } ?? text
+      if let found = text.range(ofBytes: lead, within: 100) { text = text[found.upperBound...] }
     }
     if text.hasPrefix("Exception in thread \""), let end = text.range(ofBytes: "\" ") {
       text = text[end.upperBound...]
     }
     // Go's HTTP server outlives the panic of a handler, and names the client.
-    if let start = text.bounded(to: 100).range(ofBytes: "panic serving "),
+    if let start = text.range(ofBytes: "panic serving ", within: 100),
       let end = text[start.upperBound...].range(ofBytes: ": ")
     {
       text = "panic: " + text[end.upperBound...]
@@ -142,11 +141,13 @@ extension StackTrace {
         text = "\(text[open.upperBound...].dropLast()): \(text[..<open.lowerBound])"[...]
       }
     }
-    let type = text.prefix { $0.isLetter || $0.isNumber || "._".contains($0) }
-    if let dot = type.lastIndex(of: "."), type.hasSuffix("Error") || type.hasSuffix("Exception") {
+    let type = text.firstWord(with: "._")
+    if let dot = type.utf8.lastIndex(of: UInt8(ascii: ".")),
+      type.hasSuffix("Error") || type.hasSuffix("Exception")
+    {
       text = text[dot...].dropFirst()
     }
     return text.holds("  ")
-      ? text.split(separator: " ").joined(separator: " ") : text.trimmingBlanks
+      ? text.split(separator: " ").joined(separator: " ") : String(text.trimmed)
   }
 }

@@ -18,12 +18,12 @@ extension EngineStamp {
   private static func digits(
     _ number: Int64, _ count: Int, then mark: Unicode.Scalar, to store: ByteStore
   ) {
-    var unit: Int64 = 1
-    for _ in 1..<count { unit *= 10 }
-    while unit > 0 {
-      store.append(UInt8(truncatingIfNeeded: 48 + number / unit % 10))
-      unit /= 10
+    var (digits, rest) = (ByteVector(), number)
+    for place in (0..<count).reversed() {
+      digits[place] = UInt8(truncatingIfNeeded: 48 + rest % 10)
+      rest /= 10
     }
+    withUnsafeBytes(of: digits) { store.append(ByteText($0)[0..<count]) }
     store.append(UInt8(ascii: mark))
   }
 }

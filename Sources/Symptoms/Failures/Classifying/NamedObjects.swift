@@ -9,7 +9,7 @@ enum NamedObjects {
   /// The objects without duplicates, quoted ones first.
   static func all(in text: String) -> [String] {
     // nginx ends an error with the address that the visitor typed, which is not what failed.
-    let text = text.firstRange(of: ", host: \"").map { String(text[..<$0.lowerBound]) } ?? text
+    let text = text.range(ofBytes: ", host: \"").map { String(text[..<$0.lowerBound]) } ?? text
     var objects: [String] = []
     func add(_ object: some StringProtocol) {
       let name = String(object.trimming(while: isPunctuation))
@@ -18,7 +18,11 @@ enum NamedObjects {
       }
     }
     for quoted in quoted(in: text) where isName(quoted) { add(quoted) }
-    for word in text.utf8.split(whereSeparator: endsWord).map(Substring.init)
+    // Each form has a mark, which most words lack.
+    let marked = text.utf8.split(whereSeparator: endsWord).filter { word in
+      !word.allSatisfy(\.isAlphanumeric)
+    }
+    for word in marked.map(Substring.init)
     where isPath(word) || isAddress(word) || isVariable(word) || isVersion(word) || isOption(word)
       || isHost(word)
     {
@@ -72,7 +76,7 @@ enum NamedObjects {
   /// Whether a quoted text is a short name such as `"orders"`, and not JSON or a request line.
   private static func isName(_ text: Substring) -> Bool {
     !text.isEmpty && text.count <= 80 && !text.contains { "{}[]=".contains($0) }
-      && text.count(where: \.isWhitespace) <= 2 && !text.contains(" HTTP/")
+      && text.count(where: \.isWhitespace) <= 2 && !text.holds(" HTTP/")
       && text.contains { $0.isLetter || $0.isNumber }
   }
 
