@@ -10,23 +10,29 @@ struct KnownSecrets: Sendable {
 
   private static let keyLength = 4  // bytes; every form is longer
   private static let maxCutLength = 128  // bytes of a secret that are looked for beside a cut
-  private static let maxForms = 4096  // forms; an input full of secrets must not grow without bound
+  /// An input full of secrets must not grow the index without bound.
+  private var maxForms = 4096
+  private static let maxFormsOfSecret = 16
   private var forms: [UInt32: [Form]] = [:]
   /// The same forms by their last bytes.
   private var byEnd: [UInt32: [Form]] = [:]
   /// A prefilter by the hash of a form's first bytes.
-  private var mayBegin = [Bool](repeating: false, count: 1 << 12)
+  private var mayBegin = [Bool](repeating: false, count: 1 << 15)
   private var count = 0
+
+  /// Raises the bound by what one secret may take.
+  mutating func makeRoom() { maxForms += Self.maxFormsOfSecret }
 
   /// Remembers a secret and its encodings.
   mutating func add(_ secret: [UInt8]) {
     var all: Set<[UInt8]> = [secret, Self.jsonEscaped(secret)]
-    // Compose writes a dollar sign twice.
     let text = String(decoding: secret, as: UTF8.self)
-    all.formUnion(
-      [text.replacing("$$", with: "$"), text.replacing("$", with: "$$"), text.percentEncoded].map {
-        Array($0.utf8)
-      })
+    all.formUnion([Array(text.utf8), Array(text.percentEncoded.utf8)])
+    if secret.contains(UInt8(ascii: "$")) {
+      // Compose writes a dollar sign twice.
+      all.insert(Array(text.replacing("$$", with: "$").utf8))
+      all.insert(Array(text.replacing("$", with: "$$").utf8))
+    }
     if let plain = SecretScanner.unescaped(secret) { all.insert(plain) }
     all.formUnion([Self.htmlSafeJSON(secret), secret.percentDecoded])
     for core in Base64.cores(of: secret) where core.count >= 8 {
@@ -38,7 +44,7 @@ struct KnownSecrets: Sendable {
 
   /// Remembers one encoding of a secret.
   mutating func add(_ form: [UInt8], of secret: [UInt8]) {
-    guard form.count > Self.keyLength, count < Self.maxForms else { return }
+    guard form.count > Self.keyLength, count < maxForms else { return }
     let key = Self.key(form, 0)
     let entry = Form(bytes: form, secret: secret)
     forms[key, default: []].append(entry)
@@ -63,7 +69,8 @@ struct KnownSecrets: Sendable {
   /// `tried Walnut49…`.
   private func cut(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     var found: [(Range<Int>, [UInt8])] = []
-    for mark in bytes.indices where bytes[mark] == 0xE2 && bytes[mark...].starts(with: "…".utf8) {
+    for mark in bytes.next(oneOf: "…", from: 0)..<bytes.count
+    where bytes[mark] == 0xE2 && bytes[mark...].starts(with: "…".utf8) {
       let end = mark > 0 && bytes[mark - 1] == 0x20 ? mark - 1 : mark
       let start = min(bytes.count, bytes.has(" ", at: mark + 3) ? mark + 4 : mark + 3)
       for length in (Self.keyLength...Self.maxCutLength).reversed() {
@@ -92,9 +99,9 @@ struct KnownSecrets: Sendable {
   private func whole(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     var found: [(Range<Int>, [UInt8])] = []
     var index = 0
-    while index + Self.keyLength < bytes.count {
-      let key = Self.key(bytes, index)
-      guard mayBegin[Self.slot(key)], let candidates = forms[key] else {
+    while let next = nextCandidate(in: bytes, from: index) {
+      index = next
+      guard let candidates = forms[Self.key(bytes, index)] else {
         index += 1
         continue
       }
@@ -110,12 +117,21 @@ struct KnownSecrets: Sendable {
     return found
   }
 
+  /// The first index from `start` on that passes the prefilter.
+  private func nextCandidate(in bytes: [UInt8], from start: Int) -> Int? {
+    bytes.withUnsafeBytes { text in
+      (start..<max(start, text.count - Self.keyLength)).first { index in
+        mayBegin[Self.slot(text.loadUnaligned(fromByteOffset: index, as: UInt32.self).bigEndian)]
+      }
+    }
+  }
+
   private static func key(_ bytes: [UInt8], _ start: Int) -> UInt32 {
     UInt32(bytes[start]) << 24 | UInt32(bytes[start + 1]) << 16 | UInt32(bytes[start + 2]) << 8
       | UInt32(bytes[start + 3])
   }
 
-  private static func slot(_ key: UInt32) -> Int { Int((key &* 0x9E37_79B1) >> 20) }
+  private static func slot(_ key: UInt32) -> Int { Int((key &* 0x9E37_79B1) >> 17) }
 
   /// The text as Go's JSON encoder, and so Docker's `json-file` driver, escapes it.
   private static func htmlSafeJSON(_ bytes: [UInt8]) -> [UInt8] {

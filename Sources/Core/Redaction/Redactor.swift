@@ -27,6 +27,8 @@ package struct Redactor: Sendable {
   package var naming: (@Sendable (_ secret: [UInt8], SecretKind, _ number: Int) -> String)?
   private var known = KnownSecrets()
   private var fragments = SecretFragments()
+  /// How many secrets came from `LoggedSecrets`.
+  private var loggedCount = 0
   /// A cache of scan results by text; a report is scanned twice and repeats many texts.
   private var spans: [String: [SecretSpan]] = [:]
   private static let maxCachedTexts = 1 << 14
@@ -90,6 +92,20 @@ package struct Redactor: Sendable {
     if !Placeholder.occurs(in: text) { remember(Array(text.utf8)[...], .secret) }
   }
 
+  /// Remembers secrets that were found while logs were read.
+  ///
+  /// They get room of their own, so that they never keep out those of settings or of printed texts.
+  package mutating func learn(logged secrets: [LoggedSecrets.Secret]) {
+    for secret in secrets where kinds[secret.bytes] == nil && known.secret(of: secret.bytes) == nil
+    {
+      guard loggedCount < LoggedSecrets.capacity else { return }
+      loggedCount += 1
+      known.makeRoom()
+      fragments.makeRoom(for: secret.bytes)
+      remember(secret.bytes[...], secret.kind)
+    }
+  }
+
   /// Returns a pseudonym for each line of a text that holds nothing but secrets.
   package mutating func hide(lines text: String) -> String {
     text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map { line in
@@ -147,7 +163,8 @@ package struct Redactor: Sendable {
   package func holdsKnownSecret(_ bytes: [UInt8]) -> Bool { !matches(in: bytes, []).isEmpty }
 
   private mutating func replacing(_ matches: [Match], in bytes: [UInt8]) -> [UInt8] {
-    bytes.replacing(
+    guard !matches.isEmpty else { return bytes }
+    return bytes.replacing(
       ranges: matches.map { match in
         let name = pseudonym(of: match.secret, match.kind)
         return (
@@ -174,6 +191,7 @@ package struct Redactor: Sendable {
 
   /// Sorts matches; those that overlap become one.
   private static func merged(_ all: [Match]) -> [Match] {
+    guard all.count > 1 else { return all }
     var matches: [Match] = []
     for match in all.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
       guard var last = matches.last, match.range.lowerBound < last.range.upperBound else {

@@ -9,20 +9,29 @@ struct SecretFragments: Sendable {
   private var words: [ArraySlice<UInt8>: (secret: [UInt8], mark: UInt8)] = [:]
   /// What follows the first `@` of a secret.
   private var tails: [(bytes: ArraySlice<UInt8>, secret: [UInt8])] = []
-  private static let maxWords = 1024
-  private static let maxTails = 64
+  /// A bit for the length of each word, by its first byte; it spares most words a lookup.
+  private var lengths = [UInt64](repeating: 0, count: 128)
+  private var maxWords = 1024
+  private var maxTails = 64
+
+  /// Raises the bounds by what a secret may take.
+  mutating func makeRoom(for secret: [UInt8]) {
+    maxWords += secret.count(where: Self.isSeparator) + 1
+    if secret.contains(UInt8(ascii: "@")) { maxTails += 1 }
+  }
 
   /// Remembers the parts of a secret, apart from names that must stay readable.
   mutating func add(_ secret: [UInt8], keeping names: Set<String>) {
     guard secret.contains(where: { $0.isOne(of: "$@:/?#&; ") }) else { return }
-    if let sign = secret.dropLast().firstIndex(of: UInt8(ascii: "@")), tails.count < Self.maxTails {
+    if let sign = secret.dropLast().firstIndex(of: UInt8(ascii: "@")), tails.count < maxTails {
       tails.append((secret[(sign + 1)...], secret))
     }
-    for word in secret.split(whereSeparator: Self.isSeparator) where words.count < Self.maxWords {
+    for word in secret.split(whereSeparator: Self.isSeparator) where words.count < maxWords {
       // `prefix$DB_SUFFIX` means a variable.
       let isVariable = word.count > 3 && word.allSatisfy { $0.isUpper || $0 == 0x5f }
       guard word.count >= 2, !isVariable, !names.contains(String(decoding: word, as: UTF8.self))
       else { continue }
+      lengths[Int(word[word.startIndex])] |= 1 &<< UInt64(word.count)
       words[word] = (secret, secret.at(word.startIndex - 1))
     }
   }
@@ -31,13 +40,21 @@ struct SecretFragments: Sendable {
   func occurrences(in bytes: [UInt8]) -> [(Range<Int>, [UInt8])] {
     guard !words.isEmpty else { return [] }
     var found: [(Range<Int>, [UInt8])] = []
-    for word in bytes.split(whereSeparator: Self.isSeparator) {
+    var start = 0
+    while start < bytes.count {
+      let end = bytes.endOfWord(from: start, with: "_")
+      defer { start = end + 1 }
+      guard end > start, lengths[Int(bytes[start])] &>> UInt64(end - start) & 1 == 1 else {
+        continue
+      }
+      let word = bytes[start..<end]
       guard let (secret, mark) = words[word], Self.isPart(word, after: mark, in: bytes) else {
         continue
       }
       found.append((word.indices, secret))
     }
-    for sign in bytes.indices where bytes[sign] == UInt8(ascii: "@") {
+    for sign in bytes.next(oneOf: "@", from: 0)..<bytes.count where bytes[sign] == UInt8(ascii: "@")
+    {
       for (tail, secret) in tails {
         // Names of hosts are often printed in lower case.
         let before = bytes[..<sign].suffix(tail.count)

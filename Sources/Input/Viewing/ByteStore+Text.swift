@@ -11,7 +11,7 @@ extension ByteStore {
   /// Appends a text with its control characters escaped; line feeds and tabs stay.
   func append(printable text: ByteText) {
     let unusual = text.firstIndex {
-      $0.vector() &- 0x20 .>= 0x5F
+      ByteVector(repeating: 0x5E) .< ($0.vector() &- ByteVector(repeating: 0x20))
     } passes: {
       let byte = text.byte($0)
       return byte &- 0x20 >= 0x5F && byte != 0x0A && byte != 0x09

@@ -33,10 +33,12 @@ package struct RecordPrinter {
   }
 
   /// Hands a record that passes the filter to `body`, redacted, instead of writing it.
-  package mutating func pass(_ record: ViewedRecord, to body: (ViewedRecord) -> Void) {
+  package mutating func pass(
+    _ record: ViewedRecord, shown: RecordRedaction.Extent, to body: (ViewedRecord) -> Void
+  ) {
     choose(record) { printer, chosen in
       guard var chosen else { return }
-      printer.redaction?.hide(in: &chosen)
+      printer.redaction?.hide(in: &chosen, shown: shown)
       body(chosen)
     }
   }
@@ -60,6 +62,7 @@ package struct RecordPrinter {
     guard writer.form == .raw || !record.isBlank else { return }
     var record = record
     if redaction != nil { keys.hide(in: &record) }
+    redaction?.learn(from: record)
     var filter = exchange(&self.filter, with: RecordFilter())
     filter.take(record, interpreter, writer) { body(&self, $0) }
     self.filter = filter

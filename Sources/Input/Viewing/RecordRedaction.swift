@@ -4,22 +4,26 @@ import Intake
 import Interpretation
 import LogStream
 package import Redaction
+import Rules
 
 /// Hides the secrets of records one by one, in bounded memory.
 ///
-/// The scan for secrets costs more than all else that a record goes through, and most records
-/// differ from earlier ones only in numbers and ids. Such a *shape* is no longer scanned once several
-/// of its records, and all of them, had no secret. Known secrets are looked for in every record.
+/// Records of a harmless shape are not scanned. Known secrets are looked for in every record.
 package struct RecordRedaction {
+  /// What is printed of a record.
+  package enum Extent {
+    case whole
+    /// Only the route or the job.
+    case nameOfWork
+  }
+
   private var redactor: Redactor
   /// The redactor with what the settings taught it, and nothing of the records.
   private var settled: Redactor
   private var hiddenCount = 0
-  /// For each shape, how many scans found nothing; negative once one found a secret.
-  private var cleanScans: [UInt64: Int] = [:]
+  private var harmless = HarmlessShapes()
+  private var logged = LoggedSecrets()
 
-  private static let scansToTrust = 8
-  private static let maxShapes = 1 << 16
   /// A redactor remembers each secret, and a log may have a new one in every line.
   private static let maxHiddenRecords = 50_000
 
@@ -32,6 +36,21 @@ package struct RecordRedaction {
   package mutating func learn(_ teach: (inout Redactor) -> Void) {
     teach(&redactor)
     teach(&settled)
+  }
+
+  /// Learns the secrets that a record labels; it must see all records, also those that are not shown.
+  mutating func learn(from record: ViewedRecord) {
+    let known = logged.all.count
+    record.withText { text in logged.take(text, cues: SecretCues(in: text)) }
+    if logged.all.count > known { redactor.learn(logged: Array(logged.all[known...])) }
+  }
+
+  /// Hides at least the secrets in what is shown of a record.
+  mutating func hide(in record: inout ViewedRecord, shown: Extent) {
+    if shown == .nameOfWork {
+      guard let target = record.event?.work?.target, holdsSecret(inNameOf: target) else { return }
+    }
+    hide(in: &record)
   }
 
   package mutating func hide(in record: inout ViewedRecord) {
@@ -55,14 +74,22 @@ package struct RecordRedaction {
       frame: error.frame.map { StackFrame(path: redactor.redact($0.path), line: $0.line) })
   }
 
+  private mutating func holdsSecret(inNameOf target: String) -> Bool {
+    // The query of a path is no part of its route.
+    let text = target.withByteText { ($0.hasPrefix("/") ? $0.prefix(before: "?") : $0).array }
+    let shape = text.withUnsafeBytes(HarmlessShapes.shape)
+    if harmless.contains(shape) { return redactor.holdsKnownSecret(text) }
+    let isClean = redactor.hiddenRanges(in: text).isEmpty
+    harmless.addScan(of: shape, isClean: isClean)
+    return !isClean
+  }
+
   private mutating func hide(_ text: inout [UInt8]) {
-    let shape = text.withUnsafeBytes { Self.shape(of: ByteText($0)) }
-    let scans = cleanScans[shape] ?? 0
-    guard scans < Self.scansToTrust || redactor.holdsKnownSecret(text) else { return }
+    let shape = text.withUnsafeBytes(HarmlessShapes.shape)
+    guard !harmless.contains(shape) || redactor.holdsKnownSecret(text) else { return }
     let redacted = redactor.redact(text)
     let isClean = redacted == text
-    if cleanScans.count >= Self.maxShapes { cleanScans.removeAll(keepingCapacity: true) }
-    cleanScans[shape] = isClean && scans >= 0 ? scans + 1 : -1
+    harmless.addScan(of: shape, isClean: isClean)
     guard !isClean else { return }
     text = redacted
     hiddenCount += 1
@@ -72,34 +99,7 @@ package struct RecordRedaction {
     // The numbers of what is forgotten must not be given again.
     settled.naming = { _, kind, _ in "<\(kind.rawValue)>" }
     (redactor, hiddenCount) = (settled, 0)
-  }
-
-  /// A hash in which numbers and long hexadecimal ids count only by their length.
-  ///
-  /// A word of one repeated digit counts as it is: `token=00000000` passes for a mask.
-  static func shape(of text: ByteText) -> UInt64 {
-    let minIDLength = 12
-    // Only its digits tell a card number from an order number.
-    let minCardLength = 13
-    var hash = FNV.offsetBasis
-    var index = 0
-    while index < text.count {
-      let start = index
-      var (word, digits, isHex, isVaried) = (FNV.offsetBasis, 0, true, false)
-      while case let byte = text.byte(index), byte.isAlphanumeric {
-        word = FNV.combine(word, UInt64(byte))
-        if byte.isDigit { digits += 1 } else if !byte.isHexDigit || byte.isUpper { isHex = false }
-        if byte != text.byte(start) { isVaried = true }
-        index += 1
-      }
-      let length = index - start
-      let isNumber = digits == length && length < minCardLength && (isVaried || length <= 2)
-      let isID = isHex && length >= minIDLength && digits > 0 && digits < length
-      hash = FNV.combine(hash, isNumber ? UInt64(length) : isID ? UInt64(length) << 32 : word)
-      hash = FNV.combine(hash, UInt64(text.byte(index)))
-      index += 1
-    }
-    return hash
+    redactor.learn(logged: logged.all)
   }
 }
 

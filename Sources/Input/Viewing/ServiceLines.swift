@@ -39,7 +39,7 @@ package struct ServiceLines {
 
   /// The bytes of a record that are kept at its start, and as many at its end.
   private static let maxRecordBytes = 4096
-  /// The bytes of a log in which secrets are looked for that other lines may repeat unlabelled.
+  /// The bytes of a log in which every line is scanned for secrets; later lines need a cue.
   private static let maxLearnedBytes = 16 << 20
 
   package init(_ intake: EvidenceIntake, _ rules: RuleIndex) {
@@ -52,12 +52,18 @@ package struct ServiceLines {
   ) -> Excerpt {
     var excerpt = Excerpt()
     var (end, learned): (Int64?, Int) = (nil, 0)
+    var later = LoggedSecrets()
     read(service) { _, record in
       excerpt.total += 1
       end = record.time ?? end
       learned += record.text.count
-      if learned <= Self.maxLearnedBytes { redactor.learn(record.text) }
+      if learned <= Self.maxLearnedBytes {
+        redactor.learn(record.text)
+      } else {
+        record.withText { text in later.take(text, cues: SecretCues(in: text)) }
+      }
     }
+    redactor.learn(logged: later.all)
     let until = place.time?.time(end: Timestamp(nanoseconds: end ?? 0)).nanoseconds ?? .max
     let word = place.text.map { $0.utf8.map(RecordChoice.folded) }
     var anchor = 0

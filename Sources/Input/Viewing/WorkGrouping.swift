@@ -13,6 +13,11 @@ package struct WorkGrouping {
 
   package init(by field: String) { self.field = field }
 
+  /// What the names of the rows may show of a record.
+  package var shown: RecordRedaction.Extent {
+    ["route", "service", "replica"].contains(field) ? .nameOfWork : .whole
+  }
+
   package mutating func take(_ record: ViewedRecord) {
     let time = record.time.map(Timestamp.init(nanoseconds:))
     if let time { table.addRecord(at: time) }

@@ -21,11 +21,11 @@ package struct BundleReading {
     self.outcome = outcome
   }
 
-  /// Adds the secrets of the bundle's settings to a redactor, since a log may print them
-  /// unlabelled.
+  /// Adds the secrets of the bundle's settings and logs, since a line may repeat them unlabelled.
   package func learn(into redactor: inout Redactor) {
     intake.learn(into: &redactor)
     learnOtherSecrets(&redactor)
     for text in formerTexts { redactor.learn(text) }
+    redactor.learn(logged: outcome.secrets)
   }
 }

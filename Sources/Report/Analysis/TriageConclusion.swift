@@ -7,6 +7,7 @@ import Failures
 import Findings
 import Health
 package import Intake
+import Redaction
 import Remedies
 import ReportModel
 import Rules
@@ -144,6 +145,7 @@ package struct TriageConclusion {
       composeSettings: evidence.project.map(StackSettings.written),
       runningSettings: engine.inspections.isEmpty
         ? nil : StackSettings.running(engine.inspections.values))
+    outcome.secrets = pass.secrets.all
     (outcome.ended, outcome.projectFolders) = (assessed.ended, knowledge.projectFolders)
     return outcome
   }

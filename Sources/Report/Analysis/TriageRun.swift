@@ -5,6 +5,7 @@ package import Docker
 import EvidenceFiles
 package import Findings
 package import Intake
+package import Redaction
 package import ReportModel
 import Rules
 import Templates
@@ -45,6 +46,8 @@ package struct TriageRun {
     var error: AnalysisError?
     package var logs: [ServiceLog] = []
     package var activities: [String: Activity] = [:]
+    /// The secrets that the logs label, also in lines that the report does not quote.
+    package var secrets: [LoggedSecrets.Secret] = []
     /// The resolved findings.
     package var ended = FindingSet()
     /// The `.logtriage` folders whose rules were used.

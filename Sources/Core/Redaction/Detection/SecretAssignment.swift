@@ -94,7 +94,8 @@ extension SecretScanner {
     {
       start = bytes.run(before: start - 1, limit: 16, while: \.isLetter)
     }
-    guard SecretNames.mayBeSecret(bytes[start..<end]) || end - start <= 5 else { return nil }
+    let isShortWord = end - start <= 5 && bytes[start].isLetter
+    guard isShortWord || SecretNames.mayBeSecret(bytes[start..<end]) else { return nil }
     let before = bytes.at(start - 1)
     return Name(
       range: start..<end, quote: quote, openQuote: quote == nil && before.isQuote ? before : nil,

@@ -28,7 +28,8 @@ extension SecretScanner {
     var known = known[...]
     var index = 0
     while index < bytes.count {
-      let end = bytes.run(from: index, while: \.isPasswordByte)
+      // These symbols rarely separate the parts of a line.
+      let end = bytes.endOfWord(from: index, with: "_-!#*+^~")
       defer { index = end + 1 }
       guard (8...64).contains(end - index) else { continue }
       while let first = known.first, first.range.upperBound <= index { known.removeFirst() }
@@ -98,9 +99,9 @@ extension SecretScanner {
   /// `Http11NioProtocol`.
   private func isPasswordLike(_ text: ArraySlice<UInt8>) -> Bool {
     // `A-Za-z0-9` has no long part, and SMTP's prompt `Password:` in base64 is no secret.
-    text.split(separator: UInt8(ascii: "-")).contains { $0.count >= 6 }
+    text.contains(where: \.isUpper) && text.contains(where: \.isLower)
+      && text.split(separator: UInt8(ascii: "-")).contains { $0.count >= 6 }
       && !text.elementsEqual("UGFzc3dvcmQ6".utf8)
-      && text.contains(where: \.isUpper) && text.contains(where: \.isLower)
       && SecretValues.isStrong(text) && !ReadableText.isIdentifier(text)
       && !ReadableText.isNumberedWord(text) && !ReadableText.isDate(text.prefix(10))
   }
@@ -154,9 +155,4 @@ extension SecretScanner {
     }
     return false
   }
-}
-
-extension UInt8 {
-  /// Letters, digits and the symbols that rarely separate the parts of a line.
-  fileprivate var isPasswordByte: Bool { isTokenByte || isOne(of: "!#*+^~") }
 }

@@ -6,7 +6,7 @@ extension SecretScanner {
   /// The secret after the name that begins at `start`.
   func directive(at start: Int) -> SecretSpan? {
     guard !bytes.at(start - 1).isOne(of: "-/<$") else { return nil }
-    let end = bytes.run(from: start, limit: Self.maxNameLength, while: \.isTokenByte)
+    let end = bytes.endOfWord(from: start, with: "_-", limit: Self.maxNameLength)
     guard bytes.at(end).isOne(of: " \t(,.'\"\\"),
       let hint = SecretNames.hint(of: bytes[start..<end])
     else { return nil }

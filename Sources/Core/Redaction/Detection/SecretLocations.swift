@@ -122,7 +122,7 @@ extension SecretScanner {
 
   /// The user's name in `/home/name`, `/Users/name` and `C:\Users\name`.
   func home(at slash: Int) -> SecretSpan? {
-    guard !bytes.at(slash - 1).isNameByte else { return nil }
+    guard !bytes.at(slash - 1).isNameByte, bytes.at(slash + 1).isOne(of: "hU\\") else { return nil }
     for folder in ["/home/", "/Users/", "\\Users\\", "\\\\Users\\\\"]
     where bytes[slash...].starts(with: folder.utf8) {
       let start = slash + folder.utf8.count

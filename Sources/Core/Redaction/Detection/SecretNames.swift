@@ -51,7 +51,7 @@ package enum SecretNames {
         hint.isCertain = hint.isCertain && isVaultID
       }
       if [.token, .apiKey, .secret].contains(hint.kind) {
-        let vendor = vendors.first { vendor in words.contains { $0.contains(vendor.0) } }
+        let vendor = vendors.first { vendor in words.contains { $0.containsBytes(of: vendor.0) } }
         hint.kind = vendor?.1 ?? hint.kind
       }
       if hint.isCertain { return hint }
@@ -62,31 +62,16 @@ package enum SecretNames {
 
   /// A fast prefilter: whether the name contains the first three letters of any secret keyword.
   static func mayBeSecret(_ name: some Collection<UInt8>) -> Bool {
-    var (first, second): (UInt8, UInt8) = (0, 0)
-    for byte in name {
-      if keywordTrigrams[trigramIndex(first, second, byte)] { return true }
-      (first, second) = (second, byte)
-    }
-    return keywordTrigrams[trigramIndex(first, second, 0)]
+    keywordStarts.mayOccur(in: name)
   }
 
-  /// A case-insensitive lookup table of the first three letters of all secret keywords.
-  private static let keywordTrigrams: [Bool] = {
-    var result = [Bool](repeating: false, count: 1 << 15)
+  private static let keywordStarts: TrigramSet = {
     let all = Array(keywords.keys) + Array(ambiguous.keys) + suffixes.map(\.0) + ["key", "pwd"]
-    for word in all {
-      let bytes = Array(word.utf8)
-      // A word of two letters may be followed by any.
-      for third in bytes.count > 2 ? bytes[2]...bytes[2] : 0...31 {
-        result[trigramIndex(bytes[0], bytes[1], third)] = true
-      }
-    }
-    return result
+    return TrigramSet(startsOf: all.map { Array($0.utf8) })
   }()
 
-  private static func trigramIndex(_ first: UInt8, _ second: UInt8, _ third: UInt8) -> Int {
-    Int(first & 31) << 10 | Int(second & 31) << 5 | Int(third & 31)
-  }
+  /// The words that make a name that of a secret for certain.
+  static var certainWords: [String] { Array(keywords.keys) }
 
   /// Splits a name at `_`, `-`, `.` and where lower case turns into upper case; lower-cases it and
   /// drops the number at the end of each word.

@@ -16,6 +16,7 @@ extension SecretScanner {
       arguments.append(text?.content)
       index = text?.end ?? endOfExpression(from: start)
     }
+    guard arguments.contains(where: { $0 != nil }) else { return [] }
     guard arguments.count > 1 else {
       // Redis' clients take the password alone: `redis:auth("Cobalt86BDvM")`.
       guard bytes.has("auth", at: bracket - 4), let only = arguments.first ?? nil,
@@ -26,11 +27,13 @@ extension SecretScanner {
     let nameStart = bytes.run(before: bracket, limit: 40) { $0.isTokenByte || $0 == 0x3d }
     let callee = bytes[nameStart..<bracket].lowercased
     let isLogin =
-      ["auth", "login", "credential"].contains { callee.contains($0) }
+      ["auth", "login", "credential"].contains { callee.containsBytes(of: $0) }
       || arguments.count == 2
         && arguments[0].map { Self.accounts.contains(bytes[$0].lowercased) } == true
     let connectWords = ["connect", "construct", "bind", "redis"] + Self.takingPasswordThird
-    guard isLogin || connectWords.contains(where: { callee.contains($0) }) else { return [] }
+    guard isLogin || connectWords.contains(where: { callee.containsBytes(of: $0) }) else {
+      return []
+    }
     let isPair =
       arguments.count == 2
       && bytes.has(oneOf: ["auth", "auth=", "login", "credentials"], before: bracket)
@@ -67,18 +70,18 @@ extension SecretScanner {
   /// The password of a `.pgpass` line that begins at `start`: `db:5432:*:repl:thistlecanyon`.
   func passwordLine(at start: Int) -> SecretSpan? {
     guard start == 0 || bytes[start - 1].isSpace || bytes[start - 1].isQuote else { return nil }
-    var fields: [Range<Int>] = []
+    var port = start..<start
     var next = start
-    for _ in 0..<4 {
-      let end = bytes.run(from: next, limit: 128) { $0.isTokenByte || $0.isOne(of: ".*") }
+    for field in 0..<4 {
+      let end = bytes.endOfWord(from: next, with: "_-.*", limit: 128)
       guard end > next, bytes.has(":", at: end) else { return nil }
-      fields.append(next..<end)
+      if field == 1 { port = next..<end }
       next = end + 1
     }
     let end = bytes.run(from: next, limit: 128) { !$0.isSpace && !$0.isQuote }
-    let isPort = bytes[fields[1]].allSatisfy(\.isDigit) && fields[1].count >= 4
+    let isPort = bytes[port].allSatisfy(\.isDigit) && port.count >= 4
     // Groups of an IPv6 address are shorter than a password.
-    guard isPort || bytes[fields[1]].elementsEqual("*".utf8),
+    guard isPort || bytes[port].elementsEqual("*".utf8),
       !bytes[next..<end].contains(UInt8(ascii: ":")),
       SecretValues.looksRandom(bytes[next..<end]) || bytes[start..<next].contains(UInt8(ascii: "*"))
     else { return nil }

@@ -9,6 +9,8 @@ struct SecretScanner {
   /// Whether the text was decoded from base64; nested base64 is not decoded.
   private let isDecoded: Bool
 
+  private static let minEncodedLength = 16
+
   private init(_ bytes: [UInt8], isDecoded: Bool = false) {
     self.bytes = bytes
     self.isDecoded = isDecoded
@@ -38,17 +40,23 @@ struct SecretScanner {
     var index = 0
     var encodedUntil = 0
     while index < bytes.count {
-      var found: [SecretSpan] = []
-      if index >= encodedUntil, !isDecoded, isWordStart(index) {
-        let body = bytes.run(from: index) { $0.isBase64Byte }
+      let isWordStart = isWordStart(index)
+      var found: [SecretSpan]?
+      if isWordStart, index >= encodedUntil, !isDecoded {
+        let body = bytes.endOfWord(from: index, with: "_-+/")
         let end = bytes.run(from: body, limit: 2) { $0 == UInt8(ascii: "=") }
-        if let span = encoded(index..<end) { found = [span] }
+        if end - index >= Self.minEncodedLength, let span = encoded(index..<end) { found = [span] }
         encodedUntil = max(end, index + 1)
       }
-      if found.isEmpty { found = secrets(at: index) }
+      let isInWord = bytes[index].isAlphanumeric
+      if found == nil, isWordStart || !isInWord { found = secrets(at: index) }
       index += 1
-      if found.isEmpty, ahead.isEmpty { continue }
-      for span in found where !span.range.isEmpty {
+      if found == nil, ahead.isEmpty {
+        // No rule begins inside a word.
+        if isInWord { index = bytes.endOfWord(from: index, with: "") }
+        continue
+      }
+      for span in found ?? [] where !span.range.isEmpty {
         spans.append(span)
         ahead.append(span.range)
       }
@@ -61,9 +69,9 @@ struct SecretScanner {
 
   /// The secrets that show once the escapes of a line are decoded, such as `\n` before a name.
   private func scanEscapedLines() -> [SecretSpan] {
+    guard bytes.next(oneOf: "\\%&", from: 0) < bytes.count else { return [] }
     var spans: [SecretSpan] = []
-    for line in bytes.split(separator: 0x0a)
-    where line.contains(where: { $0.isBackslash || $0 == 0x25 || $0 == 0x26 }) {
+    for line in bytes.split(separator: 0x0a) where line.contains(where: { $0.isOne(of: "\\%&") }) {
       let text = Array(line)
       guard let view = DecodedView(ambiguousEscapesOf: text) else { continue }
       for span in SecretScanner(view.bytes).scan() {
@@ -80,7 +88,9 @@ struct SecretScanner {
   }
 
   /// The secrets that the rules for the byte at an index find.
-  private func secrets(at index: Int) -> [SecretSpan] {
+  ///
+  /// Most bytes give nil, which unlike an empty array costs nothing to return.
+  private func secrets(at index: Int) -> [SecretSpan]? {
     let span: SecretSpan?
     switch bytes[index] {
     case UInt8(ascii: "="): return assignment(at: index) + comparison(endingAt: index)
@@ -98,27 +108,43 @@ struct SecretScanner {
       span = PasswordHashes.span(in: bytes, at: index) ?? passwordLine(at: index)
     case let byte where byte.isLetter && isWordStart(index): return secrets(atWord: index)
     case let byte where byte.isDigit && isWordStart(index):
+      // Addresses, times and versions are full of numbers too short for the other rules.
+      if !bytes.at(index + 1).isOne(of: "/"),
+        (1...3).contains(where: { !bytes.at(index + $0).isTokenByte })
+      {
+        return passwordLine(at: index).map { [$0] }
+      }
       span =
         bot(at: index) ?? SecretTokens.span(in: bytes, at: index) ?? CardNumbers.span(
           in: bytes, at: index)
         ?? passwordLine(at: index)
     default: span = nil
     }
-    return span.map { [$0] } ?? []
+    return span.map { [$0] }
   }
 
   /// The secrets of the first rule that matches the word at an index.
-  private func secrets(atWord index: Int) -> [SecretSpan] {
-    if let span = PasswordHashes.span(in: bytes, at: index) { return [span] }
+  private func secrets(atWord index: Int) -> [SecretSpan]? {
+    let isListed = Self.listedWords.mayBegin(at: index, of: bytes)
+    if isListed, let span = PasswordHashes.span(in: bytes, at: index) { return [span] }
     if let span = SecretTokens.span(in: bytes, at: index) { return [span] }
     if bytes.has("auth", at: index), case let spans = authCommand(at: index), !spans.isEmpty {
       return spans
     }
-    if case let spans = mapKeys(at: index), !spans.isEmpty { return spans }
-    if let span = phrase(at: index) ?? argument(ofProgramAt: index) { return [span] }
-    if let span = directive(at: index) ?? sentence(at: index) { return [span] }
-    return passwordLine(at: index).map { [$0] } ?? []
+    if bytes.has("map", at: index), case let spans = mapKeys(at: index), !spans.isEmpty {
+      return spans
+    }
+    if let span = phrase(at: index) { return [span] }
+    if isListed, let span = argument(ofProgramAt: index) { return [span] }
+    if let span = directive(at: index) { return [span] }
+    if isListed, let span = sentence(at: index) { return [span] }
+    return passwordLine(at: index).map { [$0] }
   }
+
+  /// The first words of the rules that would otherwise search a table for each word of a text.
+  private static let listedWords = TrigramSet(
+    startsOf: PasswordHashes.starts + (ProgramArguments.names + ["echo"]).map { Array($0.utf8) }
+      + sentenceWords.map(\.0.bytes))
 
   func isWordStart(_ index: Int) -> Bool {
     index == 0 || !bytes[index - 1].isAlphanumeric && bytes[index - 1] != UInt8(ascii: "_")
@@ -152,7 +178,7 @@ struct SecretScanner {
   ///
   /// `UE9TVEdSRVNfUEFTU1dPUkQ9aHVudGVyMjI=` is `POSTGRES_PASSWORD=hunter22`.
   private func encoded(_ range: Range<Int>) -> SecretSpan? {
-    guard range.count >= 16, let text = Base64.decode(bytes[range]),
+    guard Base64.beginsWithASCII(bytes[range]), let text = Base64.decode(bytes[range]),
       text.allSatisfy({ $0 >= 0x20 && $0 < 0x7f || $0.isSpace }),
       let inner = SecretScanner(text, isDecoded: true).scan().first
     else { return nil }

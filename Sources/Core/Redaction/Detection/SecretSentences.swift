@@ -9,8 +9,7 @@ extension SecretScanner {
   ///
   /// Only a random-looking value counts: `password authentication` is none.
   func sentence(at start: Int) -> SecretSpan? {
-    guard bytes[start].isOne(of: "ptascurlPTASCURL"),
-      let (word, kind) = Self.words.first(where: { bytes.has($0.0, at: start) })
+    guard let (word, kind) = Self.sentenceWords.first(where: { bytes.has($0.0, at: start) })
     else { return nil }
     let end = start + word.utf8CodeUnitCount
     guard bytes.at(end).isOne(of: " :") else { return nil }
@@ -37,8 +36,8 @@ extension SecretScanner {
     return nextLine(after: line).map { SecretSpan(range: $0, kind: kind) }
   }
 
-  /// The words that begin such a sentence; `sentence(at:)` lists their first letters.
-  private static let words: [(StaticString, SecretKind)] = [
+  /// The words that begin such a sentence.
+  static let sentenceWords: [(StaticString, SecretKind)] = [
     ("password", .password), ("passphrase", .password), ("token", .token), ("api key", .apiKey),
     ("secret", .secret), ("credentials", .secret), ("access key", .apiKey),
     ("unseal key", .secret), ("recovery key", .secret), ("license key", .apiKey),

@@ -10,6 +10,7 @@ struct SecretSpan: Equatable, Sendable {
 
   /// Sorts spans and joins those that overlap; a joined span has the kind of its first.
   static func merged(_ spans: [SecretSpan]) -> [SecretSpan] {
+    guard spans.count > 1 else { return spans }
     var result: [SecretSpan] = []
     for span in spans.sorted(by: { $0.range.lowerBound < $1.range.lowerBound }) {
       guard let last = result.last?.range, span.range.lowerBound < last.upperBound else {

@@ -64,10 +64,21 @@ enum SecretTokens {
     ]
   ) { $0.prefix[0] }
 
+  private static let prefixStarts = TrigramSet(startsOf: shapes.values.joined().map(\.prefix))
+  /// No token without a prefix begins with a shorter word.
+  private static let minUnprefixedLength = 18
+
   /// The secret that begins at `start`, where a word must begin.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
-    prefixed(in: bytes, at: start) ?? generated(in: bytes, at: start)
-      ?? discordToken(in: bytes, at: start) ?? mailchimpKey(in: bytes, at: start)
+    if prefixStarts.mayBegin(at: start, of: bytes), let span = prefixed(in: bytes, at: start) {
+      return span
+    }
+    guard
+      bytes.endOfWord(from: start, with: "_-", limit: minUnprefixedLength) - start
+        == minUnprefixedLength
+    else { return nil }
+    return generated(in: bytes, at: start) ?? discordToken(in: bytes, at: start)
+      ?? mailchimpKey(in: bytes, at: start)
   }
 
   /// A Mailchimp key: 32 hexadecimal digits and a data centre such as `-us12`.

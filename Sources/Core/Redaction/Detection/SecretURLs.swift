@@ -10,6 +10,7 @@ extension SecretScanner {
 
   /// Words in such a URL, or in the name of its setting: `HC_PING_URL=https://hc-ping.com/…`.
   private static let hookCues: [StaticString] = ["hook", "ping", "notif", "rtmp", "/push/"]
+  private static let hookStarts = TrigramSet(startsOf: hookCues.map(\.bytes))
 
   /// The secret path of the URL whose `://` is at `colon`, from its first random segment on.
   func secretPath(ofURLAt colon: Int) -> SecretSpan? {
@@ -23,24 +24,28 @@ extension SecretScanner {
       return end > path ? SecretSpan(range: path..<end, kind: .webhook) : nil
     }
     end = bytes[start..<end].firstIndex { $0.isOne(of: "?#)") } ?? end
-    let segments = bytes[start..<end].split(separator: UInt8(ascii: "/")).dropFirst()
-    guard let key = segments.first(where: Self.isKeySegment) else { return nil }
     let lead = bytes.run(before: colon, limit: Self.maxNameLength) {
       $0.isNameByte || $0.isOne(of: "=: \"'")
     }
-    let isHook = (lead..<key.startIndex).contains { index in
+    let cue = (lead..<end).first { index in
       // `shipping` is no ping.
-      Self.hookCues.contains { bytes.has($0, at: index) }
+      Self.hookStarts.mayBegin(at: index, of: bytes)
+        && Self.hookCues.contains { bytes.has($0, at: index) }
         && !(bytes.has("ping", at: index) && bytes.at(index - 1).isLetter)
     }
-    return isHook ? SecretSpan(range: key.startIndex..<end, kind: .webhook) : nil
+    guard let cue else { return nil }
+    let segments = bytes[start..<end].split(separator: UInt8(ascii: "/")).dropFirst()
+    guard let key = segments.first(where: Self.isKeySegment), cue < key.startIndex else {
+      return nil
+    }
+    return SecretSpan(range: key.startIndex..<end, kind: .webhook)
   }
 
   /// The secret path in a request line, which has no scheme: `POST /api/webhook/…`,
   /// `POST /bot…/sendMessage`.
   func secretPath(at slash: Int) -> SecretSpan? {
     if bytes.has("/bot", at: slash) { return bot(at: slash + 4) }
-    guard bytes.has(oneOf: ["hook", "hooks"], before: slash) else { return nil }
+    guard bytes.has("hook", at: slash - 4) || bytes.has("hooks", at: slash - 5) else { return nil }
     let key = (slash + 1)..<bytes.run(from: slash + 1, limit: 256, while: \.isTokenByte)
     return Self.isKeySegment(bytes[key]) ? SecretSpan(range: key, kind: .webhook) : nil
   }

@@ -1,3 +1,4 @@
+import Basics
 import Essentials
 
 /// Base64 in both alphabets of RFC 4648, and without padding, on top of Foundation's coder.
@@ -8,6 +9,14 @@ enum Base64 {
     // Foundation takes whole groups only. `A` is six zero bits, which are dropped again.
     let filler = repeatElement(UInt8(ascii: "A"), count: (4 - digits.count % 4) % 4)
     return Data(base64Encoded: Data(digits + filler)).map { Array($0.prefix(digits.count * 3 / 4)) }
+  }
+
+  /// Whether the first groups decode to ASCII, as those of hardly any path or id do.
+  static func beginsWithASCII(_ text: ArraySlice<UInt8>) -> Bool {
+    // The top bits of three bytes lie in the first three digits of their group.
+    (0..<min(text.count, 12)).allSatisfy { offset in
+      value(of: text[text.startIndex + offset]) & (0x20 >> (offset % 4 * 2)) == 0
+    }
   }
 
   /// The characters that stand for `secret` wherever it begins inside a longer encoded text.
@@ -25,7 +34,15 @@ enum Base64 {
 
   /// The same characters in the alphabet for URLs.
   static func urlSafe(_ text: [UInt8]) -> [UInt8] {
-    text.replacing("+".utf8, with: "-".utf8).replacing("/".utf8, with: "_".utf8)
+    text.map { digit in
+      digit.isOne(of: "+") ? UInt8(ascii: "-") : digit.isOne(of: "/") ? UInt8(ascii: "_") : digit
+    }
+  }
+
+  private static func value(of digit: UInt8) -> UInt8 {
+    if digit.isUpper { return digit - UInt8(ascii: "A") }
+    if digit.isLower { return digit - UInt8(ascii: "a") + 26 }
+    return digit.isDigit ? digit - UInt8(ascii: "0") + 52 : digit.isOne(of: "+-") ? 62 : 63
   }
 
   private static func standardDigit(_ byte: UInt8) -> UInt8 {

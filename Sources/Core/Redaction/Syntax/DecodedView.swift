@@ -12,9 +12,10 @@ struct DecodedView {
   private init?(_ text: [UInt8], escape: (Int) -> Escape?) {
     var (index, copied) = (0, 0)
     while index < text.count {
-      let isLineStart = index == 0 || text[index - 1] == 0x0a
-      guard isLineStart || !text[index].isAlphanumeric, let found = escape(index) else {
-        index += 1
+      guard let found = escape(index) else {
+        // An escape begins with one of these marks, or is the prefix of a line.
+        index =
+          text[index] == 0x0a ? index + 1 : text.next(oneOf: "\u{1b}\\^#&%\n", from: index + 1)
         continue
       }
       bytes += text[copied..<index]
@@ -134,9 +135,10 @@ struct DecodedView {
 
   /// The printable ASCII character that two hexadecimal digits stand for.
   private static func printable(hexIn text: [UInt8], at index: Int) -> UInt8? {
-    guard text.at(index).isHexDigit, text.at(index + 1).isHexDigit,
-      let byte = UInt8(text[index...(index + 1)].lowercased, radix: 16)
-    else { return nil }
+    guard let high = text.at(index).hexValue, let low = text.at(index + 1).hexValue else {
+      return nil
+    }
+    let byte = UInt8(high * 16 + low)
     return (0x20..<0x7f).contains(byte) ? byte : nil
   }
 }

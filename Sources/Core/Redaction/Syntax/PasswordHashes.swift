@@ -11,6 +11,9 @@ enum PasswordHashes {
     ].map { (prefix: String) in Array(prefix.utf8) }
   ) { $0[0] }
 
+  /// How the hashes begin, apart from MySQL's.
+  static var starts: [[UInt8]] { Array(prefixes.values.joined()) + [Array("md5".utf8)] }
+
   /// The hash that begins at `start`: `$2b$12$…`, `{SSHA}…`.
   static func span(in bytes: [UInt8], at start: Int) -> SecretSpan? {
     guard bytes[start].isOne(of: "${Sp") else { return hexadecimal(in: bytes, at: start) }

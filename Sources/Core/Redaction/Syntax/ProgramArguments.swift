@@ -18,6 +18,8 @@ struct ProgramArguments: Sendable {
     return all[Int(first & 31)]?.first { name.elementsEqual($0.name) }?.arguments
   }
 
+  static var names: [String] { table.flatMap { $0.names.split(separator: " ") }.map(String.init) }
+
   private struct Entry {
     var name: [UInt8]
     var arguments: ProgramArguments

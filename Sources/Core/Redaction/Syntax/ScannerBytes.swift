@@ -14,6 +14,7 @@ extension UInt8 {
   var isBackslash: Bool { self == 0x5c }
 
   /// Whether the byte is among some ASCII characters.
+  @inline(__always)
   func isOne(of characters: StaticString) -> Bool {
     var index = 0
     while index < characters.utf8CodeUnitCount {
@@ -29,6 +30,7 @@ extension [UInt8] {
   func at(_ index: Int) -> UInt8 { index >= 0 && index < count ? self[index] : 0 }
 
   /// The end of the longest run from `start` whose bytes all pass, at most `limit` bytes long.
+  @inline(__always)
   package func run(from start: Int, limit: Int = .max, while passes: (UInt8) -> Bool) -> Int {
     var end = start
     let bound = Swift.min(count, limit == .max ? count : start + limit)
@@ -37,6 +39,7 @@ extension [UInt8] {
   }
 
   /// The start of the longest run up to `end` whose bytes all pass, at most `limit` bytes long.
+  @inline(__always)
   func run(before end: Int, limit: Int, while passes: (UInt8) -> Bool) -> Int {
     var start = end
     while start > 0, end - start < limit, passes(at(start - 1)) { start -= 1 }
@@ -44,7 +47,15 @@ extension [UInt8] {
   }
 
   /// Whether a text occurs at an index, ignoring case.
+  @inline(__always)
   package func has(_ text: StaticString, at start: Int) -> Bool {
+    // The first byte decides most calls.
+    (text.utf8CodeUnitCount == 0 || at(start) | 0x20 == text.utf8Start[0] | 0x20)
+      && hasWhole(text, at: start)
+  }
+
+  @inline(never)
+  private func hasWhole(_ text: StaticString, at start: Int) -> Bool {
     guard start >= 0, start + text.utf8CodeUnitCount <= count else { return false }
     var index = 0
     while index < text.utf8CodeUnitCount {
@@ -82,6 +93,10 @@ extension [UInt8] {
   func has(oneOf texts: [StaticString], before end: Int) -> Bool {
     texts.contains { has($0, at: end - $0.utf8CodeUnitCount) }
   }
+}
+
+extension StaticString {
+  var bytes: [UInt8] { withUTF8Buffer { Array($0) } }
 }
 
 extension ArraySlice<UInt8> {

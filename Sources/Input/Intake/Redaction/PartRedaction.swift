@@ -7,8 +7,9 @@ import Redaction
 package struct PartRedaction {
   private var redactor = Redactor(isNumbered: false)
 
-  package init(_ intake: EvidenceIntake? = nil) {
+  package init(_ intake: EvidenceIntake? = nil, parts: [LogPart] = []) {
     intake?.learn(into: &redactor)
+    for part in parts { redactor.learn(logged: part.secrets.all) }
   }
 
   /// Returns the redacted JSON; a first pass learns passwords that other strings repeat unlabelled.

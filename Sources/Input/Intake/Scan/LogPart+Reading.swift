@@ -1,6 +1,7 @@
 import EvidenceFiles
 import LogImport
 package import LogStream
+import Redaction
 package import Rules
 
 extension LogPart {
@@ -138,6 +139,7 @@ extension LogPart {
       let container = isCombined ? record.container ?? LineSource.compose.rawValue : Self.unnamed
       if let decision = choice?.decision(record, container: container) {
         guard decision == .isAnalysed else {
+          secrets.take(record.text, cues: SecretCues(in: record.text))
           leftOut[container, default: 0] += 1
           // Lines that the filter rejects still count toward the distance between two lines.
           if decision == .hasOtherWords { skipRecord(path, container: container) }

@@ -1,7 +1,8 @@
 import Failures
 package import Findings
-import Interpretation
+package import Interpretation
 package import LogStream
+package import Redaction
 package import Rules
 package import Templates
 
@@ -24,6 +25,7 @@ package struct LogPart {
   package let offset: Int
   package var files: [File]
   package var matcher: SignatureMatcher
+  package internal(set) var secrets: LoggedSecrets = LoggedSecrets()
   var readers = ByContainer<EventReader>()
   private var byContainer = ByContainer<Activity>()
   /// Records that a selection chose and left out, by container; empty without one.
@@ -71,10 +73,14 @@ package struct LogPart {
 
   /// Adds a record; returns whether it matches a signature or is an unmatched error.
   @discardableResult
-  package mutating func take(_ record: Record, path: String, container: String) -> Bool {
+  package mutating func take(
+    _ record: Record, path: String, container: String, observe: (LogEvent) -> Void = { _ in }
+  ) -> Bool {
     let event = readers.update(container, default: EventReader()) { reader in
       reader.event(of: record, source: path, container: container, matcher: &matcher)
     }
+    secrets.take(record.text, cues: matcher.secretCues)
+    observe(event)
     mined?[container, default: MinedLines()].add(
       event.record, source: path, signatures: matcher.matched)
     let isSmall = byContainer.count >= Self.manyContainers
@@ -119,6 +125,7 @@ package struct LogPart {
       self.mined?[key, default: MinedLines()].merge(mined)
     }
     matcher.merge(next.matcher)
+    secrets.append(next.secrets)
     for (container, later) in zip(next.byContainer.names, next.byContainer.values) {
       byContainer.update(container, default: Activity()) { $0.append(later, lines: lines) }
     }

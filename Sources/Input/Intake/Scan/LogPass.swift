@@ -2,12 +2,14 @@ import EvidenceFiles
 import Failures
 package import Findings
 import LogStream
+package import Redaction
 package import Rules
 package import Templates
 
 /// The merged parts of all logs of a stack, by service.
 package struct LogPass {
   package private(set) var matcher: SignatureMatcher
+  package private(set) var secrets: LoggedSecrets = LoggedSecrets()
   package private(set) var inputs: [InputSummary] = []
   package private(set) var problems: [String] = []
   /// The templates of all records by service; empty unless the logs were mined.
@@ -52,6 +54,7 @@ package struct LogPass {
     matcher = SignatureMatcher(index)
     for (service, image) in names.images { matcher.setImage(image, of: service) }
     let whole = Self.joined(parts)
+    for part in whole { secrets.append(part.secrets) }
     let choice = LogChoice(whole.map(\.name), projects: names.projects) { names.services[$0] }
     let byName = Dictionary(whole.map { ($0.name, $0) }) { first, _ in first }
     for (log, service) in choice.singles {

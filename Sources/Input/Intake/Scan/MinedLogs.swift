@@ -30,6 +30,7 @@ package struct MinedLogs {
     if parts.isEmpty { problems.append("\(paths.joined(separator: ", ")): no logs found") }
     self.problems = problems
     intake.learn(into: &redactor)
+    redactor.learn(logged: pass.secrets.all)
   }
 
   package mutating func redacted(_ text: String) -> String { redactor.redact(text) }

@@ -1,5 +1,6 @@
 import Findings
 import Matching
+import Redaction
 
 /// The keywords and one literal of each template, with what a hit of each means.
 ///
@@ -16,6 +17,8 @@ final class LiteralTable: Sendable {
     case keyword(Keywords.Mark, length: Int)
     /// A part of a known message that no keyword marks, such as `database is locked`.
     case phrase(Keywords.Mark, length: Int)
+    /// The line may label a secret.
+    case secretCue
   }
 
   /// Searches records.
@@ -51,6 +54,7 @@ final class LiteralTable: Sendable {
     }
     messageScanner = LiteralScanner(messageLiterals)
     for (literal, mark) in Keywords.marked { add(literal, .keyword(mark, length: literal.count)) }
+    for cue in LoggedSecrets.cues { add(cue, .secretCue) }
     for number in signatures.indices {
       for (index, template) in signatures[number].signature.match.enumerated() {
         let candidate = SignatureCandidate(number: number, templates: TemplateSet(index: index))

@@ -16,6 +16,7 @@ struct RecordSearch: Sendable {
   /// Each candidate of the last record once, in no set order.
   private(set) var candidates: [SignatureCandidate] = []
   private(set) var formats: [Int] = []
+  private(set) var secretCues = SecretCues()
   /// Decoded values count as if they stood behind the text.
   private var marks: [MarkedRange] = []
   private var messageRange = 0..<0
@@ -27,6 +28,7 @@ struct RecordSearch: Sendable {
     if !candidates.isEmpty { candidates.removeAll(keepingCapacity: true) }
     if !marks.isEmpty { marks.removeAll(keepingCapacity: true) }
     if !formats.isEmpty { formats.removeAll(keepingCapacity: true) }
+    secretCues = SecretCues()
     scan(record.text, at: 0)
     var end = record.text.count
     messageRange = record.text.range(of: record.message) ?? end..<(end + record.message.count)
@@ -59,6 +61,7 @@ struct RecordSearch: Sendable {
         switch table.targets[hit.literal] {
         case .signature(let candidate): add(candidate)
         case .format(let index): if !formats.contains(index) { formats.append(index) }
+        case .secretCue: if base == 0 { secretCues.add(wordAt: hit.offset, of: text) }
         case .keyword(let mark, let length):
           marks.append(MarkedRange(range: start..<(start + length), mark: mark, isKeyword: true))
         case .phrase(let mark, let length):

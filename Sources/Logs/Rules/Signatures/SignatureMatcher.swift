@@ -96,6 +96,9 @@ package struct SignatureMatcher: Sendable {
 
   package var isFailureInMessage: Bool { search?.isFailureInMessage ?? false }
 
+  /// The cues in the record that was matched last.
+  package var secretCues: SecretCues { search?.secretCues ?? SecretCues() }
+
   /// The indices of the formats that may match the record that was matched last.
   package func formats(for record: Record) -> [Int] {
     let found = search?.formats ?? []

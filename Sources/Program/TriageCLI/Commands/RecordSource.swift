@@ -120,6 +120,7 @@ struct RecordSource {
     problems += outcome.problems
     guard !outcome.logs.isEmpty else { throw noLog }
     redactor.keep(outcome.report.meaningfulNames)
+    redactor.learn(logged: outcome.secrets)
     return (words.has("--no-redact") ? outcome.report : outcome.report.redacted(by: &redactor))
       .errors
   }
@@ -128,12 +129,13 @@ struct RecordSource {
     .noEvidence(problems.isEmpty ? ["there is no log in this input"] : problems.distinct())
   }
 
-  /// Passes each chosen record, interpreted and redacted.
-  mutating func read(_ intake: EvidenceIntake, _ body: (ViewedRecord) -> Void) throws -> ChosenLogs
-  {
+  /// Passes each chosen record, interpreted, and redacted as far as it is `shown`.
+  mutating func read(
+    _ intake: EvidenceIntake, shown: RecordRedaction.Extent, _ body: (ViewedRecord) -> Void
+  ) throws -> ChosenLogs {
     let (records, chosen) = try records(of: intake, withEvents: false)
     var printer = printer(RecordWriter(.columns), chosen)
-    for record in records { printer.pass(record, to: body) }
+    for record in records { printer.pass(record, shown: shown, to: body) }
     notes += records.notes + printer.filter.hints
     problems += records.problems + printer.filter.problems
     return chosen

@@ -45,7 +45,7 @@ enum ScanCommand: Command {
     problems += parts.flatMap(\.files).compactMap { file in
       file.failure.map { "\(file.path): \($0)" }
     }
-    let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction(intake))
+    let bytes = try file.bytes(words.has("--no-redact") ? nil : PartRedaction(intake, parts: parts))
     return OutputFile.deliver(
       String(decoding: bytes, as: UTF8.self), errors: (knowledge.problems + problems).warningLines,
       problems.isEmpty ? .nothingFound : .incomplete, to: output)

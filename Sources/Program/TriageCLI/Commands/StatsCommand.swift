@@ -29,7 +29,7 @@ struct StatsCommand: Command {
     let field = words["--by"] ?? "route"
     var source = try RecordSource(words, commandContext)
     var grouping = WorkGrouping(by: field)
-    _ = try source.read(source.openToEnd()) { record in grouping.take(record) }
+    _ = try source.read(source.openToEnd(), shown: grouping.shown) { grouping.take($0) }
     grouping.finish()
     if grouping.table.unread > 0 {
       source.notes.append(

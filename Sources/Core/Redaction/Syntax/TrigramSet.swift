@@ -1,0 +1,33 @@
+/// The first three bytes of some words, in any case: one lookup rules out most other words.
+///
+/// Only five bits of each byte count, so a hit still has to be compared.
+struct TrigramSet: Sendable {
+  private var isMember = [Bool](repeating: false, count: 1 << 15)
+
+  /// Takes words of at least two bytes; one of two may be followed by anything.
+  init(startsOf words: [[UInt8]]) {
+    for word in words {
+      for third in word.count > 2 ? word[2]...word[2] : 0...31 {
+        isMember[Self.index(word[0], word[1], third)] = true
+      }
+    }
+  }
+
+  @inline(__always)
+  func mayBegin(at index: Int, of bytes: [UInt8]) -> Bool {
+    isMember[Self.index(bytes.at(index), bytes.at(index + 1), bytes.at(index + 2))]
+  }
+
+  func mayOccur(in text: some Sequence<UInt8>) -> Bool {
+    var (first, second): (UInt8, UInt8) = (0, 0)
+    for byte in text {
+      if isMember[Self.index(first, second, byte)] { return true }
+      (first, second) = (second, byte)
+    }
+    return isMember[Self.index(first, second, 0)]
+  }
+
+  private static func index(_ first: UInt8, _ second: UInt8, _ third: UInt8) -> Int {
+    Int(first & 31) << 10 | Int(second & 31) << 5 | Int(third & 31)
+  }
+}
