@@ -6,6 +6,13 @@ import Dispatch
 ///
 /// Dispatch's threads have 512 KB on macOS, which is too little to parse deeply nested input.
 package enum Threads {
+  /// The processor time that the calling thread has used.
+  package static var processorTime: Duration {
+    var time = timespec()
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+    return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
+  }
+
   private static let stackBytes = 8 << 20
 
   private final class Work {

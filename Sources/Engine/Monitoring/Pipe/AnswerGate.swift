@@ -1,6 +1,6 @@
 /// Decides when a followed pipe shows a new answer: once it has held.
 struct AnswerGate {
-  /// The time for which an answer must hold; it covers three diagnoses.
+  /// The time for which an answer must hold; it covers a second diagnosis.
   private static let holdTime: Duration = .milliseconds(1500)
   /// A stack that never settles still gets an answer after this time.
   static let maxWait: Duration = .seconds(30)
@@ -8,6 +8,9 @@ struct AnswerGate {
   private var shown: [String]?
   private var latest: (gist: [String], since: ContinuousClock.Instant)?
   private var waitingSince: ContinuousClock.Instant?
+
+  /// Whether a new answer has yet to show that it holds.
+  var isWaiting: Bool { waitingSince != nil }
 
   /// Takes the gist of the present answer, which begins with its verdict.
   mutating func admits(_ gist: [String], at now: ContinuousClock.Instant) -> Bool {

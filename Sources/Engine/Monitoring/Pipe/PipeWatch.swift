@@ -28,7 +28,7 @@ package final class PipeWatch: Sendable {
   private let thread = Mutex<Background<Void>?>(nil)
   private let isStopped = Atomic(false)
 
-  /// The time between two diagnoses of the lines.
+  /// The shortest time between two diagnoses of the lines.
   private static let pause = Duration.milliseconds(600)
 
   /// Creates a watch; `show` receives each new answer, and `announce` a verdict without a report.
@@ -66,6 +66,7 @@ package final class PipeWatch: Sendable {
     var (gate, restarts) = (AnswerGate(), Restarts())
     var project = ProjectAnswers()
     var lines: LineAnswer?
+    var (pace, hasNewLines) = (DiagnosisPace(), false)
     var due = ContinuousClock.now + Self.pause
     while !isStopped.load(ordering: .relaxed) {
       Poller.sleep(seconds: 0.1)
@@ -81,7 +82,13 @@ package final class PipeWatch: Sendable {
         if hasStop, lines != nil { restarts.add(stop: now) }
         // At most a quarter of the time goes to reading, so that a fast log is not slowed.
         let rest = max(Self.pause, (.now - now) * 3)
-        if !bytes.isEmpty || logs.records > known { lines = answer(of: logs) }
+        if !bytes.isEmpty || logs.records > known { hasNewLines = true }
+        pace.take(logs.news.check(at: now))
+        if gate.isWaiting { pace.confirm() }
+        if hasNewLines, pace.isDue(at: now) {
+          diagnose(&logs, replacing: &lines, &pace)
+          hasNewLines = false
+        }
         due = .now + rest
       }
       guard let lines else { continue }
@@ -90,6 +97,17 @@ package final class PipeWatch: Sendable {
       offer(
         analysis ?? lines.reading, stopped: analysis == nil ? lines.stopped : [],
         isRestarting: restarts.areUnderWay(at: now), to: &gate)
+    }
+  }
+
+  private func diagnose(
+    _ logs: inout LiveLogs, replacing lines: inout LineAnswer?, _ pace: inout DiagnosisPace
+  ) {
+    let start = Threads.processorTime
+    lines = answer(of: logs)
+    guard let verdict = lines?.reading.outcome.report.assessment.verdict else { return }
+    if pace.takeDiagnosis(verdict, cost: Threads.processorTime - start, at: .now) {
+      logs.news.forgetRates()
     }
   }
 

@@ -2,6 +2,7 @@ import Collecting
 import Docker
 import Findings
 import Intake
+import Interpretation
 import LogImport
 import LogStream
 import Redaction
@@ -34,6 +35,9 @@ struct LiveLogs {
   private(set) var records = 0
   /// A counter of records that match a signature or are unmatched errors.
   private(set) var notableRecords = 0
+  var news = LineNews()
+  /// How many of the secrets in the logs `teach` has passed on.
+  private var taughtSecrets = 0
   /// The exits that compose reported since the last `takeEnds()`.
   private(set) var ends: [(service: String, status: Int)] = []
 
@@ -61,6 +65,12 @@ struct LiveLogs {
     guard !paste.messages.isEmpty else { return }
     evidence.engine.messages = .init(
       EngineMessage.list(output: paste.messages), source: "docker compose")
+  }
+
+  /// Passes on the secrets that lines have labelled since the last call.
+  mutating func teach(_ redactor: inout Redactor?) {
+    redactor?.learn(logged: Array(part.secrets.all[taughtSecrets...]))
+    taughtSecrets = part.secrets.all.count
   }
 
   /// The services that have written a line.
@@ -178,6 +188,7 @@ struct LiveLogs {
     if record.container == nil, let exit = ComposeExit(record.text) {
       let log = exit.container(among: services.keys) ?? exit.name
       part.take(exit, in: record, path: "-", container: log)
+      news.takeExit()
       ends.append((ContainerName.service(from: log), exit.status))
       return
     }
@@ -201,6 +212,9 @@ struct LiveLogs {
     if record.time ?? .max < began.nanoseconds { backlogs[service, default: Backlog()].add(record) }
     recent[service, default: RecentRecords()].add(
       ViewedRecord(record, service: service, replica: log))
-    if part.take(record, path: "logs/\(service).log", container: log) { notableRecords += 1 }
+    let isNotable = part.take(record, path: "logs/\(service).log", container: log) { event in
+      news.take(event, in: log)
+    }
+    if isNotable { notableRecords += 1 }
   }
 }

@@ -74,6 +74,8 @@ package final class WatchSession {
   private var concludedRecords = 0
   private var reportedErrors = -1
   private var isStale = true
+  private var hasNewErrors = false
+  private var pace = DiagnosisPace()
   private var inputEnded = false
 
   /// The minimum interval between checks for findings, which are reported within a second.
@@ -160,11 +162,13 @@ package final class WatchSession {
   private func update() {
     let now = ContinuousClock.now
     readEngine(now)
+    logs.teach(&redactor)
+    pace.take(logs.news.check(at: now))
     notifications?.poll(now)
     if logs.notableRecords != reportedErrors, now - lastFindingsCheck >= Self.findingsEvery {
       reportedErrors = logs.notableRecords
       lastFindingsCheck = now
-      isStale = true
+      hasNewErrors = true
       notify(logs.pass.matcher.findings.all)
     }
     if let pause = pauseToDiagnosis, now - concluded >= pause { conclude() }
@@ -181,6 +185,8 @@ package final class WatchSession {
     // The engine reports an exit before the last lines of the run, which name its cause.
     if let exit = undiagnosedExit, ContinuousClock.now - exit < Self.lastLinesWithin { return nil }
     if isStale { return Self.diagnosisEvery }
+    guard pace.isDue(at: .now) else { return nil }
+    if hasNewErrors { return Self.diagnosisEvery }
     // Work that has stalled may write no further line.
     let isQuiet = present?.assessment.verdict == .healthy && logs.records == concludedRecords
     return isQuiet ? Self.againEvery * 3 : Self.againEvery
@@ -191,7 +197,9 @@ package final class WatchSession {
   /// Diagnoses the current state, exactly as `analyze` would.
   func conclude() {
     (concluded, concludedRecords) = (.now, logs.records)
-    (isStale, undiagnosedExit) = (false, nil)
+    (isStale, hasNewErrors, undiagnosedExit) = (false, false, nil)
+    logs.teach(&redactor)
+    let start = Threads.processorTime
     evidence.engine.events = .init(events, source: "docker events")
     evidence.now = now
     if !options.readsInput {
@@ -208,6 +216,10 @@ package final class WatchSession {
       display.note(note)
     }
     let diagnosis = PresentDiagnosis(outcome: outcome)
+    let cost = Threads.processorTime - start
+    if pace.takeDiagnosis(diagnosis.assessment.verdict, cost: cost, at: .now) {
+      logs.news.forgetRates()
+    }
     reportRecoveries(diagnosis)
     present = diagnosis
     keepIncidentsIfDue()
