@@ -48,7 +48,8 @@ package struct RecordRedaction {
   /// Hides at least the secrets in what is shown of a record.
   mutating func hide(in record: inout ViewedRecord, shown: Extent) {
     if shown == .nameOfWork {
-      guard let target = record.event?.work?.target, holdsSecret(inNameOf: target) else { return }
+      guard let work = record.event?.work else { return }
+      if work.status != nil, !holdsSecret(inRouteOf: work.target ?? "") { return }
     }
     hide(in: &record)
   }
@@ -74,7 +75,7 @@ package struct RecordRedaction {
       frame: error.frame.map { StackFrame(path: redactor.redact($0.path), line: $0.line) })
   }
 
-  private mutating func holdsSecret(inNameOf target: String) -> Bool {
+  private mutating func holdsSecret(inRouteOf target: String) -> Bool {
     // The query of a path is no part of its route.
     let text = target.withByteText { ($0.hasPrefix("/") ? $0.prefix(before: "?") : $0).array }
     let shape = text.withUnsafeBytes(HarmlessShapes.shape)
