@@ -33,7 +33,7 @@ package struct WorkGrouping {
       default: record.withText { FieldCondition.value(of: field, in: event, parser.record(of: $0)) }
       }
     let route = RouteFolding.Route(
-      service: record.service, name: String(name?.prefix(Self.maxNameLength) ?? ""),
+      service: record.service, name: String(name?.bounded(to: Self.maxNameLength) ?? ""),
       category: work.category)
     let request = RouteFolding.Request(status: status, seconds: work.countedSeconds, time: time)
     guard field == "route", work.status != nil else { return table.add(request, to: route) }

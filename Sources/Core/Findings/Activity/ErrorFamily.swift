@@ -7,6 +7,7 @@ extension LoggedError {
   package var pattern: String? {
     let bytes = Array(message.utf8)
     var (pattern, rest, hasValue) = ([UInt8](), bytes[...], false)
+    pattern.reserveCapacity(bytes.count)
     while let byte = rest.first {
       if let length = Self.lengthOfValue(startOf: rest, after: pattern.last ?? 0x20) {
         pattern.append(UInt8(ascii: "*"))

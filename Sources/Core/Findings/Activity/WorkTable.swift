@@ -9,7 +9,7 @@ package struct WorkTable {
     package private(set) var refused: Int = 0
     package private(set) var failures = Bursts()
     package private(set) var timing = Timing()
-    package fileprivate(set) var intervals: IntervalCounts = IntervalCounts()
+    package private(set) var intervals: IntervalCounts = IntervalCounts()
     package private(set) var first: Timestamp?
     private var gaps: WorkGaps?
 
@@ -58,6 +58,9 @@ package struct WorkTable {
       if first == nil { (first, gaps) = (time, WorkGaps(at: place)) }
       gaps?.add(place)
       intervals.add(at: time, status: status, seconds: seconds)
+      if intervals.all.count > WorkTable.maxIntervals {
+        intervals = intervals.widened(to: intervals.length + 1)
+      }
     }
   }
 
@@ -101,11 +104,6 @@ package struct WorkTable {
   ) {
     var key = Key(service: service, name: name, category: category)
     if table.count >= Self.maxRows, table[key] == nil { key.name = nil }
-    var row = table.removeValue(forKey: key) ?? Row(key)
-    row.add(status: status, seconds: seconds, at: time)
-    if row.intervals.all.count > Self.maxIntervals {
-      row.intervals = row.intervals.widened(to: row.intervals.length + 1)
-    }
-    table[key] = row
+    table[key, default: Row(key)].add(status: status, seconds: seconds, at: time)
   }
 }

@@ -56,7 +56,11 @@ struct WorkParts {
     if record.fields.isEmpty, let common = CommonLogLine(line) {
       read(common, of: line, &columns)
     } else {
-      let hasMethod = line[0..<16_384].startOfMethod != nil
+      // An error of nginx only quotes its request, whose end is in the access log.
+      let isQuoted =
+        record.level ?? .info >= .warning && line.contains(", server: ")
+        && line.contains(", request: \"")
+      let hasMethod = !isQuoted && line[0..<16_384].startOfMethod != nil
       guard hasMethod || !formats.isEmpty else { return nil }
       record.fields.forEachRaw { name, value in read(name, value, depth: 0, &columns) }
       let isJSON = !record.fields.isEmpty && line.hasPrefix("{")

@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [
-    [failure], ["ERROR the disk is full"], ["Listening on port 80"], [success + " 9.5s"],
+    [failure], ["ERROR the disk is full"], ["Listening on port 80"], ["GET /orders 200 9.5s"],
     Array(repeating: error, count: 10),
   ])
   func aChangeAmongSteadyErrorsIsNewsAtOnce(lines: [String]) {
