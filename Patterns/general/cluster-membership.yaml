@@ -7,8 +7,6 @@ rules:
       - 'master not discovered or elected yet, an election requires {need}, have discovered {nodes}'
       - 'master not discovered yet, this node has not previously joined a bootstrapped (v{}+) cluster'
       - 'MOVED {} {host}:{port}'
-      - 'READONLY You can''t write against a read only replica.'
-      - 'cannot execute {command} in a read-only transaction'
       - 'The Cluster ID {a} doesn''t match stored clusterId Some({b}) in meta.properties.'
       - 'No `meta.properties` found in {dir} (have you run `kafka-storage.sh` to format the directory?)'
       - 'Cannot open channel to {} at election address {address}'

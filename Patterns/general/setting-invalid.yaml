@@ -133,6 +133,11 @@ rules:
       - 'Unrecognized option or missing or extra parameter'
       - 'in JSON at position'
       - 'bind socket: Cannot assign requested address'
+  - class: setting-invalid
+    match: 'cannot execute {} in a read-only transaction'
+    title: PostgreSQL accepts only reads
+    meaning: The server is a standby, or default_transaction_read_only is on for it, the database or the user.
+    fix: Run `SELECT pg_is_in_recovery()` and `SHOW default_transaction_read_only` as that client. On a standby, send the writes to the primary. Otherwise find out why writes were turned off before you allow them.
   - role: hint
     class: setting-invalid
     match:

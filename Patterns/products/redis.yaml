@@ -142,6 +142,7 @@ rules:
     source: redis/redis src/config.c
   - match: "READONLY You can't write against a read only replica"
     class: setting-invalid
+    any-program: true
     object: replicaof
     meaning: A client writes to a replica, not to the main server.
     fix: Let the client connect to the main server; `docker compose -f {compose-file} exec {service} redis-cli info replication` names it.
