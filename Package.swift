@@ -229,7 +229,7 @@ let package = Package(
       "Engine/Collecting",
       [
         "Analysis", "Basics", "Builds", "ComposeChecks", "ComposeFile", "Diagnosis", "Docker",
-        "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Intake",
+        "Essentials", "EvidenceFiles", "Failures", "FileMismatches", "Findings", "Health", "Intake",
         "Interpretation", "Live", "LogImport", "LogStream", "Platform", "Redaction", "Remedies",
         "Rendering", "ReportModel", "Rules", "StackModel", "Weaviate", "WeaviateAdmin",
         "WeaviateTriage",

@@ -66,3 +66,15 @@ formats:
         gives: {job: Get, outcome: failed}
       - line: 'job=mail status=unknown'
         gives: {outcome: none}
+
+  # Structured logs that name the job in a field, and its outcome in the message
+  - match: ['job {outcome:word}$', 'Job {outcome:word}$', 'task {outcome:word}$', 'Task {outcome:word}$']
+    examples:
+      - line: 'level=INFO msg="job finished" job=send_mail duration=20ms'
+        gives: {job: send_mail, outcome: done, duration: 0.02}
+      - line: '{"level":"error","msg":"Job failed","job":"send_mail"}'
+        gives: {job: send_mail, outcome: failed}
+      - line: '{"level":"info","msg":"task completed","task":"resize"}'
+        gives: {job: resize, outcome: done}
+      - line: 'level=INFO msg="Task started" task=resize'
+        gives: {outcome: none}

@@ -8,6 +8,25 @@
     - [lock, locked, lockfile, running, progress, busy, overlap, overlapping]
 - is: wait
   words: [[slow, slowlog, duration, waiting, blocked]]
+- is: lockWait
+  words:
+    - [waiting, blocked]
+    - [lock, locks, sharelock, exclusivelock, accesssharelock, accessexclusivelock, rowsharelock, rowexclusivelock,
+      sharerowexclusivelock, shareupdateexclusivelock]
+- is: lockGranted
+  words: [[acquired, granted]]
+# The word beside the number of jobs that wait.
+- is: backlog
+  words: [[depth, backlog, pending, queued, lag]]
+- is: backlog
+  words: [[queue], [length, len, size]]
+# A client repeats the server error that it was given.
+- is: upstreamError
+  words: [[service], [unavailable]]
+- is: upstreamError
+  words: [[gateway], [bad, timeout, time]]
+- is: upstreamError
+  words: [[httperror, httpstatuserror, upstream], [server, answered, returned, responded]]
 - is: stop
   words: [[shutdown, shutting, sigterm, sigquit, exiting, stopping]]
 - is: stopRequest

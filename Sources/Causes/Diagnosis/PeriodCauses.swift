@@ -96,7 +96,8 @@ extension FoundCause {
     guard isEcho else {
       let isWithin = [first, last].allSatisfy { outage?.meets($0, nil, of: incident.root) == true }
       return shown != nil && shown == failureClass
-        || subjects.contains(.service(incident.root)) && (shown == nil || isWithin)
+        || subjects.contains(.service(incident.root))
+          && (isWithin || (shown == nil && outage?.isConcurrent != true))
     }
     // An echo is the best that is known where nothing behind the front is.
     guard let outage, shown?.isAboutPeer != false else { return false }
@@ -119,7 +120,7 @@ extension Outage {
   /// What is known of it without a cause.
   fileprivate func explanation(in incident: Incident) -> String {
     let (root, basis) = (incident.root, incident.basis)
-    guard countsRequests else {
+    guard countsRequests || (root != front && [.named, .ended].contains(basis)) else {
       let errors = "\(front) logged an error \(failures.count) times"
       return root == front ? errors : "\(errors), probably because of \(root)"
     }

@@ -122,7 +122,7 @@ package enum HealthPolicy {
   /// The age at which an error no longer explains a current fault, and a run is stable.
   ///
   /// One `password authentication failed` is over when only checkpoints follow for days.
-  static let longTime = 3600.0
+  package static let longTime = 3600.0
   /// The period of a nightly job.
   static let day = 86_400.0
   /// The maximum time between the lines of one event, also across containers.

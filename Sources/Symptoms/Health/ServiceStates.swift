@@ -29,7 +29,7 @@ package struct ServiceStates {
         notes: Self.notes(on: facts, in: row.result.state))
       status.why = reason.why
       services[timeline.name] = ServiceHealth(
-        status: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
+        ownStatus: status, symptoms: facts.decisions, isDown: facts.hasCrashed || facts.isDown,
         isLooping: facts.hasCrashed && facts.isLooping && facts.startError == nil,
         isDead: facts.isDead, blamesPeer: facts.leadingSymptom?.isAboutPeer == true,
         pastTrouble: facts.pastTrouble)

@@ -7,25 +7,6 @@ package struct SymptomDecision: Equatable, Sendable {
   package let rule: String
 }
 
-/// The health of one service.
-package struct ServiceHealth: Equatable, Sendable {
-  package internal(set) var status: ServiceStatus
-  /// One for each symptom of the timeline, in its order.
-  package let symptoms: [SymptomDecision]
-  /// Whether the program has crashed or does not run.
-  package let isDown: Bool
-  /// Whether it has crashed, and is started again and again.
-  package let isLooping: Bool
-  /// Whether it has crashed, or its log ends with a fatal line.
-  package let isDead: Bool
-  /// Whether its leading symptom is a failure to reach another service.
-  package let blamesPeer: Bool
-  /// Its last crashes or series of errors that are over.
-  package let pastTrouble: Incident?
-  /// The root of the incident that the service takes part in.
-  package internal(set) var incident: String?
-}
-
 /// Where each fault begins, and which services only follow from it.
 package struct StackHealth: Equatable, Sendable {
   package private(set) var services: [String: ServiceHealth] = [:]
@@ -107,7 +88,7 @@ package struct StackHealth: Equatable, Sendable {
     let root = root(of: name)
     if service.incident == nil { incidents.append(Incident(root: name, since: fault.since)) }
     service.incident = root
-    if root == name { service.status = service.status.proven(by: fault) }
+    if root == name, service.provenFault == nil { service.provenFault = fault }
     services[name] = service
   }
 
@@ -117,11 +98,12 @@ package struct StackHealth: Equatable, Sendable {
       if services[incident.root]?.isDown == true { incidents[index].kind = .down }
     }
     for service in search.ordered {
-      guard let own = services[service.name]?.status else { continue }
+      guard let own = services[service.name]?.ownStatus else { continue }
       let root = search.root(of: service.name)
       let incident = incidents.first { incident in incident.root == root }
       services[service.name]?.incident = root
-      services[service.name]?.status = own.asOrigin(service, of: incident).linked(by: search)
+      services[service.name]?.link = search.links[service.name]
+      services[service.name]?.statusInPeriod = own.asOrigin(service, of: incident)
     }
   }
 }

@@ -45,8 +45,9 @@ package struct OperatingCauses: CauseSource {
       return nil
     }
     let requests = stack.lastLines(of: root).filter { $0.status != nil }
-    guard let last = requests.lastIndex(where: \.isTrouble), requests[last].status == 504,
-      Set(requests.filter { $0.status == 504 }.map(\.kind))
+    guard let last = requests.lastIndex(where: \.isTrouble),
+      requests[last].response == .gatewayTimeout,
+      Set(requests.filter { $0.response == .gatewayTimeout }.map(\.kind))
         .isSubset(of: requests[last...].filter(\.isWork).map(\.kind))
     else { return nil }
     var candidate = Candidate(

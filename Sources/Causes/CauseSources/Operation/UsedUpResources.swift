@@ -209,7 +209,7 @@ package struct UsedUpResources {
     else { return nil }
     let first = stack.lastLines(of: incident.root).first { line in
       let lead = incident.since?.seconds(since: line.time) ?? 0
-      return [499, 504].contains(line.status) && lead < OperationPolicy.timeoutLead
+      return line.response?.isUnanswered == true && lead < OperationPolicy.timeoutLead
     }?.path
     var candidate = Candidate(
       .throttled, "\(service.name) is throttled at its CPU limit of \(cores)", of: service.name,

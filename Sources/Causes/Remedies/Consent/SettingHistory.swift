@@ -23,9 +23,6 @@ struct SettingHistory {
   private let since: Timestamp?
   private let editedFiles: [(path: String, saved: Timestamp)]
 
-  /// The statuses by which a server refuses a request for its size or rate.
-  private static let limitStatuses: Set<Int> = [413, 414, 429, 431]
-  private static let timeoutStatuses: Set<Int> = [408, 499, 504]
   /// A start writes fewer lines of one kind than steady work does.
   private static let minLinesPerRun = 5
   /// The lines of one event, such as a request and its error, lie within so many seconds.
@@ -69,7 +66,7 @@ struct SettingHistory {
     }
     guard let route = failing.first(where: hasSucceeded) else { return nil }
     var work = Work(name: route.text.isEmpty ? service : route.text)
-    work.timesOut = route.responses.contains { Self.timeoutStatuses.contains($0.status) }
+    work.timesOut = route.responses.contains(where: \.kind.isTimeout)
     if work.timesOut, let durations = route.timing?.durations, durations.count > 0 {
       // The successes are the faster part of all its requests.
       work.usualSeconds = durations.percentile(max(1, 50 * route.successes / durations.count))
@@ -86,17 +83,16 @@ struct SettingHistory {
   /// The fixed paths that a service has both served and answered with 404.
   private func lostPaths(of name: String) -> [String] {
     let all = routes(of: name).filter { !$0.text.contains("*") }
-    let missing = all.filter { route in route.responses.contains { $0.status == 404 } }
+    let missing = all.filter { route in route.responses.contains { $0.kind == .notFound } }
     let lost = Set(missing.map(\.text)).intersection(all.filter(hasSucceeded).map(\.text))
     return lost.map { route in String(route.drop { $0 != "/" }) }
   }
 
   private func meetsLimit(_ responses: Activity.Route.Responses) -> Bool {
-    let status = responses.status
     let lead = responses.last.flatMap { onset?.seconds(since: $0) } ?? 0
     return lead < Self.eventSeconds
-      && (responses.outcome == .failed || Self.limitStatuses.contains(status)
-        || Self.timeoutStatuses.contains(status))
+      && (responses.outcome == .failed || responses.kind.isOverLimit
+        || responses.kind.isTimeout)
   }
 
   private func hasSucceeded(_ route: Activity.Route) -> Bool {

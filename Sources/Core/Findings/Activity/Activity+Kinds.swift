@@ -118,12 +118,10 @@ extension Activity {
     private static let maxBursts = 8
     /// A route that has more statuses than this answers at random.
     private static let maxStatuses = 12
+    /// A client that leaves sooner has cancelled its request, and has not given up waiting.
+    private static let minAbandonedSeconds = 0.4
 
     init(_ text: String) { self.text = text }
-
-    package static func isRedirect(_ status: Int) -> Bool {
-      (301...303).contains(status) || status == 307 || status == 308
-    }
 
     /// The server errors and the refusals since its last success, and the redirects since its last page.
     package var openFailures: Burst? { failures.last(after: successes) }
@@ -145,14 +143,14 @@ extension Activity {
       place.successes = successes
       let outcome = WorkOutcome(status: status)
       if outcome == .done { lastSuccess = place }
-      if outcome == .abandoned {
+      if outcome == .abandoned, seconds ?? .infinity >= Self.minAbandonedSeconds {
         abandoned = abandoned ?? Bursts()
         abandoned?.add(place, pause: .work, limit: Self.maxBursts)
       }
       switch outcome {
       case .failed: failures.add(place, pause: .success, limit: Self.maxBursts)
       case .refused, .abandoned: refusals.add(place, pause: .success, limit: 2)
-      case .done where Self.isRedirect(status):
+      case .done where ResponseKind(status: status) == .redirect:
         place.successes = pages
         redirects.add(place, pause: .pageOrSecond, limit: 2)
         successes += 1

@@ -9,6 +9,9 @@ package struct Activity: Equatable, Sendable, Codable {
   package private(set) var failures = Bursts()
   /// The requests with any other status.
   package private(set) var answered: Int = 0
+  /// The work that has succeeded, without probes; nil for none, and in what earlier releases stored.
+  package private(set) var served: Int?
+  package private(set) var servedSpread: RequestSpread?
   package var lastRequests: LastRequests = LastRequests()
   /// The durations of all work, whatever its route; nil if the log tells none.
   package private(set) var timing: Timing?
@@ -53,13 +56,15 @@ package struct Activity: Equatable, Sendable, Codable {
   package mutating func addError(_ key: ErrorGroup.Key, at place: Occurrence, new: () -> ErrorGroup)
   {
     if case nil = errorGroups { errorGroups = ErrorGroups() }
+    var place = place
+    place.successes = served ?? 0
     errorGroups?.add(key, at: place, new: new)
   }
 
   /// Adds a request; where routes are too many, those with few `segments` in their path are kept.
   package mutating func addRequest(
     status: Int, seconds: Double? = nil, hash: UInt64, segments: Int, at place: Occurrence,
-    isAnsweredProbe: Bool = false, route: () -> String,
+    isAnsweredProbe: Bool = false, spread: RequestSpread? = nil, route: () -> String,
     sample: () -> Evidence
   ) {
     let request = Request(kind: hash, status: status, record: place.record, time: place.time)
@@ -67,6 +72,7 @@ package struct Activity: Equatable, Sendable, Codable {
       lastRequests.addProbe(request)
     } else {
       lastRequests.add(request, line: sample)
+      if request.isSuccess { addServed(1, spread) }
     }
     if case nil = gaps { gaps = WorkGaps(at: place) }
     gaps?.add(place)
@@ -77,14 +83,21 @@ package struct Activity: Equatable, Sendable, Codable {
     var place = place
     place.successes = answered
     if request.outcome == .failed {
-      failures.add(place, pause: .work, limit: Self.maxFailureBursts)
+      failures.add(place, spread: spread, pause: .work, limit: Self.maxFailureBursts)
     } else {
       answered += 1
     }
-    let rank = status == 404 ? Self.rankOfNotFound : min(segments, Self.rankOfNotFound - 1)
+    let rank =
+      request.response == .notFound ? Self.rankOfNotFound : min(segments, Self.rankOfNotFound - 1)
     routeTable.update(KindTable<Route>.key(rank: rank, hash: hash), new: { Route(route()) }) {
       $0.add(status: status, seconds: seconds, at: place, sample: sample)
     }
+  }
+
+  private mutating func addServed(_ count: Int, _ spread: RequestSpread?) {
+    served = (served ?? 0) + count
+    if case nil = servedSpread { servedSpread = spread }
+    servedSpread?.add(spread)
   }
 
   /// Appends a later part of the log, which begins after so many lines, or another log.
@@ -105,9 +118,12 @@ package struct Activity: Equatable, Sendable, Codable {
     hasReplicas = hasReplicas || later.hasReplicas
     if let more = later.errorGroups {
       errorGroups = errors
-      errorGroups?.append(more, after: start)
+      var afterServed = start
+      afterServed.successes = served ?? 0
+      errorGroups?.append(more, after: afterServed)
     }
     if let more = later.other { otherWork.add(more) }
+    if let more = later.served { addServed(more, later.servedSpread) }
     self.lines.append(later.lines, after: start)
     append(later.extent, lines: lines)
     for (key, route) in zip(later.routeTable.keys, later.routeTable.values) {
@@ -120,6 +136,7 @@ package struct Activity: Equatable, Sendable, Codable {
     answered.isPlausibleCount && jobs?.isPlausibleCount != false && failures.isPlausible
       && gaps?.isPlausible != false && timing?.isPlausible != false && lastRequests.isPlausible
       && errors.isPlausible && otherWork.isPlausible
+      && served?.isPlausibleCount != false
       && lines.isPlausible && extent.isPlausible && routeTable.isPlausible
       && routes.allSatisfy(\.isPlausible)
   }

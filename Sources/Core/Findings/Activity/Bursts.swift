@@ -6,7 +6,7 @@ package struct Occurrence: Equatable, Sendable, Codable {
   package var line: Int
   /// Nil in a log without times.
   package var time: Timestamp?
-  /// For a request: how many comparable requests had gone well before it.
+  /// For a request or an error: how much comparable work had gone well before it.
   package var successes: Int
 
   package init(record: Int, line: Int, time: Timestamp?, successes: Int = 0) {
@@ -39,6 +39,8 @@ package struct Burst: Equatable, Sendable, Codable {
   package var count: Int
   /// How long its work took; only a burst of long work has it.
   package var spent: TimeSpent?
+  /// The clients and paths of its requests; only the failures of a whole service have it.
+  package var spread: RequestSpread?
 
   package init(first: Occurrence, last: Occurrence, count: Int) {
     self.first = first
@@ -144,10 +146,14 @@ package struct Bursts: Equatable, Sendable, Codable {
     kept.last.flatMap { $0.last.successes == successes ? $0 : nil }
   }
 
-  mutating func add(_ occurrence: Occurrence, spent: TimeSpent? = nil, pause: Pause, limit: Int) {
+  mutating func add(
+    _ occurrence: Occurrence, spent: TimeSpent? = nil, spread: RequestSpread? = nil, pause: Pause,
+    limit: Int
+  ) {
     count += 1
     var burst = Burst(first: occurrence, last: occurrence, count: 1)
     burst.spent = spent
+    burst.spread = spread
     // Work is logged at its end, and the wait began at its start.
     if let seconds = spent?.mean {
       burst.first.time = occurrence.time?.adding(seconds: -Int64(seconds))
@@ -170,6 +176,7 @@ package struct Bursts: Equatable, Sendable, Codable {
     if let pause, let end = kept.last?.last, !pause.lies(between: end, and: burst.first) {
       kept[kept.count - 1].last = burst.last
       kept[kept.count - 1].count += burst.count
+      kept[kept.count - 1].spread?.add(burst.spread)
       if let more = burst.spent { kept[kept.count - 1].spent?.add(more) }
       return
     }

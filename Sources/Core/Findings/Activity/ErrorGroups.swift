@@ -157,6 +157,7 @@ extension Activity {
 
   /// The routes and jobs whose failures began or ended with those of a group, the most failed first.
   package func work(failedBy group: ErrorGroup) -> [Route] {
+    guard work(refusedWith: group).isEmpty else { return [] }
     func areClose(_ error: Occurrence, _ failure: Occurrence) -> Bool {
       abs(error.record - failure.record) <= Self.maxRecordsToWork
         && abs(error.seconds(since: failure) ?? 0) <= 1

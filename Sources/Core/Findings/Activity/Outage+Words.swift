@@ -23,6 +23,22 @@ extension Outage {
     }
   }
 
+  fileprivate var recurrence: String? {
+    episodes > 1 ? "The fault came \(episodes) times in this period" : nil
+  }
+
+  /// The start of the error that a service logged, short enough for a headline.
+  ///
+  /// A report is redacted later, so a cut must split no secret: it falls between words, before any quote.
+  fileprivate func error(loggedBy service: String) -> String? {
+    guard let line, line.service == service else { return nil }
+    let maxLength = 90
+    let text = line.evidence.text
+    guard text.count > maxLength else { return text }
+    let unquoted = text.prefix(maxLength).prefix { character in !"\"'`\n".contains(character) }
+    return unquoted.lastIndex(of: " ").map { end in "\(unquoted[..<end]) …" }
+  }
+
   /// What a service does while work waits, as a phrase that follows its name.
   package func state(of service: String) -> String {
     let (be, isOpen) = status == .ongoing ? ("is", true) : ("was", false)
@@ -47,6 +63,7 @@ extension Incident {
     let names = Phrase.list(collections, max: 3)
     return [
       outage?.size(inReplica: outage?.front == root ? replica : nil),
+      outage?.recurrence,
       replica.map { "Of the replicas of \(root), only \($0) shows it" },
       collections.isEmpty
         ? nil
@@ -61,9 +78,12 @@ extension Incident {
     case .ended where isRestarted: "was down until it was started again"
     case .ended: "went down when the failures began"
     case .named where isRestarted: "could not be reached until it was started again"
-    case .named where outage.line?.failureClass?.isAboutPeer == true: "did not respond"
+    case .named where outage.line?.failureClass?.isAboutPeer == true || !outage.countsRequests:
+      "did not respond"
     case .named: "is named in the errors of its clients"
-    case .logged: "began to log an error when the \(outage.unit)s began to fail"
+    case .logged:
+      outage.error(loggedBy: root).map { error in "began to log: \(error)" }
+        ?? "began to log an error when the \(outage.unit)s began to fail"
     case .restarted where isRestarted: "was restarted, and the failures ended"
     case .restarted: "has just restarted, and nothing shows yet that the failures have ended"
     case .failedRequests: "failed the \(outage.unit)s, and logged no reason"

@@ -53,6 +53,10 @@ package struct Outage: Equatable, Sendable {
   /// The route of the failed requests, if they have only one, and others were served meanwhile.
   package var route: String?
   package var status: Status = .ongoing
+  /// How often the fault came, with successful work in between.
+  package var episodes: Int = 1
+  /// Whether another fault failed other work of the same front meanwhile.
+  package var isConcurrent: Bool = false
   /// Whether it counts as over only by a restart or by time, since its route has had no success.
   package var isRouteUntried: Bool = false
   /// Whether the log of the front begins within it, so that it may be older and larger.

@@ -25,7 +25,9 @@ struct Announcement {
       guard let status = line.status, WorkOutcome(status: status).isClientError else {
         return false
       }
-      if status == 404 { return line.path.map { removedPaths.contains($0[...]) } ?? false }
+      if line.response == .notFound {
+        return line.path.map { removedPaths.contains($0[...]) } ?? false
+      }
       return words.contains { word in
         word == "\(status)" || Self.keywords[status, default: []].contains { word.hasPrefix($0) }
       }

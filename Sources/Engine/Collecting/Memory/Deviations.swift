@@ -17,8 +17,6 @@ struct Deviations {
   private static let minRepeats = 3
   /// The seconds after which a complaint has stopped, unless it went on for longer than that.
   private static let minSilence = 60.0
-  /// A proxy answers so while its server starts; the health table judges these by their runs.
-  private static let ofGateways = 502...504
   /// An edit with one of these may be meant to end the lines of regular work.
   private static let quietingWords = ["log", "debug", "verbos", "quiet", "interval", "sleep"]
 
@@ -54,8 +52,9 @@ struct Deviations {
 
   /// A 404 for an id that was never served is the right answer to another request.
   private func isNewRefusal(_ line: TailLine) -> Bool {
-    guard line.status == 404, let path = line.exactPath else {
-      return !Self.ofGateways.contains(line.status ?? 0)
+    guard line.response == .notFound, let path = line.exactPath else {
+      // A proxy answers so while its server starts; the health table judges these by their runs.
+      return line.response?.isOfGateway != true
     }
     return good.behaviour.servedPaths.contains(path)
   }

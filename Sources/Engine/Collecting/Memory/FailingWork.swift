@@ -1,5 +1,7 @@
+import Basics
 import Failures
 import Findings
+import Health
 
 /// Decides from a service's log whether the work that fails now has succeeded since a change.
 struct FailingWork {
@@ -19,10 +21,14 @@ struct FailingWork {
     let kinds = Set(lines.map(\.kind))
     let served = Set(kinds.filter(good.hasServed) + log.filter(\.isSuccess).map(\.kind))
     let requests = lines.filter { served.contains($0.kind) }
-    let lastAnswers = Dictionary(requests.map { ($0.kind, $0.isSuccess) }) { $1 }
-    if lastAnswers.values.contains(false) {
+    let history = WorkHistory(requestsIn: requests)
+    let failing = requests.distinct(by: \.kind).filter { request in
+      history.recovery(of: request.route) == .failing
+    }
+    let failingKinds = Set(failing.map(\.kind))
+    if !failingKinds.isEmpty {
       return requests.split { !$0.isSuccess }.contains { stretch in
-        Self.hasLasted(stretch) && stretch.contains { lastAnswers[$0.kind] == false }
+        Self.hasLasted(stretch) && stretch.contains { failingKinds.contains($0.kind) }
       }
     }
     let known = kinds.filter(good.hasLogged)

@@ -1,6 +1,7 @@
 import Basics
 import Failures
 import Findings
+import Health
 
 /// The activity of a service while it worked, as its good state keeps it: without any text of a log.
 struct UsualActivity: Equatable, Sendable {
@@ -91,10 +92,14 @@ struct UsualActivity: Equatable, Sendable {
     }
   }
 
-  /// Whether a log shows work of this kind: a served request, or else a known line that recurs.
+  /// Whether a log shows work of this kind: a route that succeeds, or else a known line that recurs.
   func isShown(by log: [TailLine], since start: Timestamp) -> Bool {
     let run = log.filter { $0.time >= start }
-    guard !servesRequests else { return run.contains(where: \.isSuccess) }
+    guard !servesRequests else {
+      let history = WorkHistory(requestsIn: run)
+      let served = run.filter(\.isSuccess).distinct(by: \.kind)
+      return served.contains { request in history.recovery(of: request.route) == .recovered }
+    }
     return Dictionary(grouping: run, by: \.kind).values.contains { same in
       guard let first = same.first, let last = same.last else { return false }
       return last.time.seconds(since: first.time) >= 2

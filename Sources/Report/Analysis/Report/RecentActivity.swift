@@ -120,7 +120,7 @@ struct RecentActivity {
       guard let burst = route.openFailures ?? route.openRefusals, isRecent(burst),
         !isOfPastOutage(burst),
         let last = route.responses(ending: burst, where: { $0.outcome != .done }),
-        ![401, 404].contains(last.status)
+        ![.loginRequired, .notFound].contains(last.kind)
       else { return nil }
       let isUniform = route.responses.count { $0.outcome != .done } == 1
       let which =

@@ -147,14 +147,17 @@ final class StackTimelines {
 
   /// Reads lines by the rules of their service, and finds the services that they name.
   private func lineReader(_ addresses: ServiceDirectory) -> OutagePeriods.LineReader {
-    { [logs] kind, burst, service in
+    { [logs, model] kind, burst, service in
       guard var symptom = logs[service]?.symptom(of: kind, in: burst) else { return nil }
       let (text, known) = (symptom.text, symptom.failureClass)
       let hosts = addresses.services(in: text, acceptsBareNames: known?.isAboutPeer == true)
       // A client library has the name of its server: `redis.exceptions.ResponseError: OOM`.
       let module = String(text.prefix(while: \.isLetter))
       let isLibrary = known != nil && text.hasPrefix(module + ".") && logs[module] != nil
-      symptom.peers = (hosts.isEmpty && isLibrary ? [module] : hosts).filter { $0 != service }
+      let servers = known == nil ? [] : model.servers(of: service, raising: text)
+      let ofLibrary = isLibrary ? [module] : servers.count == 1 ? servers : []
+      symptom.peers = (hosts.isEmpty ? ofLibrary : hosts).filter { $0 != service }
+      symptom.mentions = addresses.services(in: kind.text, acceptsBareNames: true)
       return symptom
     }
   }

@@ -37,8 +37,17 @@ enum RestartLoop {
   ) -> Bool {
     if activity.ends.contains(where: { end in end.isCrash || end.isRestarting }) { return true }
     let stopLines = activity.kinds.filter { kind in WorkSign.stopRequest.isIn(kind.text) }
-    let orderlyStops = stopLines.map(\.bursts.count).max() ?? 0
-    guard banner.count - orderlyStops >= HealthPolicy.minLoopStarts else { return false }
+    if let stops = stopLines.max(by: { left, right in left.bursts.count < right.bursts.count }) {
+      let startLines = activity.kinds.filter { kind in kind.end == banner.last }
+      let startsSinceStop = startLines.flatMap(\.bursts.kept).filter { starts in
+        starts.last.record > stops.end
+      }
+      let unexplained = banner.count - stops.bursts.count
+      // Among mostly orderly runs, a few lack their last lines; only the starts since count then.
+      let suspect =
+        unexplained > stops.bursts.count ? unexplained : startsSinceStop.map(\.count).reduce(0, +)
+      guard min(unexplained, suspect) >= HealthPolicy.minLoopStarts else { return false }
+    }
 
     let readyRuns = classifier.lastReady(of: activity)?.count ?? 0
     if readyRuns < banner.count - 1 { return true }

@@ -1,3 +1,4 @@
+import Basics
 package import Findings
 package import Interpretation
 import LogStream
@@ -53,7 +54,8 @@ extension Activity {
     addRequest(
       status: status, seconds: seconds, hash: work.routeKind,
       segments: work.path?.count(of: "/") ?? 0,
-      at: place, isAnsweredProbe: isAnsweredProbe, route: { work.map(\.string).name },
+      at: place, isAnsweredProbe: isAnsweredProbe, spread: work.spread,
+      route: { work.map(\.string).name },
       sample: { event.evidence })
   }
 
@@ -101,6 +103,17 @@ extension Activity {
       (sample.signatures, sample.frame, sample.errorKey) = (signatures(), frame, event.errorKey)
       if isFirst { sample.namedLevel = LineLevel(event.namedLevel) }
     }
+  }
+}
+
+extension Work {
+  /// Only the paths of failures are ever compared, so the others need no hash.
+  fileprivate var spread: RequestSpread {
+    let host = client.map { address in
+      address.count(of: ":") == 1 ? address.prefix(before: ":") : address
+    }
+    return RequestSpread(
+      client: host?.withBytes { bytes in FNV.hash(bytes) }, path: outcome == .failed ? kind : nil)
   }
 }
 

@@ -8,6 +8,7 @@ import Interpretation
 /// write to a path that the site serves, and a redirect that a client follows until it gives up.
 struct FailingRoutes {
   let activity: Activity
+  let scans: PathScans
 
   /// One refusal may be the user's own mistake.
   private static let minRefusals = 2
@@ -19,19 +20,29 @@ struct FailingRoutes {
   private static let maxRecordsPerRedirect = 1.25
 
   /// The symptom of the route that failed last, with one of its lines.
+  ///
+  /// A stray failure does not hide the recent series of another route.
   var latest: (symptom: Symptom, line: Evidence?)? {
     let all = activity.routes.filter { !$0.text.isEmpty }.compactMap {
       failure(of: $0) ?? refusal(of: $0) ?? loop(of: $0)
     }
-    return all.max { $0.symptom.last.record < $1.symptom.last.record }
+    let latestFirst = all.sorted { left, right in
+      left.symptom.last.record > right.symptom.last.record
+    }
+    guard let latest = latestFirst.first else { return nil }
+    let series = latestFirst.first { symptom, _ in
+      let age = latest.symptom.last.seconds(since: symptom.last) ?? .infinity
+      return symptom.count >= HealthPolicy.minRepeats && age < HealthPolicy.longTime
+    }
+    return series ?? latest
   }
 
   /// The server errors of a route since its last success, or all if they alternate with successes.
   private func failure(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
-    guard var burst = route.failures.kept.last, !route.isProbe,
+    guard var burst = route.failures.kept.last, !route.isProbe, !scans.explainFailures(of: route),
       let responses = route.responses(ending: burst, where: { $0.outcome == .failed })
     else { return nil }
-    let isOfGateway = RequestSymptoms.gatewayStatuses.contains(responses.status)
+    let isOfGateway = responses.kind.isOfGateway
     let noun = activity.unit == .job ? "run" : "request"
     let share: String
     if route.failsByTurns {
@@ -62,11 +73,11 @@ struct FailingRoutes {
     let isPathServed = activity.routes.contains { $0.path == route.path && $0.successes > 0 }
     let (status, count) = (responses.status, responses.count)
     let isRefused =
-      switch status {
+      switch responses.kind {
       // Smaller bodies pass a limit that refuses the others, so successes between them prove nothing.
-      case 413: count >= (isPathServed ? Self.minRefusals : HealthPolicy.minRepeats)
+      case .bodyTooLarge: count >= (isPathServed ? Self.minRefusals : HealthPolicy.minRepeats)
       // Where others have been let in, a 403 is more likely meant for this one client.
-      case 403 where isPathServed && !route.isRead:
+      case .forbidden where isPathServed && !route.isRead:
         min(burst.count, count)
           >= (route.successes > 0 ? HealthPolicy.longSeries : Self.minRefusals)
       default: false
@@ -74,7 +85,8 @@ struct FailingRoutes {
     let phrase = "keeps refusing \(route.text) with \(status): \(Phrase.count(count, "time"))"
     var all = burst
     all.first.time = responses.first
-    let fault = RouteFault(status == 413 ? .tooLarge : .forbidden, phrase, path: String(route.path))
+    let fault = RouteFault(
+      responses.kind == .bodyTooLarge ? .tooLarge : .forbidden, phrase, path: String(route.path))
     return isRefused ? Self.symptom(fault, all, responses) : nil
   }
 
@@ -85,7 +97,7 @@ struct FailingRoutes {
         * Self.maxRecordsPerRedirect,
       !route.text.contains("*"),
       let responses = route.responses(
-        ending: burst, where: { Activity.Route.isRedirect($0.status) })
+        ending: burst, where: { $0.kind == .redirect })
     else { return nil }
     let what =
       "\(burst.count) responses of \(responses.status) in \(max(1, Int(seconds.rounded()))) s"
@@ -119,7 +131,7 @@ extension Activity.Route {
     else { return false }
     return longest < HealthPolicy.longSeries && successes - last <= longest
       && successes <= failures.count * HealthPolicy.longSeries
-      && !responses.contains { RequestSymptoms.gatewayStatuses.contains($0.status) }
+      && !responses.contains(where: \.kind.isOfGateway)
   }
 
   fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }

@@ -102,6 +102,7 @@ package struct LogAnalysis: Sendable {
     let ranked = choice.ranked(
       lines + classifier.loopbackListeners(activity)
         + [exits.hasRecovered ? nil : EndStatus.line(of: activity)].compactMap { $0 })
+    let scans = PathScans(activity)
     var indexOfRecord: [String: Int] = [:]
     for line in ranked {
       let record = "\(line.candidate.source):\(line.candidate.line)"
@@ -110,7 +111,7 @@ package struct LogAnalysis: Sendable {
         if line.isGivenUp { entries[index].symptom.kind = .gaveUp }
       } else {
         indexOfRecord[record] = entries.count
-        entries.append(Entry(symptom: symptom(of: line, in: activity), lines: [line]))
+        entries.append(Entry(symptom: symptom(of: line, in: activity, scans), lines: [line]))
         guard entries.count <= Self.maxTraces, let trace = StackTrace(of: line, among: suspects)
         else { continue }
         traces.append((line.evidence, trace))
@@ -148,7 +149,26 @@ package struct LogAnalysis: Sendable {
     service.hasFailed || service.isRunning == nil && log.exitCode != nil || loop != nil
   }
 
-  private func symptom(of line: ClassifiedLine, in activity: Activity) -> Symptom {
+  /// Whether a line reports a refused request, or comes only with the mistakes of some clients.
+  private static func isOfRefusal(_ symptom: Symptom, in activity: Activity, _ scans: PathScans)
+    -> Bool
+  {
+    let request = activity.lastRequests.all.first { request in request.record == symptom.last.record
+    }
+    if request?.outcome.isClientError == true { return true }
+    guard let group = symptom.group, symptom.level < .fatal else { return false }
+    let ends = group.bursts.kept.flatMap { burst in [burst.first.record, burst.last.record] }
+    if !ends.isEmpty, ends.allSatisfy(scans.contain) { return true }
+    let routes = activity.work(refusedWith: group)
+    let isAnyRefusedInSeries = routes.contains { route in
+      route.openRefusals?.count ?? 0 >= HealthPolicy.minRepeats
+    }
+    return !isAnyRefusedInSeries && routes.map(\.successes).reduce(0, +) > group.count
+  }
+
+  private func symptom(of line: ClassifiedLine, in activity: Activity, _ scans: PathScans)
+    -> Symptom
+  {
     var symptom = Symptom(
       .init(line.candidate.level), line.text, count: line.count,
       first: Moment(record: line.first, time: line.candidate.firstTime ?? line.candidate.time),
@@ -159,9 +179,7 @@ package struct LogAnalysis: Sendable {
     symptom.persistence = symptom.failureClass?.persistence ?? .attempt
     symptom.isRoutine = line.candidate.isHarmless && !LineForm(line.messageText[...]).isReason
     symptom.mayBeReason = line.candidate.level == .unknown && line.score >= LineRanking.minScore
-    symptom.isOfRefusal = activity.lastRequests.all.contains {
-      $0.record == line.last && $0.outcome.isClientError
-    }
+    symptom.isOfRefusal = Self.isOfRefusal(symptom, in: activity, scans)
     symptom.isException = line.isException
     symptom.namesLoopback = ["localhost:", "127.0.0.1:"].contains {
       line.candidate.messageText.contains($0)

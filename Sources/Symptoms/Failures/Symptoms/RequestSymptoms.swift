@@ -13,10 +13,9 @@ struct RequestSymptoms {
   /// The success follows within so many requests and seconds; a client may send several at once.
   private static let maxStep = (requests: 12, seconds: 5.0)
 
-  static let gatewayStatuses: ClosedRange<Int> = 502...504
-
   init(_ activity: Activity) {
     let last = activity.lastRequests
+    let scans = PathScans(activity)
     // A probe shares its number with the next record, and the sort is stable.
     let all = (last.probes + last.all).sorted { $0.record < $1.record }
     // A probe that has failed tests something, so its success counts.
@@ -36,7 +35,7 @@ struct RequestSymptoms {
         request, before: last.all.drop(while: { $0.record <= request.record }))
       {
         protocolSteps.insert(request.record)
-      } else if !Self.isSettledProbe(request, in: activity) {
+      } else if !Self.isSettledProbe(request, in: activity), !scans.explain(request) {
         unresolved[request.kind, default: []].append(request)
       }
     }
@@ -58,7 +57,9 @@ struct RequestSymptoms {
     let isFailing = symptoms.contains {
       $0.symptom.count >= HealthPolicy.minRepeats && $0.symptom.kind == .failedRequests
     }
-    guard !isFailing, let route = FailingRoutes(activity: activity).latest else { return }
+    guard !isFailing, let route = FailingRoutes(activity: activity, scans: scans).latest else {
+      return
+    }
     if route.symptom.kind == .failedRequests {
       symptoms.removeAll { $0.symptom.kind == .failedRequests }
     }
@@ -96,12 +97,12 @@ struct RequestSymptoms {
   private static func isProtocolStep(
     _ request: Activity.Request, before later: ArraySlice<Activity.Request>
   ) -> Bool {
-    guard [401, 404, 407].contains(request.status) else { return false }
+    guard [.loginRequired, .notFound].contains(request.response) else { return false }
     return later.prefix(maxStep.requests).contains { next in
       let seconds = request.time.flatMap { next.time?.seconds(since: $0) } ?? 0
-      let isStored = next.status == 201 || next.status == 202
-      return seconds <= maxStep.seconds
-        && (isStored || request.status != 404 && next.isSuccess && next.kind == request.kind)
+      let isLoggedIn =
+        request.response == .loginRequired && next.isSuccess && next.kind == request.kind
+      return seconds <= maxStep.seconds && (next.response == .stored || isLoggedIn)
     }
   }
 
@@ -115,7 +116,7 @@ struct RequestSymptoms {
       .error, line?.text ?? "status \(last.status)", count: requests.count, first: first.moment,
       last: last.moment, recent: requests.map(\.moment))
     symptom.kind = kind
-    symptom.isOfGateway = requests.allSatisfy { Self.gatewayStatuses.contains($0.status) }
+    symptom.isOfGateway = requests.allSatisfy(\.response.isOfGateway)
     // Without a success before them, the failures may have begun in the lines that are missing.
     symptom.isCountPartial =
       activity.lines.isCut && activity.routes(hash: first.kind).allSatisfy { $0.successes == 0 }
@@ -132,9 +133,8 @@ struct RequestSymptoms {
       }
       // A route counts its server errors, its 404s and its other refusals apart.
       let seen = ofRoute.count { request in
-        (request.isServerError, request.status == 404) == (
-          newest.isServerError, newest.status == 404
-        )
+        request.isServerError == newest.isServerError
+          && (request.response == .notFound) == (newest.response == .notFound)
       }
       guard burst.count > seen else { continue }
       symptom.count += burst.count - seen
@@ -153,7 +153,7 @@ struct RequestSymptoms {
     guard let burst = open.first(where: { $0.last.record == request.record }) else { return nil }
     // The 404s of a route have an entry of their own, which its successes do not interrupt.
     let successes = entries.flatMap(\.responses).filter {
-      $0.outcome == .done && request.status == 404
+      $0.outcome == .done && request.response == .notFound
     }
     let isAfterSuccesses = successes.allSatisfy { success in
       guard let end = success.last, let start = burst.first.time else { return false }

@@ -1,5 +1,6 @@
 import Basics
 package import Findings
+package import Health
 import Interpretation
 import LogStream
 package import Rules
@@ -46,11 +47,32 @@ package struct TailLine: Sendable {
     StampedLog(Array(log.suffix(256 << 10)), index).last(1000)
   }
 
+  package var response: ResponseKind? { status.map(ResponseKind.init) }
   package var isSuccess: Bool { status.map(WorkOutcome.init) == .done }
   package var isWork: Bool { status == nil ? !isTrouble && !text.isEmpty : isSuccess }
 
   /// A hash of its request's path with its ids, which `kind` leaves out; nil for a path without one.
   package var exactPath: UInt64? {
     path.flatMap { $0.utf8.contains(where: \.isDigit) ? FNV.hash($0.utf8) : nil }
+  }
+}
+
+extension TailLine {
+  /// Its route, as a history of such lines names it.
+  package var route: InterruptedWork { .named(String(kind)) }
+}
+
+extension WorkHistory {
+  /// The history of the requests among some lines.
+  package init(requestsIn lines: [TailLine]) {
+    var activity = Activity()
+    for (index, line) in lines.enumerated() {
+      guard let status = line.status else { continue }
+      activity.addRequest(
+        status: status, hash: line.kind, segments: 0,
+        at: Occurrence(record: index + 1, line: index + 1, time: line.time),
+        route: { String(line.kind) }, sample: { Evidence(source: "") })
+    }
+    self.init(activity)
   }
 }

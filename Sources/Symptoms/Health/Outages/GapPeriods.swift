@@ -52,14 +52,18 @@ struct GapPeriods {
     }
   }
 
-  /// The gaps in which work was under way or arrived.
+  /// The gaps in which work was under way, arrived, or waited for a lock.
   var stalled: [Outage] {
     var gaps = activity.gaps?.kept ?? []
     if let open, log.service.isRunning || log.service.isLogOnly { gaps.append(open) }
     let longest = activity.routes.compactMap(\.timing?.durations.median).max() ?? 0
     let limit = max(OutagePolicy.minStall, 2 * longest)
     return gaps.filter { $0.seconds > limit }.compactMap(missedWork)
-      .filter { isSpannedByWork($0) || hasArrivals($0) }.compactMap { outage(.stalled, [$0]) }
+      .filter { gap in
+        isSpannedByWork(gap) || hasArrivals(gap) || hasBacklogGrown(in: gap)
+          || waitsForLock(in: gap)
+      }
+      .compactMap { gap in outage(.stalled, [gap]) }
   }
 
   /// The series of runs that a scheduler skipped, while a line of its former runs stayed away.
@@ -68,7 +72,7 @@ struct GapPeriods {
     guard log.service.replicas.isEmpty else { return [] }
     return activity.kinds.compactMap { kind in
       guard kind.bursts.count >= OutagePolicy.minFailures, WorkSign.skip.isIn(kind.text),
-        let latest = kind.bursts.kept.last, var series = Burst(joining: kind.bursts.kept)
+        let latest = kind.bursts.kept.last, var series = Burst(spanning: kind.bursts.kept)
       else { return nil }
       series.count = kind.bursts.count
       // One run may have been skipped long before; runs that are minutes apart form no burst.
@@ -101,7 +105,7 @@ struct GapPeriods {
   }
 
   private func outage(_ kind: Incident.Kind, _ gaps: [Burst]) -> Outage? {
-    guard let gap = Burst(joining: gaps) else { return nil }
+    guard let gap = Burst(spanning: gaps) else { return nil }
     var outage = log.outage(kind, gap, isOver: gap.last != log.end)
     (outage.measure, outage.gaps) = (.gap, gaps.compactMap(\.seconds))
     if kind == .down { outage.line = stopLine(in: gap) }

@@ -13,6 +13,10 @@ struct OutageOnset {
 
     var name: String { service.name }
 
+    var decisive: DecisiveLine {
+      DecisiveLine(service: name, evidence: evidence, failureClass: symptom.failureClass)
+    }
+
     /// Whether it only says that another service did not respond.
     var passesOn: Bool {
       symptom.isAboutPeer
@@ -33,10 +37,14 @@ struct OutageOnset {
 
   var outage: Outage
   let services: [ServiceTimeline]
+  /// The failures of the other faults that the front had meanwhile.
+  private let concurrent: [Burst]
   /// The best explanation first.
   var lines: [Line] = []
   /// The new lines about long waits, such as slow queries, the earliest first.
   private(set) var waits: [DecisiveLine] = []
+  /// The server whose new line explains the error of its client.
+  private(set) var serverAtOnset: String?
   /// The services that started just before it, as after a deployment.
   private(set) var deployed: Set<String> = []
   /// The services whose program ended or was paused when it began, or that started again and again.
@@ -47,6 +55,10 @@ struct OutageOnset {
     _ read: OutagePeriods.LineReader
   ) {
     self.outage = outage
+    concurrent = all.filter { other in
+      outage.isConcurrent && other.isConcurrent && other.front == outage.front
+        && other.failures != outage.failures
+    }.map(\.failures)
     // Without times, only the lines of the front's own log can be placed.
     self.services = outage.first == nil ? services.filter { $0.name == outage.front } : services
     var starts: [(service: ServiceTimeline, time: Timestamp)] = []
@@ -62,13 +74,18 @@ struct OutageOnset {
       if isLooping || endedAtOnset(service, isRestarted: !own.isEmpty) { ended.append(service) }
     }
     self.outage.restarted = starts.sorted { $0.time < $1.time }.map(\.service.name)
-    lines = newLines(among: all, read).sorted { Self.rank($0) > Self.rank($1) }
+    lines = withoutErrorsOfRepair(newLines(among: all, read)).sorted {
+      Self.rank($0) > Self.rank($1)
+    }
+    if let line = serverLine(among: all) { lines.insert(line, at: 0); serverAtOnset = line.name }
     if outage.status == .over, outage.kind == .failed, isInterruption {
       self.outage.status = .interruption
     }
     guard outage.isOfWaiting else { return }
     waits = newKinds(among: all) { service, kind in WorkSign.wait.isIn(service.message(of: kind)) }
-      .filter { $0.burst.count >= HealthPolicy.minRepeats }
+      .filter { _, kind, burst in
+        burst.count >= HealthPolicy.minRepeats || WorkSign.lockWait.isIn(kind.text)
+      }
       .sorted { $0.burst.first.record < $1.burst.first.record }
       .map { service, kind, burst in service.line(kind, at: burst.first) }
   }
@@ -131,15 +148,15 @@ struct OutageOnset {
 
   // MARK: Lines
 
-  private typealias NewKind = (service: ServiceTimeline, kind: Activity.Kind, burst: Burst)
+  typealias NewKind = (service: ServiceTimeline, kind: Activity.Kind, burst: Burst)
 
-  private func newKinds(
+  func newKinds(
     among all: [Outage], where isWanted: (ServiceTimeline, Activity.Kind) -> Bool
   ) -> [NewKind] {
     var found: [NewKind] = []
     for service in services.prefix(OutagePolicy.maxServices) {
       for kind in service.activity.kinds {
-        let bursts = kind.bursts.kept.filter(beganWithOutage)
+        let bursts = kind.bursts.kept.filter(beganWithOutage).filter(isOfThisFault)
         guard let burst = bursts.max(by: { $0.count < $1.count }),
           isWanted(service, kind), isNew(kind, burst, in: service, among: all)
         else { continue }
@@ -162,6 +179,27 @@ struct OutageOnset {
       evidence.text = symptom.text
       return Line(service: service, symptom: symptom, evidence: evidence)
     }
+  }
+
+  /// Leaves out the failed connections that came only with the restart which ended another error.
+  private func withoutErrorsOfRepair(_ lines: [Line]) -> [Line] {
+    func isLate(_ line: Line) -> Bool {
+      line.symptom.first.seconds(since: Moment(outage.failures.first)) ?? 0 > OutagePolicy.lead
+    }
+    let hasEarlierError = lines.contains { line in
+      !line.passesOn && line.symptom.isSeries && !isLate(line)
+    }
+    guard hasEarlierError, !outage.restarted.isEmpty else { return lines }
+    return lines.filter { line in !line.passesOn || !isLate(line) }
+  }
+
+  /// Whether no concurrent fault fits the times of a burst better.
+  func isOfThisFault(_ burst: Burst) -> Bool {
+    func distance(to failures: Burst) -> Double {
+      guard burst.count < HealthPolicy.minRepeats else { return burst.distance(to: failures) }
+      return abs(burst.first.seconds(since: failures.first) ?? 0)
+    }
+    return concurrent.allSatisfy { other in distance(to: other) >= distance(to: outage.failures) }
   }
 
   /// Whether a burst lies within the outage, and either repeats or came at its beginning.

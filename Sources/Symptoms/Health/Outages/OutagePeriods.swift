@@ -21,12 +21,33 @@ package struct OutagePeriods {
     isIgnored: (_ id: String, _ root: String) -> Bool
   ) {
     (self.services, self.read) = (services, read)
-    let all = outagesOfWork(now: now)
-    ofWork = all.map { OutageOnset($0, among: all, services, read) }.filter { period in
+    let all = onsets(of: outagesOfWork(now: now).flatMap(dividedByFault))
+    ofWork = all.filter { period in
       !period.outage.isOfWaiting
         || !isIgnored(period.outage.id, RootSearch.incident(of: period).root)
     }
     ignored = all.count - ofWork.count
+  }
+
+  /// What began with each outage, once the episodes of each fault are joined.
+  private func onsets(of outages: [Outage], besides known: [Outage] = []) -> [OutageOnset] {
+    let episodes = outages.map { outage in
+      OutageOnset(outage, among: known + outages, services, read)
+    }
+    let joined = RecurringFaults(periods: episodes).outages
+    guard joined.count < episodes.count else { return episodes }
+    return joined.map { outage in OutageOnset(outage, among: known + joined, services, read) }
+  }
+
+  /// A service is the root of one open incident at most, so faults that go on in it stay together.
+  private func dividedByFault(_ whole: Outage) -> [Outage] {
+    let parts = ConcurrentFaults(whole: whole, services: services).outages
+    let open = parts.filter { part in part.status == .ongoing }
+    guard open.count > 1 else { return parts }
+    let roots = open.map { part in
+      RootSearch.incident(of: OutageOnset(part, among: parts, services, read)).root
+    }
+    return Set(roots).count == roots.count ? parts : [whole]
   }
 
   /// Of several kinds at one time, the gravest stands for all.
@@ -103,14 +124,14 @@ package struct OutagePeriods {
       }
       // The size is that of all kinds of errors in the log that has the largest one.
       let bursts = group.filter { $0.front == outage.front }.map(\.failures)
-      let period = Burst(joining: bursts) ?? outage.failures
+      let period = Burst(spanning: bursts) ?? outage.failures
       let activity = services.first { $0.name == outage.front }?.activity ?? Activity()
       let count = max(period.count, Self.errors(of: activity, within: period))
       outage.failures = Burst(first: period.first, last: period.last, count: count)
       outage.status = .over
       return outage
     }
-    return found.map { OutageOnset($0, among: known + found, services, read) }
+    return onsets(of: found, besides: known)
   }
 
   /// Counts the errors of a period, also the single ones that make no outage by themselves.
@@ -180,7 +201,7 @@ package struct OutagePeriods {
   }
 
   /// One entry for each route of a service, the longest total wait first.
-  private static func joined(_ work: [Outage.SlowWork]) -> [Outage.SlowWork] {
+  static func joined(_ work: [Outage.SlowWork]) -> [Outage.SlowWork] {
     work.distinct { [$0.service, $0.route] }.map { first in
       let same = work.filter { $0.service == first.service && $0.route == first.route }
       var sum = first
@@ -191,6 +212,13 @@ package struct OutagePeriods {
 }
 
 extension Outage {
+  /// Without times, only a line of the front's own log can be placed.
+  func contains(_ moment: Moment, of service: String) -> Bool {
+    guard first == nil else { return overlaps(moment.time, nil, within: HealthPolicy.minQuiet) }
+    return service == front && failures.first.record <= moment.record
+      && moment.record <= failures.last.record
+  }
+
   /// Whether something of a service happened in its time; without times, only the service tells.
   package func meets(_ start: Timestamp?, _ end: Timestamp?, of service: String?) -> Bool {
     first == nil ? service == front : overlaps(start, end, within: OutagePolicy.lead)

@@ -22,6 +22,12 @@ enum OutagePolicy {
   static let newLineFactor = 5.0
   /// The number of separate runs of failures on one route that shows a fault that comes and goes.
   static let minFlaps = 3
+  /// The longest pause after which the same fault continues an outage; a third episode may come later.
+  static let maxPause = (ofTwo: 120.0, ofMore: 300.0)
+  /// The mean gaps between its failures by which a route may show a fault late.
+  static let onsetGaps = 5.0
+  /// The fewest different paths of a scan.
+  static let minScannedPaths = 4
   /// How many times its usual duration slow work takes; a busy noon stays below that.
   static let slowFactor = 8.0
   /// The most ordinary work for each piece that is slow or abandoned; one replica of four counts.

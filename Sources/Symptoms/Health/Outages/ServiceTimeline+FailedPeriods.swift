@@ -3,8 +3,9 @@ import Findings
 /// The periods in which the work of one service failed.
 extension ServiceTimeline {
   var failedPeriods: [Outage] {
+    let scans = PathScans(activity)
     var outages = activity.failures.kept.filter { burst in
-      burst.count >= OutagePolicy.minFailures
+      burst.count >= OutagePolicy.minFailures && !scans.contain(record: burst.last.record)
         && burst.successes <= burst.count * OutagePolicy.maxSuccessesPerFailure
     }.map { burst in
       var outage = Outage(front: name, failures: burst)
@@ -13,8 +14,11 @@ extension ServiceTimeline {
       return outage
     }
     // A route that is seldom used can fail every time, and still be lost among the other requests.
-    for route in activity.routes {
+    for route in activity.routes where !scans.explainFailures(of: route) {
       for burst in route.failures.kept where burst.count >= OutagePolicy.minFailures {
+        // Crawlers ask for a path that never existed once in a while, for months.
+        let isSparse = burst.seconds ?? 0 > HealthPolicy.longTime * Double(burst.count)
+        if isSparse, route.successes == 0 { continue }
         let covered = outages.filter { $0.failures.meets(burst) }
         guard covered.reduce(0, { $0 + $1.failures.count }) < burst.count else { continue }
         outages.removeAll(where: covered.contains)

@@ -31,15 +31,28 @@ struct SlowPeriods {
   }
 
   var abandoned: [Outage] {
-    let all = log.activity.routes.flatMap { route in
-      route.abandoned.map { runs(of: route.text, $0, ordinary: route.successes) } ?? []
+    let all = log.activity.routes.flatMap { route -> [Run] in
+      guard let bursts = route.abandoned else { return [] }
+      return runs(of: route.text, bursts, ordinary: route.successes).filter { run in
+        route.timing != nil || !Self.mayBeCancelled(run.burst)
+      }
     }
     return outages(.failed, of: all)
   }
 
+  /// Whether clients left only now and then, amid other work, as browsers do with each page.
+  ///
+  /// This stands in for the time that they waited, where the log has no durations.
+  private static func mayBeCancelled(_ burst: Burst) -> Bool {
+    let isSparse = burst.seconds ?? 0 > HealthPolicy.maxRetryGap * Double(burst.count)
+    return isSparse && burst.last.record - burst.first.record >= 2 * (burst.count - 1)
+  }
+
   private func slowRuns(of route: Activity.Route) -> [Run] {
     guard let timing = route.timing, !log.isProbe(route) else { return [] }
-    let unserved = route.responses.filter { $0.status >= 304 && ![499, 504].contains($0.status) }
+    let unserved = route.responses.filter { responses in
+      responses.outcome == .done ? responses.kind == .notModified : !responses.kind.isUnanswered
+    }
     return slowRuns(of: route.text, timing, unserved: unserved.map(\.count).reduce(0, +))
   }
 
@@ -89,7 +102,7 @@ struct SlowPeriods {
 
   private func outages(_ kind: Incident.Kind, of runs: [Run]) -> [Outage] {
     runs.overlapping(within: OutagePolicy.lead, by: \.burst).compactMap { runs in
-      guard let whole = Burst(joining: runs.map(\.burst)), whole.count >= OutagePolicy.minFailures,
+      guard let whole = Burst(spanning: runs.map(\.burst)), whole.count >= OutagePolicy.minFailures,
         whole.seconds ?? 0 > OutagePolicy.maxInterruption,
         runs.map(\.surprise).reduce(0, +) >= OutagePolicy.minSurprise, !isWarmUp(whole)
       else { return nil }

@@ -41,9 +41,18 @@ extension Array {
 }
 
 extension Burst {
-  /// One burst for several, of which the first is the earliest.
-  init?(joining bursts: [Burst]) {
-    guard let first = bursts.first else { return nil }
-    self = bursts.dropFirst().reduce(into: first) { whole, next in whole.add(next) }
+  /// One burst for several, in any order.
+  init?(spanning bursts: [Burst]) {
+    let inOrder = bursts.sorted { left, right in right.first.seconds(since: left.first) ?? 0 > 0 }
+    guard let first = inOrder.first else { return nil }
+    self = inOrder.dropFirst().reduce(into: first) { whole, next in whole.add(next) }
+  }
+
+  /// The seconds by which the starts or the ends of two bursts differ, whichever is more.
+  func distance(to other: Burst) -> Double {
+    guard let atStart = first.seconds(since: other.first),
+      let atEnd = last.seconds(since: other.last)
+    else { return .infinity }
+    return max(abs(atStart), abs(atEnd))
   }
 }

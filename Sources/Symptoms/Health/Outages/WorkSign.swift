@@ -10,6 +10,12 @@ package enum WorkSign: String {
   case skip
   /// Something took long, or still waits.
   case wait
+  /// A session waits for a lock, or has got it.
+  case lockWait, lockGranted
+  /// The number beside it counts the jobs that wait.
+  case backlog
+  /// A client repeats the server error that it was given.
+  case upstreamError
   /// The program is about to end.
   case stop
   /// It was told to end, from outside.

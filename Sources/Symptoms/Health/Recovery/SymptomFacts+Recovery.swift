@@ -46,7 +46,7 @@ extension SymptomFacts {
     let isExplained =
       work == .start || isBeforeLastStart || isBeforePeerReady || hasEndedWithOutage
       || hasEndedWithStart || isClientReplaced
-    let isKnownInExcerpt = isKnown && service.isExcerpt
+    let isKnownInExcerpt = symptom.isKnown && service.isExcerpt
     guard symptom.isSeries || isExplained || isKnownInExcerpt else { return .background }
     let isOfUntimedClient = symptom.isRequests && log.end.time == nil && !service.hasServed
     if isOfEarlierRun || isReplacedByNewError || isClientReplaced || isOfUntimedClient {
@@ -67,7 +67,7 @@ extension SymptomFacts {
     case .usualWork:
       let hasServed = seconds(until: log.successes.last?.time) ?? 0 > 0
       let areClientsServed = servedSince.max() ?? 0 >= HealthPolicy.startPeriod
-      return symptom.isNewComplaint && (hasServed || areClientsServed || cameWithPastFailures)
+      return symptom.isNewComplaint && (hasServed || areClientsServed)
     }
   }
 
@@ -75,7 +75,7 @@ extension SymptomFacts {
     guard isError else { return false }
     if symptom.route != nil { return isBeforeLastStart }
     if isOfEarlierRun || isBeforeReady || (hasStopped && endsAtRestart) { return true }
-    let waitsSilently = isStuck && isKnown && service.isRunning && !goesOn
+    let waitsSilently = isStuck && symptom.isKnown && service.isRunning && !goesOn
     return isBeforeLastStart && (symptom.isRequests || hasOnlyOtherWorkSince || waitsSilently)
   }
 
@@ -86,7 +86,11 @@ extension SymptomFacts {
     let ownClass = symptom.isAboutPeer ? nil : symptom.failureClass
     // A full disk may lead to damage, but is none.
     let isDamage = ownClass.map { known in known.persistence == .stored } ?? isStored
-    guard !isDamage else { return false }
+    let goesOnWithOtherFault = stack.outages.contains { outage in
+      outage.status == .ongoing && outage.isConcurrent
+        && seconds(until: outage.last) ?? .infinity <= HealthPolicy.minQuiet
+    }
+    guard !isDamage, !goesOnWithOtherFault else { return false }
     return stack.outages.contains { outage in
       let isOfItsKind =
         symptom.kind == .failedRequests ? !outage.isOfWaiting : symptom.kind == .line
@@ -136,17 +140,11 @@ extension SymptomFacts {
       if log.end.time == nil { return !service.hasServed && stack.servesAgain }
       return precedesAnySuccess && (cadence == nil || (hasStopped && endsAtRestart))
     }
-    if service.isRunning {
-      if hasStopped, precedesAnySuccess { return true }
-      return (hasStopped || isOfEarlierRun) && servedSince.max() ?? 0 > HealthPolicy.minQuiet
-    }
-    let hasLoggedSinceStart =
-      service.ordinaryRecords(after: log.end.record - 1) > 0
-      && seconds(from: stack.lastStart, to: log.end.time) ?? 0 > -HealthPolicy.sameEvent
+    if service.isRunning { return hasStopped && servedSince.max() ?? 0 > HealthPolicy.minQuiet }
     let hasSurvived =
       switch work {
       case .client: log.ready != nil && !symptom.isException
-      case .peer: log.lastServerError?.record == symptom.last.record || hasLoggedSinceStart
+      case .peer: log.lastServerError?.record == symptom.last.record
       default: isBeforeReady
       }
     // The bound also leaves out logs whose clocks are in different time zones.
@@ -168,7 +166,7 @@ extension SymptomFacts {
     // A few lines may be only the banner of the new run.
     let needed = symptom.isSeries ? HealthPolicy.minRepeats : HealthPolicy.lastRecords
     return isStuck || service.isProbed || successesSince > 0
-      || ordinarySince >= needed || hasOwnWorkSince || hasClientWorkSince
+      || ordinarySince >= needed || hasOwnWorkSince
   }
 
   /// Silence alone ends no damage: it takes a restart by hand, or work in the place of a long series.
@@ -235,7 +233,7 @@ extension SymptomFacts {
     guard hasStopped, endsAtRestart else { return false }
     if isOfStart, !isBeforeReady { return true }
     guard symptom.count >= HealthPolicy.longSeries,
-      service.isRunning || isBeforeReady || symptom.isRequests
+      service.isRunning || isBeforeReady
     else { return false }
     guard isOfEarlierRun || isBeforeReady else { return !isFatal }
     let pause = seconds(until: service.container?.finished ?? presentStart) ?? 0
@@ -302,14 +300,5 @@ extension SymptomFacts {
     let lastOfRoute = activity.lastRequests.all.last { other in other.kind == request.kind }
     let successes = activity.routes(hash: request.kind).map(\.successes).reduce(0, +)
     return request.isSuccess && request == lastOfRoute && successes <= error.count
-  }
-}
-
-extension Outage {
-  /// Without times, only a line of the front's own log can be placed.
-  fileprivate func contains(_ moment: Moment, of service: String) -> Bool {
-    guard first == nil else { return overlaps(moment.time, nil, within: HealthPolicy.minQuiet) }
-    return service == front && failures.first.record <= moment.record
-      && moment.record <= failures.last.record
   }
 }

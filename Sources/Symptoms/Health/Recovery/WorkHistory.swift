@@ -64,11 +64,13 @@ package struct WorkHistory: Sendable {
 
   /// A refusal counts as a failure unless the route has recovered from a server error.
   private func lastAttempt(named name: String) -> Attempt? {
-    // The responses of 404 have an entry of their own.
+    // The responses of 404 have an entry of their own, which no success interrupts.
     let entries = activity.routes.filter { route in route.text == name }
     guard let route = entries.first else { return nil }
-    let refusals = route.failures.count == 0 ? route.openRefusals : nil
-    if let open = route.openFailures ?? refusals {
+    let refusals = entries.compactMap(\.openRefusals).first { refusals in
+      refusals.last.record > route.lastSuccess?.record ?? 0
+    }
+    if let open = route.openFailures ?? (route.failures.count == 0 ? refusals : nil) {
       return Attempt(hasSucceeded: false, time: open.last.time)
     }
     let successes = route.responses.filter { responses in responses.outcome == .done }

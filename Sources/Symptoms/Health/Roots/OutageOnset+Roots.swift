@@ -33,7 +33,7 @@ extension OutageOnset {
   }
 
   private func isSeriesWithin(_ burst: Burst) -> Bool {
-    burst.count >= HealthPolicy.minRepeats
+    burst.count >= HealthPolicy.minRepeats && isOfThisFault(burst)
       && outage.overlaps(burst.first.time, burst.last.time, within: 0)
   }
 
@@ -43,6 +43,69 @@ extension OutageOnset {
       mayCause(service.name)
         && !lines.contains { $0.name == service.name && !$0.symptom.peers.isEmpty }
     }?.name
+  }
+
+  /// The node of a cluster that its peers missed: the only one to restart, or the silent one that they name.
+  var absentNode: String? {
+    guard !outage.countsRequests, let cluster = service(outage.front)?.cluster else { return nil }
+    let hasOwnFault = lines.contains { line in
+      guard line.name == outage.front, line.symptom.isSeries, let known = line.symptom.failureClass
+      else { return false }
+      return known.persistence != .attempt && known != .clusterMembership
+    }
+    guard !hasOwnFault else { return nil }
+    let nodes = Set(services.filter { service in service.cluster == cluster }.map(\.name))
+    let restarted = nodes.intersection(outage.restarted + ended.map(\.name))
+    let named = nodes.intersection(lines.flatMap(\.symptom.mentions))
+    let candidates = restarted.isEmpty ? named.subtracting(lines.map(\.name)) : restarted
+    let peers = candidates.subtracting([outage.front])
+    return peers.count == 1 ? peers.first : nil
+  }
+
+  /// The new line of the only server that spoke up at the very moment of its client's first error.
+  ///
+  /// Such a line needs no level. It counts if it repeats while the client reports server errors, or if
+  /// it warns of the subject of the client's error.
+  func serverLine(among all: [Outage]) -> Line? {
+    guard outage.countsRequests, let error = deepestOwnError, !error.isOfServer,
+      error.symptom.peers.isEmpty, !deployed.contains(error.name)
+    else { return nil }
+    let needed = error.service.dependencies
+    let new = newKinds(among: all) { server, _ in
+      server.name != error.name && !server.isProxy && isBehindFront(server.name)
+        && (needed.isEmpty || needed.contains(server.name))
+    }
+    let isRelayed = WorkSign.upstreamError.isIn(error.symptom.text)
+    let subject = TaskLines.subject(of: error.symptom.text)
+    let found = new.filter { _, kind, burst in
+      let lead = outage.failures.first.seconds(since: burst.first) ?? .infinity
+      guard abs(lead) <= HealthPolicy.sameEvent, followsSuccess else { return false }
+      if isRelayed { return burst.count >= HealthPolicy.minRepeats }
+      return kind.role == .warning
+        && subject.intersection(TaskLines.subject(of: kind.text)).count > 1
+    }
+    guard Set(found.map(\.service.name)).count == 1, let (server, kind, burst) = found.first else {
+      return nil
+    }
+    let evidence = server.line(kind, at: burst.first).evidence
+    return Line(
+      service: server, symptom: Symptom(.line, evidence.text, in: burst), evidence: evidence)
+  }
+
+  /// The server whose own log has the failed requests that its client reports.
+  var failingUpstream: String? {
+    guard let error = deepestOwnError, WorkSign.upstreamError.isIn(error.symptom.text) else {
+      return nil
+    }
+    let failing = services.filter { server in
+      server.name != error.name && !server.isProxy && !server.dependencies.contains(error.name)
+        && server.activity.failures.kept.contains(where: isSeriesWithin)
+    }
+    // Where connections are unknown, a caller is known by having the same routes.
+    let servers = failing.filter { server in
+      error.service.dependencies.contains(server.name) || !server.passesRequests(to: error.service)
+    }
+    return innermost(of: servers.map(\.name))
   }
 
   func raisingExceptions(_ name: String) -> String? {
@@ -121,15 +184,16 @@ extension OutageOnset {
   /// The root's own line, else one that names it, else the refusal that one of its servers logged.
   func line(about root: String) -> DecisiveLine? {
     if let line = outage.line ?? waits.first(where: { $0.service == root }) { return line }
+    // The error of a client says more than one remark of its server.
+    if root == serverAtOnset, lines.first?.symptom.isSeries == false, lines.count > 1 {
+      return lines[1].decisive
+    }
     let candidates =
       lines.filter { $0.name == root && !$0.passesOn }
       + lines.filter { $0.symptom.peers.contains(root) && !$0.service.isProxy }
       + lines.filter(\.blamesClient)
       + lines.filter { $0.name == root || $0.name == outage.front }
-    return candidates.first.map { line in
-      DecisiveLine(
-        service: line.name, evidence: line.evidence, failureClass: line.symptom.failureClass)
-    }
+    return candidates.first?.decisive
   }
 
   var unlogged: [String] {

@@ -5,7 +5,8 @@ extension RootSearch {
   /// Links the roots that have something in common, and began to fail within some seconds.
   mutating func linkMembers(by key: (TroubledService) -> String?, within seconds: Double) {
     var first: [String: TroubledService] = [:]
-    for service in roots {
+    let leaders = roots.filter { service in periods.contains { $0.absentNode == service.name } }
+    for service in leaders + roots {
       guard let key = key(service) else { continue }
       let leader = first[key, default: service]
       first[key] = leader

@@ -5,7 +5,7 @@ import Findings
 /// Every lookup goes through an index: a bundle may hold thousands of broken containers.
 struct RootSearch {
   /// Why a service belongs to the incident of another.
-  struct Link {
+  struct Link: Equatable {
     enum Role {
       /// It fails because the other service does.
       case blocked
@@ -31,10 +31,15 @@ struct RootSearch {
   /// The service that a row has named for each period, by the period's index.
   private var origins: [Int: (name: String, basis: Incident.Basis)] = [:]
 
+  /// The roots of faults that overlap in time, none of which follows from another.
+  private var concurrentRoots: Set<String> = []
+
   init(_ troubled: [TroubledService], in periods: [OutageOnset]) {
     self.periods = periods
     ordered = troubled.sorted { $0.name < $1.name }.sorted { $0.precedes($1) }
     services = Dictionary(troubled.map { ($0.name, $0) }) { first, _ in first }
+    let concurrent = periods.filter(\.outage.isConcurrent)
+    if concurrent.count > 1 { concurrentRoots = Set(concurrent.map(Self.incident).map(\.root)) }
     for row in RootTable.rows {
       switch row {
       case .services(let addLinks): addLinks(&self)
@@ -51,7 +56,7 @@ struct RootSearch {
   /// The incident of a period, by the trouble of that time alone.
   static func incident(of period: OutageOnset) -> Incident {
     let search = RootSearch(TroubledService.all(in: period), in: [period])
-    return search.withPeriod(Incident(root: search.root(of: period.outage.front)))
+    return search.withPeriod(Incident(root: search.root(ofPeriod: 0)))
   }
 
   var roots: [TroubledService] { ordered.filter { links[$0.name] == nil } }
@@ -67,6 +72,7 @@ struct RootSearch {
     _ service: TroubledService, to other: TroubledService, _ role: Link.Role, isKnown: Bool = false
   ) {
     guard links[service.name] == nil, root(of: other.name) != service.name else { return }
+    guard !concurrentRoots.isSuperset(of: [service.name, root(of: other.name)]) else { return }
     let isNamed = service.dependencies.union(service.mentioned).contains(other.name)
     links[service.name] = Link(target: other.name, role: role, isKnown: isKnown || isNamed)
   }
@@ -104,10 +110,19 @@ struct RootSearch {
     }
   }
 
+  /// A front has only one link, so each of its concurrent faults goes by its own origin.
+  private func root(ofPeriod index: Int) -> String {
+    let outage = periods[index].outage
+    guard outage.isConcurrent, let origin = origins[index]?.name, services[origin] != nil else {
+      return root(of: outage.front)
+    }
+    return root(of: origin)
+  }
+
   /// The incident with the kind, the times and the line of the period whose front belongs to it.
   private func withPeriod(_ incident: Incident) -> Incident {
     var (incident, name) = (incident, incident.root)
-    let own = periods.indices.filter { root(of: periods[$0].outage.front) == name }
+    let own = periods.indices.filter { index in root(ofPeriod: index) == name }
     guard let index = own.last, let origin = origins[index] else { return incident }
     let period = periods[index]
     var outage = period.outage

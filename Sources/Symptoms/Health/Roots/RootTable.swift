@@ -13,6 +13,8 @@ enum RootTable {
   }
 
   static let rows: [Row] = [
+    // A node is restarted, and its peers log `failed to heartbeat` meanwhile.
+    .period(.named) { $0.absentNode },
     // The nodes of a cluster fail, or several services were stopped.
     .services { $0.linkMembers(by: \.group, within: .infinity) },
     // The engine refuses several starts in the same words.
@@ -31,6 +33,10 @@ enum RootTable {
     .period(.named) { $0.namedPeer { !$0.service.isProxy } },
     // The checkout is slow, and so are the quotes that it asks for, or the queries of its database.
     .period(.waited) { $0.innermostWaiting },
+    // The application gets `503 Service Unavailable`, and one of its servers begins a new line.
+    .period(.logged) { $0.serverAtOnset },
+    // The same, and that server only logs the requests that it fails.
+    .period(.failedRequests) { $0.failingUpstream },
     // PostgreSQL begins to log `No space left on device`.
     .period(.logged) { $0.deepestOwnError?.name },
     // The application was deployed, failed, and was deployed again; its log went with it.

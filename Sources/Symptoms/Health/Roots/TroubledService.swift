@@ -106,7 +106,8 @@ struct TroubledService {
         guard hasWorked, failedOn ?? .infinity <= HealthPolicy.sameEvent else { return nil }
         severity = .recovering
       }
-      guard outage.isOfWaiting || hasWorked || isReached else { return nil }
+      let showsFault = name == period.serverAtOnset || outage.isConcurrent
+      guard outage.isOfWaiting || hasWorked || isReached || showsFault else { return nil }
     }
     self.init(timeline, severity, [], leading: nil)
     (since, isOnlyOrigin) = (outage.first, true)

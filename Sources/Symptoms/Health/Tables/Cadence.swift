@@ -34,7 +34,8 @@ struct Cadence {
       meanGap = gaps.isEmpty ? nil : gaps.reduce(0, +) / Double(gaps.count)
       maxGap = gaps.max()
     } else {
-      let span = symptom.last.seconds(since: symptom.first) ?? 0
+      // Some exports have the newest record first.
+      let span = abs(symptom.last.seconds(since: symptom.first) ?? 0)
       from = symptom.first
       count = symptom.count
       meanGap = span > HealthPolicy.sameEvent ? span / Double(count - 1) : nil

@@ -113,14 +113,26 @@ struct ServiceFacts {
       let symptom = facts.symptom
       guard decision.status == .current else {
         let hasDied = symptom.kind == .gaveUp && !timeline.hasServed
-        return decision.status == .unconfirmed && (hasDied || facts.looksLikeCrash && facts.isStuck)
+        return decision.status == .unconfirmed
+          && (hasDied || (seemsToHaveDied(of: facts) && facts.isStuck))
       }
       let isSevere =
         symptom.count >= HealthPolicy.minRepeats || facts.isFatal
         || symptom.rejectsSetting
       return symptom.kind != .line || isSevere && timeline.isRunning || facts.failsEachDay
-        || facts.looksLikeCrash
+        || seemsToHaveDied(of: facts)
     }
+  }
+
+  /// Whether an exception or a fatal line was the last thing that the program did.
+  private func seemsToHaveDied(of facts: SymptomFacts) -> Bool {
+    guard facts.isError, facts.isWithoutWorkSince, !timeline.endsWithWork else { return false }
+    let symptom = facts.symptom
+    let goesOnLogging = timeline.symptoms.contains { other in
+      other.isOnlyWorded && other.count(after: symptom.last.record) >= HealthPolicy.lastRecords
+    }
+    let isFatalToProgram = facts.isFatal && !symptom.isAboutClient
+    return !goesOnLogging && (symptom.isException || isFatalToProgram)
   }
 
   /// The symptom that best explains the failure; the timeline lists the most specific first.

@@ -14,7 +14,8 @@ extension SymptomFacts {
     else { return false }
     let namesLocalClient = Self.localClients.contains { client in symptom.text.contains(client) }
     let isLocal =
-      symptom.betterCheck != nil || (namesLocalClient && (symptom.isAboutClient || !isKnown))
+      symptom.betterCheck != nil
+      || (namesLocalClient && (symptom.isAboutClient || !symptom.isKnown))
     guard symptom.isAboutClient || isLocal else { return false }
     let isLoggedByClient = !stack.loggingRefusals.isSubset(of: [service.name])
     guard let container = service.container else {

@@ -3,7 +3,12 @@ import Findings
 /// The position of a symptom in its log, and what has followed it.
 extension SymptomFacts {
   var recordsSince: Int { log.end.record - symptom.last.record }
-  var successesSince: Int { service.successes(after: symptom.last.record) }
+  var successesSince: Int {
+    let afterGroup = symptom.group.map { group in
+      (service.activity.served ?? 0) - group.last.successes
+    }
+    return max(afterGroup ?? 0, service.successes(after: symptom.last.record))
+  }
   var ordinarySince: Int { service.ordinaryRecords(after: symptom.last.record) }
 
   /// The seconds since the last occurrence: until now if it runs, else until its last activity.
@@ -48,7 +53,7 @@ extension SymptomFacts {
       symptom.first.record < HealthPolicy.manyRecords
     else { return false }
     if isError {
-      let isOwnFault = isKnown && !symptom.isAboutPeer
+      let isOwnFault = symptom.isKnown && !symptom.isAboutPeer
       return service.isExcerpt || recordsSince == 0 || isOwnFault
     }
     // `'serve /data' is not a sub-command` has no level, and is all that a program says.
@@ -73,22 +78,13 @@ extension SymptomFacts {
     let isEveryday = (symptom.isRoutine || symptom.isAboutClient) && !symptom.isAboutPeer
     if isRetried, isRecent, !isEveryday, !service.isExcerpt { return true }
     if symptom.isRoutine { return service.isExcerpt }
-    return hasStopped || symptom.persistence == .run || isBeforePeerReady
+    return hasStopped || symptom.persistence == .run
   }
 
   /// Whether neither the service nor its clients show any work since.
   var isWithoutWorkSince: Bool {
     successesSince == 0 && ordinarySince < HealthPolicy.lastRecords
       && servedSince.max() ?? 0 <= HealthPolicy.sameEvent
-  }
-
-  var looksLikeCrash: Bool {
-    guard isError, isWithoutWorkSince, !service.endsWithWork else { return false }
-    let goesOnLogging = service.symptoms.contains { other in
-      other.isOnlyWorded && other.count(after: symptom.last.record) >= HealthPolicy.lastRecords
-    }
-    let isFatalToProgram = isFatal && !symptom.isAboutClient
-    return !goesOnLogging && (symptom.isException || isFatalToProgram)
   }
 
   /// Whether the last thing that a server did ended in an error of its own.

@@ -9,6 +9,16 @@ extension SymptomFacts {
   /// The amount of work that outweighs the series.
   private var outweighingWork: Int { HealthPolicy.workPerError * (occurrences - 1) }
 
+  /// The successes since `seriesStart`; beyond the last requests, by the rate of its whole burst.
+  private var successesDuringSeries: Int {
+    let listed = service.successes(after: seriesStart)
+    guard service.activity.lastRequests.all.first?.record ?? 0 > seriesStart,
+      let burst = symptom.group?.bursts.kept.last, burst.count > 1
+    else { return listed }
+    let share = min(1, Double(occurrences) / Double(burst.count))
+    return max(listed, Int(Double(burst.successes) * share) + successesSince)
+  }
+
   /// Whether it began with the log, within a few of its own gaps.
   private var beganWithLog: Bool {
     guard let gap = cadence?.meanGap, let delay = seconds(from: log.start, to: symptom.first.time)
@@ -31,7 +41,7 @@ extension SymptomFacts {
 
   /// Whether an error goes on, or a harmless error or known warning fills the log.
   var isSeriousSeries: Bool {
-    guard goesOn, isError || (level == .warning && isKnown) else { return false }
+    guard goesOn, isError || (level == .warning && symptom.isKnown) else { return false }
     let fillsLog = ordinaryRecords < outweighingWork
     return fillsLog || (isError && !symptom.isRoutine)
   }
@@ -48,7 +58,7 @@ extension SymptomFacts {
     }
     let isHangUp = endsWithHangUp && log.lastServerError == nil
     let needed = isHangUp ? occurrences : outweighingWork
-    if service.successes(after: seriesStart) >= needed { return true }
+    if successesDuringSeries >= needed { return true }
     let isSeenAtWork = service.endsWithWork && (symptom.isRoutine || stack.atWork.count > 1)
     guard beganWithLog, symptom.peers.isEmpty, !service.isExcerpt || isSeenAtWork else {
       return false

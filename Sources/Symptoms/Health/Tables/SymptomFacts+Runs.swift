@@ -31,7 +31,7 @@ extension SymptomFacts {
 
   /// Whether the peer that it names got ready afterwards.
   var isBeforePeerReady: Bool {
-    guard symptom.kind != .gaveUp, symptom.isAboutPeer || !isKnown else { return false }
+    guard symptom.kind != .gaveUp, symptom.isAboutPeer || !symptom.isKnown else { return false }
     let peers = symptom.isAboutPeer ? symptom.peers : symptom.mentions
     return peers.contains { peer in
       peer != service.name && seconds(until: stack.readyTimes[peer]) ?? -1 >= 0
@@ -76,7 +76,9 @@ extension SymptomFacts {
 
   /// Whether the program got ready with a fault that waiting cannot end, and has served nobody.
   var isIncompleteStart: Bool {
-    if symptom.failureClass == .listensElsewhere { return service.isExcerpt && !isOfEarlierRun }
+    if symptom.failureClass == .listensElsewhere {
+      return service.isExcerpt && !isOfEarlierRun && !(isFarBack && service.endsWithWork)
+    }
     guard service.isLogOnly, isError, isBeforeReady, log.starts == 1, successesSince == 0,
       !isFarBack
     else { return false }
@@ -95,7 +97,7 @@ extension SymptomFacts {
   /// Whether it came only once the service, or else the stack around it, had been told to stop.
   var isOfShutdown: Bool {
     guard let stop = stack.stopRequests[service.name], symptom.kind == .line,
-      symptom.persistence == .attempt, !isFatal, !isKnown || symptom.isAboutPeer
+      symptom.persistence == .attempt, !isFatal, !symptom.isKnown || symptom.isAboutPeer
     else { return false }
     let period = 0...HealthPolicy.shutdownPeriod
     if symptom.first.record >= stop.record {
@@ -131,7 +133,7 @@ extension SymptomFacts {
       other.level >= .error && !other.isSummary && other.first.record > start
         && (!other.isRoutine || other.count >= HealthPolicy.minRepeats)
         && log.end.record - other.last.record < HealthPolicy.lastRecords
-        && (!isKnown || other.failureClass != symptom.failureClass)
+        && (!symptom.isKnown || other.failureClass != symptom.failureClass)
     }
   }
 
@@ -155,7 +157,7 @@ extension SymptomFacts {
 
   /// Whether a run died of it, and the next one fails in the same way although it started.
   var isCrashReasonBack: Bool {
-    guard isError, isKnown, !symptom.isAboutPeer, service.isRunning,
+    guard isError, symptom.isKnown, !symptom.isAboutPeer, service.isRunning,
       !runs.isInPresentRun(symptom.last),
       runs.isJustBeforeCrash(symptom.last, within: HealthPolicy.sameEvent)
     else { return false }

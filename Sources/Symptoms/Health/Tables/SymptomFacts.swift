@@ -46,7 +46,6 @@ struct SymptomFacts {
 
   var isError: Bool { level >= .error }
   var isFatal: Bool { service.mayDie(of: symptom) }
-  var isKnown: Bool { symptom.failureClass != nil }
 
   var isStored: Bool {
     symptom.persistence == .state ? !isOfEarlierRun : symptom.persistence == .stored
@@ -71,11 +70,11 @@ struct SymptomFacts {
   var isWeak: Bool {
     if symptom.isRoutine || level == .note { return true }
     if level == .warning {
-      let mayPreventStart = isKnown && (symptom.hasLevel || isNearEnd)
+      let mayPreventStart = symptom.isKnown && (symptom.hasLevel || isNearEnd)
       return service.hasServed || !mayPreventStart
     }
     if symptom.isOnlyWorded { return !isNearEnd || successesSince > 0 }
-    return !isKnown && !isNearEnd && log.ready != nil
+    return !symptom.isKnown && !isNearEnd && log.ready != nil
   }
 
   /// Whether it rejects a line of the user's files, and no request has been served since.

@@ -86,7 +86,7 @@ package struct Symptom: Equatable, Sendable {
   package var isEnded = false
   /// It is a departure that no refused request shows.
   package var isNewComplaint = false
-  /// Its last record reports a request that got a 4xx status.
+  /// It reports a request that got a 4xx status, or comes only with the mistakes of some clients.
   package var isOfRefusal = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
   package var isOfGateway = false
@@ -120,6 +120,7 @@ package struct Symptom: Equatable, Sendable {
   }
 
   package var mayMatter: Bool { level > .note || mayBeReason }
+  var isKnown: Bool { failureClass != nil }
   var isRequests: Bool { kind == .failedRequests || kind == .refusedRequests }
   var isOfOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
   var isSeries: Bool { count >= HealthPolicy.minRepeats }

@@ -40,7 +40,7 @@ import Testing
       let states = [("it", state)] + (client.map { [("client", $0.state)] } ?? [])
       for (name, state) in states {
         evidence.health[name] = ServiceHealth(
-          status: ServiceStatus(name: name, state: state, reason: "", since: nil), symptoms: [],
+          ownStatus: ServiceStatus(name: name, state: state, reason: "", since: nil), symptoms: [],
           isDown: name == "it" && status != "running", isLooping: false, isDead: false,
           blamesPeer: false, pastTrouble: nil)
       }

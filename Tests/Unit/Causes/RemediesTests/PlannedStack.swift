@@ -51,7 +51,7 @@ struct PlannedStack {
     _ name: String, _ state: ServiceStatus.State, containers all: [String] = ["running"]
   ) {
     health[name] = ServiceHealth(
-      status: ServiceStatus(name: name, state: state, reason: ""), symptoms: [],
+      ownStatus: ServiceStatus(name: name, state: state, reason: ""), symptoms: [],
       isDown: !all.contains("running"), isLooping: false, isDead: false, blamesPeer: false,
       pastTrouble: nil)
     for status in all {

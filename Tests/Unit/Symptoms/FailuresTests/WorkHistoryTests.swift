@@ -6,9 +6,18 @@ import Testing
   @Test(arguments: [
     (["GET /a 500", "GET /b 200"], Recovery.failing), (["GET /a 500", "GET /a 200"], .recovered),
     (["GET /a 403"], .failing), (["GET /b 200"], .untried),
+    (["GET /a 200", "GET /a 404"], .failing), (["GET /a 404", "GET /a 200"], .recovered),
   ])
   func aRouteIsJudgedByItsLastAttempt(lines: [String], expected: Recovery) {
     #expect(WorkHistory(SampleLog.activity(lines)).recovery(of: .named("GET /a")) == expected)
+  }
+
+  @Test(arguments: [(402, []), (200, ["GET /b"])])
+  func theErrorOfARefusalDoesNotFailItsNeighbour(status: Int, failed: [String]) throws {
+    let round = ["ERROR the voucher is used up", "GET /b 500", "POST /a \(status)"]
+    let activity = SampleLog.activity(round + round)
+    let error = try #require(activity.errors.all.first)
+    #expect(activity.work(failedBy: error).map(\.text) == failed)
   }
 
   @Test(arguments: [
