@@ -35,9 +35,8 @@ let production = checked + [.unsafeFlags(["-Xfrontend", "-gnone"], .when(configu
 // Installing means building, and the optimiser takes nine tenths of that time. These modules take
 // a few milliseconds of a diagnosis each, and leave loops over a log's bytes to the others.
 let unoptimized: Set = [
-  "Health", "ComposePatch", "Docker", "FileMismatches", "ComposeChecks", "Remedies", "ReportModel",
-  "Rendering",
-  "Weaviate", "WeaviateAdmin", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
+  "ComposePatch", "Docker", "FileMismatches", "ComposeChecks", "Remedies", "ReportModel",
+  "Rendering", "Weaviate", "WeaviateAdmin", "WeaviateTriage", "Fixing", "TriageKit", "TriageCLI",
 ]
 
 // A release runs where no toolchain is, and starts in half the time: of 8 ms that dynamic linking of
