@@ -33,11 +33,15 @@ package struct WorkGrouping {
       default: record.withText { FieldCondition.value(of: field, in: event, parser.record(of: $0)) }
       }
     let route = RouteFolding.Route(
-      service: record.service, name: String(name?.bounded(to: Self.maxNameLength) ?? ""),
+      service: record.service, name: Self.shortened(name ?? ""),
       category: work.category)
     let request = RouteFolding.Request(status: status, seconds: work.countedSeconds, time: time)
     guard field == "route", work.status != nil else { return table.add(request, to: route) }
     folding.add(request, to: route, in: &table)
+  }
+
+  private static func shortened(_ name: String) -> String {
+    name.utf8.count <= maxNameLength ? name : String(name.prefix(maxNameLength))
   }
 
   /// Completes the table after the last record.

@@ -24,7 +24,8 @@ package struct EventSummary: Sendable {
     work = event.work?.map { $0.string(limit: 2048) }
     if let status = work?.status, work?.outcome != .done, event.mark == .failure {
       // The reason after the status, such as `Not Found`, says nothing more.
-      let words = event.record.text.mainLine.string(limit: 2048).split(separator: " ")
+      let line = event.record.text.mainLine.string(limit: 2048)
+      let words = line.utf8.split(separator: 0x20).map(Substring.init)
       let front = words.prefix { $0 != "\(status)" }
       let rest = words.dropFirst(front.count + 1).drop { $0.first?.isUppercase == true }
       if Complaints.level(of: (front + rest).joined(separator: " ")) != nil {

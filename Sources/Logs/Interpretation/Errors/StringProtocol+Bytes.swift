@@ -47,7 +47,7 @@ extension StringProtocol where SubSequence == Substring {
   }
 
   /// The same as `prefix`, which counts the characters of a short text too.
-  package func bounded(to length: Int) -> Substring {
+  func bounded(to length: Int) -> Substring {
     utf8.count <= length ? self[...] : prefix(length)
   }
 }

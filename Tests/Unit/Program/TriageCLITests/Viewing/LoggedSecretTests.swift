@@ -35,6 +35,7 @@ import Testing
 
   @Test(arguments: [
     "using amqp://shop:\(secret)@queue/", "got {\"apiKey\":\"\(secret)\"}",
+    "using amqp://shop:\(secret)@10.0.0.7/", #"got {"name":"API_KEY","value":"\#(secret)"}"#,
     "redis-cli -a \(secret) ping",
   ])
   func otherLabelsCountToo(line: String) throws {
