@@ -53,7 +53,7 @@ struct IncidentErrors {
   /// The occurrences of an error, by the position of their incident.
   private static func shares(of entry: ErrorList.Entry, in incidents: [Story.Event]) -> [Int: Burst]
   {
-    if entry.status == .current,
+    if entry.status == .current, !entry.isWarning,
       let index = incidents.firstIndex(where: { event in
         event.kind == .present && event.outage?.first == nil
           && event.incident.services.contains(entry.service)
@@ -81,7 +81,7 @@ struct IncidentErrors {
       index, event -> (index: Int, distance: Double)? in
       guard let first = event.first else { return nil }
       // A fault without a period may be as old as the log, with all its everyday warnings.
-      if entry.isWarning, event.outage == nil, event.group != entry { return nil }
+      if entry.isWarning, event.outage == nil { return nil }
       let last = event.kind == .present ? end : event.last ?? first
       let margins = [start.seconds(since: first), last.seconds(since: end)]
       guard margins.allSatisfy({ margin in margin >= -IncidentRecord.tolerance }),
