@@ -221,7 +221,7 @@ def bundle_script() -> None:
     with Project("script", {"compose.yaml": counter()}) as project:
         project.run("docker compose up -d && $LT | grep -e --apply", timeout=120)
         project.run("docker compose exec -T app sh -c 'echo kept > /opt/record' && $LT collect -o ../b.tar.gz")
-        said = project.run('ln -s "$LT" ../logtriage && $LT fix ../b.tar.gz | PATH=..:$PATH sh', status=1)
+        said = project.run('mkdir ../bin && ln -s "$LT" ../bin/logtriage && $LT fix ../b.tar.gz | PATH=../bin:$PATH sh', status=1)
         assert "/opt/record" in said and (project.folder / "compose.yaml").read_text() == counter(), said
 
 
