@@ -12,20 +12,30 @@ formats:
       - line: 'child ended status=255'
         gives: {outcome: none}
 
-  # Rails
+  # Rails (action_controller/log_subscriber.rb). The id may be a proxy's, and any library may add its time in the brackets.
   - match:
       - '[{id:uuid}] Started {method:word} "{path}" for '
+      - '[{id:hex}] Started {method:word} "{path}" for '
       - 'Started {method:word} "{path}" for '
       - '[{id:uuid}] Completed {status:int} {} in {duration:duration} ('
+      - '[{id:hex}] Completed {status:int} {} in {duration:duration} ({:word}: {:float}'
       - 'Completed {status:int} {} in {duration:duration} (Views: '
       - 'Completed {status:int} {} in {duration:duration} (ActiveRecord: '
-      - 'Completed {status:int} {} in {duration:duration} (Allocations: '
-      - 'Completed {status:int} {} in {duration:duration} (GC: '
+      - 'Completed {status:int} {} in {duration:duration} ({}Allocations: '
+      - 'Completed {status:int} {} in {duration:duration} ({}GC: '
+      - '^Completed {status:int} Internal Server Error in {duration:duration}$'
     examples:
       - line:
           - 'Started GET "/carts/7" for 10.0.0.1 at 2026-01-01 10:00:00 +0000'
           - 'Completed 500 Internal Server Error in 12ms (Allocations: 125)'
         gives: {route: GET /carts/*, status: 500, duration: 0.012}
+      - line:
+          - '[0f3a] Started GET "/carts" for ::1 at 2026-01-01 10:00:00 +0000'
+          - '[9c1d] Started GET "/prices" for ::1 at 2026-01-01 10:00:00 +0000'
+          - '[0f3a] Completed 302 Found in 3ms (GC: 0.0ms)'
+        gives: {route: GET /carts, status: 302}
+      - line: 'Completed 302 Found in 3ms (MongoDB: 1.0ms | Allocations: 12)'
+        gives: {status: 302}
       - line: 'Completed 500 imports in 12ms (2 skipped)'
         gives: {outcome: none}
   - match: 'Completed in {duration:duration} ({}) | {status:int} {} [{path:word}]$'
@@ -33,11 +43,47 @@ formats:
       - line: 'Completed in 12ms (View: 9, DB: 1) | 200 OK [http://shop.example/carts/7]'
         gives: {status: 200, duration: 0.012}
 
-  # Phoenix
-  - match: ['[info] Sent {status:int} in {duration:duration}', '[info] Chunked {status:int} in {duration:duration}']
+  # Phoenix (lib/phoenix/logger.ex)
+  - match:
+      - '[info] Sent {status:int} in {duration:duration}'
+      - '[info] Chunked {status:int} in {duration:duration}'
+      - '[info] GET {path:word}$'
+      - '[info] HEAD {path:word}$'
+      - '[info] POST {path:word}$'
+      - '[info] PUT {path:word}$'
+      - '[info] PATCH {path:word}$'
+      - '[info] DELETE {path:word}$'
     examples:
       - line: ['10:00:00.000 request_id=F1a [info] GET /carts', '10:00:00.004 request_id=F1a [info] Sent 200 in 4ms']
         gives: {route: GET /carts, status: 200, level: info}
+      - line: ['[info] POST /carts', '[info] Sent 500 in 400µs']
+        gives: {route: POST /carts, status: 500, duration: 0.0004}
+
+  # ASP.NET Core, whose earlier versions name the path only at the start (HostingRequestFinishedLog.cs).
+  # The start ends with the size of the body, so an empty placeholder clears its status.
+  - match:
+      - 'Request starting{status} HTTP/{:float} {method:word} {path:word}'
+      - 'Request finished in {duration:duration} {status:int} '
+      - 'Request finished in {duration:duration} {status:int}$'
+    examples:
+      - line: ['Request starting HTTP/1.1 GET http://shop.example/carts', 'Request finished in 12.5ms 500 text/plain']
+        gives: {method: GET, status: 500, duration: 0.0125}
+      - line: 'Request starting HTTP/1.1 POST http://shop.example/carts - - 503'
+        gives: {outcome: none}
+      - line: 'Request finished in 12ms with 500 rows'
+        gives: {outcome: none}
+
+  # Vaultwarden, which writes only the status where no route fits (src/util.rs)
+  - match: ['[request][INFO] {method:word} {path:word}', '[response][INFO] {status:int} ']
+    examples:
+      - line: ['[2026-01-01 10:00:00.000][request][INFO] GET /a', '[2026-01-01 10:00:00.001][response][INFO] 404 Not Found']
+        gives: {route: GET /a, status: 404}
+
+  # Nginx Proxy Manager (conf.d/include/log-proxy.conf); the statuses of the upstream servers stand before its own.
+  - match: ' {status:int} - {method:word} {:word} {:word} "{path}" [Client {client:ip}]'
+    examples:
+      - line: '[01/Jan/2026:10:00:00 +0000] - 502, 522 522 - GET https shop.example "/a" [Client 2001:db8::7] [Length 0]'
+        gives: {route: GET /a, status: 522, client: '2001:db8::7'}
 
   # curl
   - match: 'URL returned error: {status:int}'
@@ -45,14 +91,18 @@ formats:
       - line: 'curl: (22) The requested URL returned error: 502'
         gives: {status: 502}
 
-  # The requests that httpx and urllib3 send
+  # The requests that httpx, urllib3 and Next.js (server/dev/log-requests.ts) send
   - match:
       - 'HTTP Request: {method:word} {path:word} "HTTP/{:float} {status:int} '
       - 'urllib3.connectionpool'
+      - '│ {:word} {:word} {:int} in {:int}ms (cache '
+      - '│ {:word} {:word} {:int} in {:int}ms (HMR cache)'
     category: outgoing
     examples:
       - line: 'INFO:httpx:HTTP Request: GET https://rates.example/eur "HTTP/1.1 502 Bad Gateway"'
         gives: {category: outgoing, status: 502, role: error}
+      - line: ' │ GET https://rates.example/eur 500 in 20ms (cache skip)'
+        gives: {category: outgoing, status: 500}
       - line: 'Request finished HTTP/1.1 GET http://shop.example/carts - 200 - text/plain 3ms'
         gives: {category: none, status: 200}
 
@@ -75,15 +125,36 @@ formats:
       - line: '{"a":[{"key":"url.path","value":{"stringValue":"/a"}},{"key":"http.response.status_code","value":{"intValue":"200"}}]}'
         gives: {path: /a}
 
-  # Envoy and Istio
+  # Envoy and Istio, whose versions have up to three more fields before the sizes
   - match:
       - '^[{:word}Z] "{}" {:int} {:word} {:int} {:int} {duration:int} '
       - '^[{:word}Z] "{}" {:int} {:word} {:word} {:word} {:quoted} {:int} {:int} {duration:int} '
+      - '^[{:word}Z] "{}" {:int} {:word} "{}" {:int} {:int} {duration:int} '
       - '"response_flags":'
     unit: ms
     examples:
       - line: '[2026-01-01T10:00:00.000Z] "GET /carts HTTP/1.1" 503 UF 0 91 40 - "-" "curl"'
         gives: {status: 503, duration: 0.04}
+      - line: '[2026-01-01T10:00:00.000Z] "GET /carts HTTP/1.1" 200 - "-" "-" 0 91 40 39 "-" "curl"'
+        gives: {status: 200, duration: 0.04}
+
+  # Granian (its README). The last number gets a unit only with a fraction, since a whole one may be a size.
+  - match: '^[{:word} {:word} {:int}] {:word} - "{}" {:int} {duration:float}$'
+    examples:
+      - line: '[2026-01-01 10:00:00 +0000] 10.0.0.1 - "GET /a HTTP/1.1" 200 612'
+        gives: {status: 200, duration: none}
+  - match: '^[{:word} {:word} {:int}] {:word} - "{}" {:int} {:int}.{:int}$'
+    unit: ms
+    examples:
+      - line: '[2026-01-01 10:00:00 +0000] 10.0.0.1 - "GET /a HTTP/1.1" 200 12.500'
+        gives: {status: 200, duration: 0.0125}
+
+  # HAProxy with `option httplog clf` (src/log.c)
+  - match: ' "" "" {:int} {:int} "{}" {:int} {:int} {:int} {:int} {duration:int} '
+    unit: ms
+    examples:
+      - line: '10.0.0.1 - - [01/Jan/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 9 "" "" 5 0 "web" "api" "a" 10 0 30 69 109 ---- 1 1 1 1 0 0 0'
+        gives: {status: 200, duration: 0.109}
 
   # Caddy
   - match: ['"logger":"http.log.', 'http.log.access{}"duration": {duration:float},']
@@ -92,25 +163,49 @@ formats:
       - line: '{"logger":"http.log.access","request":{"method":"GET","uri":"/"},"duration":0.25,"status":200}'
         gives: {duration: 0.25}
 
-  # Envoy, HAProxy and Caddy, when the client left before any response. Traefik writes 0 for a WebSocket.
+  # Envoy, HAProxy and Caddy, when the client left before any response. Traefik writes 0 for a WebSocket,
+  # and Caddy, with the message NOP, for a request that no route handles (modules/caddyhttp/server.go).
   - match:
       - '^[{:word}Z] "{}" 0 '
       - '"response_flags":"{}"response_code":0'
       - '"response_code":0,{}"response_flags":"'
       - '"response_flags":"DC"'
       - '/-1/{:int} {status:int} {:int} {:word} {:word} C'
-      - '"logger":"http.log.access{}"status":0'
-      - 'http.log.access{}"status": 0'
+      - '"logger":"http.log.access{}"handled request"{}"status":0'
+      - 'http.log.access{}handled request{}"status": 0'
     outcome: abandoned
     examples:
       - line: '[2026-01-01T10:00:00.000Z] "GET /a HTTP/1.1" 0 DC 0 0 9000 - "-" "curl"'
         gives: {status: 0, outcome: abandoned, duration: 9}
       - line: '10.0.0.1:5 [01/Jan/2026:10:00:00.000] web api/a 0/0/1/-1/9000 -1 503 - - CH-- 1/1/0/0/0 0/0 "GET /a HTTP/1.1"'
         gives: {status: 0, outcome: abandoned, duration: 9}
-      - line: '{"logger":"http.log.access","request":{"method":"GET","uri":"/a"},"duration":9,"status":0}'
+      - line: '{"logger":"http.log.access","msg":"handled request","request":{"method":"GET","uri":"/a"},"duration":9,"status":0}'
         gives: {outcome: abandoned}
+      - line: '{"logger":"http.log.access","msg":"NOP","request":{"method":"GET","uri":"/a"},"duration":0,"status":0}'
+        gives: {outcome: none}
       - line: 'level=info method=GET path=/a status=0'
         gives: {outcome: none, isUnread: true}
+
+  # morgan (index.js), pino-http (logger.js) and Synapse (synapse/http/site.py), when the client left before the response
+  - match:
+      - ' - - ms - -$'
+      - ' - - - - ms$'
+      - ' HTTP/1.1" - -$'
+      - ' HTTP/1.1" - - {:quoted} {:quoted}$'
+      - '"statusCode":null{}"request aborted"'
+      - 'Processed request: {}B {:int}! "'
+    outcome: abandoned
+    examples:
+      - line: 'GET /a - - ms - -'
+        gives: {route: GET /a, outcome: abandoned}
+      - line: '::1 - - [01/Jan/2026:10:00:00 +0000] "GET /a HTTP/1.1" - - "-" "curl"'
+        gives: {route: GET /a, outcome: abandoned}
+      - line: '{"req":{"method":"GET","url":"/a"},"res":{"statusCode":null},"responseTime":9000,"msg":"request aborted"}'
+        gives: {outcome: abandoned, duration: 9}
+      - line: '{None} Processed request: 9.000sec/-8.000sec (0.002sec, 0.000sec) (0.001sec/0.003sec/2) 0B 200! "GET /a HTTP/1.1" "curl"'
+        gives: {outcome: abandoned, duration: 9}
+      - line: '10.0.0.1 - - [01/Jan/2026:10:00:00 +0000] "GET /a HTTP/1.1" - - "-" "-" 7 "-" "-" 0ms'
+        gives: {outcome: none}
 
   # HAProxy, for a request that it cannot parse
   - match: '/{:int} {status:int} {} "<BADREQ>"'
@@ -118,12 +213,14 @@ formats:
       - line: '10.0.0.1:5 [01/Jan/2026:10:00:00.000] web web/<NOSRV> -1/-1/-1/-1/0 400 0 - - PR-- 1/1/0/0/0 0/0 "<BADREQ>"'
         gives: {status: 400}
 
-  # Traefik
-  - match: '"DownstreamStatus":'
+  # Traefik (pkg/middlewares/accesslog), and Echo with slog (middleware/request_logger.go)
+  - match: ['"DownstreamStatus":', '"latency":{:int},"host":"{}","bytes_in":']
     unit: ns
     examples:
       - line: '{"DownstreamStatus":502,"Duration":2000000,"RequestMethod":"GET","RequestPath":"/"}'
         gives: {status: 502, duration: 0.002}
+      - line: '{"msg":"REQUEST","method":"GET","uri":"/","status":200,"latency":2000000,"host":"a","bytes_in":""}'
+        gives: {status: 200, duration: 0.002}
 
   # pino, Serilog, Lograge and authentik
   - match:
