@@ -4,12 +4,19 @@ formats:
   - match:
       - 'duration: {duration:float} ms  statement: {statement:rest}'
       - 'duration: {duration:float} ms  execute {}: {statement:rest}'
+      - 'duration: {duration:float} ms  fastpath function call: "{statement}"'
       - 'LOG:  duration: {duration:float} ms$'
+      - 'LOG:  00000: duration: {duration:float} ms$'
+      - '"error_severity":"LOG",{}"message":"duration: {duration:float} ms"'
     category: query
     unit: ms
     examples:
       - line: "2026-01-01 10:00:00.000 UTC [7] LOG:  duration: 250.0 ms  statement: DELETE FROM jobs WHERE status='failed'"
         gives: {statement: 'DELETE FROM jobs WHERE status=?', duration: 0.25, outcome: done, role: ordinary}
+      - line: '2026-01-01 10:00:00.000 UTC [7] LOG:  00000: duration: 250.0 ms'
+        gives: {category: query, duration: 0.25}
+      - line: '{"error_severity":"LOG","message":"duration: 250.0 ms","backend_type":"client backend"}'
+        gives: {category: query, duration: 0.25}
       - line: 'INFO import ended, duration: 250 ms'
         gives: {category: none}
   - match:
@@ -35,6 +42,11 @@ formats:
     examples:
       - line: '{"s":"I","msg":"Slow query","attr":{"ns":"a.b","command":{"find":"b"},"ok":0,"errMsg":"too late","durationMillis":250}}'
         gives: {outcome: failed}
+  - match: '"msg":"Slow query"{}"errName":"ClientDisconnect"'
+    outcome: abandoned
+    examples:
+      - line: '{"s":"I","msg":"Slow query","attr":{"ns":"a.b","command":{"find":"b"},"ok":0,"errMsg":"left","errName":"ClientDisconnect","durationMillis":250}}'
+        gives: {outcome: abandoned}
 
   # Earlier MongoDB, by collection and command; Elasticsearch and OpenSearch, by index
   - match:
@@ -50,10 +62,17 @@ formats:
         gives: {statement: shop.carts find, duration: 0.25}
       - line: '[2026-01-01T10:00:00,000][INFO ][index.search.slowlog.query] [a] [carts][0] took[250.1ms], took_millis[250], source[{}]'
         gives: {statement: carts, duration: 0.25}
-  - match: '"elasticsearch.slowlog.message":"[{job}]'
+  - match: '] command {} ok:0 errMsg:"'
+    outcome: failed
+    examples:
+      - line: 'I COMMAND  [conn7] command a.b command: find { find: "b" } ok:0 errMsg:"too late" errCode:50 250ms'
+        gives: {outcome: failed}
+  - match: ['"elasticsearch.slowlog.message":"[{job:host}/', '"elasticsearch.slowlog.message":"[{job}]']
     fields: {duration: elasticsearch.slowlog.took_millis}
     category: query
     unit: ms
     examples:
       - line: '{"elasticsearch.slowlog.message":"[carts][0]","elasticsearch.slowlog.took_millis":250}'
+        gives: {statement: carts, duration: 0.25}
+      - line: '{"elasticsearch.slowlog.message":"[carts/Ab_c]","elasticsearch.slowlog.took_millis":"250"}'
         gives: {statement: carts, duration: 0.25}
