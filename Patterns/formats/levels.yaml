@@ -1,19 +1,34 @@
 # Levels that stand where no usual header has them.
 formats:
-  # NestJS, Gitea and OTLP
+  # NestJS (console-logger.service.ts), Gitea and OTLP
   - match:
+      - '^[Nest] {:int}  - {}  {level:word} '
       - '^[Nest] {}  {level:word} ['
       - ':{:int}:{:word}() [{level:word}] '
       - '"severityText":"{level}"'
     examples:
       - line: '[Nest] 1  - 01/01/2026, 10:00:00 AM   ERROR [Carts] no price'
         gives: {level: error}
+      - line: '[Nest] 1  - 01/01/2026, 10:00:00 AM    WARN no price'
+        gives: {level: warning}
       - line: '2026/01/01 10:00:00 cmd/web.go:12:serve() [W] slow start'
         gives: {level: warning}
       - line: '{"logRecords":[{"severityText":"ERROR"}]}'
         gives: {level: error}
+  - match: ['^[Nest] {:int}  - {:word} {:word} VERBOSE ', '^[Nest] {:int}  - {:word} {:word} {:word} VERBOSE ']
+    level: trace
+    examples:
+      - line: '[Nest] 1  - 01/01/2026, 10:00:00 AM VERBOSE [Carts] no error'
+        gives: {level: trace, isError: false}
+      - line: '[Nest] 1  - 01/01/2026, 10:00:00 AM   ERROR VERBOSE is no setting'
+        gives: {level: error}
 
   # Tornado and Jupyter write a letter, and Nextcloud a number from 0 to 4.
+  - match: ['^[D 2{:word} ', '^{{"reqId":"{}","level":0,"time":']
+    level: debug
+    examples:
+      - line: '[D 260101 10:00:00 web:1] no error'
+        gives: {level: debug, isError: false}
   - match: ['^[I 2{:word} ', '^{{"reqId":"{}","level":1,"time":']
     level: info
     examples:
