@@ -39,7 +39,7 @@
 
 - is: verb
   values: [GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS, CONNECT, PROPFIND, PROPPATCH, MKCOL, COPY, MOVE, LOCK, UNLOCK,
-    REPORT, PURGE]
+    REPORT, SEARCH, MKCALENDAR, PURGE]
 # The outcomes of jobs, and the status codes of gRPC.
 - is: done
   values: [ok, done, success, successful, succeeded, complete, completed, finished]
