@@ -26,7 +26,7 @@ extension WorkParts {
     read(words: common.rest, &columns)
     (method, path, possibleStatus) = (common.method, common.path, nil)
     let address = line.prefix(before: " ")
-    if Self.isAddress(address) { client = address }
+    if Self.isAddress(address) || Self.isIPv6Address(address) { client = address }
   }
 
   mutating func read(words whole: ByteText, _ columns: inout StatusColumns) {
@@ -124,7 +124,7 @@ extension WorkParts {
       number.end == word.count, word.count - word.prefix(before: ".").count > 3
     {
       // nginx's `$msec` is a time since 1970.
-      if number.value < 1e8 { seconds = seconds ?? number.value }
+      if number.value < Self.maxSeconds { seconds = seconds ?? number.value }
     }
     return .value
   }
@@ -173,5 +173,13 @@ extension WorkParts {
 
   private static func isAddress(_ word: ByteText) -> Bool {
     word.byte(0).isDigit && word.count(of: ".") == 3
+  }
+
+  /// A time of day has two colons too, but never two in a row.
+  private static func isIPv6Address(_ word: ByteText) -> Bool {
+    let end = word.end(from: 0) { byte in
+      byte.isHexDigit || byte == UInt8(ascii: ":") || byte == UInt8(ascii: ".")
+    }
+    return end == word.count && (word.contains("::") || word.count(of: ":") == 7)
   }
 }

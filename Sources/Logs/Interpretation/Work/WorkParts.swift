@@ -34,6 +34,8 @@ struct WorkParts {
   /// Whether a plain line has several words in a row that are no part of the work.
   var hasSentence = false
 
+  /// No work takes years, so a longer duration is a time since 1970.
+  static let maxSeconds: Double = 1e8
   private static let maxDepth = 3
 
   var namesWork: Bool { job != nil || method != nil && path != nil }
@@ -131,12 +133,16 @@ struct WorkParts {
     case .outcome: if case .outcome(let known) = WorkWords.values[value] { outcome = known }
     case .duration:
       seconds = value.duration()?.seconds
-      // A larger number is a time since 1970.
-      guard let number = value.number(at: 0), number.end == value.count, number.value < 1e12 else {
-        return
-      }
-      (bareDuration, seconds) = (number.value, unit.map { $0 * number.value })
+      guard let number = value.number(at: 0), number.end == value.count else { return }
+      bareDuration = number.value
+      seconds = unit.flatMap(bareSeconds)
     }
+  }
+
+  /// Nil for a number so large that it is a time since 1970.
+  private func bareSeconds(inUnit unit: Double) -> Double? {
+    guard let bareDuration, bareDuration * unit < Self.maxSeconds else { return nil }
+    return bareDuration * unit
   }
 
   private mutating func apply(_ format: LogFormat, to record: Record) {
@@ -148,7 +154,7 @@ struct WorkParts {
       if part == .duration { seconds = seconds ?? value.clockDuration }
       if part == .status || part == .path { isDeclared = true }
     }
-    if let unit = format.unit, let bareDuration { seconds = bareDuration * unit }
+    if let unit = format.unit, bareDuration != nil { seconds = bareSeconds(inUnit: unit) }
     outcome = format.outcome ?? outcome
     level = format.level ?? level
     category = format.category ?? category

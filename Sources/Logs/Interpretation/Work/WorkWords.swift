@@ -90,19 +90,35 @@ extension ByteText {
     return index > start ? (value / max(divisor, 1), index) : nil
   }
 
+  /// The number of a duration, which may also be written `1,250.5` or `4.1e-06`.
+  private func amount(at start: Int) -> (value: Double, end: Int)? {
+    guard let first = number(at: start) else { return nil }
+    // Three digits before a comma may be a status in a list of values.
+    if hasPrefix(",", at: first.end), first.end - start < 3,
+      end(from: first.end + 1, while: \.isDigit) == first.end + 4,
+      let rest = number(at: first.end + 1)
+    {
+      return (first.value * 1000 + rest.value, rest.end)
+    }
+    guard hasPrefix("e-0", at: first.end), byte(first.end + 3).isDigit else { return first }
+    let decimals = Int(byte(first.end + 3) - 0x30)
+    return ((0..<decimals).reduce(first.value) { value, _ in value / 10 }, first.end + 4)
+  }
+
   /// The duration at an offset, such as `12.5ms`, `3 s` or `1m30s`, and the offset after it.
   package func duration(at start: Int = 0) -> (seconds: Double, end: Int)? {
     var (seconds, index) = (0.0, start)
     repeat {
-      guard let number = number(at: index) else { return nil }
+      guard let number = amount(at: index) else { return nil }
       let unitStart = byte(number.end) == 0x20 ? number.end + 1 : number.end
       index = end(from: unitStart) { $0.isLower || $0 >= 0x80 }
       guard index > unitStart, !hasPrefix("=", at: index),
         case .unit(let unit) = WorkWords.values[self[unitStart..<index]]
       else { return nil }
       seconds += number.value * unit
-      // `1m 5s`.
-      if unit >= 60, byte(index) == 0x20, let next = self.number(at: index + 1),
+      // `1m 5s`, or `1s 250ms`.
+      let mayGoOn = unit >= 1 && number.value == number.value.rounded()
+      if mayGoOn, byte(index) == 0x20, let next = self.number(at: index + 1),
         case .unit(..<unit)? = WorkWords.values[
           self[next.end..<end(from: next.end, while: \.isLower)]]
       {

@@ -36,6 +36,28 @@ import Testing
     #expect(events([#"[7] "carts" 500 rows"#])[0].work == nil)
   }
 
+  @Test(arguments: [
+    ("1,250.00ms", 1.25), ("1s 250ms", 1.25), ("4.0e-03s", 0.004), ("2.5s 40ms", 2.5),
+    ("612,150ms", 0.15),
+  ])
+  func aDurationIsReadWhole(text: String, seconds: Double) throws {
+    let read = try #require(events(["GET /a 200 \(text)"])[0].work?.seconds)
+    #expect(abs(read - seconds) < 1e-9)
+  }
+
+  @Test(arguments: [("1200000000000", 1200), ("1767607200000000000", nil)] as [(String, Int?)])
+  func onlyItsUnitMakesANumberTooLargeForADuration(number: String, seconds: Int?) {
+    let line =
+      #"{"DownstreamStatus":200,"Duration":\#(number),"RequestMethod":"GET","RequestPath":"/"}"#
+    #expect(events([line])[0].work?.seconds.map { read in Int(read.rounded()) } == seconds)
+  }
+
+  @Test(arguments: [("::1", true), ("2001:db8::7", true), ("10:00:00", false)])
+  func aClientMayHaveAnIPv6Address(word: String, isClient: Bool) {
+    let line = word + #" - - [05/Jan/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 9"#
+    #expect(events([line])[0].work?.client == (isClient ? word : nil))
+  }
+
   @Test func aTimeSince1970IsNoDuration() {
     #expect(
       events([Self.front + #""GET / HTTP/1.1" 200 9 1767607200.123 0.250"#])[0].work?.seconds
