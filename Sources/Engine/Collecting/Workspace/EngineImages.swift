@@ -8,10 +8,14 @@ struct EngineImages {
   private let listing: Background<[Substring]?>
   private let details: Background<[Substring]?>
 
+  /// The engine adds up the size of each image for its list, which takes long on a busy machine.
+  private static let listingSeconds: Double = 30
+
   /// Starts the requests.
   init(_ source: LiveEvidence, of containers: [ContainerInspection]) {
     listing = Background {
-      source.lines(["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"])
+      let request = ["images", "--no-trunc", "--format", "{{.Repository}}:{{.Tag}} {{.ID}}"]
+      return source.lines(request, seconds: Self.listingSeconds)
     }
     let ids = containers.map { Self.bareID($0.imageID[...]) }.distinct()
       .filter { !$0.isEmpty && $0.allSatisfy(\.isHexDigit) }
@@ -50,8 +54,9 @@ struct EngineImages {
 
 extension LiveEvidence {
   /// The lines that `docker` prints; nil if it fails, unless it may.
-  func lines(_ arguments: [String], mayFail: Bool = false) -> [Substring]? {
-    let result = program.run(arguments, environment: environment, seconds: 10, joinsErrors: false)
+  func lines(_ arguments: [String], mayFail: Bool = false, seconds: Double = 10) -> [Substring]? {
+    let result = program.run(
+      arguments, environment: environment, seconds: seconds, joinsErrors: false)
     guard result.status == 0 || mayFail else { return nil }
     return String(decoding: result.output, as: UTF8.self).split(separator: "\n")
   }
