@@ -125,7 +125,8 @@ struct RecentActivity {
       let isUniform = route.responses.count { $0.outcome != .done } == 1
       let which =
         isUniform && burst.count > 1 ? "the last \(Phrase.number(burst.count))" : "the last"
-      return (burst.count, "\(which) to \(route.text) got \(last.status)")
+      let answer = last.outcome == .abandoned ? "no answer" : String(last.status)
+      return (burst.count, "\(which) to \(route.text) got \(answer)")
     }
     return runs.max { $0.count < $1.count }?.text
   }

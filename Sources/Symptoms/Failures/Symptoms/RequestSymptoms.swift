@@ -44,16 +44,17 @@ struct RequestSymptoms {
     // A busy site fails single requests all day. Where others succeed, the same one must fail again.
     let othersSucceed = successes.contains { $0.record > start }
     let repeated = failed.filter { !othersSucceed || $0.count >= HealthPolicy.minRequestFailures }
-    add(.failedRequests, repeated, last.lastFailure, in: activity)
+    add(.failedRequests, repeated, in: activity)
     // A scanner requests each path once.
     let refused = unresolved.values.map { $0.filter { !$0.isServerError } }
       .filter { $0.count >= HealthPolicy.minRepeats }
     let wanted = refused.filter { requests in
       successes.isEmpty || !Self.isUnsolicited(requests[0], in: activity)
     }
-    add(.refusedRequests, wanted, last.lastRefusal, in: activity)
+    add(.refusedRequests, wanted, in: activity)
     // The successes may be among the lines that a filter has skipped.
     guard !last.hasGaps else { return }
+    addRefusals(before: windowStart, in: activity)
     let isFailing = symptoms.contains {
       $0.symptom.count >= HealthPolicy.minRepeats && $0.symptom.kind == .failedRequests
     }
@@ -67,6 +68,25 @@ struct RequestSymptoms {
       symptoms.removeAll { $0.symptom.last == route.symptom.last }
     }
     symptoms.append(route)
+  }
+
+  /// Adds the refusals of a route that later requests, such as a scanner's, have pushed out of the last ones.
+  ///
+  /// They count if the route has worked, and nothing has succeeded since they began.
+  private mutating func addRefusals(before record: Int, in activity: Activity) {
+    guard !symptoms.contains(where: { symptom, _ in symptom.kind == .refusedRequests }) else {
+      return
+    }
+    let lastSuccess = successes.last?.record ?? 0
+    for route in activity.routes where route.successes > 0 && !route.isProbe {
+      guard let burst = route.openRefusals, burst.count >= HealthPolicy.longSeries,
+        burst.first.record > lastSuccess, burst.last.record < record,
+        let responses = route.responses(ending: burst, where: \.outcome.isClientError)
+      else { continue }
+      var symptom = Symptom(.refusedRequests, responses.sample.text, in: burst)
+      symptom.isAbandoned = responses.outcome == .abandoned
+      return symptoms.append((symptom, responses.sample))
+    }
   }
 
   /// The last success of each route that the last requests no longer show.
@@ -108,15 +128,17 @@ struct RequestSymptoms {
 
   /// Adds the symptom of the last requests of some routes, counted over the whole log.
   private mutating func add(
-    _ kind: Symptom.Kind, _ groups: [[Activity.Request]], _ line: Evidence?, in activity: Activity
+    _ kind: Symptom.Kind, _ groups: [[Activity.Request]], in activity: Activity
   ) {
     let requests = groups.joined().sorted { $0.record < $1.record }
     guard let first = requests.first, let last = requests.last else { return }
+    let line = Self.line(like: last, in: activity)
     var symptom = Symptom(
       .error, line?.text ?? "status \(last.status)", count: requests.count, first: first.moment,
       last: last.moment, recent: requests.map(\.moment))
     symptom.kind = kind
     symptom.isOfGateway = requests.allSatisfy(\.response.isOfGateway)
+    symptom.isAbandoned = requests.allSatisfy { request in request.outcome == .abandoned }
     // Without a success before them, the failures may have begun in the lines that are missing.
     symptom.isCountPartial =
       activity.lines.isCut && activity.routes(hash: first.kind).allSatisfy { $0.successes == 0 }
@@ -141,6 +163,18 @@ struct RequestSymptoms {
       if burst.first.record < symptom.first.record { symptom.first = Moment(burst.first) }
     }
     symptoms.append((symptom, line))
+  }
+
+  /// The line of a request, or else that of an earlier one with its route and status.
+  private static func line(like request: Activity.Request, in activity: Activity) -> Evidence? {
+    let requests = activity.lastRequests
+    let latest = requests.all.last { other in
+      !other.isSuccess && other.isServerError == request.isServerError
+    }
+    let lastLine = request.isServerError ? requests.lastFailure : requests.lastRefusal
+    guard latest != request else { return lastLine }
+    let responses = activity.routes(hash: request.kind).flatMap(\.responses)
+    return responses.first { known in known.status == request.status }?.sample ?? lastLine
   }
 
   /// The failures of a request's route since its last success; nil if their start is unknown.

@@ -286,8 +286,8 @@ extension LogAnalysis {
   private func findings(of requests: Entry) -> [Finding] {
     let symptom = requests.symptom
     let isRefused = symptom.kind == .refusedRequests
-    let general =
-      isRefused ? "Nearly all requests are refused" : "A request keeps failing with a server error"
+    let refusal = "Nearly all requests " + (symptom.isAbandoned ? "get no answer" : "are refused")
+    let general = isRefused ? refusal : "A request keeps failing with a server error"
     var values = ["failing": ["yes"]]
     if isRefused, symptom.route != nil { values["one-route"] = ["yes"] }
     let manner: String? =

@@ -96,7 +96,8 @@ struct Reason {
         symptom.route?.phrase
           ?? "logs \(symptom.counting("failed " + facts.timeline.activity.unit.rawValue))"
       case .refusedRequests:
-        symptom.route?.phrase ?? "logs \(symptom.counting("refused request"))"
+        symptom.route?.phrase
+          ?? "logs \(symptom.counting(symptom.isAbandoned ? "unanswered request" : "refused request"))"
       case .departure: symptom.text
       case .gaveUp: "has logged that its program died"
       case .line where symptom.count >= HealthPolicy.minRepeats:

@@ -90,6 +90,8 @@ package struct Symptom: Equatable, Sendable {
   package var isOfRefusal = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
   package var isOfGateway = false
+  /// Its requests got no answer before their clients gave up.
+  package var isAbandoned = false
   /// Its record names `localhost` or a loopback address with a port.
   package var namesLoopback = false
   /// How one route fails, while the service answers on others.

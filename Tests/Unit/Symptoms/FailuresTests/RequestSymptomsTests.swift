@@ -54,6 +54,27 @@ import Testing
     #expect(symptom?.count == 303 && symptom?.first.record == 51)
   }
 
+  private static func scan(of count: Int) -> [String] {
+    (0..<count).map { number in "GET /\(String(repeating: "x", count: number + 1)) 404" }
+  }
+
+  @Test(arguments: [20, 200])
+  func aScanNeitherHidesRefusalsNorStandsForThem(paths: Int) {
+    let lines = ["GET /a 200"] + Array(repeating: "GET /a 401", count: 30) + Self.scan(of: paths)
+    let symptom = RequestSymptoms(SampleLog.activity(lines)).symptoms.first?.symptom
+    #expect(symptom?.count == 30 && symptom?.text == "GET /a 401")
+  }
+
+  @Test func earlierRefusalsAreNoSymptomOnceOtherWorkSucceeds() {
+    let refusals = ["GET /a 200"] + Array(repeating: "GET /a 401", count: 30)
+    #expect(Self.kinds(refusals + ["GET /b 200"] + Self.scan(of: 200)).isEmpty)
+  }
+
+  @Test(arguments: [(499, true), (403, false)])
+  func aRequestWithoutAnAnswerIsNotCalledRefused(status: Int, isAbandoned: Bool) {
+    #expect(Self.symptom(("GET /a \(status)", 9))?.isAbandoned == isAbandoned)
+  }
+
   @Test func failuresBeforeFilteredRecordsAreForgotten() {
     var activity = SampleLog.activity(["GET /a 500", "GET /a 500"])
     activity.skipRecord(source: "a.log")
