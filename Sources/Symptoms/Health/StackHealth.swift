@@ -5,6 +5,8 @@ package import Findings
 package struct SymptomDecision: Equatable, Sendable {
   package let status: SymptomStatus
   package let rule: String
+  /// The row of `RecoveryTable`, if its work succeeds again.
+  package var proof: String?
 }
 
 /// Where each fault begins, and which services only follow from it.
@@ -26,17 +28,13 @@ package struct StackHealth: Equatable, Sendable {
     let periods = states.periods.map { $0.ofWork + $0.ofErrors(states.services) } ?? []
     var open: [OutageOnset] = []
     func start(_ period: OutageOnset) -> Int64 { period.outage.first?.nanoseconds ?? .max }
-    for var period in periods.sorted(by: { start($0) < start($1) }) {
-      let outage = period.outage
-      switch outage.status {
+    for period in periods.sorted(by: { left, right in start(left) < start(right) }) {
+      switch period.outage.status {
       case .interruption: interruptions.append(RootSearch.incident(of: period))
-      case .ongoing where services[outage.front]?.status.state.isTrouble == true:
+      case .ongoing where services[period.outage.front]?.status.state.isTrouble == true:
         open.append(period)
       case .ongoing, .over:
-        let route = period.service(outage.front)?.activity.routes.first { $0.text == outage.route }
-        period.outage.isRouteUntried = outage.status == .ongoing && route?.openFailures != nil
-        period.outage.status = .over
-        past.insert(RootSearch.incident(of: period), at: 0)
+        past.insert(contentsOf: period.endedFaults.reversed().map(RootSearch.incident), at: 0)
       }
     }
     apply(RootSearch(states.troubled, in: open))
@@ -104,6 +102,21 @@ package struct StackHealth: Equatable, Sendable {
       services[service.name]?.incident = root
       services[service.name]?.link = search.links[service.name]
       services[service.name]?.statusInPeriod = own.asOrigin(service, of: incident)
+    }
+  }
+}
+
+extension OutageOnset {
+  /// One period that is over for each of its faults.
+  fileprivate var endedFaults: [OutageOnset] {
+    let routes = service(outage.front)?.activity.routes ?? []
+    return (outage.parts.isEmpty ? [outage] : outage.parts).map { fault in
+      let route = routes.first { route in route.text == fault.route }
+      var period = self
+      period.outage = fault
+      period.outage.isRouteUntried = fault.status == .ongoing && route?.openFailures != nil
+      period.outage.status = .over
+      return period
     }
   }
 }

@@ -245,9 +245,10 @@ struct AssessedFindings {
       let timeline = timelines.timelines.first(where: { $0.name == name })
     else { return nil }
     let decisions = health.services[name]?.symptoms ?? []
-    let lines = zip(timeline.symptoms, decisions).filter { $0.0.mayMatter }.map {
-      symptom, decision in
-      "  \(decision.status.rawValue) [\(decision.rule)] \(symptom.level), \(symptom.count) x: "
+    let lines = zip(timeline.symptoms, decisions).compactMap { symptom, decision -> String? in
+      guard symptom.mayMatter else { return nil }
+      let rows = "[\(decision.rule)]" + (decision.proof.map { proof in " [\(proof)]" } ?? "")
+      return "  \(decision.status.rawValue) \(rows) \(symptom.level), \(symptom.count) x: "
         + symptom.text
     }
     return ["\(name): \(status.state.rawValue) [\(status.rule)] \(status.reason)"]

@@ -27,8 +27,6 @@ struct StackActivity {
   let pastFailures: [Burst]
   /// When the services that have not crashed were started, and got ready.
   let starts: [Timestamp]
-  /// The times that the logs cover.
-  let spans: [ClosedRange<Timestamp>]
   /// The time of the last ready line, by service.
   let readyTimes: [String: Timestamp]
   /// For each server, the earliest start among the crashed runs of its clients.
@@ -86,9 +84,6 @@ struct StackActivity {
     pastFailures = working.flatMap(\.activity.routes).filter { $0.openFailures == nil }
       .flatMap(\.failures.kept)
     starts = working.flatMap { [$0.container?.started, $0.log.ready?.time] }.compactMap { $0 }
-    spans = timelines.map(\.log).compactMap { log in
-      log.start.map { start in start...max(start, log.end.time ?? start) }
-    }
     atWork = Set(working.filter(\.endsWithWork).map(\.name))
     loggingRefusals = Set(
       timelines.filter { $0.lastErrors.contains { $0.failureClass?.isAboutClient == true } }

@@ -72,16 +72,10 @@ extension SymptomFacts {
     guard level > .note, symptom.persistence != .run || cadence != nil else { return false }
     if symptom.kind == .gaveUp || isFatalAtEnd { return isFarBack && !service.isExcerpt }
     if cadence != nil, isFarBack || secondsSince ?? 0 >= HealthPolicy.longTime { return true }
-    guard service.isExcerpt else {
-      let isQuiet = secondsSince ?? .infinity >= HealthPolicy.minQuiet
-      let hasGoneOn = successesSince > 0 || ordinarySince >= HealthPolicy.lastRecords
-      return !symptom.isRoutine && ((isQuiet && hasGoneOn) || (isFarBack && !endsLastWork))
-    }
-    // The log of a quiet server ends early, so the other logs tell the time.
-    guard log.ready != nil, !symptom.isException, let time = symptom.last.time else { return false }
-    return stack.spans.contains { span in
-      span.contains(time) && span.upperBound.seconds(since: time) >= HealthPolicy.longTime
-    }
+    guard !service.isExcerpt, !symptom.isRoutine else { return false }
+    let isQuiet = secondsSince ?? .infinity >= HealthPolicy.minQuiet
+    let hasGoneOn = successesSince > 0 || ordinarySince >= HealthPolicy.lastRecords
+    return (isQuiet && hasGoneOn) || (isFarBack && !endsLastWork)
   }
 
   /// Whether a working server rejects a client that the stack does not need.

@@ -14,6 +14,8 @@ struct SymptomFacts {
   /// The level by which it counts.
   let level: Symptom.Level
   private(set) var work = Work.task
+  /// The row of `RecoveryTable` that shows its recovery.
+  private(set) var recoveryProof: String?
   private(set) var recovery = Recovery.failing
 
   private static let shellTools = BuiltInPatterns.words("failures/shell-tools").map { $0 + ": " }
@@ -30,6 +32,7 @@ struct SymptomFacts {
     cadence = Cadence(symptom)
     level = Self.level(of: symptom, in: service)
     work = interruptedWork()
+    recoveryProof = RecoveryTable.proof(for: self)
     recovery = recoveryOfWork()
   }
 

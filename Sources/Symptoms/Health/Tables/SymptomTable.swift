@@ -75,7 +75,7 @@ enum SymptomTable {
 
     // MARK: Does the work succeed again?
 
-    // `No space left on device` for twenty minutes, and then five hours of good orders.
+    // A row of `RecoveryTable` holds.
     Row("work-succeeds-again", .over) { facts in facts.recovery == .recovered },
     // `"POST /items HTTP/1.1" 502` twice, among many successes.
     Row("few-requests", .background) { facts in
@@ -121,7 +121,8 @@ enum SymptomTable {
   static func decision(for facts: SymptomFacts) -> SymptomDecision {
     let row = rows.first { $0.holds(facts) } ?? otherwise
     guard case .status(let status) = row.result else {
-      return SymptomDecision(status: facts.statusAfterRecovery, rule: row.name)
+      return SymptomDecision(
+        status: facts.statusAfterRecovery, rule: row.name, proof: facts.recoveryProof)
     }
     return SymptomDecision(status: status, rule: row.name)
   }

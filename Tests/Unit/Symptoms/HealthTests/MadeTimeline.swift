@@ -59,6 +59,18 @@ struct MadeTimeline: Sendable {
     return made
   }
 
+  /// Adds a route that fails once and then succeeds.
+  func recovers(fromFailureAt second: Double) -> MadeTimeline {
+    with { timeline in
+      for (delay, status) in [500, 200].enumerated() {
+        let place = Occurrence(record: 1, line: 1, time: Self.time(second + Double(delay)))
+        timeline.activity.addRequest(
+          status: status, hash: 1, segments: 1, at: place, route: { "GET /orders" },
+          sample: { Evidence(source: "") })
+      }
+    }
+  }
+
   var withoutTimes: MadeTimeline {
     var made = self
     made.hasTimes = false

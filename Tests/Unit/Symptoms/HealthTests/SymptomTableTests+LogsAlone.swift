@@ -52,6 +52,10 @@ extension SymptomTableTests {
   private static let failedBoot = MadeTimeline.Entry.bad("failed to boot") { $0.kind = .gaveUp }
   private static let busy = piped.logs(.work, every: 600, 1...100_000)
   private static let node = piped.logs(.error, at: [9]).with { $0.cluster = "raft" }
+  private static let loading = MadeTimeline.Entry.bad("index not loaded") {
+    $0.persistence = .state
+  }
+  private static let answeringNode = piped.logs(loading, at: [9]).with { $0.cluster = "raft" }
 
   private static func startedAfterRefusal(onLoopback: Bool) -> MadeTimeline {
     let refusal = MadeTimeline.Entry.bad("refused", .error, .connectionRefused) {
@@ -96,6 +100,15 @@ extension SymptomTableTests {
     Case(
       "a node's start, then served clients", node, web(readyAt: 0), at: 200, .startup,
       "work-succeeds-again"),
+    Case(
+      "a node's error beside failed requests that have recovered", node,
+      web(readyAt: 0).recovers(fromFailureAt: 9), at: 200, .startup, "work-succeeds-again"),
+    Case(
+      "a starting node's answer, which a client quotes and then works", answeringNode,
+      web(readyAt: 0).logs(loading, at: [9]), at: 200, .startup, "work-succeeds-again"),
+    Case(
+      "the same answer, which no client got over", answeringNode, web(readyAt: 0), at: 200, .minor,
+      "stored-state"),
     Case("a node's start without clients", node, at: 200, .current, "ends-excerpt"),
   ]
 

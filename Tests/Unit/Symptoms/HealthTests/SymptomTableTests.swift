@@ -99,11 +99,16 @@ import Testing
       "ordinary work after its server got ready", slow.needs("db").logs(.work, every: 4, 412...420),
       readyServer, at: 420, .past, "work-succeeds-again"),
     Case(
+      "ordinary work, where only other errors came between its own",
+      slow.needs("db").logs(.error, every: 1, 101...405).logs(.work, every: 4, 412...420),
+      readyServer, at: 420, .past, "work-succeeds-again"),
+    Case(
       "no more lines than between its errors",
       slow.needs("db").logs(.work, every: 4, 101...425), readyServer, at: 425, .current, "repeats"),
     Case(
       "work after the restart of a service that it does not need",
-      slow.logs(.work, every: 4, 412...420), readyServer, at: 420, .current, "repeats"),
+      slow.logs(.work, every: 4, 412...420), readyServer.with { $0.name = "cache" }, at: 420,
+      .current, "repeats"),
     Case(
       "errors, and then a job that uses it ends with success",
       server.logs(.error, every: 1, 100...105), importer(exitCode: 0), at: 200, .past,
@@ -278,7 +283,16 @@ import Testing
   @Test(arguments: all)
   func theFirstRowThatHoldsDecides(_ row: Case) {
     let health = MadeTimeline.health(row.services, at: row.now)
-    #expect(health.services["api"]?.symptoms.first == row.expected)
+    let decision = health.services["api"]?.symptoms.first
+    #expect(decision?.status == row.expected.status)
+    #expect(decision?.rule == row.expected.rule)
+  }
+
+  @Test func eachRowOfTheRecoveryTableProvesACase() {
+    let proofs = Self.all.compactMap { row in
+      MadeTimeline.health(row.services, at: row.now).services["api"]?.symptoms.first?.proof
+    }
+    #expect(Set(proofs) == Set(RecoveryTable.rows.map(\.name)))
   }
 
   @Test func rowsHaveDistinctNames() {
