@@ -72,6 +72,17 @@ package struct Incident: Equatable, Sendable {
   /// The root, the services that follow it, and those whose work shows the incident.
   package var services: Set<String> { Set([root] + affected).union(outage?.services ?? []) }
 
+  /// One incident for each fault that goes on in its root, as reports list them.
+  package var byFault: [Incident] {
+    guard let parts = outage?.parts, !parts.isEmpty else { return [self] }
+    return parts.map { part in
+      var incident = self
+      incident.outage = part
+      incident.since = part.first
+      return incident
+    }
+  }
+
   package init(
     root: String, affected: [String] = [], since: Timestamp? = nil, until: Timestamp? = nil
   ) {

@@ -254,11 +254,14 @@ private final class ReportRedaction {
     hide(&incident.collections)
     hide(&incident.ending)
     update(&incident.record, redact)
-    update(&incident.outage) { outage in
-      hide(&outage.route)
-      update(&outage.slowWork) { hide(&$0.route) }
-      update(&outage.line) { hide(&$0.evidence) }
-    }
+    update(&incident.outage, redact)
+  }
+
+  private func redact(_ outage: inout Outage) {
+    hide(&outage.route)
+    update(&outage.slowWork) { work in hide(&work.route) }
+    update(&outage.line) { line in hide(&line.evidence) }
+    update(&outage.parts, redact)
   }
 
   private func redact(_ cause: inout FoundCause) {

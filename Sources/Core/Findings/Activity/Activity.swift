@@ -15,7 +15,7 @@ package struct Activity: Equatable, Sendable, Codable {
   package var lastRequests: LastRequests = LastRequests()
   /// The durations of all work, whatever its route; nil if the log tells none.
   package private(set) var timing: Timing?
-  /// Nil without work, and in what earlier releases stored.
+  /// Answered probes end no gap; nil without work, and in what earlier releases stored.
   package private(set) var gaps: WorkGaps?
   /// Whether it joins logs that ran side by side, so that their order is not that of time.
   package var hasReplicas: Bool = false
@@ -73,9 +73,9 @@ package struct Activity: Equatable, Sendable, Codable {
     } else {
       lastRequests.add(request, line: sample)
       if request.isSuccess { addServed(1, spread) }
+      if case nil = gaps { gaps = WorkGaps(at: place) }
+      gaps?.add(place)
     }
-    if case nil = gaps { gaps = WorkGaps(at: place) }
-    gaps?.add(place)
     if let seconds {
       if case nil = timing { timing = Timing() }
       timing?.add(seconds: seconds, at: place)

@@ -27,13 +27,21 @@ extension Outage {
     episodes > 1 ? "The fault came \(episodes) times in this period" : nil
   }
 
-  /// The start of the error that a service logged, short enough for a headline.
+  /// What a root began to log, as a phrase that follows its name; the error may be its client's.
+  fileprivate func newLine(of root: String) -> String {
+    let author = line?.service ?? root
+    let error = errorForHeadline.map { text in ": " + text } ?? " an error"
+    guard author == root else { return "logged a new line, and \(author) began to log\(error)" }
+    let time = errorForHeadline == nil ? " when the \(unit)s began to fail" : ""
+    return "began to log\(error)\(time)"
+  }
+
+  /// The start of its line, short enough for a headline.
   ///
   /// A report is redacted later, so a cut must split no secret: it falls between words, before any quote.
-  fileprivate func error(loggedBy service: String) -> String? {
-    guard let line, line.service == service else { return nil }
+  private var errorForHeadline: String? {
+    guard let text = line?.evidence.text else { return nil }
     let maxLength = 90
-    let text = line.evidence.text
     guard text.count > maxLength else { return text }
     let unquoted = text.prefix(maxLength).prefix { character in !"\"'`\n".contains(character) }
     return unquoted.lastIndex(of: " ").map { end in "\(unquoted[..<end]) …" }
@@ -81,9 +89,7 @@ extension Incident {
     case .named where outage.line?.failureClass?.isAboutPeer == true || !outage.countsRequests:
       "did not respond"
     case .named: "is named in the errors of its clients"
-    case .logged:
-      outage.error(loggedBy: root).map { error in "began to log: \(error)" }
-        ?? "began to log an error when the \(outage.unit)s began to fail"
+    case .logged: outage.newLine(of: root)
     case .restarted where isRestarted: "was restarted, and the failures ended"
     case .restarted: "has just restarted, and nothing shows yet that the failures have ended"
     case .failedRequests: "failed the \(outage.unit)s, and logged no reason"

@@ -57,6 +57,8 @@ package struct Outage: Equatable, Sendable {
   package var episodes: Int = 1
   /// Whether another fault failed other work of the same front meanwhile.
   package var isConcurrent: Bool = false
+  /// The faults that go on together in its root, each with its own work and line; empty for one fault.
+  package var parts: [Outage] = []
   /// Whether it counts as over only by a restart or by time, since its route has had no success.
   package var isRouteUntried: Bool = false
   /// Whether the log of the front begins within it, so that it may be older and larger.

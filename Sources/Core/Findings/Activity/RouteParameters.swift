@@ -1,4 +1,4 @@
-/// Finds the segments of paths that take many values, such as the last one of `/venues/NAME`.
+/// Finds the segments of paths that take many values, such as the last one of `/users/NAME`.
 ///
 /// Only tables fold their rows by it. A verdict keeps each path apart, since the success of one must
 /// not end the failure of another.
@@ -30,7 +30,7 @@ package struct RouteParameters {
   private static let manyValuesAtTop = 100
   private static let maxDepth = 12
 
-  /// Takes routes such as `GET /venues/old-club`.
+  /// Takes routes such as `GET /users/anna`.
   package init(_ routes: [String: Usage]) {
     learn(routes.map { route, usage in (Self.segments(of: route).dropFirst(), usage) }, below: [])
   }

@@ -148,11 +148,8 @@ struct FaultSelection {
       ? []
       : incident.map { incident in
         let facts = IncidentFacts(incident, name: name, statuses: statuses)
-        return [
-          facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil),
-          facts.spread, facts.size,
-        ]
-        .compactMap { $0 }
+        let state = facts.state(isQuoted: isQuoted, hasAPIFinding: apiTitle != nil)
+        return [state, facts.spread].compactMap(\.self) + facts.sizes
       } ?? state(of: name, in: supporting, besides: fault.quotes)
     fault.spread = incident.flatMap { IncidentFacts($0, name: name, statuses: statuses).spread }
     let shown = ([cause.title] + states).joined(separator: " ")
@@ -266,7 +263,7 @@ struct FaultSelection {
       fault.quote(line)
     }
     let facts = IncidentFacts(incident, name: nil, statuses: statuses)
-    fault.facts = [facts.spread, facts.size].compactMap { $0 }
+    fault.facts = [facts.spread].compactMap(\.self) + facts.sizes
     return fault
   }
 

@@ -9,6 +9,8 @@ struct IncidentFacts {
 
   /// The rows of the health table whose time is that of one event, not the start of a period.
   private static let eventRules: Set<ServiceStatus.Basis?> = [.crashed, .startFailed, .notRunning]
+  private static let maxFaults = 4
+  private static let errorWidth = 140
 
   init(_ incident: Incident, name: String?, statuses: [String: ServiceStatus]) {
     (self.incident, self.statuses, self.name) = (incident, statuses, name ?? incident.root)
@@ -41,12 +43,18 @@ struct IncidentFacts {
     return "\(sentence) (\(word) \(Phrase.timeOfDay(time)) UTC)"
   }
 
-  /// How many requests have failed, and since when.
-  var size: String? {
-    incident.outage.map { outage in
-      let since = outage.first.map { "Since \(Phrase.timeOfDay($0)) UTC, " } ?? ""
-      return since + incident.extent.joined(separator: ". ")
+  /// How many requests have failed, and since when; each of several faults also names its error.
+  var sizes: [String] {
+    let faults = incident.byFault
+    let sentences = faults.prefix(Self.maxFaults).compactMap { fault -> String? in
+      guard let outage = fault.outage else { return nil }
+      let since = outage.first.map { time in "Since \(Phrase.timeOfDay(time)) UTC, " } ?? ""
+      let size = since + fault.extent.joined(separator: ". ")
+      guard faults.count > 1, let error = outage.line?.evidence.text else { return size }
+      return "\(size): \(DecidingWords.of(error, keywords: [], width: Self.errorWidth))"
     }
+    guard faults.count > 1 else { return sentences }
+    return ["\(incident.root) has \(faults.count) faults, on different work"] + sentences
   }
 
   /// The other services of the incident.

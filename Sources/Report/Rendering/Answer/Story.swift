@@ -109,13 +109,9 @@ struct Story {
         kind: .interruption, incident: incident,
         headline: "An interruption while \(started) started")
     }
-    let present = assessment.incidents.prefix(Self.maxPresent).compactMap { incident -> Event? in
+    let present = assessment.incidents.prefix(Self.maxPresent).flatMap { incident in
       let fault = faults.first { fault in fault.root == incident.root }
-      guard fault != nil || incident.outage != nil else { return nil }
-      let headline = fault?.headline ?? "\(incident.root): the present fault"
-      return Event(
-        kind: .present, incident: incident, headline: headline, fault: fault,
-        group: fault?.quotes.first?.group)
+      return Self.events(ofPresent: incident, fault, report.errors.entries)
     }
     var events = (past.reversed() + interruptions + present).sorted {
       Self.order(of: $0) < Self.order(of: $1)
@@ -140,6 +136,25 @@ struct Story {
     }
     self.events = events
     incidents = events.filter { event in event.kind != .interruption }
+  }
+
+  /// The answer quotes one error of a root; its other faults are told by their own lines.
+  private static func events(
+    ofPresent incident: Incident, _ fault: Fault?, _ errors: [ErrorList.Entry]
+  ) -> [Event] {
+    guard fault != nil || incident.outage != nil else { return [] }
+    let parts = incident.byFault
+    let quotedGroup = fault?.quotes.first?.group
+    return parts.map { part in
+      let group = (part.outage?.line?.evidence).flatMap(errors.stating)
+      if parts.count > 1, group == nil || group != quotedGroup, let outage = part.outage {
+        let headline = "\(part.root) \(part.stateOfRoot(in: outage))"
+        return Event(kind: .present, incident: part, headline: headline, group: group)
+      }
+      let headline = fault?.headline ?? "\(part.root): the present fault"
+      return Event(
+        kind: .present, incident: part, headline: headline, fault: fault, group: quotedGroup)
+    }
   }
 
   /// A present fault without a period comes last.

@@ -25,7 +25,7 @@ package struct JSONRenderer: Sendable {
       "verdict": .string(assessment.verdict.rawValue),
       "summary": .string(assessment.summary),
       "services": .array(assessment.services.map { service($0, errors[$0.name] ?? []) }),
-      "incidents": .array(assessment.incidents.map(JSONOutages.incident)),
+      "incidents": .array(assessment.incidents.flatMap(\.byFault).map(JSONOutages.incident)),
       "causes": .array(
         assessment.causes.map { cause($0, isGuess: false) }
           + assessment.guesses.map { cause($0, isGuess: true) }),

@@ -39,15 +39,19 @@ package struct OutagePeriods {
     return joined.map { outage in OutageOnset(outage, among: known + joined, services, read) }
   }
 
-  /// A service is the root of one open incident at most, so faults that go on in it stay together.
+  /// A service has one state and one diagnosis, so the faults that go on in it are parts of one outage.
   private func dividedByFault(_ whole: Outage) -> [Outage] {
-    let parts = ConcurrentFaults(whole: whole, services: services).outages
-    let open = parts.filter { part in part.status == .ongoing }
-    guard open.count > 1 else { return parts }
-    let roots = open.map { part in
-      RootSearch.incident(of: OutageOnset(part, among: parts, services, read)).root
+    let faults = ConcurrentFaults(whole: whole, services: services).outages
+    let open = faults.filter { fault in fault.status == .ongoing }
+    guard open.count > 1 else { return faults }
+    let incidents = open.map { fault in
+      RootSearch.incident(of: OutageOnset(fault, among: faults, services, read))
     }
-    return Set(roots).count == roots.count ? parts : [whole]
+    let ofRoots = incidents.map(\.root).distinct().map { root in
+      let parts = incidents.filter { incident in incident.root == root }.compactMap(\.outage)
+      return whole.narrowed(to: parts)
+    }
+    return faults.filter { fault in fault.status != .ongoing } + ofRoots
   }
 
   /// Of several kinds at one time, the gravest stands for all.
@@ -212,6 +216,23 @@ package struct OutagePeriods {
 }
 
 extension Outage {
+  /// The outage with only some of its concurrent faults.
+  fileprivate func narrowed(to faults: [Outage]) -> Outage {
+    guard var joined = faults.first else { return self }
+    joined.line = nil
+    guard faults.count > 1, let all = Burst(spanning: faults.map(\.failures)) else { return joined }
+    if all.count == failures.count {
+      joined = self
+    } else {
+      joined.failures = all
+      joined.route = nil
+    }
+    joined.parts = faults.sorted { left, right in
+      left.failures.first.record < right.failures.first.record
+    }
+    return joined
+  }
+
   /// Without times, only a line of the front's own log can be placed.
   func contains(_ moment: Moment, of service: String) -> Bool {
     guard first == nil else { return overlaps(moment.time, nil, within: HealthPolicy.minQuiet) }

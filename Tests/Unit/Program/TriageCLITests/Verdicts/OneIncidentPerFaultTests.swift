@@ -34,6 +34,29 @@ import Testing
     #expect(try sizes(log).sorted() == expected)
   }
 
+  private var twoOpenFaults: TimedStackLog {
+    var log = TimedStackLog()
+    add("/cart", to: &log, failing: [100..<200], Self.noStock, until: 200)
+    add("/price", to: &log, failing: [140..<200], Self.noRates + ", token=Zq7secret81", until: 200)
+    return log
+  }
+
+  @Test func faultsThatGoOnInOneRootKeepTheirCounts() throws {
+    #expect(try sizes(twoOpenFaults) == ["api 100", "api 60"])
+  }
+
+  @Test func eachOpenFaultOfARootIsToldWithItsOwnError() throws {
+    let report = try twoOpenFaults.report("--width", "200")
+    #expect(report.contains(/100 requests failed .* GET \/cart: .*stock table/))
+    #expect(report.contains(/60 requests failed .* GET \/price: .*rates/))
+  }
+
+  @Test(arguments: ["terminal", "markdown", "json"])
+  func theLineOfEachOpenFaultIsRedacted(format: String) throws {
+    let report = try twoOpenFaults.report("--format", format)
+    #expect(report.contains("out of date") && !report.contains("Zq7"))
+  }
+
   @Test(arguments: [(140..<220, noStock), (100..<180, noRates)])
   func routesWithTheSameErrorOrTimesShareAFault(period: Range<Int>, error: String) throws {
     var log = TimedStackLog()
@@ -71,6 +94,14 @@ import Testing
     #expect(try sizes(log) == [expected])
   }
 
+  @Test func theErrorOfAClientIsNotToldAsThatOfItsServer() throws {
+    var log = TimedStackLog()
+    add("/cart", to: &log, failing: [100..<160], "ERROR the tileset storage refused the lookup")
+    log.add("maps-1", at: 100, "WARNING the tileset storage is nearly full")
+    let report = try log.report("--width", "200")
+    #expect(report.contains(/maps logged a new line, and api began to log: .*refused the lookup/))
+  }
+
   @Test(arguments: [(true, "api 60"), (false, "db 60")])
   func theRestartThatCuredAFaultIsNotItsCause(hasOwnError: Bool, expected: String) throws {
     let refused = "ERROR dial tcp db:5432: connect: connection refused"
@@ -98,6 +129,18 @@ import Testing
   @Test(arguments: [(1, ["worker is stalled"]), (0, [])])
   func aSilentWorkerStallsIfItsQueueGrows(growth: Int, told: [String]) throws {
     var log = workerThatFallsSilent
+    for second in stride(from: 110, to: 180, by: 15) {
+      log.add("worker-1", at: second, "INFO queue length: \(20 + growth * second)")
+    }
+    #expect(try log.told() == told)
+  }
+
+  @Test(arguments: [(1, ["worker is stalled"]), (0, [])])
+  func answeredHealthChecksHideNoStall(growth: Int, told: [String]) throws {
+    var log = workerThatFallsSilent
+    for second in stride(from: 0, to: 180, by: 3) {
+      log.request("/healthz", to: "worker-1", at: second)
+    }
     for second in stride(from: 110, to: 180, by: 15) {
       log.add("worker-1", at: second, "INFO queue length: \(20 + growth * second)")
     }
