@@ -143,7 +143,7 @@ extension SymptomFacts {
       seconds(until: stack.readyTimes[server]) ?? 0 > 0
     }
     let hasPeerStarted = isBeforePeerReady || isServerReady || (hasStopped && endsAtRestart)
-    let usualLines = Int(HealthPolicy.quietGaps) * ordinaryRecordsPerGap
+    let usualLines = Int(HealthPolicy.quietGaps) * ordinaryRecordsInLastGap
     let hasComplaintStopped = !goesOn || ordinarySince > usualLines
     let isKnownToRun = service.isProbed || (cadence == nil && service.isRunning)
     let hasGoneOn =
@@ -161,11 +161,10 @@ extension SymptomFacts {
     }
   }
 
-  /// The ordinary records between two occurrences; the other errors of the same outage do not count.
-  private var ordinaryRecordsPerGap: Int {
-    guard let cadence else { return 0 }
-    let between = service.ordinaryRecords(after: cadence.from.record) - ordinarySince
-    return between / max(1, cadence.count - 1)
+  /// The ordinary records between its last two occurrences; the other errors of an outage do not count.
+  private var ordinaryRecordsInLastGap: Int {
+    let previous = symptom.recent.dropLast().last ?? symptom.first
+    return service.ordinaryRecords(after: previous.record) - ordinarySince
   }
 
   /// Whether the client that a server rejected has been started anew, and not rejected again.

@@ -103,6 +103,11 @@ import Testing
       slow.needs("db").logs(.error, every: 1, 101...405).logs(.work, every: 4, 412...420),
       readyServer, at: 420, .past, "work-succeeds-again"),
     Case(
+      "ordinary work, where much work followed only its first error",
+      server.needs("db").logs(.refused(by: "db"), at: [360, 400, 405])
+        .logs(.work, every: 1, 361...399).logs(.work, every: 4, 412...420),
+      readyServer, at: 420, .past, "work-succeeds-again"),
+    Case(
       "no more lines than between its errors",
       slow.needs("db").logs(.work, every: 4, 101...425), readyServer, at: 425, .current, "repeats"),
     Case(
