@@ -95,6 +95,16 @@ extension Activity {
       package var sample: Evidence
 
       package var outcome: WorkOutcome { WorkOutcome(status: status) }
+
+      /// Adds more of them.
+      ///
+      /// The logs of replicas are appended one after the other, so the latest success may be in any.
+      /// Errors and redirects keep the time of their last record, which ties them to their bursts.
+      fileprivate mutating func add(count more: Int, last time: Timestamp?) {
+        count += more
+        if let last, let time, time < last, outcome == .done, kind != .redirect { return }
+        last = time
+      }
     }
 
     /// `POST /orders/*`; empty for a client that logs only the status.
@@ -159,8 +169,7 @@ extension Activity {
         pages += 1
       }
       if let index = responses.firstIndex(where: { $0.status == status }) {
-        responses[index].count += 1
-        responses[index].last = place.time
+        responses[index].add(count: 1, last: place.time)
       } else if responses.count < Self.maxStatuses || responses.last?.status ?? 0 > status {
         insert(
           Responses(status: status, count: 1, first: place.time, last: place.time, sample: sample())
@@ -188,8 +197,7 @@ extension Activity {
       pages += later.pages
       for var more in later.responses {
         if let index = responses.firstIndex(where: { $0.status == more.status }) {
-          responses[index].count += more.count
-          responses[index].last = more.last
+          responses[index].add(count: more.count, last: more.last)
         } else {
           more.sample.line = more.sample.line.map { $0 + earlier.line }
           insert(more)

@@ -29,4 +29,19 @@ import Testing
     let error = try #require(activity.errors.all.first)
     #expect(WorkHistory(activity).recovery(of: .task(error)) == expected)
   }
+
+  @Test(arguments: [(30, .recovered), (10, .untried)] as [(Int64, Recovery)])
+  func aSuccessInAnyReplicaShowsTheRecovery(second: Int64, expected: Recovery) {
+    func time(_ second: Int64) -> Timestamp { Timestamp(nanoseconds: second * 1_000_000_000) }
+    func replica(servingAt second: Int64) -> Activity {
+      var activity = Activity()
+      activity.addRequest(
+        status: 200, hash: 1, segments: 1, at: Occurrence(record: 1, line: 1, time: time(second)),
+        route: { "GET /a" }, sample: { Evidence(source: "") })
+      return activity
+    }
+    var service = replica(servingAt: second)
+    service.append(replica(servingAt: 15))
+    #expect(WorkHistory(service).recovery(of: .named("GET /a"), since: time(20)) == expected)
+  }
 }
