@@ -127,13 +127,19 @@ package struct FixJournal {
     }
   }
 
+  private static let lockAttempts = (count: 20, pause: 0.05)
+
   /// Keeps other repairs out of a project's folder while the result is retained.
   func lock(_ project: String) throws(FixFailure) -> FileDescriptor? {
     guard let folder else { return nil }
     do {
       try FileSystem.makeFolders(folder)
       let name = String(FNV.hash(project.utf8), radix: 16)
-      if let lock = try FileSystem.lock("\(folder)/\(name).lock") { return lock }
+      // A child that is just being started still shares the lock of a repair that has ended.
+      for _ in 0..<Self.lockAttempts.count {
+        if let lock = try FileSystem.lock("\(folder)/\(name).lock") { return lock }
+        Poller.sleep(seconds: Self.lockAttempts.pause)
+      }
     } catch {
       // `begin` reports a folder that cannot be written.
       return nil
