@@ -107,12 +107,11 @@ formats:
         gives: {outcome: none}
 
   # Laravel's scheduler (Console/Scheduling/ScheduleRunCommand.php), and its queues: a long name leaves no room for dots,
-  # --verbose adds the id and the memory, version 9 writes 1,250.00ms, and version 8 has brackets.
+  # --verbose adds the id and the memory, and version 8 has brackets. A bare FAIL as literal would slow every line that says "failed".
   - match:
       - '^  {:int}-{:word} {:word} Running [{job}] {} DONE$'
-      - '^  {:int}-{:word} {:word} {job:word} {} {duration:duration} DONE$'
+      - '^  {:int}-{:word} {:word} {job:word} {} {:word}s DONE$'
       - '^  {:int}-{:word} {:word} {job:word} {} {duration:duration} {:float}MB DONE$'
-      - '^  {:int}-{:word} {:word} {job:word} {} {duration:word}ms DONE$'
       - '][{id}] Processed:  {job:word}$'
     outcome: done
     examples:
@@ -126,9 +125,8 @@ formats:
         gives: {outcome: none}
   - match:
       - '^  {:int}-{:word} {:word} Running [{job}] {} FAIL$'
-      - '^  {:int}-{:word} {:word} {job:word} {} {duration:duration} FAIL$'
+      - '^  {:int}-{:word} {:word} {job:word} {} {:word}s FAIL$'
       - '^  {:int}-{:word} {:word} {job:word} {} {duration:duration} {:float}MB FAIL$'
-      - '^  {:int}-{:word} {:word} {job:word} {} {duration:word}ms FAIL$'
       - '][{id}] Failed:     {job:word}$'
       - '"status":"released_after_exception"'
     outcome: failed
