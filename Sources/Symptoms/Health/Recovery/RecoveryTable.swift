@@ -11,7 +11,7 @@ enum RecoveryTable {
   static let rows: [RecoveryRow] = [
     // `No space left on device` for twenty minutes, and then five hours of good orders.
     Row("outage-over", anyWork, when: \.hasEndedWithOutage),
-    // `resolve node name "node2"` and failed writes while that node restarts; the writes succeed again.
+    // A node cannot reach its peer and fails writes while that restarts; the writes succeed again.
     Row("requests-recovered", anyWork, when: \.hasEndedWithRequests),
     // `failed to query leader` during a rolling restart; the clients have been served since.
     Row("served-since-start", anyWork, when: \.hasEndedWithStart),
