@@ -17,7 +17,7 @@ package enum TemporaryFiles {
   /// The signals that end a process by default and that users, shells and limits send.
   private static let signals = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM, SIGXCPU, SIGXFSZ]
 
-  /// Has a file removed if a signal ends the process; call it before the file is made.
+  /// Has a file or an empty folder removed if a signal ends the process; call it before making that.
   package static func add(_ path: String) {
     let name = Array(path.utf8CString)
     guard name.count > 1, name.count <= slotSize else { return }
@@ -42,7 +42,8 @@ package enum TemporaryFiles {
   static func endProcess(by number: Int32) {
     var index = 0
     while let slots, index < slotCount {
-      if slots[index * slotSize] != 0 { unlink(slots + index * slotSize) }
+      let path = slots + index * slotSize
+      if path.pointee != 0, unlink(path) != 0 { rmdir(path) }
       index += 1
     }
     signal(number, SIG_DFL)

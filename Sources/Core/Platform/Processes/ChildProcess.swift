@@ -59,10 +59,11 @@ package final class ChildProcess {
   ///   - input: What it reads.
   ///   - errors: What becomes of its standard error.
   ///   - attachment: What it can read from `/dev/fd/3`.
+  ///   - folder: Its working folder; nil for that of this process.
   /// - Throws: Why it cannot be started.
   package init(
     _ command: [String], environment: [String: String], input: Input = .nothing,
-    errors: Errors = .discarded, attachment: [UInt8]? = nil
+    errors: Errors = .discarded, attachment: [UInt8]? = nil, folder: String? = nil
   ) throws(SystemError) {
     let attached = try attachment.map(Self.file)
     (process, output, errorPipe, inputPipe) = try Self.starting.withLock {
@@ -79,7 +80,7 @@ package final class ChildProcess {
         streams[0] = inputPipe?.reader
       }
       if let attached { streams.append(attached) }
-      let process = try Self.spawn(command, environment, streams)
+      let process = try Self.spawn(command, environment, streams, in: folder)
       return (process, output.reader, errorPipe?.reader, inputPipe)
     }
     for end in [output, errorPipe, inputPipe?.writer] { end?.makeNonBlocking() }
@@ -182,9 +183,22 @@ package final class ChildProcess {
     return try FileDescriptor { fcntl(file.number, F_DUPFD_CLOEXEC, 4) }
   }
 
+  /// Has the child enter a folder; Swift does not import this function of glibc.
+  private static func addChange(to folder: String, _ actions: UnsafeMutableRawPointer)
+    throws(SystemError)
+  {
+    typealias Function = @convention(c) (UnsafeMutableRawPointer, UnsafePointer<CChar>) -> Int32
+    guard let symbol = dlsym(dlopen(nil, RTLD_LAZY), "posix_spawn_file_actions_addchdir_np") else {
+      throw SystemError(code: ENOSYS)
+    }
+    let code = unsafeBitCast(symbol, to: Function.self)(actions, folder)
+    guard code == 0 else { throw SystemError(code: code) }
+  }
+
   /// Starts a program with `streams` as its descriptors from 0 on; nil stands for `/dev/null`.
   private static func spawn(
-    _ command: [String], _ environment: [String: String], _ streams: [FileDescriptor?]
+    _ command: [String], _ environment: [String: String], _ streams: [FileDescriptor?],
+    in folder: String?
   ) throws(SystemError) -> Int32 {
     guard let program = command.first else { throw SystemError(code: ENOENT) }
     #if canImport(Darwin)
@@ -201,6 +215,7 @@ package final class ChildProcess {
         posix_spawn_file_actions_addopen(&actions, number, "/dev/null", O_RDWR, 0)
       }
     }
+    if let folder { try addChange(to: folder, &actions) }
     let settings = environment.map { "\($0.key)=\($0.value)" }.sorted()
     let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
     let variables: [UnsafeMutablePointer<CChar>?] = settings.map { strdup($0) } + [nil]
