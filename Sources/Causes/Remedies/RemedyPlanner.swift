@@ -242,8 +242,10 @@ package struct RemedyPlanner {
     for (path, after) in files.sorted(by: { $0.key < $1.key }) {
       let before = text.bytes(path) ?? []
       shown.append((text.shownPath(path), before, after))
-      remedy.files.append(
-        Remedy.EditedFile(path: text.projectPath(path), before: before, after: after, source: path))
+      var file = Remedy.EditedFile(
+        path: text.projectPath(path), before: before, after: after, source: path)
+      file.isNew = text.bytes(path) == nil
+      remedy.files.append(file)
       remedy.edits += Remedy.Edit.all(
         in: text.shownPath(path), before: before, after: after, note: note)
     }
@@ -253,7 +255,7 @@ package struct RemedyPlanner {
 
   // MARK: Automatic remedies
 
-  func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause) {
+  func decide(_ remedy: inout Remedy, _ files: [String: [UInt8]], for cause: FoundCause?) {
     guard !remedy.operations.isEmpty else { return }
     if !files.isEmpty, remedy.operations.contains(where: \.builds) {
       remedy.effect.raise(to: .needsAnswer)
@@ -296,11 +298,11 @@ package struct RemedyPlanner {
       .obstacles(to: remedy.operations, edited: edited)
     // The version that a program names as that of its data is safe, though it may be older.
     remedy.obstacles.removeAll {
-      $0.kind == .olderImage && cause.failureClass == .dataVersion && cause.group != .weaviate
+      $0.kind == .olderImage && cause?.failureClass == .dataVersion && cause?.group != .weaviate
         && !hasSameImage($0.service, in: edited)
     }
     remedy.isApplicable =
-      isComplete && cause.confidence >= .likely
+      isComplete && cause?.confidence != .possible
       && remedy.effect.kind != .irreversible
       && !remedy.operations.contains { [.stop, .recreate(.newest)].contains($0.action) }
   }

@@ -113,6 +113,10 @@ package struct FixScript {
       return
         "Not run: step \(number) is yours to decide. Read the steps, and run those that you want."
     }
+    if let file = diagnosis.assessment.remedies[index].files.first(where: \.isNew) {
+      return "Not run: a script creates no file. In the project's folder, logtriage fix --apply "
+        + "creates \(file.path)."
+    }
     guard edit.isExact else {
       return "Not run: the edit needs a secret that no file has in that form. In the project's "
         + "folder, logtriage fix --no-redact prints it."

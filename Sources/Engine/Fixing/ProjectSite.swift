@@ -54,8 +54,7 @@ package struct ProjectSite {
 
   /// The resolved path of an edited file; nil if it is outside the folder, also through a link.
   package func resolvedPath(of path: String) -> String? {
-    let resolvedPath = FolderProject.resolved(path.hasPrefix("/") ? path : "\(folder)/\(path)")
-    return resolvedPath.hasPrefix(folder + "/") ? resolvedPath : nil
+    ProjectTree(folder: folder).projectPath(of: path).map { inner in "\(folder)/\(inner)" }
   }
 
   /// A call as the user would type it; nil if a word is unsafe.

@@ -113,6 +113,8 @@ package struct TriageReport: Sendable {
   @Indirect package var cluster: ClusterMap?
   /// What the containers in and beside the incidents use; nil without readings.
   @Indirect package var readings: Effect.Table?
+  /// Nil unless the program of `--ask` has answered.
+  @Indirect package var proposal: UntriedProposal?
   /// When it was made, RFC 3339 in UTC; nil in a report that must come out the same every time.
   package var madeAt: String?
 

@@ -51,6 +51,8 @@ extension Remedy {
     package var after: [UInt8]
     /// Its path in the input.
     package var source: String
+    /// Whether the remedy creates it; `before` is empty then.
+    package var isNew: Bool = false
 
     package init(path: String, before: [UInt8], after: [UInt8], source: String? = nil) {
       self.source = source ?? path

@@ -95,7 +95,17 @@ package struct Remedy: Equatable, Sendable {
     }
   }
 
-  /// The id of the cause that it removes.
+  /// Who has proposed a remedy's edits.
+  package enum Author: Equatable, Sendable {
+    case rule
+    /// The user, with `--patch`.
+    case patch
+    /// The program of `--ask`.
+    case model(program: String)
+  }
+
+  package var author: Author = .rule
+  /// The id of the cause that it removes; empty for an outside proposal without a known cause.
   package var cause: String
   /// The root of the incident that it ends; nil for a fault of which no service fails.
   package var incident: String?

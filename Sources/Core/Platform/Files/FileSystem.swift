@@ -43,6 +43,25 @@ package enum FileSystem {
     return String(cString: real)
   }
 
+  /// As `resolved`, for an absolute path whose last parts may not exist yet.
+  ///
+  /// Nil for a link that leads nowhere, and for `..` below a missing folder.
+  package static func resolved(allowingMissing path: String) -> String? {
+    var existing = path.split(separator: "/")
+    var missing: [Substring] = []
+    func joined(_ parts: [Substring]) -> String { "/" + parts.joined(separator: "/") }
+    while kind(of: joined(existing), followsLinks: false) == nil, let last = existing.popLast() {
+      missing.insert(last, at: 0)
+    }
+    guard !missing.contains(".."), let real = resolved(joined(existing)) else { return nil }
+    return joined(real.split(separator: "/") + missing.filter { part in part != "." })
+  }
+
+  /// Removes a file, a link or an empty folder.
+  package static func removeEntry(_ path: String) throws(SystemError) {
+    try systemCall { remove(path) }
+  }
+
   /// The space on the file system that holds a path.
   package static func space(at path: String) -> Space? {
     var status = statvfs()
@@ -72,8 +91,14 @@ package enum FileSystem {
   ///
   /// A symbolic link is never followed. A file that cannot be written whole is removed.
   package static func createPrivateFile(_ path: String, _ bytes: [UInt8]) throws(SystemError) {
+    try createFile(path, bytes, mode: 0o600)
+  }
+
+  /// As `createPrivateFile`, with these permissions less the user's umask.
+  package static func createFile(_ path: String, _ bytes: [UInt8], mode: UInt16) throws(SystemError)
+  {
     let flags = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW
-    let file = try FileDescriptor(path: path, flags: flags, mode: 0o600)
+    let file = try FileDescriptor(path: path, flags: flags, mode: mode)
     do {
       try file.write(bytes)
     } catch {

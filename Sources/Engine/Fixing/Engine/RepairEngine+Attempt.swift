@@ -53,7 +53,7 @@ extension RepairEngine {
           reason: "\(file.path) lies outside of \(site.folder); make the edit by hand",
           kind: .notApplied)
       }
-      files.append(.init(path: path, before: file.before, after: file.after))
+      files.append(.init(path: path, before: file.isNew ? nil : file.before, after: file.after))
     }
     try FixJournal.requireUnchanged(files)
     return files
@@ -70,7 +70,7 @@ extension RepairEngine {
     case .writeEdits:
       let files = try files(of: remedy)
       try journal.write(files)
-      for file in files { note("edited \(file.path)") }
+      for file in files { note("\(file.before == nil ? "created" : "edited") \(file.path)") }
       failure = site.accept(editsOf: remedy).map { "Compose does not accept the edit: \($0)" }
       // No node has seen these files, so even a cluster's repair can restore them.
       if failure != nil, remedy.isFinal { _ = try journal.restore(open.suffix(1).map(\.record)) }
@@ -186,7 +186,7 @@ extension RepairEngine {
     if isPartlyRecreated || site.isInterrupted { activation.stopRolling() }
     // The review compares the containers with the files, so it comes before those change.
     let reviewed = attempt.hasRun ? try? site.review(activation) : nil
-    for path in try journal.restore([attempt.record]) { note("restored \(path)") }
+    for change in try journal.restore([attempt.record]) { note(change) }
     guard attempt.hasRun else { return }
     func failure(_ reason: String) -> FixFailure {
       FixFailure(reason: "the files have your text, but the containers may not. \(reason)")

@@ -7,7 +7,8 @@ extension FixJournal.Entry.File {
 
   /// Whether the file has its former lines again, perhaps beside other edits.
   var isOverwritten: Bool {
-    guard before != after, let present = FixJournal.contents(path).map(Array.init) else {
+    guard before != nil, before != after, let present = FixJournal.contents(path).map(Array.init)
+    else {
       return false
     }
     return removed(from: present) == present
@@ -15,7 +16,7 @@ extension FixJournal.Entry.File {
 
   /// A later text of the file without this edit; nil if later edits overlap it.
   func removed(from present: [UInt8]) -> [UInt8]? {
-    let (old, new) = (Array(before), Array(after))
+    let (old, new) = (Array(before ?? Data()), Array(after ?? Data()))
     // A write that was killed leaves either text, padded with blank lines to the longer one.
     let padded = [old, new].map {
       $0 + [UInt8](repeating: 10, count: max(old.count, new.count) - $0.count)

@@ -48,45 +48,61 @@ extension FixJournal {
     let restored = try restore(edits)
     forget()
     let danger = edits.contains { $0.entry.changesImage == true } ? [Self.imageDanger] : []
-    return edits.map { "undoing \($0.name)" } + restored.map { "restored \($0)" } + danger
+    return edits.map { "undoing \($0.name)" } + restored + danger
       + commands.lines
   }
 
-  /// Removes the edits of records, the newest first, from all files or none; returns the paths.
+  /// Removes the edits of records, the newest first, from all files or none; says what it did.
   func restore(_ records: [Record]) throws(FixFailure) -> [String] {
     var files: [String: Entry.File] = [:]
     for record in records {
       for file in record.entry.files {
-        guard let present = files[file.path]?.after ?? Self.contents(file.path),
-          let text = file.removed(from: Array(present))
+        let onDisk = Self.contents(file.path).map(Array.init)
+        // A new file may be gone again, or its attempt has ended before it was written.
+        if file.before == nil, onDisk == nil { continue }
+        guard let present = files[file.path]?.after.map(Array.init) ?? onDisk,
+          let text = file.removed(from: present)
         else {
           throw FixFailure(
             reason: "\(file.path) has changed in the lines of the repair \(record.name), so no "
               + "file was restored" + (try savedTexts(of: records)))
         }
-        let before = Array(files[file.path]?.before ?? present)
-        files[file.path] = Entry.File(path: file.path, before: before, after: text)
+        // A new file stays with the lines that the user has added to it.
+        let isRemoved = file.before == nil && text.isEmpty
+        files[file.path] = Entry.File(
+          path: file.path, before: onDisk, after: isRemoved ? nil : text)
+        files[file.path]?.newFolders = file.newFolders
       }
     }
-    try write(files.values.sorted { $0.path < $1.path })
-    return files.keys.sorted()
+    let changes = files.values.sorted { $0.path < $1.path }
+    // A server may have stored a password that only the removed file has.
+    let secrets = changes.filter { file in file.after == nil && file.isPrivate }
+    let copies = try save(secrets, of: records)
+    try write(changes)
+    return changes.map { file in "\(file.after == nil ? "removed" : "restored") \(file.path)" }
+      + copies
   }
 
   /// Saves the oldest text of each file as a private plain file, and returns a line on each.
   private func savedTexts(of records: [Record]) throws(FixFailure) -> String {
     let files = records.reversed().flatMap(\.entry.files).distinct(by: \.path)
-    var lines = ""
+    return try save(files, of: records).map { line in "\n" + line }.joined()
+  }
+
+  private func save(_ files: [Entry.File], of records: [Record]) throws(FixFailure) -> [String] {
+    var lines: [String] = []
     for (index, file) in files.enumerated() {
+      guard let text = file.before else { continue }
       let folder = savedFolder(
         of: String(FNV.hash(records[0].path.utf8), radix: 16), project: records[0].entry.project)
       guard let copy = folder.map({ "\($0)/\(index + 1)-\(file.path.lastPathPart ?? "")" }),
-        (try? NewFile.write(file.before, to: copy, isPrivate: true)) != nil
+        (try? NewFile.write(text, to: copy, isPrivate: true)) != nil
       else {
         throw FixFailure(
           reason: "the old text of \(file.path) cannot be saved beside \(records[0].path); free "
             + "some space, and run logtriage fix --undo")
       }
-      lines += "\nThe old text of \(file.path) is in \(copy)"
+      lines.append("The old text of \(file.path) is in \(copy)")
     }
     return lines
   }

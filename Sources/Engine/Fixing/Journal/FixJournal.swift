@@ -12,11 +12,18 @@ package struct FixJournal {
     package struct File: Codable {
       /// Absolute.
       package var path: String
-      package var before: Data
-      package var after: Data
+      /// Nil for a file that the edit creates.
+      package var before: Data?
+      /// Nil for a file that is removed again.
+      package var after: Data?
+      /// The folders that a new file needs, the innermost first.
+      var newFolders: [String]?
 
-      package init(path: String, before: [UInt8], after: [UInt8]) {
-        (self.path, self.before, self.after) = (path, Data(before), Data(after))
+      package init(path: String, before: [UInt8]?, after: [UInt8]?) {
+        self.path = path
+        self.before = before.map { bytes in Data(bytes) }
+        self.after = after.map { bytes in Data(bytes) }
+        if before == nil { newFolders = Self.missingFolders(above: path) }
       }
     }
 
@@ -176,13 +183,21 @@ package struct FixJournal {
     try Self.requireUnchanged(files)
     for (index, file) in files.enumerated() where file.before != file.after {
       do {
-        try overwrite(file.path, Array(file.after))
+        try change(file, from: file.before, to: file.after)
       } catch {
-        for earlier in files[..<index] { try? overwrite(earlier.path, Array(earlier.before)) }
+        for earlier in files[..<index] {
+          try? change(earlier, from: earlier.after, to: earlier.before)
+        }
         let reason = (error as? SystemError)?.reason ?? "\(error)"
         throw FixFailure(reason: "\(file.path) cannot be written: \(reason)")
       }
     }
+  }
+
+  private func change(_ file: Entry.File, from old: Data?, to new: Data?) throws {
+    guard let new else { return try file.remove() }
+    guard old != nil else { return try file.create(Array(new)) }
+    try overwrite(file.path, Array(new))
   }
 
   static func contents(_ path: String) -> Data? { FileManager.default.contents(atPath: path) }

@@ -47,6 +47,38 @@ import Testing
     #expect(text == now)
   }
 
+  private func create(_ name: String, _ text: String) throws -> String {
+    let path = folder.url.appending(path: name).path()
+    try journal.edit([.init(path: path, before: nil, after: Array(text.utf8))], in: "shop")
+    return path
+  }
+
+  @Test func undoRemovesANewFileWithItsFolders() throws {
+    _ = try create("pkg/sub/__init__.py", "")
+    _ = try journal.undo("shop")
+    #expect(!FileManager.default.fileExists(atPath: folder.url.appending(path: "pkg").path()))
+  }
+
+  @Test func undoKeepsWhatTheUserAddedToANewFile() throws {
+    _ = try create("a.conf", "new\n")
+    try folder.write("a.conf", "new\nmine\n")
+    _ = try journal.undo("shop")
+    #expect(text == "mine\n")
+  }
+
+  @Test func aNewEnvFileIsPrivateAndUndoKeepsACopy() throws {
+    let path = try create(".env", "KEY=1\n")
+    #expect(
+      try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int == 0o600)
+    let copy = try #require(journal.undo("shop").last?.split(separator: " ").last)
+    #expect(try String(contentsOfFile: String(copy), encoding: .utf8) == "KEY=1\n")
+  }
+
+  @Test func aNewFileNeverReplacesOneThatExists() throws {
+    try folder.write("a.conf", "")
+    #expect(throws: FixFailure.self) { try create("a.conf", "new") }
+  }
+
   @Test func undoRestoresAllRepairsOfOneCommand() throws {
     for (number, session) in ["earlier", "last", "last"].enumerated() {
       try edit("\(number)", "\(number + 1)", session: session)
