@@ -40,8 +40,12 @@ package struct SettingLine: Hashable {
 
   /// The ports behind a host, as 8000 in `http://localhost:8000/health`.
   func ports(after host: String) -> [Int] {
-    ranges(of: host).map { text[$0.upperBound...] }.filter { $0.first == ":" }
-      .compactMap { Int($0.dropFirst().prefix(while: \.isNumber)) }
+    ranges(of: host).compactMap { range -> Int? in
+      let rest: Substring = text[range.upperBound...]
+      guard rest.first == ":" else { return nil }
+      let digits: Substring = rest.dropFirst().prefix(while: \.isNumber)
+      return Int(digits)
+    }
   }
 
   /// The line with these ranges replaced.

@@ -48,11 +48,14 @@ package enum Spelling {
       return letters == typed
     }
     // Next to an equal letter, the mistake shows one place later than it was made.
-    return wrong != right
-      && [first - 1, first, first + 1].filter(isInsideWord).contains { index in
-        isTyped { $0.remove(at: index) } || isTyped { $0.insert(meant[index], at: index) }
-          || isTyped { $0.swapAt(index - 1, index) } || isTyped { $0.swapAt(index, index + 1) }
-      }
+    let places: ClosedRange<Int> = (first - 1)...(first + 1)
+    for index in places where wrong != right && isInsideWord(index) {
+      if isTyped({ letters in letters.remove(at: index) }) { return true }
+      if isTyped({ letters in letters.insert(meant[index], at: index) }) { return true }
+      if isTyped({ letters in letters.swapAt(index - 1, index) }) { return true }
+      if isTyped({ letters in letters.swapAt(index, index + 1) }) { return true }
+    }
+    return false
   }
 
   /// The candidate nearest to a misspelt name; nil when none is near or two are equally near.

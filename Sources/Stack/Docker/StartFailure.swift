@@ -36,15 +36,21 @@ extension StartFailure {
   package func values(in text: String) -> [String: [String]] {
     guard self == .portTaken else { return [:] }
     // `0.0.0.0:80`, `[::]:80:`, or `0.0.0.0:80:172.18.0.2:8080/tcp`, whose first port is the host's.
-    let ports = text.split(separator: " ").flatMap { word in
-      (word.split(separator: "]").last ?? word)
-        .split(separator: ":", omittingEmptySubsequences: false).dropFirst()
-        .compactMap { UInt16($0.prefix { $0 != "/" }) }
+    var ports: [UInt16] = []
+    for word in text.split(separator: " ") {
+      let address: Substring = word.split(separator: "]").last ?? word
+      for part in address.split(separator: ":", omittingEmptySubsequences: false).dropFirst() {
+        let digits: Substring = part.prefix { character in character != "/" }
+        if let port = UInt16(digits) { ports.append(port) }
+      }
     }
     // Podman's pasta writes `Failed to bind port 80 (`, or `TCP port */80:`.
-    let named = text.split(separator: " port ").dropFirst().compactMap { rest in
-      rest.prefix { $0 != " " }.split { !$0.isNumber }.last.flatMap { UInt16($0) }
+    for rest in text.split(separator: " port ").dropFirst() {
+      let word: Substring = rest.prefix { character in character != " " }
+      let numbers: [Substring] = word.split { character in !character.isNumber }
+      if let digits = numbers.last, let port = UInt16(digits) { ports.append(port) }
     }
-    return (ports + named).first.map { ["port": ["\($0)"]] } ?? [:]
+    guard let port = ports.first else { return [:] }
+    return ["port": [port.description]]
   }
 }

@@ -91,9 +91,12 @@ extension PlaceSearch {
 
   /// The line that makes the service listen on a port which nothing else in the stack names.
   package func unusedPort(among ports: Set<Int>) -> Place? {
-    let hits = ports.map { port in
-      index.hits(of: "\(port)").filter { !$0.line.isComment && $0.text == "\(port)" }
-    }.filter { $0.count == 1 && $0[0].line.owner == .service }.joined()
+    let mentions = ports.map(\.description).map { (port: String) in
+      let exact = index.hits(of: port).filter { hit in hit.text == port }
+      return exact.filter { hit in !hit.line.isComment }
+    }
+    let single = mentions.filter { hits in hits.count == 1 }
+    let hits = single.joined().filter { hit in hit.line.owner == .service }
     guard hits.count == 1, let hit = hits.first else { return nil }
     return hit.line.place(hit.text, "\(service) has the port \(hit.text) from \(hit.line.location)")
   }

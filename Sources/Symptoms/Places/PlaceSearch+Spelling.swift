@@ -31,11 +31,12 @@ extension PlaceSearch {
     let written = settings.lines.lazy.filter {
       $0.owner == .service && settings.targets[$0.file] == nil && !$0.isComment
     }
-    let names = written.prefix(4 * Self.maxNames).flatMap {
-      $0.text.split { !$0.isAlphanumeric(or: "_-./") }
+    var names: [String] = []
+    for line in written.prefix(4 * Self.maxNames) {
+      let words = line.text.split { character in !character.isAlphanumeric(or: "_-./") }
+      for name in words.map(String.init) where name.parts.count > 1 { names.append(name) }
     }
-    .map(String.init).filter { $0.parts.count > 1 }
-    let found = Array(names).distinct().prefix(Self.maxNames).compactMap { name -> Place? in
+    let found = names.distinct().prefix(Self.maxNames).compactMap { name -> Place? in
       guard let other = index.hits(near: name).first(where: \.isWholeName),
         let own = index.hits(of: name).first(where: { $0.line.owner == .service }), !own.isInSecret
       else { return nil }

@@ -53,17 +53,26 @@ package struct CollectionSchema: Equatable, Sendable {
     hasTenants = value["multiTenancyConfig"]?["enabled"]?.bool ?? false
     desiredShards = value["shardingConfig"]?["desiredCount"]?.integer
     let vectors = value["vectorConfig"]?.members ?? [:]
-    let named = vectors.values.flatMap { ($0["vectorizer"]?.members ?? [:]).keys }
-    vectorizers = Set(named + [value["vectorizer"]?.string ?? "none"])
-      .filter { $0 != "none" && !$0.isEmpty }.sorted()
+    var names: Set<String> = [value["vectorizer"]?.string ?? "none"]
+    for vector in vectors.values {
+      if let members = vector["vectorizer"]?.members { names.formUnion(members.keys) }
+    }
+    vectorizers = names.subtracting(["none", ""]).sorted()
     vectorNames = vectors.keys.sorted()
     let indexes: [IndexSettings] = IndexSettings.all(in: value)
     compressedVectors = indexes.count(where: \.isCompressed)
     compressedGraphs = indexes.count(where: \.isCompressedGraph)
     let configured = [value["moduleConfig"]] + vectorNames.map { vectors[$0]?["vectorizer"] }
-    modules = configured.flatMap { ($0?.members ?? [:]).map { Module($0.key, $0.value) } }
-      .filter { $0.name != "none" }.sorted { $0.name < $1.name }
-    textProperties = (value["properties"]?.elements ?? [])
-      .filter { $0["dataType"]?.elements == [.string("text")] }.compactMap { $0["name"]?.string }
+    var found: [Module] = []
+    for settings in configured {
+      for (name, options) in settings?.members ?? [:] where name != "none" {
+        found.append(Module(name, options))
+      }
+    }
+    modules = found.sorted { first, second in first.name < second.name }
+    let properties: [JSONValue] = value["properties"]?.elements ?? []
+    let textType: [JSONValue] = [.string("text")]
+    let texts = properties.filter { property in property["dataType"]?.elements == textType }
+    textProperties = texts.compactMap { property in property["name"]?.string }
   }
 }

@@ -141,13 +141,15 @@ struct ValueEdit {
   /// The expressions `${NAME…}` and `$NAME` in a setting as it is written.
   private func references(in setting: Setting) -> [String] {
     guard let written = setting.written else { return [] }
-    return setting.variables.flatMap { use in
-      written.ranges(of: "${" + use.name).compactMap { range in
-        written[range.upperBound...].firstIndex(of: "}").map {
-          String(written[range.lowerBound...$0])
-        }
-      } + ["$" + use.name]
+    var references: [String] = []
+    for use in setting.variables {
+      for opening in written.ranges(of: "${\(use.name)") {
+        guard let closing = written[opening.upperBound...].firstIndex(of: "}") else { continue }
+        references.append(String(written[opening.lowerBound...closing]))
+      }
+      references.append("$\(use.name)")
     }
+    return references
   }
 
   private func applying(_ candidate: Candidate, to files: [String: [UInt8]]) -> [String: [UInt8]] {

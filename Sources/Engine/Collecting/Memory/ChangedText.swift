@@ -73,21 +73,26 @@ struct ChangedText {
 
   private static func dataPlaces(in text: String) -> [String] {
     text.split(whereSeparator: \.isNewline).flatMap { line -> [String] in
-      let words = line.split { " \t\"'=,;[]>".contains($0) }
-      return zip([""] + words, words).compactMap { key, value in
-        if let mark = value.firstRange(of: "://") {
-          guard dataSchemes.contains(where: { value[..<mark.lowerBound].contains($0) })
-          else { return nil }
-          // The login, the port and the options lead to the same data.
-          let address = value[mark.upperBound...].split(separator: "@").last ?? ""
-          let path = address.drop { $0 != "/" }.prefix { $0 != "?" }
-          return "\(address.prefix { !":/?".contains($0) })\(path)"
-        }
-        let name = key.lowercased().filter(\.isLetter)
-        let isKey =
-          !key.contains("/") && (name == "dir" || dataKeys.contains(where: name.hasSuffix))
-        return isKey && !value.hasPrefix("-") ? String(value) : nil
-      }
+      let words: [Substring] = line.split { character in " \t\"'=,;[]>".contains(character) }
+      let keys: [Substring] = [""] + words
+      return zip(keys, words).compactMap { key, value in dataPlace(value, after: key) }
     }
+  }
+
+  private static func dataPlace(_ value: Substring, after key: Substring) -> String? {
+    if let mark = value.firstRange(of: "://") {
+      let scheme: Substring = value[..<mark.lowerBound]
+      guard dataSchemes.contains(where: { known in scheme.contains(known) }) else { return nil }
+      // The login, the port and the options lead to the same data.
+      let address: Substring = value[mark.upperBound...].split(separator: "@").last ?? ""
+      let host: Substring = address.prefix { character in !":/?".contains(character) }
+      let pathAndQuery: Substring = address.drop { character in character != "/" }
+      let path: Substring = pathAndQuery.prefix { character in character != "?" }
+      return "\(host)\(path)"
+    }
+    guard !key.contains("/"), !value.hasPrefix("-") else { return nil }
+    let name: String = key.lowercased().filter(\.isLetter)
+    let isDataKey: Bool = name == "dir" || dataKeys.contains(where: name.hasSuffix)
+    return isDataKey ? String(value) : nil
   }
 }

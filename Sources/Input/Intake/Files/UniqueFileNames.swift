@@ -42,7 +42,8 @@ enum UniqueFileNames {
 
   /// The folders of a root in front of a name; a file that is its own root is not one of them.
   private static func parts(above name: String, in root: String) -> [String] {
-    let parts = root.split(separator: "/").map(String.init).filter { $0 != "." && $0 != ".." }
+    var parts: [String] = root.split(separator: "/").map(String.init)
+    parts.removeAll { part in part == "." || part == ".." }
     return parts.last == name ? Array(parts.dropLast()) : parts
   }
 }

@@ -45,8 +45,9 @@ enum Prose {
 
   /// The words of some titles that are long enough to carry meaning.
   static func words(_ titles: [String]) -> [String] {
-    titles.flatMap { $0.split { !$0.isLetter && $0 != "_" } }.filter { $0.count > 4 }
-      .map(String.init)
+    let text: String = titles.joined(separator: " ")
+    let words: [Substring] = text.split { character in !character.isLetter && character != "_" }
+    return words.filter { word in word.count > 4 }.map(String.init)
   }
 
   /// Whether a sentence adds hardly a word to a title; true for an empty one.

@@ -57,15 +57,21 @@ enum ViewOptions {
 
   /// Words that all records of a group have, and no other error of its service.
   private static func ownWords(of group: ErrorList.Entry, among all: [ErrorList.Entry]) -> String? {
-    let others = all.filter { $0.service == group.service && $0 != group }
-      .flatMap { [$0.error.text] + $0.error.outer }.joined(separator: "\n").lowercased()
+    let siblings = all.filter { entry in entry.service == group.service && entry != group }
+    let texts: [String] = siblings.flatMap { entry in [entry.error.text] + entry.error.outer }
+    let others: String = texts.joined(separator: "\n").lowercased()
     // A colon may join a message and a field that stand apart in the record.
-    let runs = group.error.text.replacing(": ", with: " : ").split(separator: " ").prefix(16)
-      .split { word in !word.allSatisfy { $0.isLetter || $0 == "_" } }
-    return runs.map { $0.prefix(5).joined(separator: " ") }.first { words in
-      (words.count > 12 || group.error.type.map(words.hasPrefix) == true)
-        && group.sample.text.contains(words) && !others.contains(words.lowercased())
+    let tokens: [Substring] = group.error.text.replacing(": ", with: " : ").split(separator: " ")
+    func isValue(_ token: Substring) -> Bool {
+      !token.allSatisfy { character in character.isLetter || character == "_" }
     }
+    for run in tokens.prefix(16).split(whereSeparator: isValue) {
+      let words: String = run.prefix(5).joined(separator: " ")
+      let beginsWithType: Bool = group.error.type.map(words.hasPrefix) ?? false
+      guard words.count > 12 || beginsWithType else { continue }
+      if group.sample.text.contains(words), !others.contains(words.lowercased()) { return words }
+    }
+    return nil
   }
 
   /// The start of the longest run of letters and blanks, which no redaction or escape has changed.

@@ -16,8 +16,12 @@ package struct WorkPage {
   package init(_ table: WorkTable, by field: String, limit: Int) {
     (self.table, self.field) = (table, field)
     let all = table.rows
-    rows = Dictionary(grouping: all, by: \.service).sorted { $0.key < $1.key }.flatMap { _, rows in
-      (rows.filter(Self.isNotable) + rows.filter { !Self.isNotable($0) }).prefix(limit)
+    let byService = Dictionary(grouping: all, by: \.service)
+    rows = byService.keys.sorted().flatMap { service in
+      let own = byService[service] ?? []
+      var ordered = own.filter(Self.isNotable)
+      ordered.append(contentsOf: own.filter { row in !Self.isNotable(row) })
+      return Array(ordered.prefix(limit))
     }
     omitted = all.count - rows.count
   }

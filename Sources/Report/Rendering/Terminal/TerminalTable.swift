@@ -34,9 +34,14 @@ package struct TerminalTable {
     }
     let room = width - Self.gap * (count - 1)
     guard room >= count * 6 else { return nil }
-    let words = (0..<count).map { index in
-      ([table.columns] + table.rows).flatMap { $0.padded(to: count)[index].split(separator: " ") }
-        .map { DisplayWidth.of(SanitizedText.line(String($0))) }.max() ?? 1
+    let rows: [[String]] = [table.columns] + table.rows
+    var words = [Int](repeating: 1, count: count)
+    for row in rows {
+      for (index, cell) in row.padded(to: count).enumerated() {
+        for word in cell.split(separator: " ") {
+          words[index] = max(words[index], DisplayWidth.of(SanitizedText.line(String(word))))
+        }
+      }
     }
     widths = widths.map { min($0, room) }
     for _ in 0..<max(0, widths.reduce(0, +) - room) {

@@ -23,9 +23,12 @@ extension TriageReport {
     let faults = FaultSelection(self).faults
     guard let fault = faults.first(where: { $0.root == root })
     else { return [] }
-    return (fault.placeLine.map { ["place: " + $0] } ?? [])
-      + fault.changes.prefix(1).flatMap {
-        ["changed: \($0.sentence)"] + $0.rows.prefix(2).map { "  " + $0.text }
-      }
+    var lines: [String] = []
+    if let place = fault.placeLine { lines.append("place: \(place)") }
+    if let change = fault.changes.first {
+      lines.append("changed: \(change.sentence)")
+      for row in change.rows.prefix(2) { lines.append("  \(row.text)") }
+    }
+    return lines
   }
 }

@@ -29,7 +29,8 @@ package struct ConnectionCounts: Codable, Equatable, Sendable {
         let address = UInt32(columns[2].dropLast(5).suffix(8), radix: 16)
       else { return nil }
       (port, self.state, self.queue) = (columns[1].suffix(4), state, Int(queue))
-      peer = (0..<4).map { String(address >> (8 * $0) & 255) }.joined(separator: ".")
+      let octets: [UInt8] = withUnsafeBytes(of: address.littleEndian, Array.init)
+      peer = octets.map(\.description).joined(separator: ".")
     }
   }
 
