@@ -28,6 +28,19 @@ package final class TemporaryFolder {
   /// The same with text.
   package func write(_ name: String, _ text: String) throws { try write(name, text.utf8) }
 
+  /// Copies the files below a folder, as the user's own.
+  ///
+  /// `FileManager.copyItem` also copies their group, and fails for a user who is not in it.
+  package func copy(_ source: URL, to name: String) throws {
+    for path in try FileManager.default.subpathsOfDirectory(atPath: source.path) {
+      let file = source.appending(path: path)
+      guard try file.resourceValues(forKeys: [.isDirectoryKey]).isDirectory != true else {
+        continue
+      }
+      try write("\(name)/\(path)", Data(contentsOf: file))
+    }
+  }
+
   /// Runs a shell command in the folder.
   @discardableResult
   package func shell(_ command: String) throws -> Int32 {

@@ -18,7 +18,7 @@ import Testing
   {
     let folder = try TemporaryFolder()
     let copy = folder.url.appending(path: "bundle")
-    try FileManager.default.copyItem(at: bundle, to: copy)
+    try folder.copy(bundle, to: "bundle")
     let text = try String(contentsOf: copy.appending(path: file), encoding: .utf8)
     try #require(text.contains(old))
     try FileManager.default.removeItem(at: copy.appending(path: file))
@@ -94,7 +94,7 @@ import Testing
   func `A silent node with a memory limit is named with it`(hasLimit: Bool) throws {
     let folder = try TemporaryFolder()
     let bundle = folder.url.appending(path: "bundle")
-    try FileManager.default.copyItem(at: try path("addresses-shifted"), to: bundle)
+    try folder.copy(path("addresses-shifted"), to: "bundle")
     try FileManager.default.removeItem(at: bundle.appending(path: "api/weaviate-node2"))
     try folder.write("bundle/api/weaviate-node2/ready.status", "000")
     try folder.write("bundle/api/weaviate-node2/ready.txt", "timed out")

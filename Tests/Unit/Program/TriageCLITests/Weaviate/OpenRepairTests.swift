@@ -17,8 +17,7 @@ struct OpenRepairTests {
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let bundle = folder.url.appending(path: "bundle")
-    try FileManager.default.copyItem(
-      at: Repository.samples.appending(path: "healthy-cluster"), to: bundle)
+    try folder.copy(Repository.samples.appending(path: "healthy-cluster"), to: "bundle")
     for (name, text) in records { try folder.write("bundle/api/weaviate-node1/\(name).json", text) }
     return AnalyzeCommand.run(arguments: [bundle.path(), "--width", "1000"] + options).output
   }

@@ -47,11 +47,9 @@ import Testing
     let folder = try TemporaryFolder()
     defer { withExtendedLifetime(folder) {} }
     let api = folder.url.appending(path: "api")
-    try FileManager.default.createDirectory(at: api, withIntermediateDirectories: true)
     for node in 1...3 {
-      try FileManager.default.copyItem(
-        at: Repository.samples.appending(path: "\(sample)/api/weaviate-node\(node)"),
-        to: api.appending(path: "localhost-908\(node)"))
+      let answers = Repository.samples.appending(path: "\(sample)/api/weaviate-node\(node)")
+      try folder.copy(answers, to: "api/localhost-908\(node)")
     }
     let text = ClusterCommand.run(arguments: ["--saved", api.path()]).output
     let rows = text.split(separator: "\n").filter { $0.hasPrefix("node") && $0.contains("HEALTHY") }
