@@ -1,4 +1,5 @@
-# An error or warning is harmless.
+# An error or warning is harmless. In an exception, or at the level of an error, a few words do not suffice: the wording
+# must have 15 letters, and begin the message or cover half of it.
 rules:
   - role: noise
     match:

@@ -44,6 +44,29 @@
     - [wait, waiting, awaiting, retry, retrying, retries, trying, attempt, attempting, connecting, reconnect, reconnecting, sleep,
       sleeping, backing, not, unavailable, starting, restarting, booting, stop, stopping, stopped, shutdown, shutting, exit,
       exiting, exited, terminating, terminated, kill, killing, killed, npm, heartbeat, healthcheck, health, healthz]
+# Lines in which a program measures itself.
+- is: gauge
+  words: [[memory, mem, heap, rss, cpu, gc, uptime, usage, metrics, stats, statistics, alive, keepalive, goroutines, idle]]
+# Something was done. Words that end in "ed" need no entry.
+- is: result
+  words:
+    - [ok, done, success, successful, successfully, complete, sent, wrote, written, read, got, took, ran, made, built, found, put, paid,
+      sold]
+# A start script waits, and what for.
+- is: startWait
+  words: [[waiting, wait, awaiting], [for, on, until]]
+- is: startWait
+  words: [[waiting, sleeping, retrying], [unavailable, not, unreachable, still, isn]]
+- is: awaitedServer
+  words:
+    - [db, database, postgres, postgresql, mysql, mariadb, mongo, mongodb, redis, cache, broker, rabbitmq, kafka, elasticsearch, server,
+      service, host, port, tcp, ready, available, unavailable]
+- is: awaitedWork
+  words:
+    - [connections, clients, requests, job, jobs, task, tasks, message, messages, events, change, changes, work, input, next, new, incoming,
+      shut, shutdown, stop, exit, lock]
+- is: failedAttempt
+  words: [[nc, ncat, curl, wget, psql, ping, usage, no, not, retry, retrying, attempt, sleeping, waiting]]
 # The other side has closed the connection.
 - is: hangUp
   words:

@@ -50,6 +50,10 @@ package enum HealthPolicy {
 
   // MARK: Proportion
 
+  /// The probability below which successes in a row are no luck.
+  ///
+  /// A pipe asks again after every few requests, so one in twenty would soon call a fault over.
+  static let maxChance = 0.001
   /// The mean gap above which an error is occasional, such as that of an hourly job.
   static let rareGap = 300.0
   /// The longest gap of a retry loop.
@@ -107,6 +111,12 @@ package enum HealthPolicy {
   ///
   /// A client logs `database not ready, retrying` while PostgreSQL initializes.
   static let startPeriod = 20.0
+  /// The longest wait of a start for something of which no log says that it is ready.
+  ///
+  /// MySQL needs most of a minute for its first start.
+  static let maxStartWait = 60.0
+  /// The same in a log without times; most loops try every one to three seconds.
+  static let maxStartAttempts = 20
   /// The time for which an ending program may write any number of records.
   ///
   /// Go dumps every goroutine after `fatal error: runtime: out of memory`.

@@ -12,6 +12,9 @@ package struct ServiceStates {
     self.periods = periods
     let work = periods?.ofWork ?? []
     var activity = StackActivity(timelines, now: now, outages: work.map(\.outage))
+    for timeline in timelines {
+      activity.startWaits[timeline.name] = StartWait(of: timeline, in: activity)
+    }
     for period in work {
       guard let line = period.leadingLine, let front = period.service(period.outage.front),
         ServiceTable.row(for: Self.facts(of: front, in: activity)).result.state == .failing

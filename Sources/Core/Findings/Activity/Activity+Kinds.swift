@@ -126,6 +126,7 @@ extension Activity {
     package private(set) var timing: Timing?
 
     private static let maxBursts = 8
+    private static let maxRuns = maxBursts + Bursts.newestRuns
     /// A route that has more statuses than this answers at random.
     private static let maxStatuses = 12
     /// A client that leaves sooner has cancelled its request, and has not given up waiting.
@@ -158,7 +159,8 @@ extension Activity {
         abandoned?.add(place, pause: .work, limit: Self.maxBursts)
       }
       switch outcome {
-      case .failed: failures.add(place, pause: .success, limit: Self.maxBursts)
+      case .failed:
+        failures.add(place, pause: .success, limit: Self.maxRuns, newest: Bursts.newestRuns)
       case .refused, .abandoned: refusals.add(place, pause: .success, limit: 2)
       case .done where ResponseKind(status: status) == .redirect:
         place.successes = pages
@@ -185,7 +187,9 @@ extension Activity {
       var earlier = earlier
       earlier.successes = successes
       lastSuccess = later.lastSuccess?.following(earlier) ?? lastSuccess
-      failures.append(later.failures, after: earlier, pause: .success, limit: Self.maxBursts)
+      failures.append(
+        later.failures, after: earlier, pause: .success, limit: Self.maxRuns,
+        newest: Bursts.newestRuns)
       refusals.append(later.refusals, after: earlier, pause: .success, limit: 2)
       if let more = later.abandoned {
         abandoned = abandoned ?? Bursts()

@@ -124,6 +124,9 @@ package struct Bursts: Equatable, Sendable, Codable {
   /// The number of all occurrences, including those of forgotten bursts.
   package private(set) var count: Int = 0
 
+  /// So many of a route's last runs of failures are kept whatever their size; they give its rate.
+  package static let newestRuns: Int = 16
+
   package init() {}
 
   init(_ only: Burst) { (kept, count) = ([only], only.count) }
@@ -148,7 +151,7 @@ package struct Bursts: Equatable, Sendable, Codable {
 
   mutating func add(
     _ occurrence: Occurrence, spent: TimeSpent? = nil, spread: RequestSpread? = nil, pause: Pause,
-    limit: Int
+    limit: Int, newest: Int = 1
   ) {
     count += 1
     var burst = Burst(first: occurrence, last: occurrence, count: 1)
@@ -158,21 +161,24 @@ package struct Bursts: Equatable, Sendable, Codable {
     if let seconds = spent?.mean {
       burst.first.time = occurrence.time?.adding(seconds: -Int64(seconds))
     }
-    keep(burst, pause: pause, limit: limit)
+    keep(burst, pause: pause, limit: limit, newest: newest)
   }
 
   /// Appends the series of a later part of the log, which begins after `earlier`.
-  mutating func append(_ later: Bursts, after earlier: Occurrence, pause: Pause, limit: Int) {
+  mutating func append(
+    _ later: Bursts, after earlier: Occurrence, pause: Pause, limit: Int, newest: Int = 1
+  ) {
     count += later.count
     for (index, burst) in later.kept.enumerated() {
       var moved = burst
       moved.first = burst.first.following(earlier)
       moved.last = burst.last.following(earlier)
-      keep(moved, pause: index == 0 ? pause : nil, limit: limit)
+      keep(moved, pause: index == 0 ? pause : nil, limit: limit, newest: newest)
     }
   }
 
-  private mutating func keep(_ burst: Burst, pause: Pause?, limit: Int) {
+  /// Of the `limit` bursts that are kept, `newest` are the last ones.
+  private mutating func keep(_ burst: Burst, pause: Pause?, limit: Int, newest: Int = 1) {
     if let pause, let end = kept.last?.last, !pause.lies(between: end, and: burst.first) {
       kept[kept.count - 1].last = burst.last
       kept[kept.count - 1].count += burst.count
@@ -182,7 +188,7 @@ package struct Bursts: Equatable, Sendable, Codable {
     }
     kept.append(burst)
     guard kept.count > limit else { return }
-    let inner = kept.indices.dropFirst().dropLast()
+    let inner = kept.indices.dropFirst().dropLast(newest)
     if let smallest = inner.min(by: { kept[$0].count < kept[$1].count }) {
       kept.remove(at: smallest)
     }

@@ -68,6 +68,7 @@ struct FindingSymptoms {
     symptom.isSummary = !lines.isEmpty
     symptom.isPeriodic = lines.first?.isPeriodic ?? false
     symptom.isOfRefusal = !isTrouble && lines.first?.isOfRefusal == true
+    symptom.isOfScan = !lines.isEmpty && lines.allSatisfy(\.isOfScan)
     symptom.isException = lines.first?.isException ?? false
     if lines.allSatisfy({ $0.betterCheck != nil }) {
       symptom.betterCheck = lines.first?.betterCheck

@@ -65,6 +65,7 @@ final class StackTimelines {
     let addresses = stack.model.directory.including(names)
     let running = own.filter(\.state.isRunning)
     let runningProjects = running.isEmpty ? nil : Set(running.compactMap(\.project))
+    let listening = engine.isListeningByService
 
     for name in names.sorted() {
       var timeline = ServiceTimeline(name)
@@ -82,6 +83,9 @@ final class StackTimelines {
       timeline.isServer =
         inspections[name]?.publishedPorts.isEmpty == false
         || own.contains { $0.values["listening"] != nil }
+      timeline.declaresPorts =
+        composed[name]?.ports.isEmpty == false
+      timeline.isListening = listening[name]
       timeline.isWanted = isWanted(name, runningProjects)
       timeline.dependencies = stack.model.dependencies(of: name)
       if let activity = activities[name] {

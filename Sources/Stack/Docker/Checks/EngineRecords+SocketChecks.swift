@@ -13,6 +13,16 @@ extension EngineRecords {
     return result
   }
 
+  /// Whether any container of a service listens, for the services whose sockets were read.
+  package var isListeningByService: [String: Bool] {
+    var result: [String: Bool] = [:]
+    for (container, check) in checked {
+      guard let sockets = check.listeners else { continue }
+      result[container.service] = result[container.service] == true || !sockets.isEmpty
+    }
+    return result
+  }
+
   /// The far ends of the connections of each service that has finished starting.
   package var settledPeers: [String: [ListeningSocket]] {
     var result: [String: [ListeningSocket]] = [:]

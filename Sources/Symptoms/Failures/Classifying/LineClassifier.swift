@@ -84,6 +84,8 @@ struct LineClassifier {
       isPlain: isPlain,
       givesReason: line.dropFirst(10).contains(": "), endsWithColon: form.endsWithColon)
 
+    let statesError = form.isException || (offset == 0 && candidate.recordLevel >= .error)
+    let isHarmless = matches.isHarmless && (matches.isHarmlessMessage || !statesError)
     let (top, next) = (matches.classes.first, matches.classes.dropFirst().first)
     return ClassifiedLine(
       evidence: Evidence(
@@ -94,7 +96,7 @@ struct LineClassifier {
       weights: matches.classes.map { ($0.failureClass, $0.weight) },
       isClear: top.map { $0.weight >= Self.minClearRatio * (next?.weight ?? 0) } ?? false,
       knownError: matches.knownError, objects: Self.distinct(matches.objects + names),
-      isHarmless: matches.isHarmless, recordLevel: candidate.recordLevel,
+      isHarmless: isHarmless, recordLevel: candidate.recordLevel,
       reportsFailure: !isPlain || matches.mark == nil, isPlain: isPlain, statedLevel: level,
       isSummary: matches.isSummary, isGivenUp: matches.isGivenUp, isFrame: form.isFrame,
       endsWithColon: form.endsWithColon)

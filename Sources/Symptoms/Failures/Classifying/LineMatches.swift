@@ -19,6 +19,8 @@ struct LineMatches {
   var isSummary = false
   var isGivenUp = false
   var isHarmless = false
+  /// Whether a rule knows the message itself as harmless, and not only a few words in it.
+  var isHarmlessMessage = false
   var mark: Keywords.Mark?
   /// The text of the heaviest match.
   var focus = ""
@@ -33,6 +35,8 @@ struct LineMatches {
 
   /// The letters beyond the words of any program by which a wording identifies its product.
   private static let minOwnLetters = 10
+  /// Fewer letters are a phrase that any message may have: `0 failed`, `error handler`.
+  private static let minMessageLetters = 15
 
   private typealias Hit = (
     weight: Double, match: LooseMatch, failureClass: FailureClass,
@@ -93,6 +97,11 @@ struct LineMatches {
       case .noise:
         if rule.isGeneral || isSpecific, text.beginsWord(at: match.range.lowerBound) {
           noiseLetters = max(noiseLetters, letters)
+          let isMessage = match.range.lowerBound == 0 || 2 * match.range.count >= line.utf8.count
+          let isKnownToProduct = !rule.product.isEmpty && isSpecific
+          if isKnownToProduct || (isMessage && letters >= Self.minMessageLetters) {
+            isHarmlessMessage = true
+          }
         }
       case .pointer where rule.isGeneral || isOwn: (isSummary, isPointer) = (true, true)
       case .summary where rule.isGeneral || isOwn:

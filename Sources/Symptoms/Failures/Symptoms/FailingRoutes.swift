@@ -37,7 +37,7 @@ struct FailingRoutes {
     return series ?? latest
   }
 
-  /// The server errors of a route since its last success, or all if they alternate with successes.
+  /// The server errors of a route since its last success, or those of a share that keeps failing.
   private func failure(of route: Activity.Route) -> (symptom: Symptom, line: Evidence?)? {
     guard var burst = route.failures.kept.last, !route.isProbe, !scans.explainFailures(of: route),
       let responses = route.responses(ending: burst, where: { $0.outcome == .failed })
@@ -45,9 +45,15 @@ struct FailingRoutes {
     let isOfGateway = responses.kind.isOfGateway
     let noun = activity.unit == .job ? "run" : "request"
     let share: String
-    if route.failsByTurns {
-      (burst.first, burst.count) = (route.failures.kept[0].first, route.failures.count)
-      share = "\(burst.count) of \(burst.count + route.successes + route.refusals.count) \(noun)s"
+    let partial = PartialFailure(of: route).flatMap { fault in fault.hasRecovered ? nil : fault }
+    if let partial {
+      burst = partial.failures
+      let total = burst.count + route.successes + route.refusals.count
+      let sinceFirst = burst.count + partial.rate.successes + partial.successesSince
+      share =
+        burst.count == route.failures.count
+        ? "\(burst.count) of \(total) \(noun)s"
+        : "\(burst.count) of the last \(sinceFirst) accepted \(noun)s"
     } else {
       let isStray =
         route.successes > burst.count * HealthPolicy.longSeries
@@ -57,7 +63,9 @@ struct FailingRoutes {
       share = burst.count == 1 ? "the last \(noun)" : "the last \(burst.count) \(noun)s"
     }
     let phrase = "has failed \(share) \(activity.unit == .job ? "of" : "to") \(route.text)"
-    var found = Self.symptom(RouteFault(.serverError, phrase), burst, responses)
+    var fault = RouteFault(.serverError, phrase)
+    fault.isPartial = partial != nil
+    var found = Self.symptom(fault, burst, responses)
     (found.symptom.kind, found.symptom.isOfGateway) = (.failedRequests, isOfGateway)
     return found
   }
@@ -122,18 +130,6 @@ struct FailingRoutes {
 
 extension Activity.Route {
   package var isProbe: Bool { LoggedWork<String>.isProbe(route: text) }
-
-  /// Whether it has failed again after a few successes, and has not had more of them since.
-  ///
-  /// The errors of a gateway come again with each restart of its server.
-  fileprivate var failsByTurns: Bool {
-    let ends = failures.kept.suffix(HealthPolicy.minRepeats).map(\.last.successes)
-    guard let longest = zip(ends.dropFirst(), ends).map(-).max(), let last = ends.last
-    else { return false }
-    return longest < HealthPolicy.longSeries && successes - last <= longest
-      && successes <= failures.count * HealthPolicy.longSeries
-      && !responses.contains(where: \.kind.isOfGateway)
-  }
 
   fileprivate var isRead: Bool { text.hasPrefix("GET ") || text.hasPrefix("HEAD ") }
   fileprivate var path: Substring { text.drop { $0 != " " } }

@@ -129,6 +129,11 @@ package struct LogAnalysis: Sendable {
       return (entry.symptom.recent.suffix(HealthPolicy.minRepeats) + [entry.symptom.last])
         .allSatisfy { !requests.protocolSteps.isDisjoint(with: [$0.record, $0.record &+ reach]) }
     }
+    let guessedPaths = GuessedPaths(activity)
+    for (index, entry) in entries.enumerated() where !entry.symptom.isException {
+      entries[index].symptom.isOfScan = guessedPaths.areNamed(
+        in: entry.lines.first?.messageText ?? "")
+    }
     let shownCount = entries.prefix { $0.lines.first?.score ?? 0 >= LineRanking.minScore }.count
     entries.insert(
       contentsOf: requests.symptoms.map { Entry(symptom: $0.symptom, request: $0.line) },

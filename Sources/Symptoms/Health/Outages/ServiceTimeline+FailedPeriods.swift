@@ -46,6 +46,10 @@ extension ServiceTimeline {
   /// Whether the requests that failed have succeeded again, and more of them than by chance.
   private func isOver(_ outage: Outage, _ history: WorkHistory) -> Bool {
     let burst = outage.failures
+    let failsInPart = activity.routes.compactMap(PartialFailure.init).contains { fault in
+      !fault.hasRecovered && fault.failures.meets(burst)
+    }
+    guard !failsInPart else { return false }
     let stillFails = activity.routes.contains { route in
       guard let run = route.failures.kept.last else { return false }
       return run.meets(burst) && run.count >= HealthPolicy.minRepeats
@@ -74,11 +78,12 @@ extension ServiceTimeline {
     }
   }
 
-  /// Adds the failed requests of a route that also succeeds, which no run of failures shows.
+  /// Adds the failed requests of a service that also succeeds, where no single route shows them.
   package mutating func addIntermittentFailures() {
     let open = failedPeriods.last { $0.status == .ongoing && isIntermittent($0) }
     guard let failures = open?.failures, failures.count >= HealthPolicy.longSeries,
-      let request = activity.lastRequests.lastFailure
+      let request = activity.lastRequests.lastFailure,
+      !symptoms.contains(where: { symptom in symptom.route?.isPartial == true })
     else { return }
     let symptom = Symptom(.failedRequests, request.text, in: failures)
     // The indexes of the other symptoms must stay, so a shorter run is replaced in its place.

@@ -24,6 +24,14 @@ package enum WorkSign: String {
   case heldOpen
   /// The program waits, retries, starts or ends, so the line reports no work.
   case idle
+  /// The program measures itself, which it does whether it works or not.
+  case gauge
+  /// Something was done; any word that ends in `ed` says so too.
+  case result
+  /// The program waits for something, which is a server or else its next work.
+  case startWait, awaitedServer, awaitedWork
+  /// The output of a tool with which a script tests whether a server is up.
+  case failedAttempt
   /// The other side has closed the connection.
   case hangUp
 

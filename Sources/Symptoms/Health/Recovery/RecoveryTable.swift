@@ -4,11 +4,16 @@
 enum RecoveryTable {
   typealias RecoveryRow = Row<SymptomFacts, Set<SymptomFacts.Work>>
 
-  private static let anyWork: Set<SymptomFacts.Work> = Set(SymptomFacts.Work.allCases)
+  /// No row ends the failures of a share of requests; `PartialFailure` does, by their rate.
+  private static let anyWork: Set<SymptomFacts.Work> = Set(SymptomFacts.Work.allCases).subtracting([
+    .shareOfRequests
+  ])
   /// The work whose error comes again at each attempt, so that its absence means something.
   private static let retried: Set<SymptomFacts.Work> = [.peer, .client, .task]
 
-  static let rows: [RecoveryRow] = [
+  static let rows: [RecoveryRow] = ofStack + ofStarts + ofStorage + ofPeers + ofOwnWork + ofOthers
+
+  private static let ofStack: [RecoveryRow] = [
     // `No space left on device` for twenty minutes, and then five hours of good orders.
     Row("outage-over", anyWork, when: \.hasEndedWithOutage),
     // A node cannot reach its peer and fails writes while that restarts; the writes succeed again.
@@ -17,6 +22,9 @@ enum RecoveryTable {
     Row("served-since-start", anyWork, when: \.hasEndedWithStart),
     // A starting node answers `non-existing index` once, and the client that quotes this works on.
     Row("client-went-on", anyWork, when: \.isPassingAnswer),
+  ]
+
+  private static let ofStarts: [RecoveryRow] = [
     // `database not ready, retrying`, and then the ready line.
     Row("start-got-further", [.start]) { facts in
       facts.isBeforeReady && !facts.isLastingState && !facts.isIncompleteStart
@@ -24,17 +32,43 @@ enum RecoveryTable {
     // `No module named 'yaml'`; the next run ends with a `KeyError`.
     Row("fails-otherwise", [.start], when: \.isReplacedByNewError),
     // A worker without a ready line crashes at its start; the next run passes its health check.
-    Row("later-run-works", [.start], when: \.hasLaterRunWorked),
+    Row("later-run-works", [.start]) { facts in
+      facts.runsWithoutReadyLine && (facts.service.isProbed || facts.successesSince > 0)
+    },
+    // The next run logs more than a banner.
+    Row("later-run-logs", [.start]) { facts in
+      facts.runsWithoutReadyLine && (facts.hasLoggedMoreThanBanner || facts.hasTaskRunInNewRun)
+    },
+    // The error ended a run at once, or came each second; the next run goes on without it.
+    Row("later-run-lasts", [.start]) { facts in
+      facts.runsWithoutReadyLine && (facts.isStuck || facts.hasEndedAtRestart)
+    },
+    // A job fails, and exits with status 0 at its second try.
+    Row("later-run-finished", [.start]) { facts in
+      !facts.isBeforeReady && facts.service.isFinishedJob
+    },
+    // A saved log has `exited with code 1`, and then served requests.
+    Row("later-run-served", [.start]) { facts in
+      !facts.isBeforeReady && !facts.service.isRunning && facts.service.hasServed
+    },
+  ]
+
+  private static let ofStorage: [RecoveryRow] = [
     // `pre-vote campaign failed` 35 times, until the stopped nodes were started.
     Row("storage-repaired", [.storage]) { facts in
       let age = facts.seconds(from: facts.symptom.first.time, to: facts.stack.lastStartByHand) ?? 0
       return facts.hasStopped && facts.endsAtRestart && age > HealthPolicy.startPeriod
     },
+    // `failed to contact quorum of nodes` while `docker compose restart` stops them all.
+    Row("node-restarted", [.storage], when: \.hasEndedWithShutdownOfNode),
     // Elections fail for a minute, and then ordinary lines follow; silence alone ends no damage.
     Row("storage-works", [.storage]) { facts in
       facts.hasStopped && facts.symptom.count >= HealthPolicy.longSeries && !facts.isOfStart
         && facts.ordinarySince >= HealthPolicy.minRepeats
     },
+  ]
+
+  private static let ofPeers: [RecoveryRow] = [
     // A proxy logs `connect() failed`, its server restarts, and requests succeed.
     Row("served-since-restart", [.peer]) { facts in
       !facts.isFatal && facts.isBeforeLastStart && facts.successesSince >= HealthPolicy.minRepeats
@@ -46,13 +80,40 @@ enum RecoveryTable {
     // `curl: (22) … error: 500`, while the replaced server logs only 200.
     Row("servers-succeed", [.peer], when: \.areServersAnswering),
     // A database refuses logins until its client is recreated.
-    Row("client-replaced", [.client], when: \.isClientReplaced),
+    Row("client-replaced", [.client], when: \.hasRefusalEndedWithClient),
+    // The client now crashes before it logs in, so the refusals were those of an earlier run.
+    Row("client-fails-otherwise", [.client], when: \.isBeforeCrashedRunOfClient),
+  ]
+
+  private static let ofOwnWork: [RecoveryRow] = [
     // `curl: (6) Could not resolve host: web` 45 times, and never after `web` is started.
-    Row("ended-at-restart", retried, when: \.hasEndedAtRestart),
-    // `The specified bucket does not exist`, then `uploaded …` until the log ends.
-    Row("own-work", retried, when: \.hasOwnWorkSince),
+    Row("ended-at-restart", retried, when: \.hasLongSeriesEndedAtRestart),
+    // Four refused connections in the first seconds, until the last service has started.
+    Row("ended-with-stack-start", retried, when: \.hasEndedWithStackStart),
+    // A `KeyError` fails a quarter of `GET /bikes/*`, which then succeeds 25 times in a row.
+    Row("routes-recovered", retried, when: \.haveRoutesRecovered),
+    // A server logs errors while it serves; after a restart it serves without them.
+    Row("new-run-serves", retried, when: \.hasServedInNewRun),
+    // A worker logs errors; after a restart it logs its tasks.
+    Row("new-run-works", retried, when: \.hasTaskRunInNewRun),
+    // `The specified bucket does not exist` 20 times, then `uploaded …` until the log ends.
+    Row("own-work", retried) { facts in facts.hasSeriesCeased && facts.hasTaskRecovered },
+    // `pool exhausted` for a minute, and then requests are served without it.
+    Row("served-after-series", retried) { facts in facts.hasSeriesCeased && facts.successesSince > 0
+    },
+    // One `timeout`, and the worker's lines go on.
+    Row("task-went-on", retried) { facts in facts.hasSingleErrorPassed && facts.hasTaskRecovered },
+    // One `timeout`, and the requests go on.
+    Row("requests-went-on", retried) { facts in
+      facts.hasSingleErrorPassed && facts.successesSince >= HealthPolicy.minRepeats
+    },
+  ]
+
+  private static let ofOthers: [RecoveryRow] = [
     // `relation "items" does not exist` ends the log of a database whose clients serve again.
-    Row("work-of-others", retried, when: \.hasClientWorkSince),
+    Row("work-of-others", retried, when: \.areClientsServedSince),
+    // The same in logs alone, which do not say who the clients are: it ends at a repair, and the stack serves.
+    Row("stack-serves-again", retried, when: \.isStackServingSinceRepair),
     // Since an edit, nginx warns that it buffers a body, and serves the request.
     Row("served-despite-change", [.usualWork], when: \.isServedDespiteChange),
   ]

@@ -11,75 +11,145 @@ extension SymptomFacts {
     return service.activity.work(failedBy: error).isEmpty ? error : nil
   }
 
-  /// A long series, or that of a start, would have gone on after a restart if its work still failed.
-  var hasEndedAtRestart: Bool {
-    guard hasStopped, endsAtRestart else { return false }
-    if isOfStart, !isBeforeReady { return true }
-    guard symptom.count >= HealthPolicy.longSeries,
+  // MARK: Restarts
+
+  /// Whether the service has started or got ready since.
+  var isRestartedSince: Bool { isBeforeReady || isOfEarlierRun }
+
+  private var presentStart: Timestamp? { service.container?.started ?? log.ready?.time }
+
+  var hasEndedAtRestart: Bool { hasEndedWithStackStart || hasLongSeriesEndedAtRestart }
+
+  /// Whether it came only while the stack started, and stopped when the last service had.
+  var hasEndedWithStackStart: Bool { hasStopped && endsAtRestart && isOfStart && !isBeforeReady }
+
+  /// A long series would have gone on after a restart if its work still failed.
+  var hasLongSeriesEndedAtRestart: Bool {
+    guard hasStopped, endsAtRestart, symptom.count >= HealthPolicy.longSeries,
       service.isRunning || isBeforeReady
     else { return false }
-    guard isOfEarlierRun || isBeforeReady else { return !isFatal }
+    guard isRestartedSince else { return !isFatal }
     let pause = seconds(until: service.container?.finished ?? presentStart) ?? 0
     return pause <= (cadence?.maxGap ?? 0) * HealthPolicy.margin + HealthPolicy.minQuiet
   }
 
-  private var presentStart: Timestamp? { service.container?.started ?? log.ready?.time }
+  private var lastErrorOrReadyLine: Int { max(symptom.last.record, log.ready?.record ?? 0) }
 
-  /// What the service's own log says about the routes, jobs or task of the error.
-  private var loggedRecovery: Recovery {
-    guard let history = stack.histories[service.name] else { return .untried }
-    let isRestarted = isBeforeReady || isOfEarlierRun
-    guard let error = symptom.group, work != .peer, !isRestarted || presentStart != nil else {
-      let start = max(symptom.last.record, log.ready?.record ?? 0)
-      return history.lastTaskLine(after: start) == nil ? .untried : .recovered
-    }
-    let recoveries = history.work(interruptedBy: error).map { work in
-      history.recovery(of: work, since: isRestarted ? presentStart : nil)
-    }
-    return recoveries.first { recovery in recovery != .recovered } ?? .recovered
+  var hasServedInNewRun: Bool {
+    isRestartedSince && mayBeEndedByLaterWork && service.successes(after: lastErrorOrReadyLine) > 0
   }
 
-  /// Whether the error has ceased, and successes or the lines of a task have taken its place.
-  var hasOwnWorkSince: Bool {
-    guard work != .task || !hasOnlyOtherWorkSince else { return false }
-    // One route does not speak for another, unless its errors were those of the start or are old.
-    guard !symptom.isRequests || isOfStart || isFarBack else { return false }
-    if isBeforeReady || isOfEarlierRun {
-      let start = max(symptom.last.record, log.ready?.record ?? 0)
-      return service.successes(after: start) > 0 || loggedRecovery == .recovered
-    }
-    // Many programs put a time on their errors only, and then records are counted.
-    let lastWork = log.work ?? log.successes.last
-    let isWorkUntimed = service.isLogOnly && service.endsWithWork && lastWork?.time == nil
-    let usualRecords = Int(HealthPolicy.quietGaps) * (cadence?.recordGap ?? 0)
-    let hasCeased =
-      isWorkUntimed
-      ? recordsSince >= max(HealthPolicy.lastRecords, usualRecords)
-      : !goesOn && secondsSince ?? .infinity >= HealthPolicy.minQuiet
-    guard hasCeased else { return false }
-    if cadence != nil { return successesSince > 0 || loggedRecovery == .recovered }
+  var hasTaskRunInNewRun: Bool { isRestartedSince && mayBeEndedByLaterWork && hasTaskRecovered }
 
+  // MARK: Within one run
+
+  /// Whether a series has ceased within the present run.
+  var hasSeriesCeased: Bool { cadence != nil && hasCeased }
+
+  /// Whether the program has gone on for a while after one or two errors.
+  var hasSingleErrorPassed: Bool {
+    guard cadence == nil, hasCeased, ordinarySince >= HealthPolicy.lastRecords,
+      service.endsWithWork || work == .peer
+    else { return false }
     // A full disk may be logged once and stay; work ends it only where the line was repeated.
     let isLoggedAtEachAttempt = service.symptoms.contains { other in
       other.failureClass == symptom.failureClass && other.isSeries
     }
-    guard symptom.persistence != .run || isLoggedAtEachAttempt,
-      ordinarySince >= HealthPolicy.lastRecords, service.endsWithWork || work == .peer
-    else { return false }
-    return successesSince >= HealthPolicy.minRepeats || loggedRecovery == .recovered
+    return symptom.persistence != .run || isLoggedAtEachAttempt
+  }
+
+  private var hasCeased: Bool {
+    guard !isRestartedSince, mayBeEndedByLaterWork else { return false }
+    // Many programs put a time on their errors only, and then records are counted.
+    let lastWork = log.work ?? log.successes.last
+    if service.isLogOnly, service.endsWithWork, lastWork?.time == nil {
+      let usualRecords = Int(HealthPolicy.quietGaps) * (cadence?.recordGap ?? 0)
+      return recordsSince >= max(HealthPolicy.lastRecords, usualRecords)
+    }
+    return !goesOn && secondsSince ?? .infinity >= HealthPolicy.minQuiet
+  }
+
+  /// One route does not speak for another, unless a gateway's errors were those of the start or are old.
+  private var mayBeEndedByLaterWork: Bool {
+    if symptom.isRequests { return isOfStart || isFarBack }
+    return work != .task || !hasOnlyOtherWorkSince
+  }
+
+  // MARK: Which work has succeeded
+
+  /// Whether its last error failed routes or jobs, and all of them have recovered.
+  var haveRoutesRecovered: Bool {
+    guard !isFatal, let error = symptom.group, let history = stack.histories[service.name] else {
+      return false
+    }
+    let routes = service.activity.work(failedBy: error)
+    let failures = routes.map(\.failures.count).reduce(0, +)
+    let endsWithFailure = routes.flatMap(\.failures.kept).contains { run in
+      symptom.last.isBeside(Moment(run.last))
+    }
+    guard endsWithFailure, failures >= error.count else { return false }
+    return routes.allSatisfy { route in history.recovery(of: .named(route.text)) == .recovered }
+  }
+
+  /// Whether the service's own log shows that the routes, jobs or task of the error have recovered.
+  var hasTaskRecovered: Bool {
+    guard let history = stack.histories[service.name] else { return false }
+    let restart = isRestartedSince ? presentStart : nil
+    if isRestartedSince, restart == nil || work == .peer || symptom.group == nil {
+      return history.lastWorkLine(after: lastErrorOrReadyLine) != nil
+    }
+    let error = work == .peer ? nil : symptom.group
+    let routes = error.map(service.activity.work(failedBy:)) ?? []
+    guard routes.isEmpty else {
+      return routes.allSatisfy { route in
+        history.recovery(of: .named(route.text), since: restart) == .recovered
+      }
+    }
+    var task = error.map(history.task) ?? FailedTask(symptom)
+    task.mayEndAtRepair = endsAtRestart || symptom.last.time == nil
+    return history.recovery(of: task, since: restart) == .recovered
   }
 
   /// Whether requests have succeeded since, but not the request or the task that logged it.
   var hasOnlyOtherWorkSince: Bool {
-    guard (1..<HealthPolicy.manyRecords).contains(successesSince), let error = taskError,
-      !isBeforeLastStart || isOfStartedRun
+    guard successesSince > 0, let error = taskError, !isBeforeLastStart || isOfStartedRun
     else { return false }
+    let isRepeatedBug = symptom.isOfOwnCode && symptom.isSeries && !isStrayAmongRequests
+    guard successesSince < HealthPolicy.manyRecords || (isRepeatedBug && !isOld) else {
+      return false
+    }
     let activity = service.activity
     guard let request = activity.request(endingAfter: error.last),
       request.record == error.last.record + 1
-    else { return symptom.isOfOwnCode && activity.unit == .request && loggedRecovery != .recovered }
+    else { return symptom.isOfOwnCode && activity.unit == .request && !hasTaskRecovered }
     let lastOfRoute = activity.lastRequests.all.last { other in other.kind == request.kind }
     let successes = activity.routes(hash: request.kind).map(\.successes).reduce(0, +)
     return request.isSuccess && request == lastOfRoute && successes <= error.count
+  }
+
+  private var isStrayAmongRequests: Bool {
+    guard let errors = symptom.group?.lastSeries else { return false }
+    return FailureRate(failures: errors.count, successes: errors.successes).isStray
+  }
+
+  /// Whether a task failed at each attempt for a while, and only lines of other subjects have followed.
+  var hasOnlyOtherLinesSince: Bool {
+    guard hasStopped, successesSince == 0, ordinarySince > 0, !isOld, !symptom.isOnlyWorded,
+      let errors = taskError?.lastSeries, errors.count >= HealthPolicy.minRepeats,
+      errors.seconds ?? .infinity > HealthPolicy.sameEvent
+    else { return false }
+    let between = errors.last.record - errors.first.record + 1 - errors.count
+    return between < HealthPolicy.workPerError * (errors.count - 1)
+  }
+}
+
+extension FailedTask {
+  /// The task of a complaint about a peer, or of a line without an error group.
+  fileprivate init(_ symptom: Symptom) {
+    let first = Occurrence(record: symptom.first.record, line: 0, time: symptom.first.time)
+    let last = Occurrence(record: symptom.last.record, line: 0, time: symptom.last.time)
+    var errors = symptom.group?.lastSeries ?? Burst(first: first, last: last, count: symptom.count)
+    errors.last = last
+    self.init(message: symptom.text, isBug: false, errors: errors)
   }
 }

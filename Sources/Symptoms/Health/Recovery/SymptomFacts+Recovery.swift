@@ -7,6 +7,8 @@ extension SymptomFacts {
   enum Work: CaseIterable {
     /// Requests or jobs that have not succeeded since they failed.
     case requests
+    /// A route or job that fails for a share of its attempts.
+    case shareOfRequests
     case start
     /// Keeping data or a cluster intact.
     case storage
@@ -21,6 +23,7 @@ extension SymptomFacts {
 
   func interruptedWork() -> Work {
     if symptom.kind == .departure { return .usualWork }
+    if symptom.route?.isPartial == true { return .shareOfRequests }
     if symptom.isRequests {
       // The errors of a gateway say nothing about a route, and `curl --fail` logs no success.
       let isOfPeer = symptom.isOfGateway || (log.signsOfLife.isEmpty && symptom.route == nil)

@@ -29,7 +29,24 @@ extension SymptomFacts {
   /// Whether it is a line that a program survives and that a start can bring, unlike damage or a full disk.
   private var mayBeTransient: Bool {
     symptom.kind == .line && !isFatal && (isError || symptom.isAboutPeer) && !isBeforeReady
-      && ![.dataDamaged, .dataVersion, .diskFull].contains(symptom.failureClass)
+      && !isAboutStoredData
+  }
+
+  private var isAboutStoredData: Bool {
+    [.dataDamaged, .dataVersion, .diskFull].contains(symptom.failureClass)
+  }
+
+  /// Whether a node logged it only while it shut down, and the cluster's clients have worked since.
+  var hasEndedWithShutdownOfNode: Bool {
+    guard service.cluster != nil, isBeforeReady, !isAboutStoredData, !isFatal,
+      servedSince.count >= HealthPolicy.minRepeats
+    else { return false }
+    let stopLines = service.activity.kinds.filter { kind in WorkSign.stop.isIn(kind.text) }
+    let stops = stopLines.flatMap(\.bursts.kept).map { burst in Moment(burst.first) }
+    return [symptom.first, symptom.last].allSatisfy { moment in
+      stops.compactMap(moment.seconds(since:)).contains(
+        where: (0...HealthPolicy.shutdownPeriod).contains)
+    }
   }
 
   /// The seconds for which requests have been served since; nil unless it came while some service started.
@@ -70,7 +87,7 @@ extension SymptomFacts {
   /// Whether it is the answer of a starting node to a client that has worked since.
   var isPassingAnswer: Bool {
     mayBeTransient && !symptom.isSeries
-      && stack.passingAnswers.contains { ending in symptom.text.hasSuffix(ending) }
+      && stack.passingAnswers.contains { ending in symptom.text.contains(ending) }
   }
 
   /// Whether a client logs only its failed requests, and its servers have answered since.
@@ -80,14 +97,21 @@ extension SymptomFacts {
     return precedesAnySuccess && (cadence == nil || (hasStopped && endsAtRestart))
   }
 
-  /// Whether others have succeeded since, for a service that logs no success of its own.
+  private var mayBeEndedByClients: Bool {
+    !isFatal && !symptom.isRequests && (work != .task || !hasOnlyOtherWorkSince)
+  }
+
+  /// Whether it has stopped in a running service, whose clients have succeeded since.
+  var areClientsServedSince: Bool {
+    service.isRunning && hasStopped && servedSince.max() ?? 0 > HealthPolicy.minQuiet
+      && mayBeEndedByClients
+  }
+
+  /// Whether it ended at a repair, and other services have succeeded since.
   ///
   /// A worker that died is quiet too, so the program must be known to have survived the error.
-  var hasClientWorkSince: Bool {
-    guard !isFatal, !symptom.isRequests, work != .task || !hasOnlyOtherWorkSince else {
-      return false
-    }
-    if service.isRunning { return hasStopped && servedSince.max() ?? 0 > HealthPolicy.minQuiet }
+  var isStackServingSinceRepair: Bool {
+    guard !service.isRunning, mayBeEndedByClients else { return false }
     let hasSurvived =
       switch work {
       case .client: log.ready != nil && !symptom.isException
@@ -112,15 +136,11 @@ extension SymptomFacts {
 
   // MARK: Starts, storage, peers and clients
 
-  /// Whether the present run, which has no ready line after the error of an earlier one, shows work.
-  var hasLaterRunWorked: Bool {
-    guard !isBeforeReady else { return false }
-    // Unless the container is known to run, any line may be its last.
-    guard service.isRunning else { return service.isFinishedJob || service.hasServed }
-    // A few lines may be only the banner of the new run.
-    let needed = symptom.isSeries ? HealthPolicy.minRepeats : HealthPolicy.lastRecords
-    return isStuck || service.isProbed || successesSince > 0
-      || ordinarySince >= needed || hasEndedAtRestart || hasOwnWorkSince
+  /// Whether the service is known to run, and has no ready line after the error.
+  var runsWithoutReadyLine: Bool { service.isRunning && !isBeforeReady }
+
+  var hasLoggedMoreThanBanner: Bool {
+    ordinarySince >= (symptom.isSeries ? HealthPolicy.minRepeats : HealthPolicy.lastRecords)
   }
 
   /// Whether the peer has started since, and the program has gone on without the complaint.
@@ -156,9 +176,15 @@ extension SymptomFacts {
 
   /// Whether the client that a server rejected has been started anew, and not rejected again.
   var isClientReplaced: Bool {
-    guard work == .client, !goesOn else { return false }
-    if seconds(until: stack.crashedClientStarts[service.name]) ?? 0 > 0 { return true }
-    guard service.isRunning else { return false }
+    work == .client && (isBeforeCrashedRunOfClient || hasRefusalEndedWithClient)
+  }
+
+  var isBeforeCrashedRunOfClient: Bool {
+    !goesOn && seconds(until: stack.crashedClientStarts[service.name]) ?? 0 > 0
+  }
+
+  var hasRefusalEndedWithClient: Bool {
+    guard !goesOn, service.isRunning else { return false }
     if cadence != nil { return endsAtRestart && !isFatal }
     guard service.rejectsUnknownClient(with: symptom) else { return false }
     return seconds(until: stack.lastReplacement) ?? 0 > 0

@@ -1,3 +1,4 @@
+import Basics
 import Findings
 
 /// The ordinary lines of a log that may report work without a name.
@@ -6,12 +7,23 @@ import Findings
 struct TaskLines: Sendable {
   /// The lines that begin with the same words.
   struct Series: Sendable {
+    /// The hash of those words.
+    let id: UInt64
     let subject: Set<String>
+    let isGauge: Bool
+    let reportsResult: Bool
     private(set) var last = Moment(record: 0)
     private var bursts: [Burst] = []
     private var knownRecords: Set<Int> = []
 
-    fileprivate init(_ text: String) { subject = TaskLines.subject(of: text) }
+    fileprivate init(_ text: String, opening: String) {
+      id = FNV.hash(opening.utf8)
+      subject = TaskLines.subject(of: text)
+      isGauge = WorkSign.gauge.isIn(text)
+      reportsResult =
+        WorkSign.result.isIn(text)
+        || WorkSign.words(in: text).contains { word in word.hasSuffix("ed") }
+    }
 
     fileprivate mutating func add(_ burst: Burst) {
       bursts.append(burst)
@@ -35,6 +47,31 @@ struct TaskLines: Sendable {
       }
       return max(Int(estimate), knownRecords.count { known in known > record })
     }
+
+    /// The number of lines between the first and the last of some errors.
+    func count(during errors: Burst) -> Int {
+      let room = errors.last.record - errors.first.record + 1 - errors.count
+      return max(0, min(room, count(after: errors.first.record) - count(after: errors.last.record)))
+    }
+
+    /// The rate of some errors, if these lines are the successes of the same work.
+    func rate(of errors: Burst) -> FailureRate {
+      FailureRate(failures: errors.count, successes: count(during: errors))
+    }
+
+    /// Whether the lines went on while a series of errors lasted.
+    func ran(beside errors: Burst) -> Bool {
+      errors.count >= HealthPolicy.minRepeats && count(during: errors) >= HealthPolicy.minRepeats
+    }
+
+    /// Whether the lines came before some errors, and so often that they were missed meanwhile.
+    func paused(during errors: Burst) -> Bool {
+      guard let before = bursts.last(where: { burst in burst.first.record < errors.first.record }),
+        before.count >= HealthPolicy.minRepeats
+      else { return false }
+      guard let seconds = before.seconds, let pause = errors.seconds else { return true }
+      return pause >= HealthPolicy.quietGaps * seconds / Double(before.count)
+    }
   }
 
   /// The latest first.
@@ -49,14 +86,16 @@ struct TaskLines: Sendable {
       guard !kind.role.isTrouble || kind.first.level == .quiet else { continue }
       let text = kind.text
       guard let opening = Self.opening(of: text) else { continue }
-      for burst in kind.bursts.kept { byOpening[opening, default: Series(text)].add(burst) }
+      for burst in kind.bursts.kept {
+        byOpening[opening, default: Series(text, opening: opening)].add(burst)
+      }
     }
     // A log of free text has more kinds than an activity keeps.
     let requests = Set(activity.lastRequests.all.map(\.record))
     for sample in activity.lines.tail where !requests.contains(sample.place.record) {
       let text = sample.excerpt.words.message
       guard let opening = Self.opening(of: text) else { continue }
-      byOpening[opening, default: Series(text)].add(sample.place)
+      byOpening[opening, default: Series(text, opening: opening)].add(sample.place)
     }
     series = byOpening.values.sorted { left, right in left.last.record > right.last.record }
   }

@@ -2,11 +2,11 @@ package import Findings
 
 /// The answer to "does it work again?".
 package enum Recovery: Sendable {
-  /// The last attempt failed.
+  /// The last attempt failed, or the work keeps failing for a share of its attempts.
   case failing
-  /// The work has neither failed nor succeeded since a restart or a repair.
+  /// Since a restart or a repair, the work has not failed, and has succeeded too seldom or never.
   case untried
-  /// The work has succeeded since it last failed.
+  /// The successes of the work since it last failed are too many for chance.
   case recovered
 }
 
@@ -18,6 +18,16 @@ package enum InterruptedWork: Equatable, Sendable {
   case task(ErrorGroup)
   /// Any task without a name, where the error is of another log or does not tell the task.
   case anyTask
+}
+
+/// How some work failed, for judging the log of a later container; it holds no text of the log.
+package struct FormerFailures: Equatable, Sendable, Codable {
+  package var rate: FailureRate = .always
+  /// The ids of the series of lines that went on beside the errors.
+  var otherWork: [UInt64] = []
+
+  /// Work of which only the failure is known.
+  package init() {}
 }
 
 /// The successes and failures of each kind of work in the whole log of one service.
@@ -36,69 +46,176 @@ package struct WorkHistory: Sendable {
     return names.isEmpty ? [.task(error)] : names.map(InterruptedWork.named)
   }
 
+  /// How some work fails in this log; take it before a repair replaces the container.
+  package func failures(of work: InterruptedWork) -> FormerFailures {
+    var former = FormerFailures()
+    switch work {
+    case .named(let name):
+      former.rate = entries(named: name).first.flatMap(PartialFailure.init)?.rate ?? .always
+    case .task(let error):
+      let task = task(with: error)
+      guard let errors = task.errors else { break }
+      former.rate = rate(of: task)
+      former.otherWork = taskLines.series.filter { lines in lines.ran(beside: errors) }.map(\.id)
+    case .anyTask: break
+    }
+    return former
+  }
+
   /// Whether some work fails, has recovered, or has not been tried.
   ///
   /// - Parameters:
   ///   - work: Work of this log, or of an earlier container of the service.
   ///   - restart: The time of a restart or a repair. Attempts before it prove nothing.
-  /// - Returns: What the last attempt shows.
-  package func recovery(of work: InterruptedWork, since restart: Timestamp? = nil) -> Recovery {
-    let lastAttempt =
-      switch work {
-      case .named(let name): lastAttempt(named: name)
-      case .task(let error): lastAttempt(ofTaskWith: error, since: restart)
-      case .anyTask:
-        lastTaskLine(after: 0).map { line in Attempt(hasSucceeded: true, time: line.time) }
-      }
-    guard let lastAttempt else { return .untried }
-    if let restart, let time = lastAttempt.time, time < restart { return .untried }
-    return lastAttempt.hasSucceeded ? .recovered : .failing
+  ///   - former: How the work failed in that earlier container.
+  /// - Returns: What the attempts since the last failure show.
+  package func recovery(
+    of work: InterruptedWork, since restart: Timestamp? = nil,
+    after former: FormerFailures = FormerFailures()
+  ) -> Recovery {
+    switch work {
+    case .named(let name): return attempts(named: name, after: former).recovery(since: restart)
+    case .task(let error): return recovery(of: task(with: error), since: restart, after: former)
+    case .anyTask: return Attempts(lastSuccess: lastWorkLine(after: 0)).recovery(since: restart)
+    }
+  }
+
+  /// How many more successes in a row a route or job needs, where it failed only in part.
+  package func missingSuccesses(of name: String, after former: FormerFailures = FormerFailures())
+    -> Int
+  {
+    attempts(named: name, after: former).missingSuccesses
   }
 
   /// The last line of any task that has run repeatedly after a record.
   package func lastTaskLine(after record: Int) -> Moment? {
-    let repeated = taskLines.series.filter { series in series.count(after: record) > 1 }
-    return repeated.map(\.last).max { left, right in left.record < right.record }
+    taskLines.series.first { lines in lines.count(after: record) > 1 }?.last
   }
 
-  private struct Attempt {
-    let hasSucceeded: Bool
-    let time: Timestamp?
+  /// The same without the lines in which a program only measures itself.
+  func lastWorkLine(after record: Int) -> Moment? {
+    taskLines.series.first { lines in !lines.isGauge && lines.count(after: record) > 1 }?.last
   }
 
-  /// A refusal counts as a failure unless the route has recovered from a server error.
-  private func lastAttempt(named name: String) -> Attempt? {
-    // The responses of 404 have an entry of their own, which no success interrupts.
-    let entries = activity.routes.filter { route in route.text == name }
-    guard let route = entries.first else { return nil }
-    let refusals = entries.compactMap(\.openRefusals).first { refusals in
-      refusals.last.record > route.lastSuccess?.record ?? 0
+  /// The times of its last lines, if a long series of results has followed its last error.
+  var timesOfLastResults: [Timestamp] {
+    let errors = activity.errors.all.filter { group in !group.key.isWarning }
+    let lastError = errors.map(\.last.record).max() ?? 0
+    let results = taskLines.series.first { lines in
+      lines.reportsResult && !lines.isGauge
+        && lines.count(after: lastError) >= HealthPolicy.longSeries
     }
-    if let open = route.openFailures ?? (route.failures.count == 0 ? refusals : nil) {
-      return Attempt(hasSucceeded: false, time: open.last.time)
+    guard let end = results?.last.record else { return [] }
+    return activity.lines.tail.filter { line in line.place.record <= end }.compactMap(\.place.time)
+  }
+
+  /// The last failure of some work, and the successes that have followed it.
+  private struct Attempts {
+    var lastFailure: Occurrence?
+    var lastSuccess: Moment?
+    var missingSuccesses = 0
+
+    func recovery(since restart: Timestamp?) -> Recovery {
+      func isOutdated(_ time: Timestamp?) -> Bool {
+        guard let time, let restart else { return false }
+        return time < restart
+      }
+      if let lastSuccess, missingSuccesses == 0 {
+        return isOutdated(lastSuccess.time) ? .untried : .recovered
+      }
+      guard let lastFailure, !isOutdated(lastFailure.time) else { return .untried }
+      return .failing
+    }
+  }
+
+  // MARK: Routes and jobs
+
+  /// The responses of 404 have a second entry, which no success interrupts.
+  private func entries(named name: String) -> [Activity.Route] {
+    activity.routes.filter { route in route.text == name }
+  }
+
+  /// A refusal counts as a failure unless the route has had a server error.
+  private func attempts(named name: String, after former: FormerFailures) -> Attempts {
+    let entries = entries(named: name)
+    let ownRate = entries.first.flatMap(PartialFailure.init)?.rate ?? .always
+    let needed = max(ownRate.successesNeeded, former.rate.successesNeeded)
+    guard let route = entries.first else { return Attempts(missingSuccesses: needed) }
+
+    let lastFailure = route.failures.kept.last?.last
+    let missing = max(0, needed - (route.successes - (lastFailure?.successes ?? 0)))
+    let recordOfSuccess = route.lastSuccess?.record ?? 0
+    let refusals = entries.compactMap(\.openRefusals).first { refusals in
+      refusals.last.record > recordOfSuccess
+    }
+    if lastFailure == nil, let refusals {
+      return Attempts(lastFailure: refusals.last, missingSuccesses: max(1, missing))
     }
     let successes = route.responses.filter { responses in responses.outcome == .done }
-    return Attempt(hasSucceeded: true, time: successes.compactMap(\.last).max())
+    let lastSuccess = Moment(record: recordOfSuccess, time: successes.compactMap(\.last).max())
+    return Attempts(lastFailure: lastFailure, lastSuccess: lastSuccess, missingSuccesses: missing)
   }
 
-  private func lastAttempt(ofTaskWith error: ErrorGroup, since restart: Timestamp?) -> Attempt? {
+  // MARK: Tasks without a name
+
+  func recovery(
+    of task: FailedTask, since restart: Timestamp?, after former: FormerFailures = FormerFailures()
+  ) -> Recovery {
+    let neededByRate = max(rate(of: task).successesNeeded, former.rate.successesNeeded)
+    // A bug stays until a restart, however well the other tasks run.
+    let neededRepeats = task.isBug && restart == nil ? HealthPolicy.longSeries : 2
+    let proof = taskLines.series.first { lines in
+      let secondsIntoRun = restart.flatMap { start in lines.last.time?.seconds(since: start) }
+      guard secondsIntoRun ?? .infinity > HealthPolicy.minQuiet else { return false }
+      let count = lines.count(after: task.errors?.last.record ?? 0)
+      let isNew = lines.count(after: 0) == count
+      switch evidence(of: lines, for: task, isRestarted: restart != nil, after: former) {
+      case .otherWork: return false
+      case .ownLines: return count >= max(neededByRate, isNew ? 1 : 2)
+      case .replacement: return count >= max(neededByRate, neededRepeats)
+      case .mixedResults:
+        let mixed = task.errors.map { errors in lines.rate(of: errors) } ?? .always
+        return count >= max(mixed.successesNeeded, HealthPolicy.longSeries)
+      }
+    }
+    return Attempts(lastFailure: task.errors?.last, lastSuccess: proof?.last).recovery(
+      since: restart)
+  }
+
+  func task(with error: ErrorGroup) -> FailedTask {
     let logged = activity.errors.all.filter { group in group.key.matches(error.key) }
       .max { left, right in left.last.record < right.last.record }
-    let failure = logged?.last
-    // A bug in the program's own code stays until a restart, however well its other tasks run.
-    let needsOwnLines = error.error.frame != nil && restart == nil
-    let subject = TaskLines.subject(of: error.error.message)
-    let success = taskLines.series.first { series in
-      let secondsIntoRun = restart.flatMap { series.last.time?.seconds(since: $0) }
-      guard secondsIntoRun ?? .infinity > HealthPolicy.minQuiet else { return false }
-      let count = series.count(after: failure?.record ?? 0)
-      if series.subject.isDisjoint(with: subject) {
-        return count >= (needsOwnLines ? HealthPolicy.longSeries : 2)
-      }
-      let isNew = series.count(after: 0) == count
-      return count >= (isNew ? 1 : 2)
+    return FailedTask(
+      message: error.error.message, isBug: error.error.frame != nil, errors: logged?.lastSeries)
+  }
+
+  private func evidence(
+    of lines: TaskLines.Series, for task: FailedTask, isRestarted: Bool = false,
+    after former: FormerFailures = FormerFailures()
+  ) -> TaskTable.Evidence {
+    let ranBeside = task.errors.map(lines.ran) == true || former.otherWork.contains(lines.id)
+    return TaskTable.evidence(
+      of: TaskTable.Facts(
+        task: task, lines: lines, isRestarted: isRestarted, ranBesideErrors: ranBeside))
+  }
+
+  /// The errors of a task against its own results between them.
+  private func rate(of task: FailedTask) -> FailureRate {
+    guard let errors = task.errors else { return .always }
+    let results = taskLines.series.first { lines in
+      lines.reportsResult && lines.ran(beside: errors)
+        && evidence(of: lines, for: task) == .ownLines
     }
-    if let success { return Attempt(hasSucceeded: true, time: success.last.time) }
-    return failure.map { failure in Attempt(hasSucceeded: false, time: failure.time) }
+    guard let rate = results?.rate(of: errors) else { return .always }
+    return rate.isStray ? .always : rate
+  }
+}
+
+extension ErrorGroup {
+  /// Its last burst, or all its errors if they come too seldom to form one.
+  var lastSeries: Burst? {
+    guard let burst = bursts.kept.last else { return nil }
+    let hasDenseSeries = bursts.kept.contains { kept in kept.count >= HealthPolicy.minRepeats }
+    return hasDenseSeries ? burst : Burst(first: first, last: last, count: count)
   }
 }

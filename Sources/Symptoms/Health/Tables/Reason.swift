@@ -126,6 +126,16 @@ struct Reason {
     Reason("has not passed its health check yet", since: facts.container?.started)
   }
 
+  static func waiting(_ facts: ServiceFacts) -> Reason {
+    guard let wait = facts.startWait else { return Reason("has not started") }
+    let text =
+      switch wait.progress {
+      case .overdue: "has not started: it keeps waiting \(wait.object)"
+      case .doubtful, .pending: "may not have started yet: its log ends with a wait \(wait.object)"
+      }
+    return Reason(text, since: wait.first.time)
+  }
+
   static func preparing(_ facts: ServiceFacts) -> Reason {
     Reason("is still starting: its log ends with migrations", since: facts.container?.started)
   }

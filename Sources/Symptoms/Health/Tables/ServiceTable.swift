@@ -24,6 +24,8 @@ enum ServiceTable {
     Row("left-over", (.unknown, Reason.stopped)) { $0.isDown && !$0.timeline.isWanted },
     // `docker stop` on a node of an etcd cluster.
     Row(.notRunning, (.stopped, Reason.stopped)) { $0.isDown },
+    // An entry point has logged `Waiting for postgres...`, and a minute later nothing listens.
+    Row("never-started", (.failing, Reason.waiting)) { $0.startWait?.progress == .overdue },
     // The health check runs `curl`, which the image lacks.
     Row("health-check-fails", (.failing, Reason.probe)) { $0.container?.probe == .failing },
     // Weaviate's API reports read-only shards.
@@ -35,10 +37,14 @@ enum ServiceTable {
     },
     // nginx has logged 36 failed requests, and no later success.
     Row("errors-go-on", (.failing, Reason.symptom)) { $0.failsAtWork },
+    // A server's saved log ends with `Waiting for the cache...`, and the cache is ready.
+    Row("ends-with-wait", (.suspect, Reason.waiting)) { $0.startWait?.progress == .doubtful },
     // An excerpt ends with `panic: runtime error: index out of range`.
     Row("errors-unresolved", (.suspect, Reason.symptom)) { $0.has(.current, .unconfirmed) },
     // The last error precedes a restart, and no request has come since.
     Row("not-retried", (.recovering, Reason.notRetried)) { $0.has(.awaitingRetry) },
+    // An entry point has waited for its database for three seconds.
+    Row("still-waiting", (.starting, Reason.waiting)) { $0.startWait != nil },
     // The engine reports `health: starting`.
     Row("check-pending", (.starting, Reason.starting)) { $0.container?.probe == .starting },
     // A program died 30 seconds after each start, and was recreated 10 seconds ago.
@@ -78,6 +84,8 @@ struct ServiceFacts {
       outage.status == .ongoing && outage.isOfWaiting && outage.services.contains(timeline.name)
     }
   }
+
+  var startWait: StartWait? { stack.startWaits[timeline.name] }
 
   var startError: String? {
     if case .startFailed(let error) = container?.phase { error } else { nil }

@@ -9,6 +9,8 @@ struct StackActivity {
   let outages: [Outage]
   /// For each period whose front fails now, the line that best explains it.
   var leadingLines: [OutageOnset.Line] = []
+  /// The services whose start only waits.
+  var startWaits: [String: StartWait] = [:]
   let crashed: Set<String>
   /// When a service that has not crashed since was last started or got ready.
   let lastStart: Timestamp?
@@ -66,7 +68,13 @@ struct StackActivity {
     successes = timelines.map(\.log.successes).max { $0.count < $1.count }?.compactMap(\.time) ?? []
     lastSuccess = timelines.compactMap { $0.log.successes.last?.time }.max()
     let nodes = timelines.filter { $0.cluster != nil }.map(\.name)
-    passingAnswers = nodes.isEmpty ? [] : Self.passingAnswers(in: working)
+    // A client of a cluster may log its results in place of requests.
+    let clients =
+      nodes.isEmpty ? [] : working.filter { $0.cluster == nil && $0.activity.requests == 0 }
+    let results: [String: [Timestamp]] = clients.reduce(into: [:]) { results, client in
+      results[client.name] = WorkHistory(client.activity).timesOfLastResults
+    }
+    passingAnswers = nodes.isEmpty ? [] : Self.passingAnswers(in: working, results: results)
     histories = timelines.reduce(into: [:]) { histories, service in
       guard service.symptoms.contains(where: \.mayMatter) else { return }
       histories[service.name] = WorkHistory(service.activity)
@@ -79,6 +87,9 @@ struct StackActivity {
       let usesCluster = client.isLogOnly || !client.dependencies.isDisjoint(with: nodes)
       for name in client.dependencies.union(usesCluster ? nodes : []).union([client.name]) {
         served[name, default: []] += times
+      }
+      for node in nodes where usesCluster {
+        served[node, default: []] += results[client.name] ?? []
       }
     }
     pastFailures = working.flatMap(\.activity.routes).filter { $0.openFailures == nil }
@@ -111,21 +122,30 @@ extension StackActivity {
   /// A client puts its own words before the message of its server.
   private static let quotedLength = 40
 
-  fileprivate static func passingAnswers(in services: [ServiceTimeline]) -> [Substring] {
+  fileprivate static func passingAnswers(
+    in services: [ServiceTimeline], results: [String: [Timestamp]]
+  ) -> [Substring] {
     var ofStartingNodes: Set<Substring> = []
-    var ofWorkingClients: Set<Substring> = []
+    var ofWorkingClients: [String] = []
     for service in services {
-      for symptom in service.symptoms where symptom.persistence == .state && !symptom.isSeries {
-        let ending = symptom.text.suffix(quotedLength)
+      let logsResults = results[service.name]?.isEmpty == false
+      for symptom in service.symptoms where symptom.mayMatter && !symptom.isSeries {
         if service.cluster != nil {
           let age = service.log.ready.flatMap(symptom.last.seconds(since:)) ?? .infinity
-          if abs(age) <= HealthPolicy.startPeriod { ofStartingNodes.insert(ending) }
-        } else if service.successes(after: symptom.last.record) >= HealthPolicy.longSeries {
-          ofWorkingClients.insert(ending)
+          guard symptom.persistence == .state, abs(age) <= HealthPolicy.startPeriod else {
+            continue
+          }
+          ofStartingNodes.insert(symptom.text.suffix(quotedLength))
+        } else if logsResults
+          || service.successes(after: symptom.last.record) >= HealthPolicy.longSeries
+        {
+          ofWorkingClients.append(symptom.text)
         }
       }
     }
-    return Array(ofStartingNodes.intersection(ofWorkingClients))
+    return ofStartingNodes.filter { answer in
+      ofWorkingClients.contains { error in error.contains(answer) }
+    }
   }
 }
 

@@ -21,10 +21,11 @@ extension SymptomFacts {
     guard symptom.isAboutClient || isLocal, isPassingOrUnknown else {
       return false
     }
+    let isReadyServer = log.ready != nil && log.successes.isEmpty
     // A client with a wrong password retries at a fixed interval too.
     let isSinceStart =
       service.container == nil && symptom.failureClass != .wrongCredentials && beganWithLog
-      && log.successes.isEmpty && stack.readyTimes.count > 1
+      && isReadyServer && stack.readyTimes.count > 1
     let isKnownCheck = service.container == nil && symptom.betterCheck != nil
     let isRegular = isKnownCheck || (cadence?.isEven == true && (isLocal || isSinceStart))
     let isLoggedByClient = !stack.loggingRefusals.isSubset(of: [service.name])

@@ -43,6 +43,9 @@ extension SymptomFacts {
     return age >= (isFar ? HealthPolicy.shutdownPeriod : HealthPolicy.longTime)
   }
 
+  /// Whether it has lapsed with age; without times, each record counts as a second.
+  var isOld: Bool { secondsSince ?? Double(recordsSince) >= HealthPolicy.longTime }
+
   var isFatalAtEnd: Bool {
     isFatal && recordsSince < HealthPolicy.lastRecords && service.container?.probe != .passing
   }

@@ -99,9 +99,16 @@ extension SymptomFacts {
   /// Whether failed requests matter; a busy site fails single requests all day.
   var failsEnoughRequests: Bool {
     guard symptom.isSeries || symptom.route != nil else { return false }
+    // Other routes say nothing about this one, so only time lets its failures lapse.
+    let isOfRoute = symptom.kind == .failedRequests && !symptom.isOfGateway
+    if isOfRoute, !isOld, symptom.count > 1 || cameWithBug { return true }
     let isRecent = secondsSince.map { age in age < HealthPolicy.longTime } ?? !isFarBack
     let lapse = isRecent ? HealthPolicy.manyRecords : HealthPolicy.longSeries
     return goesOn || (symptom.isSeries && isRecent) || successesSince < lapse
+  }
+
+  private var cameWithBug: Bool {
+    service.symptoms.contains { error in error.isOfOwnCode && error.last.isBeside(symptom.last) }
   }
 
   /// Whether refusals have taken the place of the successes, since they began or lately.

@@ -79,6 +79,15 @@ struct SymptomFacts {
     return isLast || isKnown || isOfFailedStart
   }
 
+  /// The wait of the service's start, if this line announces it or is the output of its loop.
+  var startWait: StartWait? {
+    guard let wait = stack.startWaits[service.name], symptom.last.record >= wait.first.record else {
+      return nil
+    }
+    let isLoopOutput = symptom.isSeries && recordsSince < HealthPolicy.lastRecords
+    return isLoopOutput || wait.text.contains(symptom.text) ? wait : nil
+  }
+
   /// Whether it rejects a line of the user's files, and no request has been served since.
   var isOpenSettingError: Bool {
     guard symptom.rejectsSetting, successesSince == 0 else { return false }

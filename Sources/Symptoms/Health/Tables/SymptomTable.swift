@@ -64,12 +64,23 @@ enum SymptomTable {
     // `Failed to listen on 0.0.0.0, continuing`, which every good start logs too.
     Row("also-in-working-run", .background) { facts in facts.hasCrashed && facts.wasSurvived },
     // `exec /app/entrypoint.sh: no such file or directory`, then exit status 1.
-    Row("before-crash", .current) { facts in facts.hasCrashed || facts.isCrashReasonBack },
+    Row("before-crash", .current, when: \.hasCrashed),
+    // A failed init script ended the first run, and the second run misses its table.
+    Row("crash-reason-back", .current, when: \.isCrashReasonBack),
+
+    // MARK: A start that only waits
+
+    // `Waiting for postgres...` for a minute, and nothing listens on the published port.
+    Row("never-started", .current) { facts in facts.startWait?.progress == .overdue },
+    // A server's saved log ends with `Waiting for the cache...`, and the cache is ready.
+    Row("ends-with-wait", .unconfirmed) { facts in facts.startWait?.progress == .doubtful },
 
     // MARK: Errors that interrupt no work of the stack
 
     // A stranger's login is refused every two minutes.
     Row("outside-client", .background, when: \.isAboutOutsideClient),
+    // nginx misses the file of each path that a scanner guesses.
+    Row("scanner", .background, when: \.symptom.isOfScan),
     // `ECONNREFUSED` while `docker compose stop` ends a server before its client.
     Row("during-shutdown", .background, when: \.isOfShutdown),
 
@@ -79,9 +90,11 @@ enum SymptomTable {
     Row("work-succeeds-again", .over) { facts in facts.recovery == .recovered },
     // `"POST /items HTTP/1.1" 502` twice, among many successes.
     Row("few-requests", .background) { facts in
-      let isRefusal = facts.symptom.kind == .refusedRequests && facts.symptom.route == nil
-      return facts.symptom.isRequests
-        && !(isRefusal ? facts.refusesMostRequests : facts.failsEnoughRequests)
+      facts.symptom.isRequests && !facts.symptom.isMixedRefusals && !facts.failsEnoughRequests
+    },
+    // A 404 now and then, among many successes.
+    Row("few-refusals", .background) { facts in
+      facts.symptom.isMixedRefusals && !facts.refusesMostRequests
     },
     // `Bad magic header in tc log`, logged once.
     Row("stored-fault", .unconfirmed, when: \.isLastingFault),
@@ -93,10 +106,12 @@ enum SymptomTable {
     Row("requests-fail", .current) { facts in facts.symptom.isRequests || facts.work == .requests },
     // A job raises a `TypeError`, and since then only pages are served.
     Row("only-other-work", .unconfirmed) { facts in !facts.goesOn && facts.hasOnlyOtherWorkSince },
+    // Twenty refused connections, and since then only `memory usage 41 MB`.
+    Row("only-other-lines", .unconfirmed, when: \.hasOnlyOtherLinesSince),
     // `could not send anonymous usage statistics` every 6 s since the start, amid normal work.
-    Row("outweighed-by-work", .background) { facts in
-      facts.goesOn ? facts.isOutweighed : facts.hasLapsed
-    },
+    Row("outweighed-by-work", .background) { facts in facts.goesOn && facts.isOutweighed },
+    // One error, and then a day of ordinary lines.
+    Row("lapsed", .background) { facts in !facts.goesOn && facts.hasLapsed },
 
     // MARK: Nothing has succeeded since, so the error's weight decides
 

@@ -14,6 +14,8 @@ package struct RouteFault: Equatable, Sendable {
   package let phrase: String
   /// The path of a refused request, by which the log of the service behind a proxy names it.
   package let path: String?
+  /// Whether a share of its requests fails, and its successes since may be chance.
+  package var isPartial: Bool = false
 
   package init(_ kind: Kind, _ phrase: String, path: String? = nil) {
     self.path = path

@@ -81,6 +81,10 @@ package struct ServiceTimeline: Equatable, Sendable {
   package var isAPIReady = false
   /// Whether it publishes a port or logs a listening address; otherwise it may be a job.
   package var isServer = false
+  /// Whether its compose file gives it a port; a worker has the `EXPOSE` of its server's image too.
+  package var declaresPorts = false
+  /// Whether it has a listening socket; nil unless its sockets were read.
+  package var isListening: Bool?
   /// Whether it should run.
   ///
   /// Hosts keep old containers, and compose keeps those of removed services.

@@ -88,6 +88,8 @@ package struct Symptom: Equatable, Sendable {
   package var isNewComplaint = false
   /// It reports a request that got a 4xx status, or comes only with the mistakes of some clients.
   package var isOfRefusal = false
+  /// It is about an unknown path that a scanner has tried.
+  package var isOfScan = false
   /// Its requests got 502, 503 or 504, which say nothing about their routes.
   package var isOfGateway = false
   /// Its requests got no answer before their clients gave up.
@@ -124,6 +126,8 @@ package struct Symptom: Equatable, Sendable {
   package var mayMatter: Bool { level > .note || mayBeReason }
   var isKnown: Bool { failureClass != nil }
   var isRequests: Bool { kind == .failedRequests || kind == .refusedRequests }
+  /// Whether it sums up refusals, of which none marks its route as broken.
+  var isMixedRefusals: Bool { kind == .refusedRequests && route == nil }
   var isOfOwnCode: Bool { group?.error.frame != nil && !isAboutPeer }
   var isSeries: Bool { count >= HealthPolicy.minRepeats }
 

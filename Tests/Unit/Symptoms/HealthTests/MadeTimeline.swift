@@ -7,7 +7,11 @@ import Findings
 /// Times are seconds after the container's start.
 struct MadeTimeline: Sendable {
   enum Entry: Sendable {
-    case work, ready, success, probe, stopRequest
+    case ready, success, probe
+    case line(String)
+    /// A line that is a symptom, and that the activity counts too.
+    case counted(String, Symptom.Level)
+    case request(status: Int)
     case bad(Symptom)
   }
 
@@ -94,30 +98,31 @@ struct MadeTimeline: Sendable {
         record: result.log.end.record + 1, time: hasTimes ? Self.time(second) : nil)
       result.log.start = result.log.start ?? moment.time
       if case .probe = entry { result.log.end.time = moment.time } else { result.log.end = moment }
+      let place = Occurrence(record: moment.record, line: moment.record, time: moment.time)
       switch entry {
-      case .work, .stopRequest:
-        let text = if case .work = entry { "sold a ticket" } else { "received SIGTERM" }
-        let place = Occurrence(record: moment.record, line: moment.record, time: moment.time)
-        result.activity.lines.add(.other, .ordinary, hash: UInt64(text.count), at: place) {
-          sample, _ in
-          Array(text.utf8).withUnsafeBytes {
-            sample.excerpt.overwrite(line: $0, message: $0)
-          }
+      case .line(let text): result.addLine(text, at: place)
+      case .counted(let text, let level):
+        if level < .error {
+          result.addLine(text, at: place)
+        } else {
+          result.addError(text, at: place)
         }
+        result.add(Symptom(level, text, first: moment), at: moment)
+      case .request(let status):
+        result.activity.addRequest(
+          status: status, hash: 1, segments: 1, at: place, route: { "GET /orders" },
+          sample: { Evidence(source: "") })
       case .probe: result.log.probes.append(moment)
       case .ready:
         result.log.firstReady = result.log.firstReady ?? moment
         (result.log.ready, result.log.starts) = (moment, result.log.starts + 1)
       case .success: result.log.successes.append(moment)
-      case .bad(var symptom):
-        if let known = result.symptoms.firstIndex(where: { $0.text == symptom.text }) {
-          result.symptoms[known].count += 1
-          result.symptoms[known].last = moment
-          result.symptoms[known].recent.append(moment)
-        } else {
-          (symptom.first, symptom.last, symptom.recent) = (moment, moment, [moment])
-          result.symptoms.append(symptom)
-        }
+      case .bad(let symptom): result.add(symptom, at: moment)
+      }
+    }
+    for (index, symptom) in result.symptoms.enumerated() where symptom.group == nil {
+      result.symptoms[index].group = result.activity.errors.all.first {
+        $0.error.message == symptom.text
       }
     }
     return result
@@ -141,7 +146,36 @@ struct MadeTimeline: Sendable {
   }
 }
 
+extension ServiceTimeline {
+  fileprivate mutating func addLine(_ text: String, at place: Occurrence) {
+    activity.lines.add(.other, .ordinary, hash: UInt64(text.count), at: place) { sample, _ in
+      (sample.excerpt, sample.place) = (Excerpt(message: text), place)
+    }
+  }
+
+  fileprivate mutating func addError(_ text: String, at place: Occurrence) {
+    let key = ErrorGroup.Key(hash: UInt64(text.count), isWarning: false)
+    activity.addError(key, at: place) {
+      ErrorGroup(key, LoggedError(message: text), sample: Evidence(source: ""))
+    }
+  }
+
+  fileprivate mutating func add(_ symptom: Symptom, at moment: Moment) {
+    if let known = symptoms.firstIndex(where: { $0.text == symptom.text }) {
+      symptoms[known].count += 1
+      symptoms[known].last = moment
+      symptoms[known].recent.append(moment)
+    } else {
+      var symptom = symptom
+      (symptom.first, symptom.last, symptom.recent) = (moment, moment, [moment])
+      symptoms.append(symptom)
+    }
+  }
+}
+
 extension MadeTimeline.Entry {
+  static let work = line("sold a ticket")
+  static let stopRequest = line("received SIGTERM")
   static let error = bad("the ledger is behind")
   static let badGateway = bad("502") { ($0.kind, $0.isOfGateway) = (.failedRequests, true) }
   static let fatal = bad("the ledger is gone", .fatal)

@@ -96,7 +96,7 @@ extension SymptomTableTests {
       "fails-each-day"),
     Case(
       "any time of two days", busy.logs(.error, at: [100, 80_000]), at: 100_000, .background,
-      "outweighed-by-work"),
+      "lapsed"),
     Case(
       "a node's start, then served clients", node, web(readyAt: 0), at: 200, .startup,
       "work-succeeds-again"),
@@ -207,6 +207,10 @@ extension SymptomTableTests {
   private static let noRole = MadeTimeline.Entry.bad("no role", .error, .databaseNotPrepared)
 
   static let healthChecks: [Case] = [
+    Case(
+      "a client that never got ready has no health check",
+      .logAlone().logs(noRole, every: 3, 3...200),
+      web(readyAt: 0), database, at: 200, .current, "repeats"),
     Case(
       "an error at each probe", probed.logs(denied, every: 3, 3...60), at: 60, .background,
       "own-health-check"),

@@ -51,7 +51,7 @@ extension SymptomTableTests {
       "before-crash"),
     Case(
       "the reason of a crash shows again", secondRun.logs(noTable, at: [30]), at: 31, .current,
-      "before-crash"),
+      "crash-reason-back"),
     Case(
       "another error does not", secondRun.logs(.error, at: [30]), at: 31, .past,
       "work-succeeds-again"),

@@ -186,7 +186,7 @@ import Testing
     ),
     Case(
       "any other error does not", server.logs(.error, at: [9]).logs(.work, every: 60, 10...day),
-      at: day, .background, "outweighed-by-work"),
+      at: day, .background, "lapsed"),
     Case(
       "what precedes a crash", crashed.logs(.error, at: [9]).logs(.work, every: 1, 10...20),
       at: day, .current, "before-crash"),
@@ -268,7 +268,7 @@ import Testing
     Case(
       "some refused",
       server.logs(.success, every: 1, 100...130).logs(
-        .requests(.refusedRequests), every: 3, 100...130), at: 130, .background, "few-requests"),
+        .requests(.refusedRequests), every: 3, 100...130), at: 130, .background, "few-refusals"),
   ]
 
   static let withoutTimes: [Case] = [
@@ -287,7 +287,7 @@ import Testing
 
   static let all: [Case] =
     runs + time + proportion + requests + withoutTimes + others + order + healthChecks + workSince
-    + ownWork + shutdowns
+    + ownWork + shutdowns + laterRuns + otherWork + waits
 
   @Test func eachRowDecidesACase() {
     let names = (SymptomTable.rows + [SymptomTable.otherwise]).map(\.name)
