@@ -124,7 +124,7 @@ package struct PasteStyle: Equatable, Sendable {
   /// Whether prefixed lines are mixed with others, such as ` Container shop-web-1  Created`.
   private static func isCompose(_ lines: [ByteText]) -> Bool {
     // The lines of containers may follow a build of any length.
-    if lines.prefix(8).contains(where: StatusLine.beginsBuild) { return true }
+    if StatusLine.areStartOfBuild(lines) { return true }
     guard let start = lines.firstIndex(where: { PasteLine.prefix($0, isExpected: true) != nil })
     else { return StatusLine(lines[0], isExpected: false) == .progress }
     let prefixes = lines[start...].map { PasteLine.prefix($0, isExpected: true) }

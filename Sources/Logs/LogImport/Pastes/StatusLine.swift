@@ -36,10 +36,24 @@ package enum StatusLine {
     self = status
   }
 
-  /// Whether a line is among the first of a build, by BuildKit or by the earlier builder.
+  /// Whether a line is among the first of a build, by BuildKit, Buildah or the earlier builder.
   package static func beginsBuild(_ line: ByteText) -> Bool {
     line.hasPrefix("Step 1/") && line.contains(" : ") || line.hasPrefix("#1 [")
-      || line.hasPrefix("#0 building with ")
+      || line.hasPrefix("#0 building with ") || beginsBuildah(line)
+  }
+
+  /// `STEP 1/4: FROM debian`, which may follow the number of its stage.
+  private static func beginsBuildah(_ line: ByteText) -> Bool {
+    (line.hasPrefix("STEP 1/") || line.hasPrefix("[1/")) && line.contains(": FROM ")
+  }
+
+  /// Whether some lines are the start of a build's output, behind any warnings and progress of Compose.
+  ///
+  /// With `--progress quiet`, that output is only the quoted Dockerfile and the error.
+  static func areStartOfBuild(_ lines: [ByteText]) -> Bool {
+    let first = lines.drop { line in StatusLine(line, isExpected: false) != nil }.prefix(8)
+    let quotesDockerfile = first.contains { line in line.contains(" | >>> ") }
+    return quotesDockerfile || first.contains(where: beginsBuild)
   }
 
   /// Forms that only compose and the engine print: ` Container shop-web-1  Started`.

@@ -19,13 +19,10 @@ package struct BuildDiagnosis {
     dependencies: (_ service: String) -> [FailingProcess.Dependency] = { _ in [] }
   ) {
     let errors = failure.errors
-    error = errors.first?.line ?? failure.lastError
-    let named = [failure.service, failure.label].compactMap(\.self).filter { name in
-      stack.service(named: name) != nil
-    }
-    // The step of a service that the project lacks is another project's, however common its text.
-    let others = failure.service == nil ? stack.services.map(\.name) : []
-    let names = stack.files.standaloneBuilds.keys.sorted() + (named + others).distinct()
+    error = failure.error(among: errors)
+    let names =
+      stack.files.standaloneBuilds.keys.sorted()
+      + failure.candidates(among: stack.services.map(\.name))
     for name in names where service == nil {
       if let build = stack.build(of: name), let step = failure.step(in: build) {
         var process = FailingProcess(step, of: build, in: stack)

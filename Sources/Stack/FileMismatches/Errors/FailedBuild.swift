@@ -21,12 +21,15 @@ package struct FailedBuild {
   /// The builder's own last word.
   private var ending: Evidence?
   private var isClassic = false
+  /// The images or services that Compose has announced: `shop-api`.
+  private var announced: [String] = []
 
   private typealias Line = (number: Int, text: String)
 
   /// The end of an output that is searched.
   private static let maxBytes = 2 << 20
-  private static let maxOutputLines = 120
+  private static let maxOutputLines = 240
+  private static let maxPreambleLines = 64
   private static let endings = BuiltInPatterns.words("build/endings")
   private static let summaries = BuiltInPatterns.words("build/summaries")
   /// The lines after which an earlier failure is over.
@@ -34,20 +37,57 @@ package struct FailedBuild {
     "Attaching to ", "Successfully built ", "#0 building with ", "#1 [internal]",
   ]
 
-  /// Reads the output of BuildKit or of the earlier builder; nil unless its last build has failed.
-  package init?(_ bytes: [UInt8], source: String) {
+  /// Reads the output of BuildKit, Buildah or the earlier builder; nil unless its last build has failed.
+  ///
+  /// `fileLine` gives the number that a line has in the file, where a shell has wrapped that.
+  package init?(_ bytes: [UInt8], source: String, fileLine: (Int) -> Int = \.self) {
     var lines: [Line] = []
-    for (index, raw) in bytes.splitAtLineFeeds().enumerated().reversed()
+    let all = bytes.splitAtLineFeeds()
+    for (index, raw) in all.enumerated().reversed()
     where bytes.count - raw.startIndex <= Self.maxBytes || raw.starts(with: "Step ".utf8) {
       let whole = String(decoding: raw.prefix(8192), as: UTF8.self)
       let text = (whole.containsBytes(of: "\u{1B}") ? EngineMessage.withoutColours(whole) : whole)
         .trimmingBlanks
-      if Self.isSuccess(text) { break }
+      if Self.isSuccess(text) {
+        announced = all[..<index].suffix(Self.maxPreambleLines).compactMap(Self.announcedName)
+        break
+      }
       if !text.isEmpty { lines.append((index + 1, text)) }
-      if Self.isClassicHeader(text) { break }
+      if Self.isClassicHeader(text) || Self.buildahHeader(text) != nil { break }
     }
-    lines.reverse()
-    guard readBuildKit(lines, source) || readClassic(lines, source) else { return nil }
+    lines = lines.reversed().map { line in (fileLine(line.number), line.text) }
+    guard readBuildKit(lines, source) || readClassic(lines, source) || readBuildah(lines, source)
+    else { return nil }
+  }
+
+  /// Those of a project's services whose build this may be, the likeliest first.
+  func candidates(among services: [String]) -> [String] {
+    // Bake writes the dots of a name as underscores.
+    func called(_ written: String?) -> [String] {
+      services.filter { name in name == written || name.replacing(".", with: "_") == written }
+    }
+    let named = called(service) + called(label)
+    // The step of a service that the project lacks is another project's, however common its text.
+    guard service == nil else { return named.distinct() }
+    let built = announced.compactMap { image in
+      let fitting = services.filter { name in image == name || image.hasSuffix("-" + name) }
+      return fitting.max { one, other in one.count < other.count }
+    }
+    return (named + built + services).distinct()
+  }
+
+  /// What the step printed, and the builder's last word.
+  package var lines: [Evidence] {
+    output.filter { line in !line.text.isEmpty } + [ending].compactMap(\.self)
+  }
+
+  /// The name in ` Image shop-api Building`, ` Service api  Building` or `Building api`.
+  private static func announcedName(in line: ArraySlice<UInt8>) -> String? {
+    let words = String(decoding: line.prefix(200), as: UTF8.self).split(
+      whereSeparator: \.isWhitespace)
+    let isAnnouncement =
+      words.count == 3 ? words[2] == "Building" : words.count == 2 && words[0] == "Building"
+    return isAnnouncement ? String(words[1].prefix { character in character != ":" }) : nil
   }
 
   /// Whether an output ends with a failed build, and has no lines of containers before it.
@@ -70,23 +110,22 @@ package struct FailedBuild {
   }
 
   /// The line that says best why the build has failed.
-  package var error: Evidence? { errors.first?.line ?? lastError }
+  package var error: Evidence? { error(among: errors) }
+
+  /// Of errors that are only recognised, such as a compiler's, the first one counts.
+  func error(among known: [StatedError]) -> Evidence? {
+    guard let best = known.first else { return unknownError }
+    guard best.kind == nil, best["advice"] == nil else { return best.line }
+    return known.last { other in other.rank == best.rank }?.line
+  }
 
   /// The line that is most likely the error, where none is known.
-  var lastError: Evidence? {
-    let telling = output.filter { line in !Self.isSummary(line) && line.text.contains(" ") }
-    let marks = [
-      "error", "err!", "fatal", "fail", "cannot", "unable", "not found", "no such", "denied",
-      "could not", "can't", "invalid", "must ",
-    ]
-    let marked = telling.suffix(40).filter { line in
-      marks.contains(where: line.text.lowercased().containsBytes)
+  private var unknownError: Evidence? {
+    let step = StepOutput(lines: output.filter { line in !Self.isSummary(line) })
+    let hasOnlyStatus = ["exit code", "exit status", "non-zero code"].contains { words in
+      ending?.text.contains(words) ?? true
     }
-    // npm repeats its mark on each line of its advice, so its first one is the error.
-    let error =
-      marked.last { line in !line.text.hasPrefix("npm ") && !line.text.contains("gyp ERR!") }
-      ?? marked.first
-    return error ?? ending ?? telling.last
+    return step.error ?? (hasOnlyStatus ? step.last : nil) ?? ending
   }
 
   /// The failed step in a build; nil if its Dockerfile does not have that instruction.
@@ -141,10 +180,7 @@ package struct FailedBuild {
       service = words.drop { word in word != "target" }.dropFirst().first.map(String.init)
     }
     quoted = Self.quotedLine(in: lines)
-    guard
-      let start = lines.lastIndex(where: { line in
-        line.text.hasPrefix("> [") && line.text.last == ":"
-      }),
+    guard let start = summaryStart(in: lines),
       case let header = lines[start].text.dropFirst(2).dropLast(),
       let close = header.firstRange(of: "] ")
     else { return ending != nil }
@@ -161,6 +197,19 @@ package struct FailedBuild {
         Evidence(source: source, line: line.number, text: Self.withoutTime(line.text))
       }
     return ending != nil || !position.isEmpty
+  }
+
+  /// Where the failed step is repeated; of several, the one that the last line and the quote are about.
+  private func summaryStart(in lines: [Line]) -> Int? {
+    let starts = lines.indices.filter { index in
+      lines[index].text.hasPrefix("> [") && lines[index].text.last == ":"
+    }
+    let ofService = starts.filter { index in lines[index].text.hasPrefix("> [\(service ?? "") ") }
+    let candidates = ofService.isEmpty ? starts : ofService
+    let quotedStep = candidates.last { index in
+      Self.essence(lines[index].text).containsBytes(of: Self.essence(quoted?.text ?? ""))
+    }
+    return quotedStep ?? candidates.last
   }
 
   /// All lines of one step, such as `#7 0.41 text`; the summary has only the last ten.
@@ -193,6 +242,36 @@ package struct FailedBuild {
     return Evidence(
       source: String(lines[start - 1].text.prefix { character in character != ":" }), line: number,
       text: marked.text.drop { character in character != ">" }.dropFirst(3).trimmingBlanks)
+  }
+
+  // MARK: Buildah
+
+  /// Reads `STEP 2/4: RUN make`, which may follow the number of its stage: `[1/2] `.
+  private static func buildahHeader(_ text: String) -> (position: String, instruction: String)? {
+    let step = text.first == "[" ? text.drop(while: "[]/0123456789 ".contains) : text[...]
+    guard step.hasPrefix("STEP "), let colon = step.firstRange(of: ": "),
+      step[colon.upperBound...].prefix(3).allSatisfy(\.isUppercase)
+    else { return nil }
+    return (
+      String(step[..<colon.lowerBound].dropFirst("STEP ".count)), String(step[colon.upperBound...])
+    )
+  }
+
+  private mutating func readBuildah(_ lines: [Line], _ source: String) -> Bool {
+    guard let header = Self.buildahHeader(lines.first?.text ?? ""),
+      let end = lines.indices.dropFirst().last(where: { index in
+        ["building at STEP", "creating build container"].contains(
+          where: lines[index].text.containsBytes)
+      })
+    else { return false }
+    (position, instruction) = header
+    // The reason follows the quoted step.
+    let reason = lines[end].text.split(separator: "\": ", maxSplits: 1).last ?? ""
+    ending = Evidence(source: source, line: lines[end].number, text: String(reason))
+    output = lines[1..<end].suffix(Self.maxOutputLines)
+      .filter { line in !line.text.hasPrefix("subprocess exited with") }
+      .map { line in Evidence(source: source, line: line.number, text: line.text) }
+    return true
   }
 
   // MARK: The earlier builder
