@@ -119,7 +119,9 @@ let package = Package(
       ]),
 
     module("Symptoms/Health", ["Basics", "BuiltInPatterns", "Findings", "Platform", "YAML"]),
-    module("Symptoms/Places", ["Basics", "BuiltInPatterns", "Findings", "YAML"]),
+    module(
+      "Symptoms/Places",
+      ["Basics", "BuiltInPatterns", "Findings", "Interpretation", "Platform", "YAML"]),
     module(
       "Symptoms/Failures",
       [

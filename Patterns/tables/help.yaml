@@ -374,7 +374,7 @@
       env files, the files they mount, the configuration files and start scripts in folders they
       mount, and Weaviate API responses. It records the host's memory, disk and clock, and the
       results of read-only checks: listening ports, owners of mounts and free space. A manifest
-      lists sizes and errors.
+      lists sizes and errors. For an error it quotes the source code around it, and names those files.
     - >-
       If one part fails, the rest is still collected. Secrets are hidden before anything is written.
       The bundle is then read back and analysed. Only you can read the file.

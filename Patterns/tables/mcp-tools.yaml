@@ -4,8 +4,8 @@
   description: >-
     Says what is broken in a Docker stack, why, and what repairs it. The first word is FAULTY,
     RECOVERED, HEALTHY or UNKNOWN. It has the lines of the project's files that the error names, and
-    what changed since the stack last worked. Where no cause is confirmed, it adds the failing run
-    and the settings of the service and its peer. Call this first.
+    what changed since the stack last worked. Where no cause is confirmed, it adds the briefing:
+    the error whole, the code that it leads to, and how the service is built and started. Call this first.
   parameters:
     - &target
       name: target

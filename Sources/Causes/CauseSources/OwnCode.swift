@@ -5,6 +5,7 @@ package import Findings
 import Health
 import Intake
 import Interpretation
+import Places
 import Remedies
 import StackModel
 
@@ -26,7 +27,7 @@ package struct OwnCode: CauseSource {
 
   /// The place in the project where an error was raised; nil without a frame of its own code.
   package func location(of error: LoggedError, in service: String) -> CodeLocation? {
-    StackTrace(error).map { location(of: $0, in: service) }
+    StackTrace(error).flatMap { trace in blamed(location(of: trace, in: service)) }
   }
 
   /// The innermost frame that lies in a project file, or else the innermost one.
@@ -54,6 +55,16 @@ package struct OwnCode: CauseSource {
     return code
   }
 
+  /// Nil for the line that starts a framework, through which every error of a start passes.
+  fileprivate func blamed(_ code: CodeLocation) -> CodeLocation? {
+    let source = stack.workspace?.services[code.service]?.sources.first { source in
+      source.path == code.path && source.line == code.line
+    }
+    let isOwnMistake = ["NameError", "SyntaxError", "IndentationError"].contains(
+      where: code.error.hasPrefix)
+    return Lead.isLauncher(code.text ?? source?.text ?? "") && !isOwnMistake ? nil : code
+  }
+
   /// Replaces the advice for somebody else's program, unless the code is known to be that.
   private func candidate(_ trace: StackTrace, in incident: IncidentSymptoms) -> Candidate? {
     let service = incident.root
@@ -75,7 +86,7 @@ package struct OwnCode: CauseSource {
     if isOwn {
       candidate.advise(
         stack.advice.correctOwnCode(
-          of: service, at: isMistake ? code.location : nil, isEdited: code.isEditedSince,
+          of: service, at: isMistake ? blamed(code)?.location : nil, isEdited: code.isEditedSince,
           isBuilt: !isMounted && written?.build != nil))
     } else if isMistake {
       candidate.advise(stack.advice.correctOrReport(code.location))
@@ -87,6 +98,9 @@ package struct OwnCode: CauseSource {
 extension ObservedStack {
   /// The place in source code where the error of a line was raised.
   package func code(of line: DecisiveLine) -> CodeLocation? {
-    trace(of: line).map { OwnCode(stack: self).location(of: $0, in: line.service) }
+    let code = OwnCode(stack: self)
+    return trace(of: line).flatMap { trace in
+      code.blamed(code.location(of: trace, in: line.service))
+    }
   }
 }

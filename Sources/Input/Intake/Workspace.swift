@@ -84,6 +84,8 @@ package struct Workspace: Codable, Equatable, Sendable {
     package var manifests: [Manifest]?
     package var modules: [String]?
     package var messages: [Message]?
+    /// What its failed container has at the path that its error is about, a sentence each.
+    package var containerPaths: [String]?
     /// The build that fits a saved log, where no compose file names it.
     package var standaloneBuild: Build.Options?
 
@@ -148,6 +150,8 @@ package struct Workspace: Codable, Equatable, Sendable {
   package var history: [IncidentRecord]?
   /// Nil in a bundle of an earlier version.
   package var site: Site?
+  /// In a bundle: the lines of source files that the briefing has quoted, by file.
+  package var excerpts: [String: [Briefing.Line]]?
   /// For a project with builds: the names of its files, and those that are collected for the builds.
   package var listing: ProjectListing?
   package var buildFiles: [String]?
@@ -157,7 +161,7 @@ package struct Workspace: Codable, Equatable, Sendable {
   package init(folder: String) { self.folder = folder }
 
   /// Reads the file; nil if it is damaged or of a later version.
-  init?(json bytes: [UInt8]) {
+  package init?(json bytes: [UInt8]) {
     guard let file = try? JSONDecoder().decode(Workspace.self, from: Data(bytes)),
       file.schema == Self.schemaPrefix + "1"
     else { return nil }

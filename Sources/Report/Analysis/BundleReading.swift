@@ -7,6 +7,8 @@ package import Rules
 package struct BundleReading {
   package let intake: EvidenceIntake
   @Indirect package var outcome: TriageRun.Outcome
+  /// The folder whose sources belong to the logs.
+  package internal(set) var project: LocalProject?
   /// The earlier texts of changed files.
   var formerTexts: [String] = []
   /// Teaches the secrets of settings that are no part of the input.
@@ -20,6 +22,9 @@ package struct BundleReading {
     self.intake = intake
     self.outcome = outcome
   }
+
+  /// Whether the project was looked at, here or by the collector of a bundle.
+  package var hasProjectFiles: Bool { project != nil || !intake.files(.workspace).isEmpty }
 
   /// Adds the secrets of the bundle's settings and logs, since a line may repeat them unlabelled.
   package func learn(into redactor: inout Redactor) {

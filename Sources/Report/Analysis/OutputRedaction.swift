@@ -1,5 +1,6 @@
 import Basics
 import Diagnosis
+package import Findings
 import Intake
 import Redaction
 package import ReportModel
@@ -36,6 +37,10 @@ package struct OutputRedaction {
       return report
     }
     return report.redacted(by: &redactor)
+  }
+
+  package mutating func redacted(_ briefing: Briefing) -> Briefing {
+    isOn ? briefing.redacted(by: &redactor) : briefing
   }
 
   /// The outages of a report with the log lines around them.

@@ -19,7 +19,7 @@ extension TriageKnowledge {
   package func analyze(
     _ sources: [EvidenceSource], _ options: AnalysisOptions, product: any ProductAnalyzer
   ) throws(AnalysisError) -> BundleReading {
-    let paths = sources.map(\.name)
+    let paths = sources.filter { source in !source.isDoubtful }.map(\.name)
     var input = EvidenceEntry(path: "-", pipe: options.input)
     // Both ends of the log, and lines of it once more, are read beside the analysis.
     if paths.contains("-"), options.selection?.hasTimes == true || options.linesAround > 0 {
@@ -61,6 +61,7 @@ extension TriageKnowledge {
     if intake.files.contains(where: { $0.kind.isLog && !$0.entry.isRereadable }) {
       reading.pipedTail = options.input.lastLines
     }
+    reading.searchProject()
     for case .collected(let stack) in sources {
       reading.formerTexts += stack.formerTexts
       // A part of the logs does not show that a state is good.

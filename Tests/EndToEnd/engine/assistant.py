@@ -130,7 +130,7 @@ async def converse(client: Client, folder: pathlib.Path, secrets: list[str]) -> 
     (folder / "worker/fail").touch()
     run = "out of step\n\nAfter that:\n.*opening the ledger"
     await ask("log_lines", run, service="worker", patience=60)
-    await ask("diagnose", "out of step", "Settings of redis", patience=60)
+    await ask("diagnose", "out of step", r"\d \| +redis:", patience=60)
 
 
 async def main() -> None:

@@ -12,6 +12,10 @@ package enum WatchedFiles {
 
   package static func forget(_ file: FileMetadata) { opened.withLock { $0[file.identity] = nil } }
 
+  package static func isWatched(_ file: FileMetadata) -> Bool {
+    opened.withLock { files in files[file.identity] != nil }
+  }
+
   /// Whether a file is watched, and was opened since.
   package static func wasRead(_ path: String) -> Bool {
     guard let file = try? FileMetadata(path: path) else { return false }

@@ -3,9 +3,12 @@ package import Intake
 import Redaction
 
 extension SupportBundle {
-  /// The evidence with its secrets, to compare the written bundle with; nil if none is hidden.
-  package var original: CollectedStack? {
-    isRedacted ? CollectedStack(name: "the stack", members: unredacted, problems: problems) : nil
+  /// The evidence with its secrets and its folder.
+  package var original: CollectedStack {
+    var stack = CollectedStack(
+      name: "the stack", members: isRedacted ? unredacted : members, problems: problems)
+    stack.project = sourceFolder
+    return stack
   }
 
   /// The names of the members that were valid JSON or YAML before redaction, and are not after it.

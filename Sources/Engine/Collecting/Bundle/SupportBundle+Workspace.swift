@@ -8,7 +8,7 @@ import StackModel
 
 extension SupportBundle {
   /// The project that is surveyed in its folder.
-  struct LocalProject {
+  struct SurveyedProject {
     let project: ComposeProject
     let folder: ProjectFolder
     let images: EngineImages
@@ -20,7 +20,7 @@ extension SupportBundle {
   }
 
   /// Nil unless the containers are of one local project; the engine is asked for its images from now.
-  func localProject(_ evidence: StackEvidence) -> LocalProject? {
+  func localProject(_ evidence: StackEvidence) -> SurveyedProject? {
     guard var project = evidence.writtenProject ?? evidence.described?.project,
       Set(inspections.map(\.project)).count <= 1,
       let folder = folder(at: evidence.site),
@@ -34,14 +34,14 @@ extension SupportBundle {
         return mount
       }
     }
-    return LocalProject(
+    return SurveyedProject(
       project: project, folder: ProjectFolder(folder.isEmpty ? "." : folder),
       images: EngineImages(source, of: inspections))
   }
 
   /// The member on the project's site and folder.
   mutating func workspaceMembers(
-    _ start: Workspace, _ local: LocalProject?, listed: [ListedContainer]?,
+    _ start: Workspace, _ local: SurveyedProject?, listed: [ListedContainer]?,
     logs: [String: [UInt8]], isLocal: Bool
   ) -> [Member] {
     var workspace = start
@@ -49,6 +49,9 @@ extension SupportBundle {
     if let local {
       let all = listed ?? (try? source.program.containers()) ?? []
       workspace.folder = local.folder.path
+      if workspace.site?.hasFiles != false {
+        sourceFolder = LocalProject(folder: local.folder.path)
+      }
       let survey = WorkspaceSurvey(
         source: source, project: local.project, folder: local.folder, containers: inspections,
         images: local.images, ports: PortHolders(containers: all, isLocal: isLocal), logs: logs

@@ -2,10 +2,11 @@ import Basics
 import Essentials
 import Analysis
 import Docker
-import Findings
+package import Findings
 package import Intake
 package import Live
 import Redaction
+import ReportModel
 import StackModel
 import Weaviate
 
@@ -50,6 +51,7 @@ package struct SupportBundle {
   private(set) var inspections: [ContainerInspection] = []
   /// Nil without a local project.
   var memory: StackMemory?
+  var sourceFolder: LocalProject?
   private var redactor = Redactor()
 
   package init(
@@ -142,6 +144,24 @@ package struct SupportBundle {
     if isRedacted { unredacted = parts }
     members = isRedacted ? redactor.redact(members: parts) : parts
     members.append(Member(name: "manifest.json", bytes: manifest()))
+  }
+
+  /// Adds what a briefing quotes of files that are no members, and returns the paths of those.
+  package mutating func addExcerpts(of briefing: Briefing) -> [String] {
+    let names = members.map(\.name)
+    var quoted = briefing
+    quoted.excerpts = briefing.fitted(to: Briefing.defaultBudget).filter { excerpt in
+      excerpt.isOfFile && !names.contains(excerpt.title)
+    }
+    guard !quoted.excerpts.isEmpty, let index = names.firstIndex(of: Workspace.name),
+      var workspace = Workspace(json: members[index].bytes)
+    else { return [] }
+    if isRedacted { quoted = quoted.redacted(by: &redactor) }
+    let files = quoted.excerpts.map { excerpt in (excerpt.title, excerpt.lines) }
+    workspace.excerpts = Dictionary(files, uniquingKeysWith: +)
+    members[index].bytes = workspace.json
+    members[members.count - 1].bytes = manifest()
+    return quoted.excerpts.map(\.title)
   }
 
   /// A member with the lines about some containers only; the engine lists those of all projects.

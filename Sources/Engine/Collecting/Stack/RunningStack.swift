@@ -89,6 +89,7 @@ package struct RunningStack {
     try collection.read(progress: progress)
     var stack = CollectedStack(
       name: title, members: collection.members, problems: collection.problems)
+    stack.project = collection.sourceFolder
     if let viewed = collection.viewed {
       stack.formerTexts = viewed.formerTexts
       stack.gaps = viewed.gaps

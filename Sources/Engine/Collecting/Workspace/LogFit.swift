@@ -21,6 +21,7 @@ struct LogFit {
     let owner: String?
     /// The lines behind each prefix of Compose; those without one have the empty key.
     private(set) var lines: [String: [String]] = [:]
+    private var firstPrefix: String?
 
     init(_ file: EvidenceFile, tail: [UInt8], namedAfter owner: String?) {
       self.owner = owner
@@ -32,12 +33,20 @@ struct LogFit {
         let word = line.prefix { character in character.isAlphanumeric(or: "_.-") }
         let rest = line[word.endIndex...].drop { character in character == " " }
         let hasPrefix = word.first?.isLetter == true && rest.first == "|"
+        if hasPrefix, lines.isEmpty { firstPrefix = String(word) }
         lines[hasPrefix ? String(word) : "", default: []].append(
           String(hasPrefix ? rest.dropFirst(2) : line))
       }
     }
 
-    var prefixes: [String] { lines.keys.filter { prefix in !prefix.isEmpty }.sorted() }
+    /// Without the rest of a prefix that was cut at the start of the text.
+    var prefixes: [String] {
+      let all = lines.keys.filter { prefix in !prefix.isEmpty }.sorted()
+      guard let first = firstPrefix, lines[first]?.count == 1,
+        all.contains(where: { other in other != first && other.hasSuffix(first) })
+      else { return all }
+      return all.filter { prefix in prefix != first }
+    }
   }
 
   /// What the project has on the errors of each service that the logs are about.
@@ -173,7 +182,9 @@ struct LogFit {
       // Frames of which the project has none are those of another program.
       return !hasOwnFrames && (known.messages != nil || explainsError(in: lines, of: name, known))
     }
-    guard found.count == 1, let (name, known) = found.first else { return false }
+    let longest = found.map { _, known in known.agreeingPathParts }.max()
+    let best = found.filter { _, known in known.agreeingPathParts == longest }
+    guard best.count == 1, let (name, known) = best.first else { return false }
     services[name] = services[name] ?? known
     owners[input.file.path] = name
     return true
@@ -188,5 +199,17 @@ struct LogFit {
     let last = lines.suffix(Self.maxErrorLines).distinct()
     return process.isShown(in: last.joined(separator: "\n"))
       && last.contains { text in process.mismatch(for: Evidence(source: "", text: text)) != nil }
+  }
+}
+
+extension Workspace.Service {
+  /// How many parts at the ends of its frames' paths are those of its files.
+  fileprivate var agreeingPathParts: Int {
+    sources.reduce(0) { sum, source in
+      let paths = [source.path, source.file.path].map { path in
+        path.split(separator: "/").reversed()
+      }
+      return sum + zip(paths[0], paths[1]).prefix { logged, own in logged == own }.count
+    }
   }
 }

@@ -45,12 +45,22 @@ package struct SavedLogProject {
 
   /// Whether there is a compose file, or a Dockerfile in the folder or directly below it.
   package var hasFiles: Bool {
-    guard choice == nil else { return true }
-    let names = (try? FileSystem.names(in: folder.path, limit: 500)) ?? []
-    return names.contains { name in Dockerfile.isName(name) || folder.exists(name + "/Dockerfile") }
+    choice != nil
+      || topNames.contains { name in Self.marksProject(name) || folder.exists(name + "/Dockerfile")
+      }
   }
 
-  /// The project's files; nil unless each input has a fact that fits them, and none that contradicts.
+  private var topNames: [String] { (try? FileSystem.names(in: folder.path, limit: 500)) ?? [] }
+
+  /// Whether a name is that of a Dockerfile or of a compose file such as `compose.dev.yaml`.
+  private static func marksProject(_ name: String) -> Bool {
+    Dockerfile.isName(name) || name.matches(glob: "*compose*.y*ml")
+  }
+
+  /// The project's files if each input has a fact that fits them and none that contradicts; else only
+  /// its folder, with the doubt.
+  ///
+  /// Nil if the inputs are more than logs.
   ///
   /// The name of a file counts only within the project, since anybody may send an `api.log`.
   package func files(
@@ -76,7 +86,28 @@ package struct SavedLogProject {
         (project: standalone, fit: fit)
       }
     }
-    return fits.count == 1 ? files(of: fits[0].project, fits[0].fit, isWritten: false) : nil
+    if fits.count == 1 { return files(of: fits[0].project, fits[0].fit, isWritten: false) }
+    // A folder with a Dockerfile somewhere below may as well hold many projects.
+    guard choice != nil || folder.exists(".git") || topNames.contains(where: Self.marksProject)
+    else { return nil }
+    var stack = CollectedStack(name: folder.path, members: [], problems: [])
+    stack.project = LocalProject(folder: folder.path)
+    stack.project?.compose = project
+    stack.project?.doubt = Self.doubt(about: inputs, in: project)
+    return stack
+  }
+
+  private static func doubt(about inputs: [LogFit.Input], in project: ComposeProject?) -> String {
+    if inputs.contains(where: { input in input.file.failedBuild != nil }) {
+      return "none of its builds has this step at this line"
+    }
+    let prefixes = inputs.filter { input in input.file.kind == .composeLog }.flatMap(\.prefixes)
+    let unknown = prefixes.filter { prefix in
+      ContainerServices.service(of: prefix, in: project) == nil
+    }
+    return unknown.isEmpty
+      ? "no name, frame or message ties the log to one of its services"
+      : "it has no service \(unknown.map(ContainerName.service).distinct().listed(max: 2))"
   }
 
   /// A project of one service for each Dockerfile that no compose file names.
@@ -87,7 +118,11 @@ package struct SavedLogProject {
     let prefixes = inputs.flatMap(\.prefixes).map(ContainerName.service).distinct()
     let name =
       prefixes.first ?? failure?.service ?? ProjectName.normalized(folder.path.lastPathPart ?? "")
-    guard prefixes.count <= 1 else { return [] }
+    // A build whose context lies outside of the project may use any of its Dockerfiles.
+    let hasOuterBuild = project?.services.contains { service in
+      service.build != nil && project?.buildOptions(of: service) == nil
+    }
+    guard prefixes.count <= 1, hasOuterBuild != true else { return [] }
     let used =
       project?.services.compactMap { service in project?.buildOptions(of: service)?.dockerfile }
       ?? []
@@ -143,6 +178,7 @@ package struct SavedLogProject {
     var stack = CollectedStack(
       name: folder.path, members: members.distinct(by: \.name), problems: [])
     stack.logOwners = fit.owners
+    stack.project = LocalProject(folder: folder.path)
     return stack
   }
 }

@@ -62,6 +62,9 @@ struct WorkspaceSurvey {
       if isNewer, ownEdits.hasReloaded(file.path) { known.files[index].isReloaded = true }
     }
     known.files.sort { $0.saved > $1.saved }
+    if container.state.hasFailed || container.state.isRestarting, service.build != nil {
+      known.containerPaths = pathFacts(of: container, log: log)
+    }
     if container.isInTrouble, service.build == nil {
       (known.imageHistory, known.namedFiles) = (imageHistory(of: container), named)
     }

@@ -19,6 +19,8 @@ package struct EvidenceIntake {
   package private(set) var streamedLogs: [LogPart] = []
   /// Each paste and each output of compose with all its lines, by path.
   private var wholeTexts: [String: EvidenceFile] = [:]
+  /// The folder in which the sources of the logs may lie.
+  package private(set) var project: LocalProject?
   private let input: EvidenceEntry?
   private let takesPastesApart: Bool
   private var limits = EvidenceTree.Limits()
@@ -39,7 +41,7 @@ package struct EvidenceIntake {
     self.takesPastesApart = takesPastesApart
     if let temporaryFolder { limits.temporaryFolder = temporaryFolder }
     var found: [Found] = []
-    for source in sources {
+    for source in sources where !source.isDoubtful {
       guard let tree = list(source) else { continue }
       let contents = source.contents
       let isNamed = tree.entries.count == 1 && tree.entries.first?.path.contains("/") == false
@@ -77,7 +79,7 @@ package struct EvidenceIntake {
     setLettersAside()
     findOwnersOfLogs()
     readFailedBuilds()
-    for case .collected(let stack) in sources { assignOwners(of: stack) }
+    for case .collected(let stack) in sources { join(stack) }
     let empty = files(.empty)
     if !hasEvidence, problems.isEmpty, !empty.isEmpty {
       problems.append("\(empty.map(\.path).listed(max: 1)): \(Self.empty)")
@@ -89,10 +91,12 @@ package struct EvidenceIntake {
     let added = EvidenceIntake([.collected(project)])
     files += added.files
     refused += added.refused
-    assignOwners(of: project)
+    join(project)
   }
 
-  private mutating func assignOwners(of stack: CollectedStack) {
+  /// Takes the folder of a stack, and the services that it knows for logs.
+  private mutating func join(_ stack: CollectedStack) {
+    project = stack.project ?? project
     for (index, file) in files.enumerated() where file.kind == .log && file.container == nil {
       files[index].container = stack.logOwners[file.path]
     }
@@ -100,9 +104,13 @@ package struct EvidenceIntake {
 
   private mutating func readFailedBuilds() {
     for (index, file) in files.enumerated() where file.kind == .composeOutput {
-      guard let (bytes, isCut) = try? file.contents(limit: EvidenceReader.maxFileBytes), !isCut
+      let limit = EvidenceReader.maxFileBytes
+      guard let source = try? file.entry.open(), let bytes = try? source.bytes(limit: limit + 1),
+        bytes.count <= limit
       else { continue }
-      files[index].failedBuild = FailedBuild(bytes, source: file.path)
+      files[index].failedBuild = FailedBuild(bytes, source: file.path) { line in
+        source.rewritten?.fileLine(of: line) ?? line
+      }
     }
   }
 

@@ -8,6 +8,11 @@ package enum EvidenceSource: Sendable {
   case path(String)
   case collected(CollectedStack)
 
+  /// Whether it is only a folder that may be the project of the other sources.
+  package var isDoubtful: Bool {
+    if case .collected(let stack) = self { stack.project?.doubt != nil } else { false }
+  }
+
   /// What messages call it.
   package var name: String {
     switch self {
@@ -79,6 +84,8 @@ package struct CollectedStack: Sendable {
     (@Sendable (_ working: [String], _ failing: [String], _ isWell: Bool) -> [String])?
   /// For the project of saved logs: the service of each log whose lines name none, by its path.
   package var logOwners: [String: String] = [:]
+  /// The project's folder; a stack with a doubt about that has no members.
+  package var project: LocalProject?
 
   package init(name: String, members: [Member], problems: [String]) {
     (self.name, self.members, self.problems) = (name, members, problems)

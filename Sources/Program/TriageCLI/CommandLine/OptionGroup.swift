@@ -1,3 +1,4 @@
+import Findings
 import Rendering
 
 /// The lists of options that several commands share, in the order of their help.
@@ -36,7 +37,8 @@ enum OptionGroup {
       summary: "report format (default terminal)"),
     OptionSyntax(
       name: "--budget", value: .integer("BYTES", 2000...Int.max),
-      summary: "maximum size of a Markdown report (default \(MarkdownRenderer.defaultBudget))"),
+      summary: "maximum size of a Markdown report (default \(MarkdownRenderer.defaultBudget)) "
+        + "or a prompt (\(Briefing.defaultBudget))"),
     .brief,
     .verbose,
     .reportWidth,

@@ -36,6 +36,8 @@ enum CollectCommand: Command {
         name: "--log-size", value: .integer("MB", 1...2000),
         summary: "size limit for each log; keeps the newest lines (default 20)"),
       .exec,
+      OptionSyntax(
+        name: "--no-source", summary: "of source code, keep only the single lines that errors name"),
       OptionSyntax(name: "--no-redact", summary: "leave passwords and keys in the bundle"),
     ] + OptionGroup.project + [.keyFile, .noContainerKey]
 
@@ -65,7 +67,16 @@ enum CollectCommand: Command {
     collection.allowsExec = words.has("--exec")
     try collection.read(progress: commandContext.terminal.showProgress)
     commandContext.terminal.showProgress("")
-    return try write(collection, to: words["--output"] ?? defaultName(), commandContext.terminal)
+    let terminal = commandContext.terminal
+    let knowledge = try TriageKnowledge(environment, adding: [], inputs: [])
+    let live = try? knowledge.analyze([.collected(collection.original)], terminal: terminal)
+    var quoted: [String] = []
+    if let live, live.outcome.report.hasErrors, !words.has("--no-source") {
+      quoted = collection.addExcerpts(of: live.briefing())
+    }
+    return try write(collection, quoting: quoted, to: words["--output"] ?? defaultName()) { path in
+      try readBack(path, of: collection, like: live?.outcome, knowledge, terminal)
+    }
   }
 
   private static func defaultName() -> String {
@@ -74,7 +85,8 @@ enum CollectCommand: Command {
   }
 
   private static func write(
-    _ collection: SupportBundle, to path: String, _ terminal: Terminal
+    _ collection: SupportBundle, quoting sources: [String], to path: String,
+    readBack: (_ path: String) throws -> (damage: [String], warnings: [String])
   ) throws -> Outcome {
     let isPacked = path.hasSuffix(".gz") || path.hasSuffix(".tgz")
     // An earlier bundle in a mounted folder is looked at like any file there.
@@ -106,6 +118,10 @@ enum CollectCommand: Command {
     for file in collection.members.compactMap({ Evidence.logFile(at: $0.name) }) {
       text += "includes the end of \(file.path), which \(file.service) writes to a mount\n"
     }
+    if !sources.isEmpty {
+      let list = SanitizedText.line(sources.joined(separator: ", "))
+      text += "quotes lines of \(list) (off: --no-source)\n"
+    }
     if !collection.leftOut.isEmpty {
       let others = collection.leftOut.sorted { $0.key < $1.key }.map { project, count in
         "\(project.isEmpty ? "no project" : project) (\(count))"
@@ -114,7 +130,7 @@ enum CollectCommand: Command {
         "left out because they are not in this folder's project: "
         + "\(others.joined(separator: ", ")); use --all to include them\n"
     }
-    let (damage, warnings) = try readBack(writtenPath, of: collection, terminal)
+    let (damage, warnings) = try readBack(writtenPath)
     errors += warnings.warningLines
     errors += damage.map { "error: \(writtenPath) cannot be read back: \($0)\n" }.joined()
     if !damage.isEmpty || !warnings.isEmpty {
@@ -125,17 +141,18 @@ enum CollectCommand: Command {
   }
 
   /// Analyses the written bundle as its receiver will, and compares that with the stack itself.
-  private static func readBack(_ path: String, of collection: SupportBundle, _ terminal: Terminal)
+  private static func readBack(
+    _ path: String, of collection: SupportBundle, like live: TriageRun.Outcome?,
+    _ knowledge: TriageKnowledge, _ terminal: Terminal
+  )
     throws -> (damage: [String], warnings: [String])
   {
     var damage = collection.damagedMembers.map { "hiding secrets has broken the syntax of \($0)" }
     // What went into a pipe or a device is gone.
     guard FileSystem.kind(of: path) == .file else { return (damage, []) }
-    let knowledge = try TriageKnowledge(terminal.environment, adding: [], inputs: [])
     let saved = try knowledge.analyze([.path(path)], terminal: terminal).outcome
     if collection.problems.isEmpty { damage += saved.problems }
-    guard let original = collection.original else { return (damage, []) }
-    let live = try knowledge.analyze([.collected(original)], terminal: terminal).outcome
+    guard let live else { return (damage, []) }
     let answers = [live, saved].map(\.report.assessment).map {
       $0.verdict.rawValue + ($0.causes.first.map { " [\($0.id)]" } ?? "")
     }

@@ -7,16 +7,12 @@ import Intake
 import Redaction
 import Rendering
 import ReportModel
-import Viewing
 
 extension MCPTool {
   static let diagnose = MCPTool("diagnose") { call in
     try ToolTarget(call["target"], call).read { reading in
       var answer = ToolAnswer(sections: [report(reading)], budget: 2800)
-      answer.sections.append(fileLines(in: reading.report, missingFrom: answer.text))
-      if let service = unexplainedService(in: reading.report.assessment) {
-        answer.sections += [endOfRun(of: service, &reading)] + setUp(of: service, &reading)
-      }
+      answer.sections.append(changes(in: reading.report, missingFrom: answer.text))
       if let cause = reading.report.assessment.causes.first, cause.confidence != .confirmed {
         answer.sections[0].title = "Not confirmed; compare it with the evidence"
         answer.sections.insert(symptoms(in: reading.report), at: 0)
@@ -24,6 +20,9 @@ extension MCPTool {
       answer.sections.append(
         .init(title: "Limits of this answer", items: reading.warnings, more: "logtriage prints all")
       )
+      if needsBriefing(reading.report) {
+        answer.sections += briefing(&reading, tokens: answer.freeTokens)
+      }
       answer.notes = ["More: log_lines, stack and file; explain takes an ID in brackets."]
       if !reading.report.assessment.remedies.isEmpty {
         answer.notes.append("Call plan_fix before any repair: it has all steps and dangers.")
@@ -60,22 +59,19 @@ extension MCPTool {
       items: faults, more: "call diagnose with one container as target", hasPriority: true)
   }
 
-  /// The marked and the changed lines that the short report has cut or left out.
-  private static func fileLines(in report: TriageReport, missingFrom shown: String)
+  /// The changed lines that the short report has cut or left out.
+  private static func changes(in report: TriageReport, missingFrom shown: String)
     -> ToolAnswer.Section
   {
     func isMissing(_ text: String) -> Bool {
       text.contains { !$0.isWhitespace } && !shown.contains(text.trimming(while: \.isWhitespace))
-    }
-    let places = report.decisive.flatMap(\.places).filter { isMissing($0.text) }.map {
-      "\($0.file):\($0.line), named by the error: \($0.note)\n  | \($0.text)"
     }
     let changes = report.changes.filter { $0.lines.map(\.text).contains(where: isMissing) }.map {
       "changed: \($0.sentence)"
         + $0.lines.map { "\n  \($0.number) \($0.isAdded ? "+" : "-") \($0.text)" }.joined()
     }
     return .init(
-      title: "More lines of the project's files", items: (changes + places).distinct(),
+      title: "More lines of the project's files", items: changes,
       more: "call file")
   }
 
@@ -92,55 +88,37 @@ extension MCPTool {
       more: "call log_lines")
   }
 
-  /// How a service is set up, and the peers that its error names.
-  private static func setUp(of service: String, _ reading: inout ToolTarget.Reading) -> [ToolAnswer
-    .Section]
-  {
-    let outline = StackOutline(reading.bundle.intake)
-    let assessment = reading.report.assessment
-    let error = reading.report.decisive.first { $0.service == service }?.evidence.text ?? ""
-    let words = Set(error.split { !$0.isAlphanumeric(or: "_-") }.map(String.init))
-    let named = outline.services.keys.sorted().filter { $0 != service && words.contains($0) }
-    // An error often has only an IP address, and a server's fault shows in its client.
-    let needed = assessment.services.first { $0.name == service }?.dependsOn ?? []
-    let clients = assessment.incidents.first { $0.root == service }?.affected ?? []
-    let names = [service] + (named.isEmpty ? needed + clients : named).prefix(2)
-    var facts = names.compactMap { name in
-      outline.services[name].map { "\(name): " + $0.joined(separator: "; ") }
-    }
-    facts += (outline.connections + outline.mounts).filter { $0.services.contains(service) }.map(
-      \.text)
-    let running = ToolAnswer.Section(
-      title: "Containers, connections and mounts", items: facts.map { reading.redactor.redact($0) },
-      more: "call stack")
-    return [running] + names.map { settings(of: $0, &reading, more: "call stack with `service`") }
-  }
-
-  /// The root of the first incident that has no confirmed cause with a ready repair.
-  private static func unexplainedService(in assessment: Assessment) -> String? {
+  /// Whether an error is listed that has no confirmed cause with a ready repair.
+  private static func needsBriefing(_ report: TriageReport) -> Bool {
+    let assessment = report.assessment
+    guard !assessment.incidents.isEmpty else { return report.hasErrors }
     let repairable = assessment.remedies.filter { $0.isApplicable || !$0.edits.isEmpty }
     let explained = assessment.causes.filter { cause in
       cause.confidence == .confirmed && repairable.contains { $0.cause == cause.id }
     }
-    return assessment.incidents.map(\.root).first { root in
+    return assessment.incidents.map(\.root).contains { root in
       !explained.contains { $0.incident ?? root == root }
     }
   }
 
-  /// The records around the line that decides, or else the last ones of the run that failed.
-  private static func endOfRun(of service: String, _ reading: inout ToolTarget.Reading)
-    -> ToolAnswer.Section
+  /// The best excerpts that fit into some tokens.
+  private static func briefing(_ reading: inout ToolTarget.Reading, tokens: Int) -> [ToolAnswer
+    .Section]
   {
-    let decisive = reading.bundle.outcome.report.decisive.first { $0.service == service }?.evidence
-    var place = ServiceLines.Place()
-    (place.line, place.path) = (decisive?.line, decisive?.line == nil ? nil : decisive?.source)
-    if place.line == nil { place.end = reading.endOfFailedRun(of: service) }
-    let excerpt = ServiceLines(reading.bundle.intake, reading.bundle.index)
-      .excerpt(of: service, at: place, &reading.redactor)
-    return ToolAnswer.Section(
-      title: "The log of \(service) where it fails (\(FoldedRecords.legend))",
-      items: excerpt.before.items + excerpt.after.items.prefix(8), keeps: .last,
-      more: "call log_lines with `line`")
+    let briefing = reading.bundle.briefing().redacted(by: &reading.redactor)
+    // A token has two to three bytes.
+    let attempts = stride(from: 3 * tokens, to: 0, by: -400).lazy.map { bytes in
+      briefing.fitted(to: bytes).map { excerpt in
+        ToolAnswer.Section(
+          title: excerpt.isOfFile ? "\(excerpt.title) (\(excerpt.reason))" : excerpt.title,
+          items: excerpt.numberedLines, more: "logtriage --format prompt prints more")
+      }
+    }
+    let fitting = attempts.first { sections in
+      sections.flatMap { section in [section.title] + section.items }.map(ToolAnswer.tokens).reduce(
+        0, +) <= tokens
+    }
+    return (fitting ?? []) + [ToolAnswer.Section(items: briefing.notes, more: "")]
   }
 
   /// What the container runs with, or else what the compose file sets.

@@ -42,6 +42,9 @@ struct ToolAnswer {
     return (lines + notes).joined(separator: "\n")
   }
 
+  /// The tokens that further sections may take; a long report yields a quarter of the budget.
+  var freeTokens: Int { max(budget / 4, budget - sections.map(\.tokens).reduce(0, +)) }
+
   /// Whether nothing has to be left out.
   var isWhole: Bool {
     sections.map(\.tokens).reduce(0, +) <= budget

@@ -26,8 +26,12 @@ struct ReportDelivery {
       redaction.keepHomeFolders()
     }
     redaction.learn(from: reading)
-    var report = redaction.redacted(reading.outcome.report)
     var options = options
+    // The briefing knows further secrets, which the report may repeat.
+    if options.showsBriefing(of: reading) {
+      options.briefing = redaction.redacted(reading.briefing())
+    }
+    var report = redaction.redacted(reading.outcome.report)
     if options.format == .html {
       options.outageLines = redaction.addingLines(
         to: HTMLRenderer.outages(of: report), from: reading)

@@ -1,11 +1,13 @@
 import Analysis
+import Basics
+import Findings
 import Rendering
 import ReportModel
 
 /// How a report is written: the options that every command with a report has.
 struct ReportOptions: Sendable {
   enum Format: String, CaseIterable, Sendable {
-    case terminal, markdown, json, html, sarif, junit, github
+    case terminal, markdown, json, html, sarif, junit, github, prompt
   }
 
   var format = Format.terminal
@@ -24,9 +26,12 @@ struct ReportOptions: Sendable {
   var links: [String: String] = [:]
   /// What an HTML report shows around each outage.
   var outageLines: [OutageLines]?
+  /// The redacted excerpts of a ticket or a prompt.
+  var briefing: Briefing?
 
   init(_ words: CommandWords) {
     format = words["--format"].flatMap(Format.init) ?? .terminal
+    if format == .prompt { budget = Briefing.defaultBudget }
     budget = words["--budget"].flatMap(Int.init) ?? budget
     for option in words.options {
       if option.name == "--brief" { detail = .brief }
@@ -37,6 +42,12 @@ struct ReportOptions: Sendable {
     hidesAddresses = words.has("--redact-addresses")
     redactionMap = words["--redaction-map"]
     isReproducible = words.has("--reproducible")
+  }
+
+  /// Whether the format shows excerpts; a ticket has them only for errors in a known project.
+  func showsBriefing(of reading: BundleReading) -> Bool {
+    guard [.markdown, .html].contains(format) else { return format == .prompt }
+    return reading.hasProjectFiles && reading.outcome.report.hasErrors
   }
 
   var redaction: OutputRedaction {
@@ -55,9 +66,11 @@ struct ReportOptions: Sendable {
       renderer.canApply = fix?.isRunningStack ?? false
       return renderer.render(report)
     case .markdown:
-      return MarkdownRenderer(budget: budget, isVerbose: detail == .verbose).render(report)
+      return MarkdownRenderer(budget: budget, isVerbose: detail == .verbose).render(
+        report, briefing)
+    case .prompt: return PromptRenderer(budget: budget).render(report, briefing ?? Briefing())
     case .json: return JSONRenderer().render(report)
-    case .html: return HTMLRenderer().render(report, lines: outageLines)
+    case .html: return HTMLRenderer().render(report, lines: outageLines, briefing)
     case .sarif: return SARIFRenderer().render(report)
     case .junit: return JUnitRenderer().render(report)
     case .github: return AnnotationRenderer().render(report)

@@ -1,5 +1,5 @@
 import Diagnosis
-import Findings
+package import Findings
 package import ReportModel
 
 /// Writes a report as one self-contained HTML file that is readable without scripts.
@@ -19,12 +19,15 @@ package struct HTMLRenderer: Sendable {
   }
 
   /// Returns the whole page; without `lines`, each outage only says where its lines are.
-  package func render(_ report: TriageReport, lines: [OutageLines]? = nil) -> String {
+  package func render(
+    _ report: TriageReport, lines: [OutageLines]? = nil, _ briefing: Briefing? = nil
+  ) -> String {
     var document = ReportPage(report).document
     let figure = HTMLLines(
       outages: (lines ?? Self.outages(of: report)).map(UnnamedLog(in: report).labelled))
     let position = document.sections.firstIndex { $0.anchor == "services" } ?? 0
     document.sections.insert(Section("Log lines", anchor: "lines", [.figure(figure)]), at: position)
+    document.add(briefing)
     return document.html
   }
 }

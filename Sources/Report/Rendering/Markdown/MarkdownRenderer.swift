@@ -1,3 +1,4 @@
+package import Findings
 package import ReportModel
 
 /// Writes a report for a ticket: GitHub-flavoured Markdown of a bounded size.
@@ -18,10 +19,12 @@ package struct MarkdownRenderer: Sendable {
   }
 
   /// Returns the document, ending with a line break.
-  package func render(_ report: TriageReport) -> String {
+  package func render(_ report: TriageReport, _ briefing: Briefing? = nil) -> String {
     var page = ReportPage(report, isWhole: isVerbose)
     page.listsAllFindings = false
-    return page.document.markdown(budget: budget)
+    var document = page.document
+    document.add(briefing)
+    return document.markdown(budget: budget)
   }
 }
 

@@ -111,6 +111,7 @@ import Testing
     ["analyze", "BUNDLE", "--verbose"], ["analyze", "BUNDLE", "--format", "markdown"],
     ["analyze", "BUNDLE", "--format", "json"], ["analyze", "BUNDLE", "--format", "html"],
     ["analyze", "BUNDLE", "--format", "sarif"], ["analyze", "BUNDLE", "--format", "junit"],
+    ["analyze", "BUNDLE", "--format", "prompt"],
     ["analyze", "BUNDLE", "--format", "github"],
     ["analyze", "BUNDLE", "--explain", "app/unhandled-error"],
     ["compare", "BUNDLE", "BUNDLE/logs", "--verbose"],

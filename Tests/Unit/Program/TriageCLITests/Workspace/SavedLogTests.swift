@@ -7,6 +7,12 @@ import Testing
 @Suite struct SavedLogTests {
   private static let trace = "TypeError: no cart\n    at open (/app/shop.js:1:6)\n"
 
+  private static func hasFiles(in folder: String) -> Bool {
+    SavedLogProject.sources([folder + "/out.txt"], [:], in: folder).count { source in
+      !source.isDoubtful
+    } == 2
+  }
+
   @Test(arguments: [
     ("Error: Cannot find module '/app/server.js'\n", true),
     ("Error: Cannot find module '/app/worker.js'\n", false),
@@ -20,7 +26,7 @@ import Testing
     try folder.write("src/server.js", "console.error('the basket has no owner')\n")
     try folder.write("out.txt", (log.hasPrefix("Step") ? "Step 1/4 : FROM node\n" : "") + log)
     #expect(
-      (SavedLogProject.sources([folder.path + "/out.txt"], [:], in: folder.path).count == 2) == fits
+      Self.hasFiles(in: folder.path) == fits
     )
   }
 
@@ -30,8 +36,7 @@ import Testing
     try project.save(
       "out.txt", "service \"api\" refers to undefined volume \(volume): invalid compose project\n")
     #expect(
-      (SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path).count == 2)
-        == fits)
+      Self.hasFiles(in: project.path) == fits)
   }
 
   @Test(arguments: [("", 2), ("/logs", 1)])

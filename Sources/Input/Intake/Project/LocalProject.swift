@@ -1,0 +1,16 @@
+package import Basics
+package import ComposeFile
+
+/// The folder of a project on this machine, whose sources an analysis may search.
+///
+/// Only this process makes one, so no bundle can name a folder to read.
+package struct LocalProject: Sendable {
+  /// The absolute path without links.
+  package let folder: String
+  /// Why no service is known to have written the logs; the error may still fit the sources.
+  package var doubt: String?
+  /// The compose project, where its files are no part of the evidence.
+  @Indirect package var compose: ComposeProject?
+
+  package init(folder: String) { self.folder = folder }
+}

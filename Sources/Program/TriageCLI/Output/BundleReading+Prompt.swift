@@ -1,0 +1,16 @@
+import Analysis
+import Findings
+import Rendering
+
+extension BundleReading {
+  /// The briefing with its task; the redaction has learned from this reading.
+  func prompt(
+    budget: Int = Briefing.defaultBudget, adding files: [String] = [], extraTask: String = "",
+    redaction: inout OutputRedaction
+  ) -> String {
+    // The briefing knows further secrets, which the report may repeat.
+    let briefing = redaction.redacted(briefing(adding: files))
+    return PromptRenderer(budget: budget, extraTask: extraTask)
+      .render(redaction.redacted(outcome.report), briefing)
+  }
+}

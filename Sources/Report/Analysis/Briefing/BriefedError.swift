@@ -1,0 +1,100 @@
+import Basics
+import CauseSources
+import Diagnosis
+import FileMismatches
+import Findings
+import Places
+import ReportModel
+
+/// An error of a report, with its lines in the log.
+struct BriefedError {
+  let service: String
+  /// Nil for a service that has logged no error.
+  let quote: Evidence?
+  private let group: ErrorList.Entry?
+  private let build: FailedBuild?
+
+  private static let maxCount = 5
+
+  /// The errors of the present faults, and then the other listed ones; else the services themselves.
+  static func all(in report: TriageReport, build: FailedBuild?, builtService: String?)
+    -> [BriefedError]
+  {
+    let assessment = report.assessment
+    func error(_ service: String, _ quote: Evidence?) -> BriefedError {
+      let group = report.errors.entries.first { entry in
+        entry.service == service
+          && (entry.sample.location == quote?.location
+            || quote?.text.contains(entry.error.text) == true)
+      }
+      return BriefedError(service: service, quote: quote, group: group, build: nil)
+    }
+    if let build, assessment.causes.first?.id == ComposeState.buildFailed.rawValue {
+      return [
+        BriefedError(service: builtService ?? "", quote: build.error, group: nil, build: build)
+      ]
+    }
+    let ofCauses = assessment.causes.prefix(1).compactMap { cause in cause.incident ?? cause.service
+    }
+    let failing = (ofCauses + assessment.incidents.map(\.root) + report.decisive.map(\.service))
+      .distinct()
+    let present = failing.map { service in
+      let decisive = report.decisive.first { line in line.service == service }?.evidence
+      let current = report.errors.entries.first { entry in
+        entry.service == service && entry.status == .current
+      }
+      return error(service, decisive ?? current?.sample)
+    }
+    let listed = report.errors.entries.filter { entry in
+      (present.isEmpty || !entry.isWarning) && !present.contains { error in error.group == entry }
+    }
+    let errors =
+      present
+      + listed.distinct(by: \.error.text).prefix(maxCount).map { entry in
+        error(entry.service, entry.sample)
+      }
+    let silent = assessment.services.prefix(maxCount).map { service in error(service.name, nil) }
+    return errors.isEmpty ? silent : Array(errors.prefix(maxCount))
+  }
+
+  /// The instruction of the Dockerfile that has failed.
+  var failedStep: String? { build?.instruction }
+
+  func passage(by reader: PassageReader) -> LogPassage? {
+    if let build { return LogPassage(step: build.lines, error: quote) }
+    guard let quote, quote.line != nil else { return reader.end(of: service) }
+    return reader.passage(around: quote) ?? LogPassage(records: [quote.text], own: 0, quoting: "")
+  }
+
+  /// Its message without the logger's header, and then what else is said about it.
+  func messages(in passage: LogPassage?) -> [String] {
+    guard let quote else { return [] }
+    let own = [group?.error.text ?? quote.text, quote.text]
+    return (own + (group?.error.outer ?? []) + (passage?.continuation ?? [])).distinct()
+  }
+
+  var routes: [String] { Array((group?.work ?? []).prefix(2)) }
+}
+
+/// Where an error leads in the sources.
+struct ErrorLeads {
+  let error: BriefedError
+  let passage: LogPassage?
+  /// The lines of the error, the most telling first.
+  let lines: [String]
+  /// Its frames and the files that it names, the nearest to the error first.
+  let named: [Lead]
+  let byWords: [Lead]
+
+  init(_ error: BriefedError, _ reader: PassageReader, _ sources: ProjectSources) {
+    let passage = error.passage(by: reader)
+    self.error = error
+    self.passage = passage
+    lines = passage.map { passage in passage.core.map { index in passage.lines[index] } } ?? []
+    named = sources.files(namedIn: lines)
+    byWords = WordSearch(sources).leads(
+      for: error.messages(in: passage), routes: error.routes, namedFiles: Set(named.map(\.file)))
+  }
+
+  var positions: [Lead] { named.filter { lead in lead.kind == .position } }
+}

@@ -1,0 +1,131 @@
+import Basics
+import Diagnosis
+import Findings
+import Intake
+import Places
+package import ReportModel
+
+extension BundleReading {
+  /// Decides whether a doubtful project is that of the logs, and marks the best place in its sources.
+  mutating func searchProject() {
+    let report = outcome.report
+    let doubt = intake.project?.doubt
+    project = doubt == nil ? intake.project : nil
+    guard hasProjectFiles || doubt != nil,
+      doubt == nil ? report.assessment.isBroken : report.hasErrors
+    else { return }
+    let search = ErrorSearch(self, in: intake.project)
+    if let doubt, let name = intake.project?.folder.lastPathPart {
+      guard search.fitsSources else {
+        return outcome.report.notes.append("The files of project \(name) were not used: \(doubt).")
+      }
+      project = intake.project
+      outcome.report.notes.append("Used the sources of project \(name) too (off: --no-project).")
+    }
+    guard let error = search.errors.first, search.scope(of: error)?.isEmpty != true else { return }
+    addPlace(of: error, search)
+  }
+
+  private mutating func addPlace(of error: BriefedError, _ search: ErrorSearch) {
+    let report = outcome.report
+    if error.failedStep != nil {
+      let place = search.leads(of: error).bestPlaces.firstResult(search.place)
+      guard
+        !report.assessment.causes[0].places.contains(where: { known in known.file == place?.file }),
+        report.assessment.remedies.first?.patch == nil
+      else { return }
+      outcome.report.assessment.causes[0].places += [place].compactMap(\.self)
+      return
+    }
+    let isExplained = report.assessment.causes.contains { cause in
+      cause.incident == error.service && !cause.places.isEmpty
+    }
+    guard !isExplained, report.assessment.remedies.first?.edits.isEmpty != false,
+      let index = report.decisive.firstIndex(where: { line in line.service == error.service }),
+      report.decisive[index].places.isEmpty
+    else { return }
+    let leads = search.leads(of: error)
+    for launcher in leads.named where launcher.kind == .launcher {
+      outcome.report.removeCode(at: launcher)
+    }
+    for (position, code) in outcome.report.code.enumerated()
+    where code.service == error.service && code.file == nil {
+      let frame = leads.positions.first(where: code.isAt)
+      guard let place = frame.flatMap(search.place) else { continue }
+      outcome.report.code[position].file = place.file
+      outcome.report.code[position].text = code.text ?? place.text.trimmingBlanks
+    }
+    let code = outcome.report.code.first { code in code.service == error.service && code.file != nil
+    }
+    let best = code == nil ? leads.bestPlaces : leads.placesBesideFrame(in: search.project.sources)
+    outcome.report.decisive[index].places = Array(best.compactMap(search.place).prefix(1))
+    if search.project.sources.isPartial, code == nil {
+      outcome.report.notes.append(BriefedProject.partialSearchNote)
+    }
+  }
+}
+
+extension TriageReport {
+  /// Whether something is broken, or an error is listed under another verdict.
+  package var hasErrors: Bool {
+    assessment.isBroken
+      || errors.entries.contains { entry in !entry.isWarning && entry.status != .startup }
+  }
+
+  /// Drops a frame whose source the diagnosis did not have.
+  fileprivate mutating func removeCode(at lead: Lead) {
+    code.removeAll { code in code.file == nil && code.isAt(lead) }
+    for (index, entry) in errors.entries.enumerated()
+    where entry.code?.file == nil && entry.code?.isAt(lead) == true {
+      errors.entries[index].code = nil
+    }
+  }
+}
+
+extension CodeLocation {
+  fileprivate func isAt(_ lead: Lead) -> Bool {
+    lead.line == line && lead.file.lastPathPart == path.lastPathPart
+  }
+}
+
+extension ErrorLeads {
+  fileprivate var bestPlaces: [Lead] {
+    positions.prefix(1) + byWords.prefix(3).filter(\.isDistinct)
+  }
+
+  /// The caller that has handed the error's word to a helper, or the definition that the error names.
+  fileprivate func placesBesideFrame(in sources: ProjectSources) -> [Lead] {
+    func code(_ lead: Lead) -> String { sources.line(lead.line ?? 0, of: lead.file) ?? "" }
+    let own = positions.first.map(code) ?? ""
+    let callers = positions.dropFirst().prefix(2).compactMap { frame in
+      byWords.first { lead in
+        let literals = ["'\(lead.word)'", "\"\(lead.word)\""]
+        return lead.file == frame.file && lead.line == frame.line && !own.contains(lead.word)
+          && literals.contains(where: code(lead).containsBytes)
+      }
+    }
+    return callers
+      + byWords.prefix(3).filter { lead in lead.kind == .definition && lead.isDistinct }
+  }
+}
+
+extension ErrorSearch {
+  /// Nil for a line of the settings, which have their own search, and for one that holds a secret.
+  fileprivate func place(of lead: Lead) -> Place? {
+    let isSetting = project.policy.settings.contains(lead.file) && !SourcePolicy.isCode(lead.file)
+    guard !isSetting, !project.policy.isEnvironment(lead.file),
+      let number = lead.line, case let quoting = FileQuoting(project),
+      let line = quoting.lines([number], of: lead.file).first, line.secrets == nil,
+      !quoting.environmentSecrets.contains(where: line.text.containsBytes)
+    else { return nil }
+    let note =
+      switch lead.kind {
+      case .position, .namedFile, .launcher: "the error names this line"
+      case .words: "the error message has this text"
+      case .definition: "the error names what is defined here"
+      }
+    let marked = lead.word.isEmpty ? line.text.trimmingBlanks : lead.word
+    return Place(
+      file: lead.file, line: number, text: line.text, marked: marked, note: note, isWrong: false)
+  }
+}

@@ -1,0 +1,91 @@
+import Basics
+import Builds
+import ComposeFile
+import FileMismatches
+import Findings
+import Intake
+import Places
+import ReportModel
+import StackModel
+
+/// Looks the errors of a report up in their logs and in the project.
+final class ErrorSearch {
+  let reading: BundleReading
+  let evidence: StackEvidence
+  let errors: [BriefedError]
+  let reader: PassageReader
+  private let local: LocalProject?
+  private let compose: ComposeProject?
+
+  private(set) lazy var project: BriefedProject =
+    local.map { local in BriefedProject(local, compose: compose, scope: errors.first.flatMap(scope))
+    }
+    ?? BriefedProject(reading.intake, evidence)
+
+  init(_ reading: BundleReading, in local: LocalProject?) {
+    let (evidence, _) = EvidenceReader(reading.intake).evidence()
+    self.reading = reading
+    self.evidence = evidence
+    self.local = local
+    compose = evidence.writtenProject ?? local?.compose
+    reader = PassageReader(reading: reading)
+    let built = evidence.failedBuild.flatMap { build in
+      BuildDiagnosis(build, in: evidence.model(logged: FindingSet(), logs: [])).service
+        ?? build.service
+    }
+    errors = BriefedError.all(
+      in: reading.outcome.report, build: evidence.failedBuild, builtService: built)
+  }
+
+  /// The service of a name, or the longest one that is a part of it: `api` for `shop_api_prod`.
+  func service(named name: String) -> ComposeService? {
+    func words(_ text: String) -> [Substring] {
+      text.lowercased().split(whereSeparator: "-_.".contains)
+    }
+    let partial = (compose?.services ?? []).filter { service in
+      service.containerName?.value == name || words(name).contains(words(service.name))
+    }
+    return compose?[service: name]
+      ?? partial.max { one, other in one.name.count < other.name.count }
+  }
+
+  /// The paths from which the service of an error is made; nil for an unknown service.
+  func scope(of error: BriefedError) -> [String]? {
+    if let build = evidence.workspace?.services[error.service]?.standaloneBuild {
+      return [build.context]
+    }
+    return service(named: error.service).flatMap { service in compose?.sourcePaths(of: service) }
+  }
+
+  func leads(of error: BriefedError) -> ErrorLeads {
+    project.sources.scope = scope(of: error)
+    return ErrorLeads(error, reader, project.sources)
+  }
+
+  /// Whether a frame, a path, a message or a build step is the project's, and no frame contradicts that.
+  var fitsSources: Bool {
+    errors.contains { error in
+      let leads = leads(of: error)
+      guard !project.sources.lacksAllFrames(in: leads.lines) else { return false }
+      if leads.named.contains(where: \.isDistinct) { return true }
+      // Many projects have a `main.py`, a service `api` or a package of that name, but few have two of them.
+      let words = leads.byWords.filter(\.isDistinct)
+      let signs = [
+        !leads.positions.isEmpty, service(named: error.service) != nil,
+        dockerfile(with: error) != nil,
+      ]
+      return words.contains { lead in lead.word.contains(" ") }
+        || words.count + signs.count(where: \.self) > 1
+    }
+  }
+
+  /// The Dockerfile that has the failed step of an error.
+  func dockerfile(with error: BriefedError) -> String? {
+    guard let step = error.failedStep, !step.isEmpty else { return nil }
+    let sources = project.sources
+    let files = sources.paths.filter { path in
+      Dockerfile.isName(path) && sources.text(of: path)?.contains(step.prefix(30)) == true
+    }
+    return files.first(where: sources.isInScope)
+  }
+}

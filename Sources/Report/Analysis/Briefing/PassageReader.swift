@@ -1,0 +1,98 @@
+import Basics
+import EvidenceFiles
+import Findings
+import Intake
+import LogStream
+import ReportModel
+import Viewing
+
+/// Reads a log again for the records around an error; of a pipe or a very long log, only the end.
+struct PassageReader {
+  let reading: BundleReading
+
+  private static let maxLogBytes = 64 << 20
+  private static let tailBytes = 256 << 10
+  /// The neighbours of a record are sought within so many lines, since other containers write between them.
+  private static let reach = 1000
+
+  /// Nil if the line is no longer there.
+  func passage(around quote: Evidence) -> LogPassage? {
+    guard let line = quote.line else { return nil }
+    let mark = LogPassage.mark(of: quote.text)
+    let logs = logs(at: quote.source)
+    let isWhole = logs.allSatisfy { log in
+      log.entry.isRereadable && log.entry.size <= Self.maxLogBytes
+    }
+    let all =
+      isWhole
+      ? records(of: logs, lines: (line - Self.reach)...(line + Self.reach))
+      : records(of: logs.flatMap(end))
+    let candidates = all.filter { record in !isWhole || record.line <= line }
+    let quoted = candidates.last { record in
+      (isWhole && record.line == line)
+        || String(decoding: record.text, as: UTF8.self).containsBytes(of: mark)
+    }
+    return quoted.map { own in passage(around: own, among: all, quoting: quote.text) }
+  }
+
+  /// The last records of a service.
+  func end(of service: String) -> LogPassage? {
+    let source = reading.outcome.logs.first { log in log.service == service }?.sources.last
+    let all = records(of: logs(at: source ?? "").flatMap(end))
+    let names = reading.outcome.report.topology.filter { entry in entry.service == service }
+      .compactMap(\.container)
+    let isOneContainer = reading.outcome.logs.count { log in log.sources.last == source } == 1
+    let last = all.last { record in
+      isOneContainer || names.contains(record.service)
+        || ContainerName.service(from: record.service) == service
+    }
+    return last.map { own in passage(around: own, among: all, quoting: "") }
+  }
+
+  private func passage(around own: ViewedRecord, among all: [ViewedRecord], quoting text: String)
+    -> LogPassage
+  {
+    let same = all.filter { record in record.service == own.service }
+    let before = same.filter { record in record.line < own.line }.suffix(LogPassage.maxNeighbours)
+    let after = same.filter { record in record.line > own.line }.prefix(LogPassage.maxNeighbours)
+    return LogPassage(records: Array(before) + [own] + after, own: before.count, quoting: text)
+  }
+
+  private func logs(at path: String) -> [EvidenceFile] {
+    reading.intake.files.filter { file in
+      file.path == path && (file.kind.isLog || file.kind == .composeOutput)
+    }
+  }
+
+  private func end(of log: EvidenceFile) -> [EvidenceFile] {
+    guard log.entry.isRereadable else { return reading.rereadableIntake.files.filter(\.kind.isLog) }
+    guard let tail = try? log.tail(Self.tailBytes, within: Self.maxLogBytes) else { return [] }
+    let lines =
+      tail.count < Self.tailBytes ? tail : Array(tail.drop { byte in byte != 0x0A }.dropFirst())
+    var end = log
+    end.entry = EvidenceEntry(path: log.path, bytes: lines)
+    return [end]
+  }
+
+  private func records(of logs: [EvidenceFile], lines: ClosedRange<Int> = 0...Int.max)
+    -> [ViewedRecord]
+  {
+    var kept: [ViewedRecord] = []
+    var keys = PrivateKeys()
+    var blocks: [String: SecretBlockLines] = [:]
+    for log in logs {
+      let cursor = LogCursor([log])
+      var reached = 0
+      func take(_ record: Record) {
+        reached = record.line
+        guard lines.contains(record.line) else { return }
+        var viewed = ViewedRecord(record, service: record.container ?? "")
+        keys.hide(in: &viewed)
+        viewed.text = blocks[viewed.service, default: SecretBlockLines()].hiding(viewed.text)
+        kept.append(viewed)
+      }
+      while reached <= lines.upperBound, cursor.advance(take) {}
+    }
+    return kept.sorted { one, other in one.line < other.line }
+  }
+}

@@ -1,0 +1,89 @@
+import Basics
+import BuiltInPatterns
+import Findings
+import Redaction
+
+/// Finds the secrets that a single line would not give away to the redactor.
+enum SecretMarks {
+  private static let harmlessNames = Set(BuiltInPatterns.sourceWords("harmless-variables"))
+  private static let harmlessValues = Set(BuiltInPatterns.sourceWords("harmless-values"))
+
+  /// Numbers some lines from `first`, and marks the secrets that they show together, such as a key block.
+  static func lines(_ texts: some Collection<String>, from first: Int = 1) -> [Briefing.Line] {
+    var scanner = Redactor()
+    scanner.hidesUsers = false
+    let bytes = Array(texts.joined(separator: "\n").utf8)
+    let hidden = scanner.hiddenRanges(in: bytes)
+    return zip(first..., bytes.splitAtLineFeeds()).prefix(texts.count).map { number, slice in
+      var line = Briefing.Line(number: number, text: String(decoding: slice, as: UTF8.self))
+      let parts = hidden.filter { range in range.overlaps(slice.indices) }
+      line.mark(
+        parts.map { range in
+          String(decoding: bytes[range.clamped(to: slice.indices)], as: UTF8.self)
+        })
+      return line
+    }
+  }
+
+  /// The literals and values of a line that look like keys, whatever they are called.
+  static func keys(in text: String, isCode: Bool) -> [String] {
+    guard text.utf8.contains(where: \.isDigit) else { return [] }
+    let isComment = text.contains("#") || text.contains("//")
+    let literals =
+      isCode && !isComment ? text.drop { character in !"\"'`".contains(character) } : text[...]
+    let words = literals.split(whereSeparator: " \t\"'`=:,;<>()[]{}".contains).map(String.init)
+    return words.flatMap { word in
+      isKey(word)
+        ? [word] : word.split(whereSeparator: "/.@?&".contains).map(String.init).filter(isKey)
+    }
+  }
+
+  /// A path or a tag such as `8080/health` has its digits and its letters apart.
+  private static func isKey(_ word: String) -> Bool {
+    Redactor.mayBeKey(word)
+      && word.utf8.split(whereSeparator: "-_/".utf8.contains).contains { part in
+        part.count > 3 && part.contains(where: \.isDigit) && part.contains(where: \.isLetter)
+      }
+  }
+
+  /// All of a line of an env file but the variable's name; nil if its value is known to be harmless.
+  static func secret(inVariable text: String, services: Set<String>) -> String? {
+    let line = text.drop(while: "# \t".contains).trimmingPrefix("export ").trimmingBlanks
+    // The last line of a value in base64 ends like an assignment.
+    guard let (written, rest) = line.assignment, case let name = written.trimmingBlanks,
+      name.allSatisfy({ character in character.isAlphanumeric(or: "_.-") }),
+      !name.contains(where: \.isLowercase) || !rest.allSatisfy("=\"'".contains)
+    else { return line.isEmpty ? nil : line }
+    let value = String(rest.trimming(while: " \"'".contains))
+    if value.isEmpty || services.contains(value) || harmlessValues.contains(value.lowercased()) {
+      return nil
+    }
+    let ending = name.split(separator: "_").last?.uppercased() ?? ""
+    let isHarmless =
+      value.contains("://")
+      ? isPlainAddress(value) : harmlessNames.contains(ending) && isPlain(value)
+    return isHarmless ? nil : value
+  }
+
+  private static func isPlain(_ value: String) -> Bool {
+    value.allSatisfy { character in character.isAlphanumeric(or: "_-./:,*") }
+      && keys(in: value, isCode: false).isEmpty
+  }
+
+  /// Whether a URL has only a server, a database, and a login whose password the redactor finds.
+  private static func isPlainAddress(_ url: String) -> Bool {
+    let parts = (url.split(separator: "://").last ?? "").split(separator: "@")
+    guard let target = parts.last, parts.count == 1 || (parts.count == 2 && parts[0].contains(":"))
+    else { return false }
+    return isPlain(String(target)) && target.split(separator: "/").count <= 2
+  }
+}
+
+extension Briefing.Line {
+  mutating func mark(_ parts: [String]) {
+    let new = parts.map(\.trimmingBlanks).filter { part in
+      !part.isEmpty && !Placeholder.occurs(in: part)
+    }
+    if !new.isEmpty { secrets = ((secrets ?? []) + new).distinct() }
+  }
+}

@@ -1,0 +1,99 @@
+import Basics
+import Findings
+import Interpretation
+
+/// A file that a line of a log names, perhaps with a line number.
+struct FileMention: Hashable {
+  let path: String
+  var line: Int?
+  /// Whether the folders are a package of Java, which the project's file has to lie in.
+  var isInPackage: Bool = false
+
+  /// What stands between a file and the number of its line.
+  private static let joints = [
+    ":[", ":line ", ": line ", ":", "(", " (", "\", line ", " on line ", " line ",
+  ]
+
+  /// The files of a line that belong to no runtime or library.
+  static func all(in text: String) -> [FileMention] {
+    if let frame = StackFrame(text[...]) {
+      let isInPackage = !text.contains(frame.path)
+      return frame.isOfLibrary
+        ? [] : [FileMention(path: frame.path, line: frame.line, isInPackage: isInPackage)]
+    }
+    guard !text.trimmingBlanks.hasPrefix("at ") else { return [] }
+    let words = text.prefix(2000).split { character in !character.isAlphanumeric(or: "_-./@~+()[]")
+    }
+    return words.compactMap { word in
+      guard let path = path(in: word), !StackFrame(path: String(path), line: 1).isOfLibrary
+      else { return nil }
+      let rest = text[path.endIndex...]
+      let line = joints.filter(rest.hasPrefix).firstResult { joint in
+        Int(rest.dropFirst(joint.count).prefix(7).prefix(while: \.isNumber))
+      }
+      return FileMention(path: String(path), line: line)
+    }
+  }
+
+  /// A word up to the end of its file's name; folders may have brackets, as in `app/[id]/page.tsx`.
+  private static func path(in word: Substring) -> Substring? {
+    let bare = word.drop(while: "([".contains).trimmingSuffix(".)]")
+    guard let dot = bare.lastIndex(of: "."), !bare.hasPrefix("~") else { return nil }
+    let ending = bare[dot...].dropFirst().prefix { character in character.isAlphanumeric(or: "") }
+    return ending.first?.isLetter == true ? bare[..<ending.endIndex] : nil
+  }
+}
+
+extension Substring {
+  fileprivate func trimmingSuffix(_ marks: String) -> Substring {
+    dropLast(reversed().prefix(while: marks.contains).count)
+  }
+}
+
+extension ProjectSources {
+  /// The project's files that some lines of a log name, in their order.
+  package func files(namedIn lines: [String]) -> [Lead] {
+    let logged = Set(lines.map(\.trimmingBlanks))
+    return lines.flatMap(FileMention.all).distinct().compactMap { mention in
+      guard let (path, depth) = file(at: mention.path) else { return source(ofCompiled: mention) }
+      if mention.isInPackage, !path.hasSuffix(mention.path) { return nil }
+      // Other services have a `main.py` too.
+      guard isInScope(path) || depth > 1 || mention.line == nil else { return nil }
+      guard let number = mention.line, let code = line(number, of: path) else {
+        return Lead(kind: .namedFile, file: path, isDistinct: depth > 2)
+      }
+      let isQuoted = code.count > 10 && logged.contains(code.trimmingBlanks)
+      let isDistinct = isQuoted || depth > 2 || (depth == 2 && !Self.hasUsualName(path))
+      return Lead.isLauncher(code)
+        ? Lead(kind: .launcher, file: path, line: number, isDistinct: isDistinct)
+        : Lead(kind: .position, file: path, line: number, isDistinct: isDistinct)
+    }
+  }
+
+  /// Whether lines have frames of own code, and the project has none of their files.
+  package func lacksAllFrames(in lines: [String]) -> Bool {
+    let frames = lines.compactMap { line in StackFrame(line[...]) }.filter { frame in
+      frame.path.first == "/" && !frame.isOfLibrary && !Self.isCompiled(frame.path)
+    }
+    return !frames.isEmpty && frames.allSatisfy { frame in file(at: frame.path) == nil }
+  }
+
+  private static func hasUsualName(_ path: String) -> Bool {
+    ["main.", "index.", "app.", "server.", "__init__.", "config."].contains { start in
+      path.lastPathPart?.hasPrefix(start) == true
+    }
+  }
+
+  private static func isCompiled(_ path: String) -> Bool {
+    ["/dist/", "/build/", "/.next/"].contains(where: path.containsBytes)
+  }
+
+  /// The TypeScript file behind a compiled one, whose lines have other numbers.
+  private func source(ofCompiled mention: FileMention) -> Lead? {
+    guard mention.path.hasSuffix(".js"),
+      let (path, depth) = file(at: mention.path.dropLast(2) + "ts"),
+      isInScope(path)
+    else { return nil }
+    return Lead(kind: .namedFile, file: path, isDistinct: depth > 1 && !Self.hasUsualName(path))
+  }
+}

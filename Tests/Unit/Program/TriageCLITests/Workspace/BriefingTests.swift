@@ -1,0 +1,181 @@
+import Analysis
+import Collecting
+import Findings
+import Foundation
+import Intake
+import Rendering
+import TestSupport
+import Testing
+
+@testable import TriageCLI
+
+/// An error without a known cause leads to the lines that explain it, and to no secret.
+@Suite struct BriefingTests {
+  private let project: MadeProject
+
+  private static let trace = """
+    Traceback (most recent call last):
+      File "/app/shop.py", line 2, in <module>
+        rate = need("tariff_zone")
+      File "/app/tools.py", line 2, in need
+        return table[name]
+    KeyError: 'tariff_zone'
+    """
+
+  init() throws {
+    project = try MadeProject("services:\n  api:\n    build: ./api\n    env_file: vars")
+    try project.save("api/Dockerfile", "FROM base\nWORKDIR /app\nCOPY . .\nCMD npm start\n")
+    try project.save("api/shop.py", "from tools import need\nrate = need(\"tariff_zone\")\n")
+    try project.save("api/tools.py", "def need(name):\n    return table[name]\n# the end\n")
+    try project.save("vars", "DB_HOST=ledger\n")
+  }
+
+  private func reading(_ log: String) throws -> BundleReading {
+    try project.save("out.txt", log + "\n")
+    let sources = SavedLogProject.sources([project.path + "/out.txt"], [:], in: project.path)
+    return try TriageKnowledge([:], adding: [], inputs: []).analyze(
+      sources, terminal: project.terminal)
+  }
+
+  private func report(_ log: String) throws -> String {
+    TerminalRenderer(columns: 200).render(try reading(log).outcome.report)
+  }
+
+  private func prompt(_ log: String = trace, adding files: [String] = [], budget: Int = 24_000)
+    throws -> String
+  {
+    let reading = try reading(log)
+    var redaction = OutputRedaction()
+    redaction.learn(from: reading)
+    return reading.prompt(budget: budget, adding: files, redaction: &redaction)
+  }
+
+  @Test func aSmallBudgetKeepsTheErrorTheCodeAndTheBuild() throws {
+    try project.save(
+      "api/requirements.txt", (1...400).map { number in "package-\(number)\n" }.joined())
+    let text = try prompt(budget: 2500)
+    #expect(text.utf8.count <= 2500)
+    #expect(
+      [Self.trace, "def need(name):", "WORKDIR /app", "## Task"].allSatisfy(text.contains),
+      "\(text)")
+  }
+
+  @Test func theCallerOfAHelperIsShown() throws {
+    #expect(try report(Self.trace).contains("api/shop.py:2"))
+  }
+
+  @Test func theStartCommandIsFollowed() throws {
+    try project.save(
+      "api/package.json", "{\"scripts\": {\n\"start\": \"sh up.sh\",\n\"lint\": \"sh lint.sh\"}}\n")
+    try project.save("api/up.sh", "node boot.js\n")
+    try project.save("api/lint.sh", "check style\n")
+    try project.save("api/boot.js", "openShop()\n")
+    let text = try prompt()
+    #expect(text.contains("openShop()") && !text.contains("check style"), "\(text)")
+  }
+
+  @Test(arguments: [(1, true), (3, false)])
+  func aRareWordIsThePlaceAndALauncherIsNot(uses: Int, isMarked: Bool) throws {
+    try project.save("api/org/shop/App.java", "SpringApplication.run(App.class);\n")
+    try project.save("api/routes.yml", String(repeating: "- WeekdayOnly\n", count: uses))
+    let text = try report(
+      "java.lang.IllegalStateException: Unable to find a filter with name WeekdayOnly\n\tat org.shop.App.main(App.java:1)"
+    )
+    #expect(
+      text.contains("api/routes.yml:1") == isMarked && !text.contains("App.java:1"), "\(text)")
+  }
+
+  @Test func theSourcesAreUsedUnderAnotherNameOfTheService() throws {
+    let log = Self.trace.split(separator: "\n").map { line in "prod_box  | \(line)" }
+    #expect(try report(log.joined(separator: "\n")).contains("api/tools.py:2"))
+  }
+
+  @Test func theLogOfAnotherProjectGetsAReasonAndNoFile() throws {
+    let text = try prompt(
+      "blog-1  | TypeError: no 'tariff_zone'\nblog-1  |     at open (/app/blog.js:1:6)")
+    #expect(
+      text.contains("were not used: it has no service blog") && !text.contains("need("), "\(text)")
+  }
+
+  @Test func secretsUnderInnocentNamesAreHidden() throws {
+    try project.save(
+      "vars", "DB_HOST=ledger\nMOTTO=correct horse staple\nPET=otter\n# was: walrus\n")
+    try project.save(
+      "api/tools.py",
+      "def need(name):\n    return table[name]\nblue = 'q8Zr41LmXw07Tk'\nsay('correct horse staple')\n"
+    )
+    try project.save("api/package.json", "{\"colour\": \"9f3b7c1d5e2a48069f3b7c1d5e2a4806\"}\n")
+    let text = try prompt()
+    #expect(
+      ["DB_HOST=ledger", "PET=<", "blue = '<", "\"colour\""].allSatisfy(text.contains), "\(text)")
+    #expect(
+      !["horse", "otter", "walrus", "q8Zr", "9f3b"].contains(where: text.contains), "\(text)")
+  }
+
+  @Test func aKeyThatBeginsAboveTheExcerptIsHidden() throws {
+    let body = String(repeating: "plainlettersofthekey\n", count: 40)
+    try project.save(
+      "api/sign.py",
+      "K = '''-----BEGIN PRIVATE KEY-----\n\(body)-----END PRIVATE KEY-----'''\nuse('tariff_zone')\n"
+    )
+    let text = try prompt()
+    #expect(text.contains("use('tariff_zone')") && !text.contains("plainletters"), "\(text)")
+  }
+
+  @Test func neitherALogNorARequestReachesAClosedFile() throws {
+    let closed = [
+      "../other/a.py", ".ssh/id_rsa", "api/local.py", "api/private/b.py", "api/data/rows.json",
+      "api/secrets.py", "api/.npmrc",
+    ]
+    for path in closed { try project.save(path, "tariff_zone = marmot\n") }
+    try project.save(".gitignore", "local.*\n**/private/\n")
+    try project.shell("ln -s ../../other/a.py api/link.py && ln -s ../../other api/linked")
+    let named =
+      closed + ["api/link.py", "api/linked/a.py", "~/.ssh/id_rsa", project.path + "/../other/a.py"]
+    let log = Self.trace + " in " + named.joined(separator: " ")
+    for requested in [named, named.reversed()] {
+      let text = try prompt(log, adding: requested)
+      #expect(text.contains("def need") && !text.contains("marmot"), "\(text)")
+    }
+  }
+
+  @Test func aRequestedFileIsShown() throws {
+    try project.save("api/far.py", "far = away\n")
+    #expect(try prompt(adding: ["api/far.py"]).contains("far = away"))
+  }
+
+  @Test func aSearchThatWasCutShortSaysSo() throws {
+    try project.shell("mkdir api/many && cd api/many && seq 1000 | xargs touch")
+    #expect(try prompt().contains("only a part of its files was searched"))
+  }
+
+  @Test func aDangerIsNeverCut() throws {
+    let sample = Repository.samples.appending(path: "async-replication-disabled").path
+    let dangers = ["2000", "24000"].map { budget in
+      AnalyzeCommand.run(
+        arguments: [sample, "--format", "prompt", "--budget", budget], terminal: project.terminal
+      )
+      .output.split(separator: "\n").filter { line in line.hasPrefix("danger:") }
+    }
+    #expect(!dangers[0].isEmpty && dangers[0] == dangers[1])
+  }
+
+  @Test func aTicketHasTheExcerpts() throws {
+    try project.add("api", exit: 1, log: Self.trace)
+    #expect(project.report("--format", "markdown").contains("3 | # the end"))
+  }
+
+  @Test(arguments: [[], ["--no-source"]])
+  func aBundleHasTheExcerptsAndSaysSo(options: [String]) throws {
+    try project.add("api", exit: 1, log: Self.trace)
+    let bundle = project.path + "/../bundle.tar"
+    let said = CollectCommand.run(
+      arguments: ["-f", project.path + "/compose.yaml", "-o", bundle] + options,
+      terminal: project.terminal)
+    let text = AnalyzeCommand.run(
+      arguments: [bundle, "--format", "prompt"], terminal: project.terminal
+    ).output
+    #expect(said.output.contains("quotes lines of api/tools.py") == options.isEmpty, "\(said)")
+    #expect(text.contains("# the end") == options.isEmpty, "\(text)")
+  }
+}
