@@ -24,6 +24,39 @@
   words: ["Already exists", Download, Extracting, "Pull complete", "Pulling fs layer",
     "Verifying Checksum", Waiting]
 
+# ChatAnswer, ReplacedLines
+- name: answers/shell-languages
+  words: [sh, bash, zsh, shell, console, shell-session, powershell, cmd, sql]
+- name: answers/programs
+  words: [$, sudo, docker, docker-compose, podman, podman-compose, git, rm, mv, cp, tar, chown, chmod, psql,
+    pg_dump, pg_dumpall, mysqldump, redis-cli]
+- name: answers/stand-ins
+  words: ["<", "***", "...", "…", xxx, redacted, hidden, placeholder, your, changeme, change_me, change-me]
+
+# SettingDangers, TextDangers, HiddenFailures, LastingChanges
+- name: proposals/ordinary-keys
+  words: [command, cpus, depends_on, entrypoint, environment, expose, image, init, mem_limit, memswap_limit,
+    platform, shm_size, stdin_open, stop_grace_period, stop_signal, tty, ulimits, working_dir]
+- name: proposals/privilege-keys
+  words: [cap_add, cap_drop, cgroup, device_cgroup_rules, devices, group_add, ipc, network_mode, pid, privileged,
+    provider, read_only, security_opt, sysctls, use_api_socket, user, userns_mode, uts, volumes_from]
+- name: proposals/deleting
+  words: [rm, rmtree, rmSync, RemoveAll, os.remove, unlink, unlinkSync, DROP TABLE, DROP DATABASE, DROP SCHEMA,
+    DROP COLUMN, TRUNCATE, DELETE FROM, drop_all, dropDatabase, deleteMany, delete_all, FLUSHALL, FLUSHDB,
+    pg_resetwal, create-drop, migrate reset, "migrate:fresh", "db:reset", --accept-data-loss, --force-reset]
+- name: proposals/weakening
+  words: [chmod 777, chmod -R 777, verify=False, "rejectUnauthorized: false", NODE_TLS_REJECT_UNAUTHORIZED,
+    InsecureSkipVerify, --insecure, --no-check-certificate, sslmode=disable, POSTGRES_HOST_AUTH_METHOD,
+    protected-mode no, skip-grant-tables, "| sh", "| bash"]
+- name: proposals/hiding
+  words: [sleep infinity, tail -f /dev/null, "|| true", "|| :", "|| exit 0", "|| echo", "; true", "; exit 0", set +e,
+    "except: pass", "except Exception: pass", "catch {}", "catch (e) {}", "catch (err) {}", "catch(() => {})",
+    skipTests, ts-nocheck, ignoreBuildErrors]
+- name: proposals/idle-programs
+  words: ["true", ":", NONE, cd, echo, exit, sleep, tail]
+- name: proposals/node-names
+  words: [nodename, nodeid, brokerid, clusterid, clustername, clusterhostname]
+
 # BaseImage
 - name: images/debian-releases
   words: [wheezy, jessie, stretch, buster, bullseye, bookworm, trixie, forky, xenial, bionic, focal, jammy, noble]

@@ -12,20 +12,25 @@ struct Activation {
   ///
   /// A service that is not meant to run gets the edit at its next start, unless no other reads it.
   func steps(for files: [String: [UInt8]], rebuilt: String?) -> [Remedy.Step] {
+    steps(for: files, building: [rebuilt].compactMap(\.self))
+  }
+
+  /// The same, where several services get the files through their images.
+  func steps(for files: [String: [UInt8]], building rebuilt: [String]) -> [Remedy.Step] {
     let changed = text.servicesChanged(by: files)
     let readers = text.project.services.filter(\.isActive).filter { service in
       changed.contains(service.name)
         || text.mountedFiles(of: service).contains { files[$0.path] != nil }
     }.map(\.name)
     let wanted = readers.filter { !evidence.standing(of: $0).isIdle }
-    let renewed = wanted.isEmpty ? readers : wanted
+    let renewed = (wanted.isEmpty ? readers : wanted).filter { name in !rebuilt.contains(name) }
     let recreated = renewed.filter(changed.contains)
-    let mounting = renewed.filter { !changed.contains($0) && $0 != rebuilt }
+    let mounting = renewed.filter { !changed.contains($0) }
     let reloads = mounting.compactMap { reloading($0, after: files) }
     let reloaded = reloads.flatMap(\.operations).map(\.service.service)
     let restarted = mounting.filter { !reloaded.contains($0) }
     return [
-      step("Build and recreate", .recreate(.built), rebuilt.map { [$0] } ?? []),
+      step("Build and recreate", .recreate(.built), rebuilt),
       step("Recreate", .recreate(.named), recreated),
       step("Restart", .restart, restarted),
     ].compactMap { $0 } + reloads

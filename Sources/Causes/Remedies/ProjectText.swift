@@ -1,5 +1,6 @@
 import Basics
 package import ComposeFile
+import Diagnosis
 import StackModel
 
 /// The files of a compose project as text, with the lines that configure each service.
@@ -36,6 +37,27 @@ package struct ProjectText {
     }
     let isCopy = relative.hasPrefix("files/") && !isMounted && !project.files.contains(path)
     return isCopy ? String(relative.dropFirst("files/".count)) : relative
+  }
+
+  /// The path in the input of a file of the project's folder.
+  func inputPath(_ path: String) -> String {
+    folder + (movedFiles.first { _, original in original == path }?.key ?? path)
+  }
+
+  /// The project with the present text of some files, and a reader of those that the input lacks.
+  func including(_ files: [Remedy.EditedFile], readFile other: @escaping ComposeProject.FileReader)
+    -> ProjectText
+  {
+    // Only so many mounted files are looked at, and the edited ones must be among them.
+    let listed = files.map(\.path).map(inputPath) + paths.filter(ConfigurationFile.matches)
+    var text = ProjectText(project, paths: listed.distinct()) { path in
+      guard let file = files.first(where: { file in inputPath(file.path) == path }) else {
+        return readFile(path) ?? other(projectPath(path))
+      }
+      return file.isNew ? nil : file.before
+    }
+    text.movedFiles = movedFiles
+    return text
   }
 
   /// The path by which a diff names a file of the input.

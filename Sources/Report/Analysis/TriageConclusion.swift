@@ -59,7 +59,9 @@ package struct TriageConclusion {
     PastIncidents(stack).complete(&report)
     report.novelty = novelty?.summary
     if let selection = evidence.selection { report.restrict(to: selection) }
-    return outcome(report, of: stack, assessed, causes.diagnosis, advice)
+    var outcome = outcome(report, of: stack, assessed, causes.diagnosis, advice)
+    outcome.proposalPlanner = proposalPlanner(for: report.assessment, causes, of: stack)
+    return outcome
   }
 
   /// The runs and symptoms of each service.

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import ComposeFile
 import Diagnosis
 package import Docker
@@ -6,6 +6,7 @@ import EvidenceFiles
 package import Findings
 package import Intake
 package import Redaction
+package import Remedies
 package import ReportModel
 import Rules
 import Templates
@@ -63,6 +64,8 @@ package struct TriageRun {
     package var planned: ComposeInvocation?
     /// Whether the files are those of the folder in which a log was read.
     package var hasLocalFiles: Bool = false
+    /// Plans the edits of other authors; nil where nothing is broken, or no settings are known.
+    @Indirect package var proposalPlanner: ProposalPlanner?
     /// The results of their checks.
     package var checks: [ContainerCheck] = []
   }

@@ -55,6 +55,17 @@ extension TriageConclusion {
     return known
   }
 
+  func proposalPlanner(
+    for assessment: Assessment, _ explained: ExplainedStack, of stack: ExaminedStack
+  )
+    -> ProposalPlanner?
+  {
+    guard assessment.isBroken, let rules = planner(stack, remedyEvidence(stack, explained)) else {
+      return nil
+    }
+    return ProposalPlanner(rules, assessment: assessment)
+  }
+
   /// The planner of edits and diffs; nil where no settings are known.
   private func planner(_ stack: ExaminedStack, _ known: RemedyEvidence) -> RemedyPlanner? {
     let evidence = stack.evidence
