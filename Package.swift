@@ -246,8 +246,9 @@ let package = Package(
     module(
       "Engine/Fixing",
       [
-        "Analysis", "Basics", "Collecting", "ComposeFile", "Diagnosis", "Docker", "Essentials",
-        "Findings", "Health", "Intake", "JSON", "Live", "Platform", "Redaction", "Remedies",
+        "Analysis", "Basics", "BuiltInPatterns", "Collecting", "ComposeFile", "Diagnosis", "Docker",
+        "Essentials", "Findings", "Health", "Intake", "JSON", "Live", "Platform", "Redaction",
+        "Remedies",
         "ReportModel", "StackModel",
       ]),
 

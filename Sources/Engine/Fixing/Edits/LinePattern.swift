@@ -24,6 +24,15 @@ struct LinePattern: Equatable {
     }
   }
 
+  /// A redacted line, with a gap for each placeholder; the gaps are numbered from 0.
+  init(redacted line: [UInt8]) {
+    let ranges = Placeholder.all(in: line).map(\.range)
+    let starts = [0] + ranges.map(\.upperBound)
+    let ends = ranges.map(\.lowerBound) + [line.count]
+    texts = zip(starts, ends).map { start, end in Array(line[start..<end]) }
+    gaps = Array(ranges.indices)
+  }
+
   /// How much of some lines is fixed.
   static func weight(of lines: [LinePattern]) -> Int {
     lines.count + lines.flatMap(\.texts).joined().count
