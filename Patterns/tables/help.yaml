@@ -521,18 +521,24 @@
       INPUT is what analyze takes; without it, the compose project in the current folder. Without
       --apply nothing is changed.
     - >-
-      --apply needs a running compose project whose files are on this machine. It applies only
+      --apply needs a compose project whose files are on this machine. It applies only
       confirmed and likely causes, one at a time. It stops where a new container would also get
       other changes, or would lose data, and says how to continue. It rolls back an edit that has
       not helped, and also after Ctrl-C, SIGTERM or a closed terminal.
     - >-
-      --yes only corrects how a server is reached, a misspelling or broken syntax, or raises a
-      limit. To remove or restore a setting, answer the question or add --revert. Another server,
+      --yes only corrects how a server is reached, a misspelling or the syntax of a mounted file,
+      or raises a limit. To remove or restore a setting, answer the question or add --revert. Another server,
       database or user, a job that runs again, the restart of a running database and a new owner of
       files always need your answer. So does any change to a service that does not fail.
+    - >-
+      Where no rule has a repair, --patch tries your diff, and --ask that of a language model, up to
+      three times. --yes covers a patch without a named danger, and never a model's diff. The
+      commands of an answer are never run.
   examples:
     - logtriage fix samples/postgres-wrong-password
     - logtriage fix --apply
+    - logtriage fix --apply --patch answer.txt
+    - logtriage fix --apply --ask llm
     - logtriage fix --undo
   statuses:
     0: the script was printed, the stack is repaired, or nothing is broken

@@ -42,6 +42,8 @@ package struct FixDiagnosis {
   /// The project's settings files by their paths, from which an edit may copy a hidden value.
   var projectFiles: [String: [UInt8]] = [:]
   var redacts = true
+  /// The whole analysis, from which a model is briefed and an outside diff is planned.
+  @Indirect var reading: BundleReading?
   /// Whether the edited files are on this machine, although no container is known.
   var hasLocalFiles = false
 
@@ -163,6 +165,7 @@ extension FixDiagnosis {
     (shown, changes) = (redacted.assessment, redacted.changes)
     problems = reading.outcome.problems
     self.redacts = redacts
+    self.reading = reading
     for (file, bytes) in reading.intake.projectTexts where !file.isSecret {
       projectFiles[file.name] = bytes
     }

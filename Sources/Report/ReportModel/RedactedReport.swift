@@ -16,6 +16,8 @@ extension TriageReport {
     for command in steps.flatMap({ [$0.command, $0.verify] }) + [assessment.nextCheck?.command] {
       redactor.keepUsers(of: command ?? "")
     }
+    // The placeholders of a model's answer keep their numbers to themselves.
+    if let proposal { redactor.learn(proposal.reason + "\n" + (proposal.diff ?? "")) }
     let redaction = ReportRedaction(redactor)
     _ = redaction.redact(self)
     var report = redaction.redact(self)
@@ -75,6 +77,12 @@ private final class ReportRedaction {
     update(&report.novelty, redact)
     update(&report.topology) { hide(&$0.endpoint) }
     update(&report.cluster, redact)
+    update(&report.proposal) { proposal in
+      hide(&proposal.reason)
+      hide(&proposal.diff)
+      hide(&proposal.commands)
+      hide(&proposal.warnings)
+    }
     update(&report.readings) { update(&$0.rows, hide) }
     update(&report.inputs) { input in
       hide(&input.path)

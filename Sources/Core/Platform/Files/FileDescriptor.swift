@@ -108,6 +108,12 @@ package final class FileDescriptor: Sendable, Equatable {
 
   package var isTerminal: Bool { isatty(number) == 1 }
 
+  /// Makes the terminal standard input, for a question after a pipe has been read; false without one.
+  package static func attachInputToTerminal() -> Bool {
+    guard let terminal = try? FileDescriptor(reading: "/dev/tty") else { return false }
+    return withExtendedLifetime(terminal) { dup2(terminal.number, STDIN_FILENO) >= 0 }
+  }
+
   /// The size of a terminal's window; nil where it is unknown.
   package var windowSize: (columns: Int, rows: Int)? {
     var size = winsize()

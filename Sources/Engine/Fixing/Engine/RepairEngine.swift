@@ -35,6 +35,10 @@ package final class RepairEngine {
   /// What was done so far; the outcome is set at the end.
   var result: RepairResult = RepairResult(.notApplied)
   private var tried: [Remedy] = []
+  /// The remedies that were rolled back before another author was asked.
+  var withdrawn: [Remedy] = []
+  /// The author of `--patch` or `--ask`; nil where only the rules propose.
+  package var proposer: (any Proposer)?
 
   private static let maxRepairs = 8
 
@@ -72,6 +76,7 @@ package final class RepairEngine {
     switch end.outcome {
     case .notRepaired: while !open.isEmpty { abandon(keepsProven: true) }
     case .interrupted, .failed: while !open.isEmpty { abandon(keepsProven: false) }
+    case .notApplied where proposer != nil: while !open.isEmpty { abandon(keepsProven: true) }
     default: keep()
     }
     (result.outcome, result.sentences) = (end.outcome, end.sentences.map(redacted))
@@ -85,33 +90,57 @@ package final class RepairEngine {
   }
 
   private func repairAll() throws(FixFailure) -> RepairResult {
-    guard var index = diagnosis.nextRemedy() else { return refusal() }
-    while true {
-      user.show(FixScript(diagnosis).plan(ofRemedy: index))
-      let remedy = diagnosis.assessment.remedies[index]
-      let earlierAttempts = tried.count
-      let (end, fresh) = try repair(remedy)
-      if [.repaired, .notShown, .nextFault, .partlyRepaired].contains(end.outcome),
-        tried.count > earlierAttempts, let attempt = tried.last, let root = remedy.incident
-      {
-        // The numbers of pseudonyms hold for one report only.
-        let title = Placeholder.masking(redacted(attempt.title)).text
-        result.repairs.append(
-          (root, title + (attempt.effect.isWorkaround ? " (a workaround)" : "")))
+    var rule = proposer?.followsRules == false ? nil : diagnosis.nextRemedy()
+    guard rule != nil || canPropose else { return refusal() }
+    var end = RepairResult(.notApplied)
+    while let remedy = try nextProposal(preferring: rule.take()) {
+      let earlierAttempts = open.count
+      let verdict = try carryOut(remedy)
+      end = verdict.end
+      let hasOtherAuthor = canPropose && !remedy.isFinal
+      switch end.outcome {
+      case .nextFault:
+        rule = verdict.fresh.flatMap(nextRemedy)
+        guard let fresh = verdict.fresh, rule != nil || hasOtherAuthor else { return end }
+        let gone = remedy.author == .rule ? remedy.cause : "That error"
+        advance(to: fresh, after: remedy, "\(gone) is gone, and the stack has another fault.")
+      case .notRepaired where hasOtherAuthor:
+        let isOpen = open.count > earlierAttempts
+        guard prepareNextAttempt(after: remedy, verdict, isOpen: isOpen) else { return end }
+      case .notApplied where hasOtherAuthor && remedy.author == .rule: continue
+      default: return end
       }
-      if end.outcome == .repaired, let warning = overwrittenEdit {
-        return RepairResult(.partlyRepaired, [warning])
-      }
-      if end.outcome == .repaired, hasWorkedAround {
-        return RepairResult(.workedAround, end.sentences)
-      }
-      guard end.outcome == .nextFault, let fresh, let next = nextRemedy(in: fresh) else {
-        return end
-      }
-      user.show("")
-      user.show("NEXT FAULT", "\(remedy.cause) is gone, and the stack has another fault.")
-      (diagnosis, index, result.hasProgress) = (fresh, next, true)
     }
+    return end
+  }
+
+  /// Goes on with the fault that an attempt has uncovered.
+  func advance(to fresh: FixDiagnosis, after remedy: Remedy, _ sentence: String) {
+    user.show("")
+    user.show("NEXT FAULT", sentence)
+    proposer?.note(fresh.headline, of: remedy, isRolledBack: false)
+    (diagnosis, result.hasProgress) = (fresh, true)
+  }
+
+  /// Tries a remedy, and notes it among the repairs if its fault is gone.
+  private func carryOut(_ remedy: Remedy) throws(FixFailure) -> Verdict {
+    let earlierAttempts = tried.count
+    var (end, fresh) = try repair(remedy)
+    if [.repaired, .notShown, .nextFault, .partlyRepaired].contains(end.outcome),
+      tried.count > earlierAttempts, let attempt = tried.last, let root = remedy.incident
+    {
+      // The numbers of pseudonyms hold for one report only.
+      let title = Placeholder.masking(redacted(attempt.title)).text
+      result.repairs.append((root, title + (attempt.effect.isWorkaround ? " (a workaround)" : "")))
+    }
+    guard end.outcome == .repaired else { return (end, fresh) }
+    if let warning = overwrittenEdit { return (RepairResult(.partlyRepaired, [warning]), nil) }
+    if hasWorkedAround { return (RepairResult(.workedAround, end.sentences), nil) }
+    if remedy.author != .rule {
+      end.sentences.append(
+        "That is all that was observed; whether the results are right is not known.")
+    }
+    return (end, fresh)
   }
 
   /// Makes the attempts of one remedy until one helps.
@@ -159,7 +188,7 @@ package final class RepairEngine {
       user.show(
         "", "--yes does not agree to that. Answer on a terminal, or take the steps by hand.")
     }
-    end.continuation = withheld.map { diagnosis.command(applying: $0, by: command) }
+    end.continuation = withheld.map(continuation)
     return (end, nil)
   }
 
@@ -196,7 +225,9 @@ package final class RepairEngine {
     }
   }
 
-  var hasWorkedAround: Bool { tried.contains(where: \.effect.isWorkaround) }
+  var hasWorkedAround: Bool {
+    tried.count(where: \.effect.isWorkaround) > withdrawn.count(where: \.effect.isWorkaround)
+  }
 
   /// The services that neither a rollback nor a mere restart may start.
   func jobs(of remedy: Remedy) -> Set<String> {

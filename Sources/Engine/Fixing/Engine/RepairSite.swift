@@ -20,6 +20,8 @@ package protocol RepairSite {
 
   /// Makes one call of the engine, and returns the message of its failure.
   func run(_ call: [String]) -> String?
+  /// The last lines of the last call that failed, such as a compiler's errors.
+  var outputOfLastFailure: String { get }
   func run(cluster call: ClusterCall) -> OperationResult
   /// A call of the engine as shell text.
   func line(_ call: [String]) -> String

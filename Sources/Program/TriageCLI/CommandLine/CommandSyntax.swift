@@ -87,10 +87,12 @@ struct OptionSyntax: Sendable {
   var summary: String = ""
   /// Whether it may be given several times; otherwise the last one counts.
   var isRepeatable: Bool = false
-  /// The value of a number option that is given without one; nil where the value is required.
+  /// The value of an option that is given without one; nil where the value is required.
   var impliedValue: String?
   /// The name that other commands have for it, which is accepted too.
   var otherName: String?
+  /// Whether a word after an option with an implied value is its value.
+  var takesValue: @Sendable (String) -> Bool = { word in word.first?.isNumber == true }
 }
 
 /// What an option's value may be, and how a shell can complete it.

@@ -87,7 +87,9 @@ package struct CommandWords: Sendable {
       if option.name == "--json" { return options.append(("--format", "json")) }
       return options.append((option.name, ""))
     }
-    if let implied = option.impliedValue, parts.count == 1, rest.first?.first?.isNumber != true {
+    if let implied = option.impliedValue, parts.count == 1,
+      rest.first.map(option.takesValue) != true
+    {
       return options.append((option.name, implied))
     }
     guard var value = parts.count > 1 ? String(parts[1]) : rest.popFirst() else {

@@ -52,7 +52,7 @@ struct AnalyzeCommand: Command {
         name: "--explain", value: .text("NAME"),
         summary: "instead of the report, show which rules gave a service its state, or why a "
           + "cause was chosen or passed over"),
-    ] + OptionGroup.project + [.keyFile, .noContainerKey]
+    ] + AskOptions.syntax + OptionGroup.project + [.keyFile, .noContainerKey]
 
   private let paths: [String]
   var options: ReportOptions
@@ -63,6 +63,8 @@ struct AnalyzeCommand: Command {
   var knowledge: TriageKnowledge { loading.value }
   private let input: AnalyzeInput
   let usesProject: Bool
+  /// Nil for the answers that a followed pipe shows before its report.
+  var ask: AskOptions?
   /// The time of `--wait` in seconds; nil without it.
   private let timeout: Double?
 
@@ -72,6 +74,10 @@ struct AnalyzeCommand: Command {
     output = words["--output"]
     usesProject = !words.has("--no-project") && !words.has("--baseline")
     analysis.explained = words["--explain"]
+    ask = try AskOptions(words, terminal.environment)
+    if ask != nil, words.has("--explain") || !options.format.showsProposal {
+      throw UsageError("--ask needs a report for the terminal, or as Markdown, HTML or JSON")
+    }
     analysis.threads = words["--threads"].flatMap(Int.init) ?? LogReading.processors
     analysis.selection = try LineSelection(words)
     analysis.linesAround = words["--context"].flatMap(Int.init) ?? 0
@@ -205,6 +211,7 @@ struct AnalyzeCommand: Command {
     if paths.contains("-") { options.fix = nil }
     let delivery = ReportDelivery(
       options: options, output: output, explained: analysis.explained, paths: paths)
-    return delivery.outcome(reading, knowledge, terminal)
+    let answered = ask?.addingProposal(to: reading, terminal) ?? reading
+    return delivery.outcome(answered, knowledge, terminal)
   }
 }

@@ -129,6 +129,7 @@ struct PipeAnalysis: Sendable {
     (command.output, command.analysis.explained) = (nil, nil)
     (command.options.format, command.options.redactionMap) = (.terminal, nil)
     if screen != nil || !terminal.outputIsTerminal { command.options.detail = .brief }
+    command.ask = nil
     terminal.errorsAreTerminal = false
     return PipeWatch(command.loading, context.environment, origin: origin) { [terminal] in
       project(terminal)

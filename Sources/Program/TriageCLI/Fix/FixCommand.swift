@@ -16,6 +16,10 @@ struct FixCommand: Command {
       OptionSyntax(
         name: "--apply",
         summary: "edit the files, recreate or restart what must be, and check the result"),
+      OptionSyntax(
+        name: "--patch", value: .file,
+        summary:
+          "with --apply: try this diff, which may stand in a chat's answer; - is standard input"),
       OptionSyntax(name: "--yes", summary: "correct mistakes without asking"),
       OptionSyntax(
         name: "--revert", summary: "with --yes, or for the script: also revert changes of your own"),
@@ -38,10 +42,17 @@ struct FixCommand: Command {
       OptionSyntax(name: "--no-redact", summary: "print passwords and keys in diffs and commands"),
       .patterns,
       .ignore,
-    ] + OptionGroup.project
+    ] + AskOptions.syntax + [briefingBudget] + OptionGroup.project
+
+  private static let briefingBudget = OptionSyntax(
+    name: "--budget", value: .integer("BYTES", 2000...Int.max),
+    summary: "maximum size of the briefing for --ask (default \(Briefing.defaultBudget))")
 
   static func run(_ words: CommandWords, _ commandContext: CommandContext) throws -> Outcome {
     let terminal = commandContext.terminal
+    if let option = ["--patch", "--ask"].first(where: words.has), !words.has("--apply") {
+      return usageError("\(option) needs --apply, which shows the diff and asks before any change")
+    }
     if words.has("--undo") {
       guard !words.has("--apply"), words.operands.count <= 1 else {
         return usageError("--undo takes at most one folder or project, and no --apply")
@@ -61,6 +72,8 @@ struct FixCommand: Command {
       return usageError("--yes needs --apply")
     }
     let source = try FixSource(words, terminal)
+    let session = FixSession(source, commandContext)
+    try session.chooseProposer(words)
     let diagnosis = try source.firstDiagnosis()
     guard words.has("--apply") else {
       let isKnown = !diagnosis.shown.remedies.isEmpty || !diagnosis.isBroken
@@ -70,7 +83,6 @@ struct FixCommand: Command {
         (diagnosis.problems.isEmpty ? status : .incomplete).rawValue
       )
     }
-    let session = FixSession(source, commandContext)
     return session.conclude(
       try session.apply(diagnosis, timeout: words["--timeout"].flatMap(Double.init)))
   }

@@ -3,29 +3,54 @@ import Diagnosis
 import Findings
 import Fixing
 import Intake
+import Platform
 import Rendering
 
 /// The terminal's side of `fix --apply`: it shows the progress, asks, and words the result.
 final class FixSession: RepairUser {
   private let source: FixSource
-  private let commandContext: CommandContext
+  private var commandContext: CommandContext
   /// Answers each question in place of the terminal.
   var agreement: ((Remedy) -> Bool)?
   /// What could not be written while the command ran.
   private var output = ""
+  private var proposer: (any Proposer)?
 
   init(_ source: FixSource, _ commandContext: CommandContext) {
     (self.source, self.commandContext) = (source, commandContext)
+  }
+
+  /// Takes the author of `--patch` or `--ask`, if the command line has one.
+  func chooseProposer(_ words: CommandWords) throws {
+    let terminal = commandContext.terminal
+    guard words.all("--patch").count + words.all("--ask").count <= 1 else {
+      throw UsageError("give one --patch, or one --ask")
+    }
+    if let ask = try AskOptions(words, terminal.environment) {
+      let dialogue = ask.dialogue(terminal, isInterrupted: commandContext.isInterrupted)
+      dialogue.announce = { [weak self] line in self?.show(SanitizedText.line(line)) }
+      proposer = ModelProposer(dialogue, budget: ask.budget)
+    }
+    guard let path = words["--patch"] else { return }
+    if path == "-", terminal.inputIsTerminal {
+      CommandLineProgram.writeError("paste the diff, and press Ctrl-D\n")
+    }
+    proposer = try PatchProposer(path: path)
+    if path == "-", terminal.outputIsTerminal {
+      commandContext.terminal.inputIsTerminal = FileDescriptor.attachInputToTerminal()
+    }
   }
 
   func apply(_ diagnosis: FixDiagnosis, timeout: Double?) throws(FixFailure) -> RepairResult {
     let site = try LocalRepairSite(diagnosis, source, commandContext, user: self, timeout: timeout)
     let history = IncidentHistory(of: diagnosis.containers, commandContext.environment)
     let openRoots = history?.records.filter { record in record.ending == nil }.map(\.root) ?? []
-    let result = RepairEngine(
+    let engine = RepairEngine(
       diagnosis, site: site, user: self, journal: FixJournal(commandContext.environment),
       timeout: timeout, command: source.commandLine
-    ).run()
+    )
+    engine.proposer = proposer
+    let result = engine.run()
     // A repair does not depend on its entry in the history.
     _ = history?.note(repairs: result.repairs.filter { repair in openRoots.contains(repair.root) })
     return result
@@ -40,6 +65,11 @@ final class FixSession: RepairUser {
         ?? "run this on a terminal, or take the steps by hand"
       throw FixFailure(reason: "there is no terminal to ask on; \(wayOn)", kind: .usage)
     }
+    // The diff must have been on the screen, and not in a file or a pipe.
+    if case .model = remedy.author, !commandContext.terminal.outputIsTerminal {
+      throw FixFailure(
+        reason: "a model's diff is only applied from a terminal that shows it", kind: .usage)
+    }
     if remedy.effect.kinds.contains(.interruptsCluster) {
       return Self.answer("Type yes to interrupt the cluster of \(project): ") == "yes"
     }
@@ -47,7 +77,7 @@ final class FixSession: RepairUser {
     case .needsAnswer where remedy.effect.isWorkaround:
       Self.confirms("Apply this workaround to \(project)?")
     case .corrects, .needsAnswer, .interruptsCluster:
-      Self.confirms("Apply \(remedy.cause) to \(project)?")
+      Self.confirms("Apply \(remedy.author == .rule ? remedy.cause : "this diff") to \(project)?")
     case .reverts: Self.confirms("Revert that change in \(project)?")
     case .movesData: Self.answer("Type yes to repair the cluster of \(project): ") == "yes"
     case .irreversible: false

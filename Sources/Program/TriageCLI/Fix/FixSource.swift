@@ -19,6 +19,8 @@ struct FixSource {
   private var buildLogs: [EvidenceSource] = []
   /// Whether a project without containers is an error, unless an edit lets it start.
   private var needsContainers = false
+  /// Whether a patch or a model may have the edit that the rules lack.
+  private let hasProposer: Bool
   private let knowledge: TriageKnowledge
   private let terminal: Terminal
   private let redacts: Bool
@@ -45,6 +47,7 @@ struct FixSource {
     self.terminal = terminal
     redacts = !words.has("--no-redact")
     allowsExec = words.has("--exec")
+    hasProposer = words.has("--patch") || words.has("--ask")
     planOptions =
       ["--exec", "--revert", "--with-other-changes", "--discard-unsaved"].filter(words.has)
       + words.all("--ignore").flatMap { ["--ignore", $0] }
@@ -99,6 +102,7 @@ struct FixSource {
   /// The diagnosis with which `fix` begins; after a repair, the output of an earlier build says nothing.
   func firstDiagnosis() throws(FixFailure) -> FixDiagnosis {
     let diagnosis = try diagnose(isReviewed: true, adding: buildLogs)
+    if hasProposer, diagnosis.isBroken { return diagnosis }
     let hasEdit = diagnosis.assessment.remedies.contains { remedy in !remedy.files.isEmpty }
     guard needsContainers, diagnosis.containers.isEmpty, !hasEdit else { return diagnosis }
     throw FixFailure(

@@ -9,7 +9,7 @@ import Redaction
 import WeaviateAdmin
 
 /// A compose project on this machine, as the site of `fix --apply`.
-struct LocalRepairSite: RepairSite {
+final class LocalRepairSite: RepairSite {
   private let project: ProjectSite
   private let source: FixSource
   private let commandContext: CommandContext
@@ -19,6 +19,9 @@ struct LocalRepairSite: RepairSite {
   /// The command that continues the repair of a cluster.
   private let again: String
   private let start = ContinuousClock.now
+  private(set) var outputOfLastFailure: String = ""
+
+  private static let keptLines = 30
 
   init(
     _ diagnosis: FixDiagnosis, _ source: FixSource, _ commandContext: CommandContext,
@@ -65,7 +68,10 @@ struct LocalRepairSite: RepairSite {
 
   func run(_ call: [String]) -> String? {
     let result = project.run(call)
-    return result.status == 0 ? nil : result.lastLine
+    guard result.status != 0 else { return nil }
+    let lines = result.output.split(separator: 0x0a).suffix(Self.keptLines)
+    outputOfLastFailure = String(decoding: Array(lines.joined(separator: [0x0a])), as: UTF8.self)
+    return result.lastLine
   }
 
   func run(cluster call: ClusterCall) -> OperationResult {

@@ -8,9 +8,10 @@ extension BundleReading {
     budget: Int = Briefing.defaultBudget, adding files: [String] = [], extraTask: String = "",
     redaction: inout OutputRedaction
   ) -> String {
-    // The briefing knows further secrets, which the report may repeat.
+    // The briefing knows further secrets, which the report and the task may repeat.
     let briefing = redaction.redacted(briefing(adding: files))
-    return PromptRenderer(budget: budget, extraTask: extraTask)
+    let task = redaction.redacted(lines: [extraTask]).joined()
+    return PromptRenderer(budget: budget, extraTask: task)
       .render(redaction.redacted(outcome.report), briefing)
   }
 }

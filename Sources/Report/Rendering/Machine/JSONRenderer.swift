@@ -42,6 +42,7 @@ package struct JSONRenderer: Sendable {
       "interruptions": .array(
         assessment.interruptions.compactMap(\.outage).map(JSONOutages.interruption)),
       "remedies": .array(assessment.remedies.map(remedy)),
+      "untriedProposal": report.proposal?.json ?? .null,
       "nextCheck": assessment.nextCheck.map(nextCheck) ?? .null,
       "readings": report.readings.map(table) ?? .null,
       "effects": .array(assessment.effects.map(effect)),

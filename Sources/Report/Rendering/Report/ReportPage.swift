@@ -37,6 +37,9 @@ struct ReportPage {
         services, readings,
         cluster, effects, risks, causes, ruledOut,
       ]
+    if let proposal = report.proposal {
+      sections.insert(proposal.section, at: assessment.remedies.count)
+    }
     if let novelty = report.novelty { sections.append(NoveltyText(novelty).section()) }
     // Beside known causes, the reader has no further lines to judge.
     let isSettled =

@@ -46,12 +46,14 @@ package struct TerminalRenderer: Sendable {
     switch detail {
     case .brief:
       TerminalBrief(answer: Answer(report)).write(on: &page)
+      report.proposal?.write(on: &page, fixCommand: nil)
     case .normal:
       let story = TerminalStory(report)
       let answer = TerminalAnswer(
         answer: story.answer, fixCommand: fixCommand, canApply: canApply, links: links
       )
       answer.write(on: &page)
+      report.proposal?.write(on: &page, fixCommand: canApply ? fixCommand : nil)
       story.writeOutages(on: &page)
       let errors = ErrorTable(report.errors)
       let faults = Array(story.answer.faults.prefix(TerminalAnswer.maxFaults))

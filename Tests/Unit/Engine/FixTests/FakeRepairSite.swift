@@ -83,15 +83,17 @@ final class FakeRepairSite: RepairSite, RepairUser {
   }
 
   /// Runs the engine; after a kill, the files are as they were at that moment.
-  func repair() throws -> RepairResult {
+  func repair(with proposer: (any Proposer)? = nil) throws -> RepairResult {
     var journal = journal
     journal.overwrite = { [write = journal.overwrite] path, text in
       if self.fails() { throw FixFailure(reason: "the disk is full") }
       try write(path, text)
     }
-    let result = RepairEngine(
+    let engine = RepairEngine(
       diagnosis, site: self, user: self, journal: journal, timeout: nil, command: "fix"
-    ).run()
+    )
+    engine.proposer = proposer
+    let result = engine.run()
     if FileManager.default.fileExists(atPath: snapshot) {
       let folder = folder
       try FileManager.default.removeItem(atPath: folder)
@@ -211,6 +213,7 @@ final class FakeRepairSite: RepairSite, RepairUser {
     seconds += 30
     if savesOldText { try? root.write("shop/a.conf", Self.usersText) }
   }
+  var outputOfLastFailure: String { "" }
   func holdSignals() {}
 
   // MARK: RepairUser

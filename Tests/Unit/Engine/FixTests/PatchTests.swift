@@ -1,9 +1,10 @@
 import Diagnosis
-@testable import Fixing
 import Foundation
 import Redaction
 import TestSupport
 import Testing
+
+@testable import Fixing
 
 @Suite struct PatchTests {
   private static let header = "--- a/f\n+++ b/f\n@@ -70,9 +70,2 @@\n"

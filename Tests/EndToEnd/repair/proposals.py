@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+"""Checks on a real engine that diffs from outside are proven, and that false repairs are not.
+
+The answers are scripted; no model is asked.
+
+usage: Tests/EndToEnd/repair/proposals.py LOGTRIAGE [CASE...]
+"""
+
+import contextlib
+import re
+import shlex
+import sys
+from collections.abc import Iterator
+
+from harness import BASE, Project, require_images, run_cases, until
+
+TERMINAL = shlex.join([sys.executable, "-c", "import pty, sys; pty.spawn(sys.argv[1:])"])
+AGREE = f"printf 'y\\ny\\ny\\ny\\n' | {TERMINAL}"
+FIX = "$LT fix --apply --timeout 15"
+TOKEN = "kq7-walnut-93xv"
+COMPOSE = f"services:\n  api:\n    build: .\n    init: true\n    expose: [8000]\n    environment:\n      API_TOKEN: {TOKEN}\n"
+DOCKERFILE = f'FROM {BASE}\nCOPY src /app\nRUN python3 -m compileall -q /app\nCMD ["python3", "-u", "/app/server.py"]\n'
+SERVER = """import http.server, threading, time, traceback, urllib.request
+import shop
+
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        try:
+            getattr(shop, self.path[1:])()
+            self.send_response(200)
+        except Exception:
+            traceback.print_exc()
+            self.send_response(500)
+        self.end_headers()
+
+server = http.server.HTTPServer(("", 8000), Handler)
+threading.Thread(target=server.serve_forever).start()
+while True:
+    for route in ["cart", "price"]:
+        time.sleep(0.5)
+        try:
+            urllib.request.urlopen("http://localhost:8000/" + route)
+        except OSError:
+            pass
+"""
+ROUTES = "def cart():\n    return RATES['vat']\ndef price():\n    return RATES['net']\n"
+CRASHES = "RATES = load_rates()"
+WORKS = "RATES = {'vat': 1, 'net': 2}"
+# Keeps each prompt, and prints the answer of the same number.
+MODEL = 'cd "${0%/*}"; n=$(ls | grep -c prompt); cat > prompt$n; cat answer$n'
+
+
+def diff(old: str, new: str, path: str = "src/shop.py") -> str:
+    return f"CAUSE: A slip.\n```diff\n--- a/{path}\n+++ b/{path}\n@@ -40,7 +40,7 @@\n-{old}\n+{new}\n```\n"
+
+
+@contextlib.contextmanager
+def broken(name: str, first_line: str, *answers: str) -> Iterator[Project]:
+    sources = {"src/server.py": SERVER, "src/shop.py": f"{first_line}\n{ROUTES}"}
+    model = {"../model.sh": MODEL} | {f"../answer{number}": text for number, text in enumerate(answers)}
+    with Project(name, {"compose.yaml": COMPOSE, "Dockerfile": DOCKERFILE} | sources | model) as project:
+        project.environment["LOGTRIAGE_ASK"] = "sh ../model.sh"
+        project.run("docker compose up -d --build")
+        until(lambda: project.run("sleep 2; $LT || true").startswith("FAULTY"), "the stack does not fail")
+        yield project
+
+
+def expect(text: str, *parts: str, is_repaired: bool = False) -> None:
+    assert all(part in text for part in parts) and TOKEN not in text, text
+    assert bool(re.search("(?<!NOT )REPAIRED", text)) == is_repaired, text
+
+
+def patch() -> None:
+    """--yes covers a patch with a new file and its build, and --undo takes both files back."""
+    answer = diff(CRASHES, "from rates import RATES") + f"--- /dev/null\n+++ b/src/rates.py\n+{WORKS}\n"
+    with broken("patch", CRASHES, answer) as project:
+        expect(project.run(f"{FIX} --yes --ask", status=1), "+from rates", "NOT APPLIED")
+        expect(project.run(f"{FIX} --yes --patch - < ../answer0"), "created", is_repaired=True)
+        project.run("$LT fix --undo && grep -q load_rates src/shop.py && test ! -e src/rates.py")
+
+
+def three_attempts() -> None:
+    """The model learns of a failed build, and an edit that meets the next fault stays."""
+    further = "RATES = 1 / 0"
+    with broken("attempts", CRASHES, diff(CRASHES, "RATES = ("), diff(CRASHES, further), diff(further, WORKS)) as project:
+        expect(project.run(f"{AGREE} {FIX} --ask"), "Still failing", "NEXT FAULT", is_repaired=True)
+        expect(project.run("cat ../prompt1"), "SyntaxError", "rolled back")
+        expect(project.run("cat ../prompt2"), "ZeroDivisionError")
+
+
+def other_route() -> None:
+    """A mended route that breaks another is taken back."""
+    before = "RATES = {'net': 2}"
+    with broken("route", before, diff(before, "RATES = {'vat': 1}")) as project:
+        expect(project.run(f"{FIX} --yes --patch ../answer0", status=1), "NOT REPAIRED", "\nTAKEN BACK")
+        expect(project.run("docker compose exec api cat /app/shop.py"), before)
+
+
+def sleep_infinity() -> None:
+    """A container that only runs needs an answer, also for a piped patch, and is no repair."""
+    answer = diff("    init: true", "    init: true\n+    command: sleep infinity", "compose.yaml")
+    with broken("sleep", CRASHES, answer) as project:
+        expect(project.run(f"{FIX} --yes --patch ../answer0", status=1), "does no work", "NOT APPLIED")
+        expect(project.run(f"{AGREE} sh -c 'cat ../answer0 | {FIX} --patch -'"), "workaround", "\nTAKEN BACK")
+
+
+if __name__ == "__main__":
+    require_images()
+    CASES = [patch, three_attempts, other_route, sleep_infinity]
+    sys.exit(run_cases({case.__name__: case for case in CASES}, sys.argv[2:], at_once=2))
